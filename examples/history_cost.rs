@@ -58,12 +58,14 @@ struct Costs {
     actions: usize,
     entries: u64,
     events: u64,
+    /// Number of snapshots of the cluster that the history keeps.
     keyframes: usize,
     /// Total bytes in use.
     bytes: usize,
-    /// Bytes used by a simulated cluster in the same state, with its record but without a history.
+    /// Bytes used by a simulated cluster in the same state, with its record (list of actions) but without a
+    /// history.
     world: usize,
-    /// Bytes used by the record alone.
+    /// Bytes used by the record (list of actions) alone.
     record: usize,
     /// Length of the record as text, in bytes.
     text: usize,

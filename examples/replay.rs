@@ -1,5 +1,5 @@
-//! Replays a record saved by the page, and prints the final state of the cluster and any invariant
-//! violations.
+//! Replays a record (list of actions) saved by the page, and prints the final state of the cluster and any
+//! invariant violations.
 //!
 //! ```sh
 //! cargo run --example replay < raftglass-run.txt

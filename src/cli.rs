@@ -4,15 +4,16 @@
 //! tests, searches for runs that violate a safety property, draws animated pictures and serves the page. For
 //! teachers, it generates exams, verifies students' result codes and builds packages for learning platforms.
 //!
-//! The native binary (`terminal.rs`) and the npm package (`npm.rs`, with `www/api/cli.js`) share this code,
-//! and do their I/O through a [`Host`].
+//! The native binary (`native_host.rs`) and the npm package (`npm.rs`, with `www/api/cli.js`) share this
+//! code, and do their I/O through a [`Host`].
 
 mod arguments;
+mod error_formatting;
 mod exam;
 mod host;
+mod http_settings;
 mod lab;
 mod lesson_names;
-mod messages;
 mod outcome;
 mod picture;
 mod result;
@@ -20,21 +21,20 @@ mod run_script;
 #[cfg(any(feature = "api", feature = "serve"))]
 mod scorm;
 mod search;
-mod site;
 mod trace;
 
+#[cfg(not(target_arch = "wasm32"))]
+mod native_host;
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
 mod npm;
 #[cfg(all(not(target_arch = "wasm32"), feature = "serve"))]
 mod server;
-#[cfg(not(target_arch = "wasm32"))]
-mod terminal;
 
 pub use host::{Host, MAX_SCRIPT_BYTES, ReadError};
-pub use outcome::Outcome;
-pub use site::{file_of, headers, ports, trace_fragment, trace_headers};
+pub use http_settings::{file_of, headers, ports, trace_fragment, trace_headers};
 #[cfg(not(target_arch = "wasm32"))]
-pub use terminal::main;
+pub use native_host::main;
+pub use outcome::Outcome;
 
 use arguments::Subcommand;
 use raftglass_text::cli as text;

@@ -10,8 +10,8 @@ use raftglass_script::script::Script;
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// Verifies a result code for the built-in lesson or challenge `name`. Returns `None` if there is none of
-/// that name.
+/// Verifies a student's result code for the built-in lesson or challenge `name`, and returns the score.
+/// Returns `None` if there is none of that name.
 ///
 /// # Errors
 /// Returns [`Uncheckable`] if the code is damaged or belongs to another script.

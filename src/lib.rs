@@ -103,7 +103,7 @@ pub use {
 #[doc(inline)]
 pub use {raftglass_lab as lab, raftglass_sim as sim};
 
-/// Runs the examples in the package's README as doctests.
+/// Placeholder type that runs the examples in the package's README as doctests.
 #[cfg(all(doctest, feature = "simulator"))]
 #[doc = include_str!("../docs/crate.md")]
 pub struct ReadmeDoctests;

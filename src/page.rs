@@ -16,12 +16,12 @@
 
 mod app;
 pub(crate) mod browser;
-mod command_line;
+mod command_input;
 mod controls;
 mod debug_dialog;
 mod dialogs;
-mod dock;
 mod dock_sizes;
+mod dock_tabs;
 mod dom;
 mod empty_state;
 mod header;

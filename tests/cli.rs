@@ -1,11 +1,11 @@
 //! Tests of the `raftglass` binary.
-
+//!
 //! `tests/api/command.test.mjs` runs the same cases against the npm package's CLI.
 
+mod cargo_packages;
 mod cases;
 mod exam;
 mod grading;
 mod harness;
 mod lab;
-mod package;
 mod script_files;

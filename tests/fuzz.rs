@@ -8,17 +8,17 @@
 //! command that reruns it. `./dev fuzz` runs a target under coverage-guided libFuzzer.
 
 mod disk;
+mod disk_files;
 mod engine;
-mod files;
 mod frames;
 mod invariants;
 mod links;
-mod messages;
+mod message_generators;
 mod mutation;
 mod node;
 mod runs;
 mod scripts;
 mod server;
-mod texts;
 mod traces;
+mod user_input;
 mod wire;

@@ -11,12 +11,12 @@ mod invalid_connections;
 mod load;
 mod lost_disks;
 mod process;
+mod protocol_helpers;
 #[path = "../crates/node/tests/node/proxy.rs"]
 mod proxy;
 #[path = "released/server.rs"]
 mod released;
 mod startup;
 mod waiting;
-mod wire;
 
 use raftglass::lab::linearizability;

@@ -6,7 +6,7 @@
 mod links;
 mod web_browser;
 mod web_links;
-mod web_platform;
+mod web_required_apis;
 mod web_scripts;
 mod web_ui;
 

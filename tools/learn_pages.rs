@@ -65,14 +65,14 @@ fn section(name: &str, title: &str, pages: impl Iterator<Item = Fallible<Value>>
     Ok(json!({ "name": name, "title": title, "pages": pages.collect::<Fallible<Vec<Value>>>()? }))
 }
 
-fn lesson_page(lesson_page: &Lesson, folder: &Path) -> Fallible<Value> {
-    let script = read_script(&format!("www/{}", lessons::address_of(lesson_page.name)))?;
+fn lesson_page(lesson: &Lesson, folder: &Path) -> Fallible<Value> {
+    let script = read_script(&format!("www/{}", lessons::address_of(lesson.name)))?;
     Ok(json!({
-        "picture": draw(&script, lesson_page.title.say(), folder, &format!("lessons/{}", lesson_page.name))?,
-        "name": lesson_page.name,
-        "title": lesson_page.title.say(),
-        "about": lesson_page.about.say(),
-        "minutes": lesson_page.minutes,
+        "picture": draw(&script, lesson.title.say(), folder, &format!("lessons/{}", lesson.name))?,
+        "name": lesson.name,
+        "title": lesson.title.say(),
+        "about": lesson.about.say(),
+        "minutes": lesson.minutes,
         "steps": steps(&script)?,
     }))
 }
@@ -96,24 +96,22 @@ fn challenge_page(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
     }))
 }
 
-fn rule_page(rule_page: &Rule, folder: &Path) -> Fallible<Value> {
-    let (_, name) = RULE_SCRIPTS
-        .iter()
-        .find(|(setting, _)| *setting == rule_page.setting)
-        .ok_or("a run without the rule")?;
+fn rule_page(rule: &Rule, folder: &Path) -> Fallible<Value> {
+    let (_, name) =
+        RULE_SCRIPTS.iter().find(|(setting, _)| *setting == rule.setting).ok_or("a run without the rule")?;
     let source = format!("tests/scripts/{name}.raft");
     let script = read_script(&source)?;
     // The script's title names the violation after a colon.
     let (_, violation) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;
-    let path = format!("rules/{}", rule_page.setting);
-    let picture = draw(&script, rule_page.sentence.say(), folder, &path)?;
+    let path = format!("rules/{}", rule.setting);
+    let picture = draw(&script, rule.sentence.say(), folder, &path)?;
     fs::copy(source, folder.join(format!("{path}.raft")))?;
     Ok(json!({
-        "name": rule_page.setting,
-        "title": rule_page.sentence.say().trim_end_matches('.'),
+        "name": rule.setting,
+        "title": rule.sentence.say().trim_end_matches('.'),
         "about": format!("Without this rule, {violation}."),
         "picture": picture,
-        "paper": citations(rule_page.section()),
+        "paper": citations(rule.section()),
         "steps": steps(&script)?,
     }))
 }

@@ -9,7 +9,7 @@ CARGO_MUTANTS_VERSION=27.1.0
 MUTANTS_FLOOR=95
 # What the quick tests miss goes through all of the core's tests and the lab's. The model checker takes minutes, and
 # finds nothing that these do not.
-SLOW=(--skip=combinations:: --skip=liveness:: --skip=partitions:: --skip=schedules:: --skip=trouble::)
+SLOW=(--skip=combinations:: --skip=liveness:: --skip=partitions:: --skip=schedules:: --skip=random_faults::)
 QUICK_TESTS=(--test=algorithm -- bugs:: paper:: raft:: --skip=model:: "${SLOW[@]}")
 ALL_TESTS=(--package=raftglass-lab --lib --test=algorithm --test=lab -- --skip=model:: --skip=linearizability::)
 ACCOUNT=(caught quickly_missed missed timeout unviable)

@@ -8,17 +8,17 @@ mod arguments;
 #[cfg(not(target_arch = "wasm32"))]
 mod client;
 #[cfg(not(target_arch = "wasm32"))]
-mod copy;
-#[cfg(not(target_arch = "wasm32"))]
-mod program;
+mod copy_subcommand;
 #[cfg(not(target_arch = "wasm32"))]
 mod store;
+#[cfg(not(target_arch = "wasm32"))]
+mod subcommands;
 #[cfg(not(target_arch = "wasm32"))]
 mod trace;
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    program::run(std::env::args_os().skip(1))
+    subcommands::run(std::env::args_os().skip(1))
 }
 
 /// Does nothing: browsers have neither files nor sockets.

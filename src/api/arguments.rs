@@ -21,7 +21,8 @@ extern "C" {
     fn warn(text: &str);
 }
 
-/// Converts a duration in milliseconds of virtual time, up to `MAX_DURATION_MILLIS`.
+/// Converts a JavaScript duration in milliseconds of virtual time. Fails unless it is a number from 0 to one
+/// hour.
 pub(super) fn duration(value: &JsValue) -> Result<Micros, JsValue> {
     let millis = value.as_f64().ok_or_else(|| wrong_type("duration must be a number of milliseconds"))?;
     if (0.0..=MAX_DURATION_MILLIS).contains(&millis) {
@@ -33,7 +34,7 @@ pub(super) fn duration(value: &JsValue) -> Result<Micros, JsValue> {
     }
 }
 
-/// Converts a point in virtual time, given in milliseconds.
+/// Converts a point in virtual time from a JavaScript number of milliseconds. Fails for any other value.
 pub(super) fn time(value: &JsValue) -> Result<Micros, JsValue> {
     let millis = value.as_f64().ok_or_else(|| wrong_type("time must be a number of milliseconds"))?;
     // Beyond this limit, an `f64` cannot represent every microsecond exactly.
@@ -44,7 +45,7 @@ pub(super) fn time(value: &JsValue) -> Result<Micros, JsValue> {
     }
 }
 
-/// Converts the number of runs to search. Returns `None` for `undefined` or `null`.
+/// Converts the number of runs to search, a positive integer. Returns `None` for `undefined` or `null`.
 pub(super) fn runs(value: &JsValue) -> Result<Option<u64>, JsValue> {
     if value.is_undefined() || value.is_null() {
         return Ok(None);
@@ -158,7 +159,8 @@ fn is_plain(value: &JsValue) -> Result<bool, JsValue> {
     Ok(class.is_null() || Reflect::get_prototype_of(&class)?.is_null())
 }
 
-/// Converts an options object, or `undefined`, to the setup of a cluster.
+/// Converts a JavaScript options object such as `{ servers: 3 }`, or `undefined`, to the settings of a
+/// simulated cluster.
 pub(super) fn setup(value: &JsValue) -> Result<Setup, JsValue> {
     let mut options = Vec::new();
     if !value.is_undefined() {

@@ -28,11 +28,12 @@ use wasm_bindgen::prelude::*;
 pub struct Cluster {
     run: RefCell<Run>,
     listeners: Rc<Listeners>,
-    /// Whether a call that advances time is in progress.
+    /// Whether a call that advances virtual time is in progress. Prevents listeners from starting another
+    /// one.
     advancing: Cell<bool>,
 }
 
-/// Guard that clears the `advancing` flag when dropped.
+/// Guard that clears a cluster's `advancing` flag when dropped, at the end of a call that advances time.
 struct AdvanceGuard<'a>(&'a Cell<bool>);
 
 impl Drop for AdvanceGuard<'_> {
@@ -53,7 +54,7 @@ pub fn read_trace(source: &JsValue) -> Result<JsValue, JsValue> {
 }
 
 /// Verifies a student's result code against a lesson or challenge, given as a script or by name. Returns
-/// `{ points, of, actions }`.
+/// `{ points, of, actions }`: the score, its maximum, and the number of actions that solved a challenge.
 ///
 /// # Errors
 /// Throws a `ScriptError` if the script is invalid, and a `ResultError` if the code is damaged or belongs to
@@ -77,8 +78,8 @@ pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
     to_js(&ResultView::from(reached))
 }
 
-/// Searches `runs` runs (default: 1,000) of a cluster with `options` for a safety violation. If `question` is
-/// given, evaluates it in each run instead.
+/// Searches `runs` random runs (default: 1,000) of a cluster with `options` for a safety violation. If
+/// `question` (script lines) is given, counts the runs in which its lines succeed instead.
 ///
 /// # Errors
 /// Throws a `TypeError` or `RangeError` for invalid options, and a `ScriptError` for an invalid question.
@@ -208,7 +209,8 @@ impl Cluster {
         to_js(&view)
     }
 
-    /// Returns the digest of the cluster: 16 hexadecimal digits, identical on every machine for the same run.
+    /// Returns the digest (hash) of the cluster's state: 16 hexadecimal digits, identical on every machine
+    /// for the same run.
     ///
     /// # Errors
     /// Never fails in practice.
@@ -241,7 +243,8 @@ impl Cluster {
         Ok(millis(self.borrow()?.world().now()))
     }
 
-    /// Sets the `advancing` flag until the returned guard is dropped. Fails if it is already set.
+    /// Marks the cluster as advancing time until the returned guard is dropped. Fails if it already is, as in
+    /// a call from a listener.
     fn begin_advance(&self) -> Result<AdvanceGuard<'_>, JsValue> {
         if self.advancing.replace(true) {
             return Err(cluster_error(

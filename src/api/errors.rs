@@ -8,7 +8,7 @@ use raftglass_run::share::ShareError;
 use raftglass_script::script::{Failure, FoundText, Script, ScriptError, WhyFailed};
 use wasm_bindgen::JsValue;
 
-/// Sets a property. This cannot fail on the objects that this module creates.
+/// Sets a property of a JavaScript object. This cannot fail on the objects that this module creates.
 fn set(target: &JsValue, name: &str, value: impl Into<JsValue>) {
     let _ = Reflect::set(target, &name.into(), &value.into());
 }
@@ -19,12 +19,12 @@ fn error(name: &str, message: &str) -> JsValue {
     error.into()
 }
 
-/// Creates a `TypeError`.
+/// Creates a JavaScript `TypeError`.
 pub(super) fn wrong_type(message: &str) -> JsValue {
     TypeError::new(message).into()
 }
 
-/// Creates a `RangeError`.
+/// Creates a JavaScript `RangeError`.
 pub(super) fn out_of_range(message: &str) -> JsValue {
     RangeError::new(message).into()
 }
@@ -39,7 +39,7 @@ pub(super) fn trace_error(message: &str) -> JsValue {
     error("TraceError", message)
 }
 
-/// Creates a `ResultError`, for a result code that cannot be verified.
+/// Creates a `ResultError`, for a student's result code that cannot be verified.
 pub(super) fn result_error(message: &str) -> JsValue {
     error("ResultError", message)
 }
@@ -92,8 +92,8 @@ fn set_details(target: &JsValue, parse_error: &ScriptError) {
     set(target, "expected", parse_error.error.expected.to_string());
 }
 
-/// Creates a `RunError` for a script line that failed, with the properties `line`, `at`, `expected` and
-/// `found`.
+/// Creates a `RunError` for a script line that failed, with the properties `line`, `at` (virtual
+/// milliseconds), `expected` and `found`.
 pub(super) fn run_error(failure: &Failure) -> JsValue {
     let error = error("RunError", &truncate(failure.to_string()));
     set(&error, "line", to_f64(failure.line));
@@ -122,7 +122,7 @@ fn string_array(items: &[impl ToString]) -> Array {
     items.iter().map(|item| JsValue::from(item.to_string())).collect()
 }
 
-/// Converts a [`OpenError`] to a `ScriptError`, `RunError` or `OpenError` in JavaScript.
+/// Converts an [`OpenError`] to a `ScriptError`, `RunError` or `OpenError` in JavaScript.
 pub(super) fn open_error(cause: &OpenError) -> JsValue {
     match cause {
         OpenError::Share(ShareError::Script(errors)) => script_error(errors),

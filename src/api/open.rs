@@ -7,7 +7,7 @@ use raftglass_sim::{Place, SetupError};
 use raftglass_text as text;
 use std::fmt;
 
-/// Error returned by [`open`].
+/// Error for a link, saved run or script that cannot be opened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OpenError {
     /// The input is not a link, saved run or script, or it is damaged.
@@ -19,7 +19,7 @@ pub enum OpenError {
         /// First position at which the replay differed.
         other_from: Place,
     },
-    /// The setup is invalid.
+    /// The cluster settings in the script's first line are invalid.
     Setup(SetupError),
 }
 
@@ -40,7 +40,8 @@ impl fmt::Display for OpenError {
 
 impl std::error::Error for OpenError {}
 
-/// Opens a link (a URL with `#run=…`, or only that fragment), a saved run, a record or a script.
+/// Opens a link (a URL with `#run=…`, or only that fragment), a saved run, a record (list of actions) or a
+/// script.
 ///
 /// A run is replayed to its end. A script is only loaded: execute its lines with [`Run::advance_script`].
 ///
@@ -59,7 +60,7 @@ fn start_script(script: &Script) -> Result<Run, OpenError> {
     Ok(run)
 }
 
-/// Replays the active branch of a shared run, and discards the other branches.
+/// Replays the active branch of a shared run, and discards its other branches (alternative histories).
 fn replay(mut shared: SharedRun) -> Result<Run, OpenError> {
     shared.branches.truncate(1);
     if shared.events() > MAX_EVENTS_PER_CALL {

@@ -5,10 +5,10 @@ use raftglass_script::script::{LineError, Script};
 use raftglass_sim::Setup;
 use std::fmt;
 
-/// The value of an option, as passed from JavaScript.
+/// The value of a cluster option, as passed from JavaScript.
 #[derive(Clone, PartialEq, Debug)]
 pub enum OptionValue {
-    /// A boolean.
+    /// A boolean, for an option that is on or off.
     Switch(bool),
     /// Milliseconds for a duration, a probability from 0 to 1 for `loss` and `duplication`, and otherwise an
     /// integer.
@@ -30,11 +30,11 @@ pub struct BadOption {
     pub expected: String,
 }
 
-/// Settings whose value is a duration.
+/// Names of the cluster settings whose value is a duration.
 const DURATION_SETTINGS: [&str; 2] = ["heartbeat", "client-patience"];
-/// Settings whose value is a range of durations.
+/// Names of the cluster settings whose value is a range of durations.
 const RANGE_SETTINGS: [&str; 3] = ["election-timeout", "latency", "disk"];
-/// Settings whose value is a probability per message.
+/// Names of the cluster settings whose value is a probability per message.
 const PROBABILITY_SETTINGS: [&str; 2] = ["loss", "duplication"];
 /// Scale of probabilities in scripts, which are in parts per million.
 const MILLION: f64 = 1e6;

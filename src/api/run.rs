@@ -8,8 +8,8 @@ use raftglass_script::script::{
 use raftglass_sim::{Micros, Place, ReplayEnd, ReplayError, Setup, SetupError, World};
 use std::fmt;
 
-/// Maximum number of events in one call, so that every call terminates. An idle cluster needs several hours
-/// for this many.
+/// Maximum number of simulated events in one call from JavaScript, so that every call terminates. An idle
+/// cluster needs several hours for this many.
 pub const MAX_EVENTS_PER_CALL: u64 = 5_000_000;
 
 /// A simulated cluster, with the script lines being executed and the events not yet reported.
@@ -19,7 +19,8 @@ pub struct Run {
     runner: Runner,
     watch: Watch,
     lines: Vec<Line>,
-    /// Failure caused by an invalid setup line, to be returned by the next call of [`Run::advance_script`].
+    /// Failure caused by invalid cluster settings in a script, to be returned by the next call of
+    /// [`Run::advance_script`].
     setup_failure: Option<Failure>,
 }
 
@@ -74,7 +75,8 @@ impl Run {
 
     /// Parses script lines for [`Run::advance_script`] to execute, in place of any pending lines.
     ///
-    /// A setup line creates a new cluster. It is allowed only before the first event or action.
+    /// A setup line (`raftglass servers=3`) creates a new cluster. It is allowed only before the first event
+    /// or action.
     ///
     /// # Errors
     /// Returns the first error of each invalid line.
@@ -112,7 +114,7 @@ impl Run {
         result
     }
 
-    /// Returns the number of expectations among the executed lines of the loaded script.
+    /// Returns the number of `expect` lines of the loaded script that have been executed, and so were met.
     #[must_use]
     pub fn expectations(&self) -> usize {
         let is_expectation = |line: &&Line| matches!(line, Line::Step { step: Step::Expect(_), .. });
@@ -132,7 +134,7 @@ impl Run {
         self.watch.take(&self.world)
     }
 
-    /// Discards the events that have not been taken yet.
+    /// Discards the events that [`Run::take_events`] would return next.
     pub fn skip_events(&mut self) {
         self.watch.skip(&self.world);
     }
@@ -181,7 +183,8 @@ impl Run {
     }
 }
 
-/// Returns the error for a setup line that follows an event or action. `line` is 0-based.
+/// Returns the error for a script line with cluster settings that follows an event or action. `line` is
+/// 0-based.
 fn late_setup_error(line: usize) -> ScriptError {
     let error = LineError {
         column: 1,
@@ -191,12 +194,12 @@ fn late_setup_error(line: usize) -> ScriptError {
     ScriptError { line: line + 1, error }
 }
 
-/// Error returned by [`Run::go_back`].
+/// Error for a run that cannot be rewound, returned by [`Run::go_back`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RewindError {
     /// The requested time is in the future.
     NotYet,
-    /// The record cannot be replayed.
+    /// The run's recorded actions cannot be replayed.
     Replay(ReplayError),
 }
 

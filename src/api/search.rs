@@ -46,7 +46,7 @@ pub fn search(setup: Setup, runs: u64) -> Result<SearchView, SetupError> {
     }
 }
 
-/// Result of evaluating a question in many runs.
+/// Result of evaluating a yes-or-no question, given as script lines, in many random runs.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct AnswersView {
     /// Number of runs evaluated.
@@ -61,7 +61,7 @@ pub struct AnswersView {
     pub csv: String,
 }
 
-/// The runs that gave the same answer to a question.
+/// The random runs that gave the same answer to a yes-or-no question.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct AnswerView {
     /// Number of such runs.
@@ -72,7 +72,7 @@ pub struct AnswerView {
     pub script: Option<String>,
 }
 
-/// Evaluates `question` in `runs` runs, starting at the seed of its setup.
+/// Evaluates a yes-or-no `question` in `runs` random runs, starting at the seed of its cluster settings.
 ///
 /// # Errors
 /// Returns an error if the setup is invalid.

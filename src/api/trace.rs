@@ -19,7 +19,7 @@ pub struct TraceView {
     pub tests: Vec<TestView>,
     /// Number of incomplete trace lines, which were skipped.
     pub torn: usize,
-    /// Number of lines that are not trace lines.
+    /// Number of lines in the file that are not trace events, such as other output of the test.
     pub other_lines: usize,
 }
 
@@ -33,13 +33,13 @@ pub struct TestView {
     pub failed: Option<bool>,
     /// All events, in file order.
     pub events: Vec<EventView>,
-    /// The first error found in the test.
+    /// The first error found in the test, or `None` if there is none.
     pub first: Option<FaultView>,
     /// Number of replies whose correctness cannot be determined.
     pub unsure: usize,
     /// Number of replies that were checked.
     pub judged: usize,
-    /// The reason why the test was not checked, if it was not.
+    /// The reason why the check of this test is inconclusive, or `None` if it is conclusive.
     pub not_judged: Option<String>,
     /// Number of RPCs that are missing from the trace.
     pub missing: u64,
@@ -53,7 +53,7 @@ pub struct FaultView {
     pub event: usize,
     /// Line number in the file, starting at 1.
     pub line: usize,
-    /// Kind of error: `reply`, `request`, `apply` or `liveness`.
+    /// Kind of error: a wrong `reply`, `request` or `apply`, or a lack of progress (`liveness`).
     pub kind: &'static str,
     /// The relevant section of the paper.
     pub section: &'static str,
@@ -74,7 +74,8 @@ pub struct EventView {
     /// Kind and details of the event.
     #[serde(flatten)]
     pub what: EventKindView,
-    /// The verdict: `right`, `unsure`, `wrong` or `follows`, or `None` if there is nothing to check.
+    /// The verdict: `right`, `unsure`, `wrong`, or `follows` (wrong, perhaps because of an earlier error).
+    /// `None` if there is nothing to check.
     pub verdict: Option<&'static str>,
     /// The error in this event, if any.
     pub fault: Option<FaultView>,
@@ -137,11 +138,11 @@ pub enum EventKindView {
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReplyView {
-    /// The message that the network lost, if any: `request` or `reply`.
+    /// The message that the network lost: `request` or `reply`, or `None` if neither.
     pub lost: Option<&'static str>,
     /// Term of the reply, or `None` if this line has no reply.
     pub term: Option<u64>,
-    /// The reply's `voteGranted` or `success` field.
+    /// The reply's `voteGranted` or `success` field, or `None` if this line has no reply.
     pub agreed: Option<bool>,
 }
 
@@ -212,8 +213,8 @@ impl EventView {
     }
 }
 
-fn event_kind_view(trace: &Trace, event_kind_view: &EventKind) -> (Option<ServerId>, EventKindView) {
-    match event_kind_view {
+fn event_kind_view(trace: &Trace, kind: &EventKind) -> (Option<ServerId>, EventKindView) {
+    match kind {
         EventKind::Call(call) => call_view(trace, call),
         EventKind::Start(server) => (Some(*server), EventKindView::Start {}),
         EventKind::Crash(server) => (Some(*server), EventKindView::Crash {}),

@@ -25,10 +25,10 @@ pub(super) enum Subcommand {
     Serve(Option<u16>),
 }
 
-/// Arguments of `raftglass result`.
+/// Arguments of `raftglass result`, which verifies students' result codes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ResultArgs {
-    /// Name or file of the lesson or challenge that the codes belong to.
+    /// Name or file of the lesson or challenge that the students' result codes belong to.
     pub(super) target: String,
     /// One or more result codes, or the name of a CSV file that contains them.
     pub(super) codes: Vec<String>,
@@ -36,7 +36,7 @@ pub(super) struct ResultArgs {
     pub(super) output: Option<String>,
 }
 
-/// Arguments of `raftglass scorm`.
+/// Arguments of `raftglass scorm`, which packages a lesson for a learning platform.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ScormArgs {
     /// Name or file of the lesson or challenge to package.

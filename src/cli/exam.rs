@@ -1,16 +1,16 @@
 //! `raftglass exam`: generates printable exams with answer keys, and exports questions as JSON, Moodle XML or
 //! GIFT.
 
+use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES};
-use super::messages::{escape_control, read_error_message};
 use super::outcome::Outcome;
 use super::trace::parse_trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
-use raftglass_text::{cli as words, exams as labels, rules, solving, traces};
+use raftglass_text::{cli as words, exam_solver, exams as labels, rules, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
-/// Default number of questions about a trace.
+/// Default number of questions in an exam that is generated from a trace.
 const DEFAULT_TRACE_QUESTIONS: usize = 5;
 
 /// Arguments of `raftglass exam`.
@@ -73,7 +73,7 @@ impl ExamArgs {
                     args.trace = Some((*file).to_owned());
                 }
                 "--solve" => {
-                    let file = words.next().ok_or_else(|| solving::NO_FILE.to_string())?;
+                    let file = words.next().ok_or_else(|| exam_solver::NO_FILE.to_string())?;
                     args.solve = Some((*file).to_owned());
                 }
                 "--json" => args.format = Format::Json,
@@ -213,16 +213,20 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
             if as_json {
                 text += &(solved.json + "\n");
             } else {
-                let question = solving::question(number, &solved.question);
-                let mut lines = vec![solving::answer(&solved.answer), solving::reason(&solved.reason)];
-                lines.extend(solved.wrong.as_deref().map(solving::wrong));
+                let question = exam_solver::question(number, &solved.question);
+                let mut lines =
+                    vec![exam_solver::answer(&solved.answer), exam_solver::reason(&solved.reason)];
+                lines.extend(solved.wrong.as_deref().map(exam_solver::wrong));
                 text += &(escape_control(&question) + "\n");
                 text.extend(lines.iter().map(|line| format!("  {}\n", escape_control(line))));
             }
             if solved.wrong.is_some() { Outcome::Failed } else { Outcome::Passed }
         }
         Err(error) => {
-            host.complain(&escape_control(&format!("{file}: {}: {error}", solving::question(number, ""))));
+            host.complain(&escape_control(&format!(
+                "{file}: {}: {error}",
+                exam_solver::question(number, "")
+            )));
             Outcome::Mistaken
         }
     });

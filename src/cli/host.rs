@@ -33,8 +33,8 @@ pub trait Host {
     /// Replaces the progress line, if the output is a terminal. An empty text clears it.
     fn progress(&mut self, _text: &str) {}
 
-    /// Returns the name and contents of each file of the page, or `None` if the program was built without the
-    /// page.
+    /// Returns the name and contents of each file of the web page, or `None` if the program was built without
+    /// the page.
     fn site(&mut self) -> Option<Vec<(String, Vec<u8>)>> {
         None
     }
@@ -74,10 +74,10 @@ pub enum ReadError {
     Missing,
     /// The path is a directory.
     Folder,
-    /// Permission was denied.
+    /// Permission to read the file was denied.
     Forbidden,
     /// The file exceeds the size limit.
     TooLong,
-    /// Any other error, with the operating system's message.
+    /// Any other read error, with the operating system's message.
     Refused(String),
 }

@@ -22,23 +22,23 @@ use raftglass_lab::{ALL, Part, Test};
 use raftglass_text::{cli, lab as words};
 use skeleton::Skeleton;
 
-/// A parsed `raftglass lab` command.
+/// A parsed `raftglass lab` command, which tests a user's own Raft.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum LabCommand {
-    /// List all tests.
+    /// List the lab's tests (`--list`).
     List,
-    /// Write a skeleton program.
+    /// Write a starter program for the user's own Raft (`--new`).
     New(Skeleton),
-    /// Run tests.
+    /// Run the lab's tests against the user's program.
     Test(Box<TestArgs>),
 }
 
 /// Arguments for running the lab's tests.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct TestArgs {
-    /// Indices of the selected tests in [`PROGRESS_MAX`], in ascending order.
+    /// Indices of the selected tests in [`ALL`], the list of the lab's tests, in ascending order.
     tests: Vec<usize>,
-    /// The first seed and the number of seeds.
+    /// The first random seed and the number of consecutive seeds with which each test runs.
     seeds: (u64, u64),
     /// Whether to print the results as JSON.
     json: bool,
@@ -114,7 +114,8 @@ impl LabCommand {
     }
 }
 
-/// Returns the indices of the tests that `word` selects: one test by its name, or all tests of a part.
+/// Returns the indices of the lab's tests that `word` selects: one test by its name, or a group such as
+/// `elections` or `3a`. Empty if it matches none.
 fn select_tests(word: &str) -> Vec<usize> {
     let normalize = |word: &str| -> String {
         word.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()

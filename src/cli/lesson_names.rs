@@ -1,7 +1,7 @@
 //! Handles the names of built-in lessons and challenges on the command line.
 
+use super::error_formatting::read_error_message;
 use super::host::{MAX_SCRIPT_BYTES, ReadError};
-use super::messages::read_error_message;
 use raftglass_text::cli as words;
 use raftglass_text::{challenges, lessons};
 
@@ -11,8 +11,8 @@ pub(super) fn strip_kind_prefix(target: &str) -> &str {
     target.strip_prefix("lesson=").or_else(|| target.strip_prefix("challenge=")).unwrap_or(target)
 }
 
-/// Returns the error lines for a target that cannot be read. If it looks like a name rather than a path,
-/// lists the valid names.
+/// Returns the error lines for a lesson name or script file `target` that cannot be read. If it looks like a
+/// name rather than a path, lists the valid names.
 pub(super) fn not_found_message(target: &str, error: &ReadError) -> Vec<String> {
     let is_name = !target.contains(['.', '/', '\\']);
     if *error != ReadError::Missing || !is_name {

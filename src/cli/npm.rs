@@ -1,8 +1,8 @@
 //! Bindings for the CLI of the npm package, whose host is `www/api/cli.js`.
 
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
+use super::http_settings;
 use super::outcome::Outcome;
-use super::site;
 use js_sys::{Array, Uint8Array};
 use raftglass_text::{self as text, Language};
 use raftglass_trace::MAX_TRACE_BYTES;
@@ -39,7 +39,8 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn serve(this: &NodeHost, port: Option<u16>) -> bool;
 
-    /// Starts serving the page and a trace, and opens the page's URL with `fragment` appended.
+    /// Starts serving the page and a trace, and opens the page's URL with `fragment` appended. `grows`
+    /// rereads the file as it grows. Returns `false` if the package has no page.
     #[wasm_bindgen(method, structural)]
     fn show(this: &NodeHost, file: &str, trace: &[u8], grows: bool, fragment: &str) -> bool;
 }
@@ -95,7 +96,7 @@ impl Host for &NodeHost {
     }
 
     fn show(&mut self, file: &str, trace: Vec<u8>, grows: bool) -> Option<Outcome> {
-        let fragment = site::trace_fragment(file, grows);
+        let fragment = http_settings::trace_fragment(file, grows);
         NodeHost::show(self, file, &trace, grows, &fragment).then_some(Outcome::Passed)
     }
 }
@@ -108,40 +109,41 @@ pub fn run_command(arguments: Vec<String>, locale: &str, host: &NodeHost) -> u8 
     super::run(&arguments, &mut &*host).status()
 }
 
-/// Returns the largest file size that any subcommand accepts. The host needs it to read standard input before
-/// the subcommand is known.
+/// Returns the largest file size that any subcommand accepts, in bytes. The host needs it to read standard
+/// input before the subcommand is known.
 #[wasm_bindgen(js_name = longestFile)]
 #[must_use]
 pub fn longest_file() -> usize {
     MAX_SCRIPT_BYTES.max(MAX_TRACE_BYTES)
 }
 
-/// Returns the ports to try; see [`site::ports`].
+/// Returns the ports on which to try serving the page, in order: only `asked`, or else 8080 to 8099 and
+/// finally 0 (any free port).
 #[wasm_bindgen(js_name = portsFor)]
 #[must_use]
 pub fn ports_for(asked: Option<u16>) -> Vec<u16> {
-    site::ports(asked)
+    http_settings::ports(asked)
 }
 
-/// Returns the file for an HTTP request target; see [`site::file_of`].
+/// Returns the name of the page's file for an HTTP request target, such as `index.html` for `/`.
 #[wasm_bindgen(js_name = fileOf)]
 #[must_use]
 pub fn file_of(target: &str) -> String {
-    site::file_of(target)
+    http_settings::file_of(target)
 }
 
-/// Returns [`site::headers`] as a flat list of alternating names and values.
+/// Returns the HTTP response headers for a file of the page, as a flat list of alternating names and values.
 #[wasm_bindgen(js_name = headersOf)]
 #[must_use]
 pub fn headers_of(file: &str) -> Vec<String> {
-    flatten_headers(&site::headers(file))
+    flatten_headers(&http_settings::headers(file))
 }
 
-/// Returns [`site::trace_headers`] as a flat list of alternating names and values.
+/// Returns the HTTP response headers for a served trace, as a flat list of alternating names and values.
 #[wasm_bindgen(js_name = traceHeaders)]
 #[must_use]
 pub fn trace_headers() -> Vec<String> {
-    flatten_headers(&site::trace_headers())
+    flatten_headers(&http_settings::trace_headers())
 }
 
 fn flatten_headers(headers: &[(&str, &str)]) -> Vec<String> {
@@ -169,7 +171,8 @@ pub fn output_lost(why: &str) -> String {
     text::cli::output_lost(why)
 }
 
-/// Returns the error message for a port on which the page cannot be served.
+/// Returns the error message for a port on which the page cannot be served: it is in use if `taken` is set,
+/// and otherwise `why` is the system's error.
 #[wasm_bindgen(js_name = notServed)]
 #[must_use]
 pub fn not_served(port: u16, taken: bool, why: &str) -> String {

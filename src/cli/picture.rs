@@ -1,7 +1,7 @@
 //! `raftglass picture`: draws part of a run as an animated SVG.
 
+use super::error_formatting::escape_control;
 use super::host::Host;
-use super::messages::escape_control;
 use super::outcome::Outcome;
 use super::run_script;
 use raftglass_embed::Speed;
@@ -21,7 +21,7 @@ pub(super) struct PictureArgs {
     to: Option<Micros>,
     speed: Speed,
     title: Option<String>,
-    /// Output file. `-` is standard output.
+    /// Output file, where `-` is standard output. Default: the input's name with the extension `.svg`.
     output: Option<String>,
 }
 
@@ -103,7 +103,8 @@ impl PictureArgs {
         Ok(world)
     }
 
-    /// Draws the run that led to `end`, and extends it if the picture ends later.
+    /// Draws an animated SVG of the run that led to the cluster state `end`, and extends the run if the
+    /// picture ends later.
     fn draw(&self, mut end: World) -> Result<Picture, String> {
         let (from, to, speed) = (self.from, self.to.unwrap_or(end.now()), self.speed);
         let clip = Clip { from, to, speed, title: self.title.clone() };
@@ -144,7 +145,7 @@ impl PictureArgs {
     }
 }
 
-/// Replays the active branch of a saved run.
+/// Replays the active branch of a saved run, and returns the simulated cluster at its end.
 fn replay(mut shared: SharedRun) -> Result<World, ShareError> {
     shared.branches.truncate(1);
     let reopened = Reopening::new(shared)?.finish()?;

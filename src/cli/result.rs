@@ -9,15 +9,15 @@ mod grading;
 mod table;
 
 use super::arguments::ResultArgs;
+use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
-use super::messages::{escape_control, read_error_message};
 use super::outcome::Outcome;
 use grading::Assignment;
 use raftglass_run::result_code::is_code;
 use raftglass_text::{self as text, cli as words};
 use table::Table;
 
-/// Verifies each code and prints its score. Returns the worst outcome.
+/// Verifies each student's result code and prints its score. Returns the worst outcome.
 pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
     let assignment = match Assignment::load(&args.target, host) {
         Ok(assignment) => assignment,

@@ -1,8 +1,8 @@
 //! `raftglass run`: runs a script or replays a saved run, and reports its expectations and invariant
 //! violations.
 
+use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
-use super::messages::{escape_control, read_error_message};
 use super::outcome::Outcome;
 use raftglass_input as typed;
 use raftglass_raft::ServerId;
@@ -48,7 +48,7 @@ pub(super) fn open(file: &str, host: &mut dyn Host) -> Option<FromFile> {
     }
 }
 
-/// Checks one file and prints the results.
+/// Runs one script or saved run, checks its expectations and invariants, and prints the results.
 struct Checker<'a> {
     name: &'a str,
     only_failures: bool,
@@ -118,21 +118,21 @@ impl Checker<'_> {
         }
     }
 
-    fn check_script(&mut self, check_script: &Script) -> Outcome {
-        if !check_script.lines.iter().any(|line| matches!(line, Line::Setup(_) | Line::Step { .. })) {
+    fn check_script(&mut self, script: &Script) -> Outcome {
+        if !script.lines.iter().any(|line| matches!(line, Line::Setup(_) | Line::Step { .. })) {
             return self.report_file_error(&words::EMPTY);
         }
-        let mut world = match check_script.world() {
+        let mut world = match script.world() {
             Ok(world) => world,
-            Err(failure) => return self.report_invalid_line(check_script, &failure),
+            Err(failure) => return self.report_invalid_line(script, &failure),
         };
-        let mut runner = Runner::new(check_script);
-        let expected = count_expectations(&check_script.lines);
-        let violation_expected = check_script.lines.iter().any(expects_violation);
+        let mut runner = Runner::new(script);
+        let expected = count_expectations(&script.lines);
+        let violation_expected = script.lines.iter().any(expects_violation);
         let (mut done, mut met, mut invariants_hold) = (0, 0, true);
         loop {
             let next = runner.advance(&mut world);
-            for (number, line) in check_script.lines.iter().enumerate().take(runner.line()).skip(done) {
+            for (number, line) in script.lines.iter().enumerate().take(runner.line()).skip(done) {
                 if let Line::Step { step: Step::Expect(condition), .. } = line {
                     self.report_detail(Some(number + 1), "ok", &condition.to_string());
                     met += 1;
@@ -147,11 +147,11 @@ impl Checker<'_> {
                 }
                 Ok(true) => {}
                 Ok(false) => {
-                    let reached = self.report_goals(&check_script.lines);
+                    let reached = self.report_goals(&script.lines);
                     return self.finish(invariants_hold, None, (met + reached, expected));
                 }
                 Err(failure) if missing_server(&failure).is_some() => {
-                    return self.report_invalid_line(check_script, &failure);
+                    return self.report_invalid_line(script, &failure);
                 }
                 Err(failure) => {
                     self.report(Some(failure.line), "failed", &text::scripts::failure(&failure));
@@ -161,7 +161,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports each goal as reached, once the script has finished, and returns the number of goals.
+    /// Reports each goal of a challenge's script as reached, once the script has finished, and returns the
+    /// number of goals.
     fn report_goals(&mut self, lines: &[Line]) -> usize {
         let goals = lines.iter().enumerate().filter_map(|(number, line)| match line {
             Line::Goal { when, .. } => Some((number + 1, when)),
@@ -189,8 +190,8 @@ impl Checker<'_> {
         violation_expected || self.reported.is_empty()
     }
 
-    /// Prints the verdict and returns the outcome. `stopped` is the line at which the script stopped early,
-    /// if it did.
+    /// Prints the verdict, with `met` of `total` expectations met, and returns the outcome. `stopped` is the
+    /// line at which the script stopped early, if it did.
     fn finish(
         &mut self,
         invariants_hold: bool,
@@ -206,7 +207,7 @@ impl Checker<'_> {
         if passed { Outcome::Passed } else { Outcome::Failed }
     }
 
-    /// Like `report`, but prints nothing with `--quiet`.
+    /// Prints a result line for the file, `FILE:LINE: VERDICT: MESSAGE`, unless `--quiet` was given.
     fn report_detail(&mut self, line: Option<usize>, verdict: &str, message: &str) {
         if !self.only_failures {
             self.report(line, verdict, message);

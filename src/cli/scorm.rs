@@ -3,40 +3,41 @@
 //! A learning platform displays the package and receives the student's score.
 
 use super::arguments::ScormArgs;
+use super::error_formatting::escape_control;
 use super::host::Host;
 use super::lesson_names::{not_found_message, strip_kind_prefix};
-use super::messages::escape_control;
 use super::outcome::Outcome;
 use raftglass_practice::QuestionFilter;
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::challenges::{self, ChallengeCard};
+use raftglass_text::html_escaping::escaped;
 use raftglass_text::lessons::{Lesson, address_of, packed};
-use raftglass_text::markup::escaped;
-use raftglass_text::{self as text, cli as words, exams, practice, practising};
+use raftglass_text::{self as text, cli as words, exams, practice, practice_ui};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
 use std::io::Write as _;
 
-/// Template of the launch page that the platform opens.
+/// HTML template of the SCORM package's launch page, which the learning platform opens.
 const LAUNCH_PAGE: &str = include_str!("../../www/scorm/start.html");
-/// Script that communicates with the platform's SCORM API.
+/// JavaScript that communicates with the learning platform's SCORM API.
 const SCORM_SCRIPT: &str = include_str!("../../www/scorm/scorm.js");
-/// Path of a teacher's own script within the package.
+/// Path of a teacher's own script within the SCORM package.
 const CUSTOM_SCRIPT_PATH: &str = "lesson.txt";
 /// Unix time of 1980-01-01, the earliest date in a zip file. A fixed timestamp makes packages reproducible.
 const ZIP_EPOCH: i64 = 315_532_800;
 /// Deflate level, out of 10. Higher levels are slower and save little.
 const COMPRESSION_LEVEL: u8 = 6;
 
-/// Name and result kind of practice questions, as in `practice` or `practice=elected*5`.
+/// The name that selects practice questions, as in `practice` or `practice=elected*5`, and the kind in their
+/// `raft-result` events.
 const PRACTICE: &str = "practice";
-/// Result kind of a lesson.
+/// The kind in a `raft-result` event, by which the page reports a score, for a lesson.
 const LESSON: &str = "lesson";
-/// Result kind of a challenge.
+/// The kind in a `raft-result` event, by which the page reports a score, for a challenge.
 const CHALLENGE: &str = "challenge";
 
-/// Builds the package and writes it to a file.
+/// Builds the SCORM package of a lesson, challenge or practice questions, and writes it to a zip file.
 pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
     let Some(site) = host.site() else {
         host.complain(&words::NO_PAGE);
@@ -62,12 +63,12 @@ pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
 
 type File = (String, Vec<u8>);
 
-/// The content of a package: a lesson, a challenge or practice questions.
+/// The content of a SCORM package: a lesson, a challenge or practice questions.
 struct Unit {
     /// Name used for the package's file and identifier.
     name: String,
     title: String,
-    /// Kind and name of the `raft-result` events that count for this unit.
+    /// Kind and name of the page's `raft-result` events whose score is reported to the learning platform.
     result_id: (&'static str, String),
     /// Location of the script that the page opens.
     script: String,
@@ -76,7 +77,8 @@ struct Unit {
 }
 
 impl Unit {
-    /// Returns the built-in unit named `target`, or else reads the script in that file.
+    /// Loads the practice questions, built-in lesson or challenge named `target`, or else the script in that
+    /// file. The error is the lines of a message.
     fn load(target: &str, site: &[File], host: &mut dyn Host) -> Result<Unit, Vec<String>> {
         if let Some(filter) =
             target.strip_prefix(PRACTICE).filter(|rest| rest.is_empty() || rest.starts_with([':', '=']))
@@ -116,11 +118,12 @@ impl Unit {
         }
     }
 
-    /// Creates a unit of practice questions from a filter in URL syntax, with an optional kind and count.
+    /// Creates the content of a package of practice questions from a filter such as `elected*5`, with an
+    /// optional kind and count.
     fn practice(filter: &str) -> Result<Unit, String> {
         let filter: QuestionFilter = filter.parse().map_err(|error| exams::unwanted(&error))?;
         let about = filter.kind.map(|kind| practice::kind(kind).to_string());
-        let title = [practising::TITLE.to_string()].into_iter().chain(about).collect::<Vec<_>>().join(": ");
+        let title = [practice_ui::TITLE.to_string()].into_iter().chain(about).collect::<Vec<_>>().join(": ");
         let name = format!("{PRACTICE}-{filter}").replace('*', "-x").trim_end_matches('-').to_owned();
         let result_id = (PRACTICE, filter.to_string());
         Ok(Unit { name, title, result_id, script: format!("{PRACTICE}:{filter}"), scripts: Vec::new() })

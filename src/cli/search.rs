@@ -13,8 +13,8 @@ use std::thread;
 /// Arguments of `raftglass search`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct SearchArgs {
-    order: Box<SearchRequest>,
-    /// Whether to print the answers as CSV.
+    request: Box<SearchRequest>,
+    /// Whether to print the answer of each run to an `--ask` question as CSV.
     csv: bool,
 }
 
@@ -48,7 +48,7 @@ impl SearchArgs {
         }
         let script = Script::parse(&format!("raftglass {}", settings.join(" ")));
         let setup = script.map(|script| script.setup()).map_err(|errors| first_error_message(&errors))?;
-        let order = match question {
+        let request = match question {
             None => SearchRequest::whole(Goal::Breach(setup), runs.unwrap_or(search::Search::DEFAULT_RUNS)),
             Some(question) => {
                 let question =
@@ -56,15 +56,15 @@ impl SearchArgs {
                 SearchRequest::whole(Goal::Answers(question), runs.unwrap_or(Question::DEFAULT_RUNS))
             }
         };
-        Ok(SearchArgs { order: Box::new(order), csv })
+        Ok(SearchArgs { request: Box::new(request), csv })
     }
 
     /// Runs the search. Prints a violating run as a script, with its description on standard error, or prints
-    /// the answers to the question.
+    /// how many runs answer the `--ask` question with yes.
     pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
-        let outcome = match self.order.goal {
-            Goal::Breach(_) => find_violation(*self.order, host),
-            Goal::Answers(_) => ask_all(&self.order, host).map(|samples| {
+        let outcome = match self.request.goal {
+            Goal::Breach(_) => find_violation(*self.request, host),
+            Goal::Answers(_) => ask_all(&self.request, host).map(|samples| {
                 if self.csv {
                     host.say(search::csv(&samples).trim_end());
                     // The CSV is usually redirected to a file, so print the summary to standard error.
@@ -81,9 +81,9 @@ impl SearchArgs {
     }
 }
 
-fn find_violation(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
+fn find_violation(request: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
     let mut outcome = Outcome::Passed;
-    order.begin()?.finish(|progress| match progress {
+    request.begin()?.finish(|progress| match progress {
         SearchProgress::Searched(runs) => host.progress(&words::searched(runs)),
         SearchProgress::Found(runs, script) => {
             host.progress("");
@@ -102,16 +102,16 @@ fn find_violation(order: SearchRequest, host: &mut dyn Host) -> Result<Outcome, 
     Ok(outcome)
 }
 
-/// Evaluates the question on all processors, or on the current thread if there is only one.
-fn ask_all(order: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, SetupError> {
+/// Evaluates a yes-or-no question in many random runs, on all processors, and returns the answer of each run.
+fn ask_all(request: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, SetupError> {
     let workers = thread::available_parallelism().map_or(1, |processors| processors.get() as u64);
-    let share = |number| SearchRequest { share: (number, workers), ..order.clone() }.begin();
+    let share = |number| SearchRequest { share: (number, workers), ..request.clone() }.begin();
     let shares = (0..workers).map(share).collect::<Result<Vec<_>, _>>()?;
     let mut samples = Vec::new();
     let mut on_progress = |progress| {
         if let SearchProgress::Asked(more) | SearchProgress::AskedAll(more) = progress {
             samples.extend(more);
-            host.progress(&words::asked(samples.len(), order.runs));
+            host.progress(&words::asked(samples.len(), request.runs));
         }
     };
     if workers == 1 {

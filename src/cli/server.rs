@@ -1,8 +1,8 @@
 //! A minimal HTTP server for the embedded page, which listens on localhost only.
 
 use super::host::Host;
+use super::http_settings::{TRACE, file_of, headers, ports, trace_fragment, trace_headers};
 use super::outcome::Outcome;
-use super::site::{TRACE, file_of, headers, ports, trace_fragment, trace_headers};
 use raftglass_text::cli as text;
 use raftglass_trace::LARGEST;
 use std::borrow::Cow;
@@ -32,7 +32,7 @@ pub(super) struct ServedTrace {
     /// File name, as given on the command line.
     pub(super) name: String,
     pub(super) trace: Vec<u8>,
-    /// Path from which to reread the trace, if a test is still writing it.
+    /// Path from which to reread the trace if a test is still writing it, and otherwise `None`.
     pub(super) grows: Option<OsString>,
 }
 

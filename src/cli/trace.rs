@@ -1,9 +1,9 @@
 //! `raftglass check`: checks traces of other Raft implementations, and reports the first error in each test.
 
+use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, ReadError};
-use super::messages::{escape_control, read_error_message};
+use super::http_settings::TRACE;
 use super::outcome::Outcome;
-use super::site::TRACE;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
@@ -11,22 +11,22 @@ use raftglass_trace::{
 };
 
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
-pub(super) fn run(run: &CheckArgs, host: &mut dyn Host) -> Outcome {
+pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
     let mut trace_bytes = Vec::new();
-    let outcomes = run.files.iter().map(|file| {
+    let outcomes = args.files.iter().map(|file| {
         let name = if file == "-" { "<stdin>" } else { file };
         let bytes = host.read_up_to(file, MAX_TRACE_BYTES);
-        if run.open {
+        if args.open {
             trace_bytes = bytes.clone().unwrap_or_default();
         }
         // The test that writes the trace has not started yet.
-        if run.watch && (bytes == Err(ReadError::Missing) || bytes == Ok(Vec::new())) {
+        if args.watch && (bytes == Err(ReadError::Missing) || bytes == Ok(Vec::new())) {
             return Outcome::Passed;
         }
         let bytes =
             bytes.map_err(|error| read_error_message(&error, words::unreadable(Unreadable::TooLarge)));
         match bytes.and_then(|bytes| parse_trace(&bytes)) {
-            Ok(trace) => judge(name, &trace, run.json, host),
+            Ok(trace) => judge(name, &trace, args.json, host),
             Err(error) => {
                 host.complain(&escape_control(&format!("{name}: error: {error}")));
                 Outcome::Mistaken
@@ -34,10 +34,10 @@ pub(super) fn run(run: &CheckArgs, host: &mut dyn Host) -> Outcome {
         }
     });
     let outcome = outcomes.max().unwrap_or(Outcome::Passed);
-    let Some(file) = run.files.first().filter(|_| run.watch || !trace_bytes.is_empty()) else {
+    let Some(file) = args.files.first().filter(|_| args.watch || !trace_bytes.is_empty()) else {
         return outcome;
     };
-    let (name, grows) = if file == "-" { (TRACE, false) } else { (file.as_str(), run.watch) };
+    let (name, grows) = if file == "-" { (TRACE, false) } else { (file.as_str(), args.watch) };
     host.show(name, trace_bytes, grows).unwrap_or_else(|| {
         host.complain(&NO_PAGE);
         Outcome::Mistaken

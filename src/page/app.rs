@@ -1,9 +1,9 @@
 //! The root component: the state that outlives a run, such as dialogs, notices, theme and keyboard.
 
+mod lazy_loading;
 mod notices_and_dialog;
-mod orders;
+mod open_requests;
 mod update;
-mod view_loading;
 
 use super::empty_state::EmptyState;
 use super::imports::inbox::Inbox;
@@ -17,12 +17,12 @@ use super::theme::Theme;
 use super::{keyboard, languages, opening, preferences};
 use crate::page::browser::{AnimationLoop, NextFrame, PageHideListener};
 use crate::page::dom::url;
-use crate::page::message::order::{Order, OrderResult, Outcome, RunSource, Ticket};
+use crate::page::message::open_request::{OpenRequest, OpenStepResult, Outcome, RunSource, Ticket};
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::dialog;
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use gloo_events::EventListener;
-use orders::PendingOrder;
+use open_requests::PendingRequest;
 use raftglass_embed::{self as embed, Layout, Options, Speed};
 use raftglass_text::{self as text, Catalogue, Language};
 use std::cell::Cell;
@@ -36,9 +36,10 @@ pub struct App {
     options: Options,
     empty_state: EmptyState,
     run: Option<OpenRun>,
-    /// The order to open a run that is in progress, or has failed.
-    pending: Option<PendingOrder>,
-    /// The source of tickets for orders. A new ticket cancels the previous order.
+    /// The request to open a run that is in progress or has failed, if any.
+    pending: Option<PendingRequest>,
+    /// The source of cancellation tokens for requests to open a run. A new token cancels the previous
+    /// request.
     ticket: Ticket,
     inbox: Inbox,
     /// Whether the animation loop requests another frame; shared with the loop.
@@ -58,15 +59,16 @@ pub struct App {
     loading: Loading,
     /// A listener that retries loading the views on the host page's next call. Set after loading has failed.
     retry_listener: Option<EventListener>,
-    /// The value of `data-digest`.
+    /// The root element's `data-digest` attribute: the hash of the cluster's state, which browser tests read.
     digest: Option<String>,
     dialog: Option<Dialog>,
-    /// Whether the dialog's content was loaded after it opened.
+    /// Whether the dialog's content was loaded after it opened, so that it has to be reopened to get the
+    /// focus.
     dialog_needs_reopen: bool,
     /// The playback speed for the next run. Speed and layout carry over from one run to the next.
     speed: Speed,
     layout: Layout,
-    /// The source of tickets for language changes, so that only the latest choice takes effect.
+    /// The source of cancellation tokens for language changes, so that only the latest choice takes effect.
     language_ticket: Ticket,
     /// The seed that the *New run* dialog suggests.
     suggested_seed: u64,
@@ -82,11 +84,12 @@ pub enum AppMsg {
     Page(Msg),
     /// The lazily loaded views have arrived; `None` if they could not be fetched.
     ViewsLoaded(Option<Views>),
-    /// An asynchronous step of the order with this ticket has finished.
-    OrderResult(Ticket, OrderResult),
-    /// The result of polling the lock that another tab holds on the ordered run: `true` if it was released.
+    /// An asynchronous step of opening a run has finished. It is ignored if the ticket was cancelled.
+    OpenStepDone(Ticket, OpenStepResult),
+    /// The result of polling the lock that another tab holds on the requested run: `true` if it was released.
     LockPolled(Ticket, bool),
-    /// A language's catalogue has been fetched: `Some(None)` for English, `None` if the fetch failed.
+    /// A language's catalogue (its translated texts) has been fetched: `Some(None)` for English, `None` if
+    /// the fetch failed.
     Language(Ticket, Language, Option<Option<Catalogue>>),
 }
 
@@ -141,7 +144,7 @@ impl Component for App {
         if languages::preferred() != text::language() {
             app.show_notice(text::LANGUAGE_NOT_FETCHED.say());
         }
-        app.submit_order(ctx, Order::new(startup_source.unwrap_or(RunSource::Visit)));
+        app.submit_request(ctx, OpenRequest::new(startup_source.unwrap_or(RunSource::Visit)));
         if app.dialog.is_some() {
             app.load_views(ctx);
         }
@@ -150,13 +153,13 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<App>, msg: AppMsg) -> bool {
         let changed = match msg {
-            AppMsg::Page(msg) => self.react(ctx, msg),
+            AppMsg::Page(msg) => self.handle_message(ctx, msg),
             AppMsg::ViewsLoaded(views) => {
                 self.on_views_loaded(views);
                 true
             }
-            AppMsg::OrderResult(ticket, result) if ticket.is_current() => {
-                self.continue_order(ctx, result);
+            AppMsg::OpenStepDone(ticket, result) if ticket.is_current() => {
+                self.continue_request(ctx, result);
                 true
             }
             AppMsg::LockPolled(ticket, released) if ticket.is_current() => {
@@ -167,7 +170,7 @@ impl Component for App {
                 self.set_language(language, catalogue);
                 true
             }
-            AppMsg::OrderResult(..) | AppMsg::LockPolled(..) | AppMsg::Language(..) => false,
+            AppMsg::OpenStepDone(..) | AppMsg::LockPolled(..) | AppMsg::Language(..) => false,
         };
         if changed {
             self.set_digest(None);
@@ -185,9 +188,9 @@ impl Component for App {
             dialog::open(&root);
         }
         let Some(run) = &mut self.run else {
-            let problem = lazy::views().and_then(|views| (views.closed)(&self.empty_state, &self.on));
+            let problem = lazy::views().and_then(|views| (views.handle_no_run)(&self.empty_state, &self.on));
             if let (Some(problem), Some(pending)) = (problem, &mut self.pending) {
-                pending.order.options.report(Outcome::Failed(&problem));
+                pending.request.options.report(Outcome::Failed(&problem));
             }
             return;
         };
@@ -226,7 +229,7 @@ impl Component for App {
                         run.view(notices, dark, &self.options, self.loading)
                     },
                     (None, Some(pending)) => html! {
-                        <>{ self.empty_state.view(&pending.order, &self.on) }<div class="notices">{ notices }</div></>
+                        <>{ self.empty_state.view(&pending.request, &self.on) }<div class="notices">{ notices }</div></>
                     },
                     (None, None) => Html::default(),
                 } }
@@ -239,7 +242,8 @@ impl Component for App {
 }
 
 impl App {
-    /// Sets `data-digest`. It is absent while a render is pending, so a test that finds it sees all of that state.
+    /// Sets or removes the root element's `data-digest` attribute, the hash of the cluster's state. It is
+    /// absent while a render is pending, so a test that finds it sees all of that state.
     fn set_digest(&mut self, digest: Option<String>) {
         let Some(root) = self.root.cast::<Element>().filter(|_| self.digest != digest) else { return };
         match &digest {

@@ -4,17 +4,17 @@
 //! | topic | files |
 //! |---|---|
 //! | opening a stored run; importing one from a link or file | `page_session.rs`; `import.rs` |
-//! | caching the open file across a reload | `file_cache.rs` |
+//! | caching the open file across a reload | `open_file_cache.rs` |
 //! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_metadata.rs` |
 //! | ensuring that only one tab writes a run | `lock.rs` |
 //! | unload, reload, new versions; the panic hook | `lifecycle.rs`; `rescue.rs` |
 
 mod animation;
 mod code_splitting;
-mod file_cache;
 mod import;
 mod lifecycle;
 mod lock;
+mod open_file_cache;
 mod page_session;
 mod preferences;
 pub mod random;
@@ -26,10 +26,10 @@ pub mod worker;
 
 pub use animation::{AnimationLoop, NextFrame};
 pub(crate) use code_splitting::fetched_with;
-pub use file_cache::{forget_file, has_kept_file, keep_file, kept_file};
 pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
 pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
 pub use lock::{Locked, TabLock, lock};
+pub use open_file_cache::{forget_file, has_kept_file, keep_file, kept_file};
 pub use page_session::{
     Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, delete_run,
     fast_forward, last_run_of_tab, open, replace_run, runs,

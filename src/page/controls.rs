@@ -4,7 +4,7 @@ use crate::page::message::Msg;
 use crate::page::run_state::Playback;
 use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::icons;
-use crate::page::widgets::part::{Part, on_event};
+use crate::page::widgets::memoized_component::{Part, on_event};
 use raftglass_text as text;
 use raftglass_view::shell::speed_slider;
 use web_sys::HtmlInputElement;
@@ -28,7 +28,7 @@ impl Part for Controls {
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { play_pause_button("play", playback.playing, on) }
-                { icon_button("step", text::hints::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
+                { icon_button("step", text::navigation_labels::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { icon_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={speed_slider::LAST.to_string()} step="1"
                     value={speed_slider::position_of(playback.speed).to_string()}

@@ -7,7 +7,7 @@ use crate::page::message::imports::ImportMsg;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::copy_field::CopyField;
 use crate::page::widgets::dialog::dialog_header;
-use raftglass_text::{debugging as words, embedding as code};
+use raftglass_text::{debug_dialog as words, embedding as code};
 use yew::{Callback, Html, html};
 
 pub fn view(on: &Callback<Msg>) -> Html {
@@ -27,8 +27,8 @@ pub fn view(on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Returns the shell commands that record a trace of the 6.5840 lab. The hook's files are served beside the
-/// page.
+/// Returns the shell commands that record a trace of the MIT 6.5840 Raft lab. They download the recording
+/// hook, whose files are served beside the page.
 fn commands() -> String {
     let page = url::page_url();
     let folder = page.rfind('/').map_or("", |end| &page[..=end]);

@@ -8,7 +8,7 @@ use super::write_raft::WriteRaft;
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::dialog::dialog_header;
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use raftglass_embed::Layout;
 use raftglass_text as text;
 use raftglass_text::first_minute::AGAIN;
@@ -29,7 +29,7 @@ pub struct DialogProps {
     /// The new run's `select` for the number of servers, and its `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub layout: Layout,
-    /// The contents of a dialog that belongs to the run.
+    /// The pre-rendered contents of a dialog that needs the open run, such as *Share*.
     pub run_content: Html,
     pub on: Callback<Msg>,
 }

@@ -1,15 +1,16 @@
-//! Writes the docks' sizes into CSS custom properties.
+//! Writes the sizes of the docks (the panel areas beside and below the cluster) into CSS custom properties.
 
 use raftglass_embed::{Dock, Layout};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 
-/// The dock sizes that were last written to the DOM.
+/// The sizes of the two docks (panel areas) that were last written to the DOM, in CSS pixels.
 #[derive(Default)]
 pub struct DockSizes(Option<[Option<u16>; Dock::ALL.len()]>);
 
 impl DockSizes {
-    /// Writes a layout's sizes if they have changed. The style sheet clamps them to the viewport.
+    /// Writes the layout's dock sizes to the `page` element if they have changed. The style sheet clamps them
+    /// to the viewport.
     pub fn apply(&mut self, page: &Element, layout: &Layout) {
         let sizes = Dock::ALL.map(|dock| layout.size(dock));
         if self.0.replace(sizes) != Some(sizes) {

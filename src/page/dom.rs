@@ -2,9 +2,9 @@
 
 pub mod clipboard;
 pub mod clock;
-pub mod file;
+pub mod generated_file;
+pub mod key_buffer;
 pub mod key_press;
 pub mod measure;
-pub mod type_ahead;
 pub mod url;
 pub mod wheel;

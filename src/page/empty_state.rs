@@ -2,7 +2,7 @@
 
 use super::loading;
 use crate::page::browser::{RunInOtherTab, UnreadableRun};
-use crate::page::message::order::{Access, Order, RunSource};
+use crate::page::message::open_request::{Access, OpenRequest, RunSource};
 use crate::page::message::{Dialog, Msg, ScriptProblem};
 use crate::page::widgets::buttons::Button;
 use raftglass_sim::SetupError;
@@ -36,7 +36,7 @@ impl Default for EmptyState {
 }
 
 impl EmptyState {
-    pub fn view(&self, order: &Order, on: &Callback<Msg>) -> Html {
+    pub fn view(&self, request: &OpenRequest, on: &Callback<Msg>) -> Html {
         match self {
             EmptyState::Opening { done, total } if *total > 0 => html! {
                 <main class="waiting" aria-busy="true">
@@ -49,12 +49,12 @@ impl EmptyState {
                 <main class="waiting">
                     <h1>{ text::NOT_FETCHED_TITLE }</h1>
                     <p>{ fetch_error_text(*outdated) }</p>
-                    { loading::retry_button(*outdated, order.retry().into(), on) }
+                    { loading::retry_button(*outdated, request.retry().into(), on) }
                 </main>
             },
-            EmptyState::ScriptErrors(problems) => script_errors(problems, order, on),
+            EmptyState::ScriptErrors(problems) => script_errors(problems, request, on),
             EmptyState::OpenInOtherTab(_) | EmptyState::Unreadable(_) | EmptyState::InvalidSetup(_) => {
-                view_error(self, order, on)
+                view_error(self, request, on)
             }
         }
     }
@@ -94,16 +94,16 @@ fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
 }
 
 /// Renders an error with the buttons that resolve it.
-fn view_error(empty_state: &EmptyState, order: &Order, on: &Callback<Msg>) -> Html {
+fn view_error(empty_state: &EmptyState, request: &OpenRequest, on: &Callback<Msg>) -> Html {
     let Some((title, explanation)) = error_text(empty_state) else { return Html::default() };
     let (advice, buttons) = match empty_state {
         EmptyState::OpenInOtherTab(elsewhere) => {
-            let open = |access| order.with_source(RunSource::OtherTab(elsewhere.clone(), access)).into();
+            let open = |access| request.with_source(RunSource::OtherTab(elsewhere.clone(), access)).into();
             let copy = button(text::OPEN_COPY, "main", open(Access::Copy), on);
             (None, vec![copy, button(text::OPEN_VIEW, "", open(Access::View), on)])
         }
         EmptyState::Unreadable(run) => {
-            let open = order.with_source(RunSource::FromDisks(run.clone())).into();
+            let open = request.with_source(RunSource::FromDisks(run.clone())).into();
             (Some(text::UNREADABLE), vec![button(text::OPEN_DISKS, "main", open, on)])
         }
         _ => (None, Vec::new()),
@@ -123,12 +123,12 @@ fn view_error(empty_state: &EmptyState, order: &Order, on: &Callback<Msg>) -> Ht
 /// Maximum number of script errors that are listed.
 const MAX_LISTED_ERRORS: usize = 10;
 
-fn script_errors(problems: &[ScriptProblem], order: &Order, on: &Callback<Msg>) -> Html {
+fn script_errors(problems: &[ScriptProblem], request: &OpenRequest, on: &Callback<Msg>) -> Html {
     html! {
         <main class="waiting">
             <h1>{ text::scripts::UNSCRIPTED }</h1>
             <ul class="wrong">{ for problems.iter().take(MAX_LISTED_ERRORS).map(|problem| html! { <li>{ &problem.message }</li> }) }</ul>
-            <p class="choices">{ button(text::TRY_AGAIN, "main", order.retry().into(), on) }{ new_run_button(on) }</p>
+            <p class="choices">{ button(text::TRY_AGAIN, "main", request.retry().into(), on) }{ new_run_button(on) }</p>
         </main>
     }
 }

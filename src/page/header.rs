@@ -5,7 +5,7 @@ use super::languages;
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::buttons::{Button, icon_button};
 use crate::page::widgets::icons;
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use raftglass_text::first_minute::SKIP;
 use raftglass_text::{self as text, Label};
 use raftglass_view::kit::leadership::Leadership;

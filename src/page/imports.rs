@@ -1,16 +1,16 @@
 //! Imports runs and traces from links in the URL and from files.
 
-mod history;
+mod browser_history;
 mod http_traces;
 pub mod inbox;
-mod notes_view;
+mod log_output_view;
 mod trace_view;
 pub mod traces;
 
 use crate::page::browser;
 use crate::page::message::Msg;
 use crate::page::message::imports::ImportMsg;
-use crate::page::message::order::RunSource;
+use crate::page::message::open_request::RunSource;
 use raftglass_run::share::names_run;
 use raftglass_text::Label;
 use web_sys::{HtmlInputElement, window};
@@ -21,8 +21,8 @@ pub fn run_fragment() -> Option<String> {
     window()?.location().hash().ok().filter(|fragment| names_run(fragment))
 }
 
-/// Returns the source of a file that was dropped before the application started, or else of a link in the
-/// URL.
+/// Returns what to open at startup: a file that was dropped before the application started, or else a shared
+/// run in the URL. Returns `None` if there is neither.
 pub fn startup_source() -> Option<RunSource> {
     let file = browser::early_file().is_some();
     file.then_some(RunSource::File).or_else(|| run_fragment().map(|_| RunSource::Link))

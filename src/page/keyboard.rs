@@ -1,8 +1,8 @@
 //! The global listener for keyboard shortcuts. It leaves a key to a focused field or control that needs it.
 
-use super::command_line;
+use super::command_input;
+use crate::page::dom::key_buffer;
 use crate::page::dom::key_press::{self, KeyPress, has_keyboard_focus, is_field, is_in};
-use crate::page::dom::type_ahead;
 use crate::page::message::Msg;
 use gloo_events::{EventListener, EventListenerOptions};
 use raftglass_view::kit::keys::{Command, command, command_with_control, command_with_shift};
@@ -27,15 +27,15 @@ pub fn listen(window: &Window, on: Callback<Msg>, shortcuts_enabled: Rc<Cell<boo
             // The next letter belongs in the input field, and a busy page may receive it before handling the
             // message.
             match command {
-                Command::CommandLine => command_line::focus(),
-                Command::Palette => type_ahead::begin(),
+                Command::CommandLine => command_input::focus(),
+                Command::Palette => key_buffer::begin(),
                 _ => {}
             }
             on.emit(Msg::Key(command));
         }
     });
     let pointer_down = EventListener::new(window, "pointerdown", |event| {
-        type_ahead::take();
+        key_buffer::take();
         key_press::set_pointer_target(key_press::target(event));
     });
     [key_down, pointer_down]
@@ -56,11 +56,11 @@ fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
     }
     let dialog = dialog_open();
     if dialog && press.key == "Escape" {
-        type_ahead::take();
+        key_buffer::take();
         return None;
     }
     // The palette accepts letters before its input field is rendered.
-    if type_ahead::push(event, press) || dialog {
+    if key_buffer::push(event, press) || dialog {
         return None;
     }
     let command = match (press.control, press.shift) {

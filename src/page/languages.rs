@@ -18,7 +18,7 @@ pub fn preferred() -> Language {
     tags.split(' ').find_map(Language::of_tag).unwrap_or_default()
 }
 
-/// Switches the page to the language of this catalogue, or to English for `None`.
+/// Switches the page to the language of this catalogue of translations, or to English for `None`.
 pub fn activate(catalogue: Option<Catalogue>) {
     text::set_language(catalogue);
     if let Some(root) = root() {
@@ -63,15 +63,15 @@ pub fn menu(on: &Callback<Msg>) -> Html {
     }
 }
 
-/// Defines `fetch`, and puts each language's catalogue into its own WebAssembly chunk.
+/// Defines `fetch`, and puts each language's catalogue of translations into its own WebAssembly chunk.
 macro_rules! fetched_apart {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
         $(
             browser::fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
         )+
 
-        /// Fetches a language's catalogue for [`activate`]. Returns `Some(None)` for English, and `None` if
-        /// the fetch fails.
+        /// Fetches a language's catalogue of translations for [`activate`]. Returns `Some(None)` for English,
+        /// and `None` if the fetch fails.
         pub async fn fetch(language: Language) -> Option<Option<Catalogue>> {
             match language {
                 Language::English => Some(None),

@@ -16,11 +16,11 @@ use super::dialogs::{self, DialogProps};
 use super::empty_state::EmptyState;
 use super::imports::{inbox, traces};
 use super::saved_runs::{self, SavedRun};
-use super::tools::{Tools, closed, toolbox};
+use super::tools::{Tools, handle_no_run, toolbox};
 use super::{opening, style_sheet, write_raft};
 use crate::page::browser::{self, ImportSource};
-use crate::page::learn::orders;
-use crate::page::message::order::{Fetching, OrderResult, Ticket};
+use crate::page::learn::script_loading;
+use crate::page::message::open_request::{Fetching, OpenStepResult, Ticket};
 use crate::page::message::script_start::ScriptStart;
 use crate::page::message::{Dialog, Msg, ScriptProblem};
 use crate::page::panels::panel::PanelContext;
@@ -37,10 +37,10 @@ use yew::{Callback, Html};
 
 type MakeTools = fn(&mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Box<dyn Tools>;
 
-/// The entry points of the lazily loaded chunk `later`.
+/// The entry points of the lazily loaded WebAssembly chunk `later`, which has the panels and dialogs.
 #[derive(Clone, Copy)]
 pub struct Views {
-    /// Creates the tools of an open run; see [`toolbox::tools`].
+    /// Creates the panels and tools of an open run; see [`toolbox::create_tools`].
     pub tools: MakeTools,
     /// Renders the contents of a dialog.
     pub dialog: fn(Dialog, &DialogProps) -> Html,
@@ -48,15 +48,19 @@ pub struct Views {
     pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
     /// Reports to the host page why no run is open, and returns that error; `None` while a run is being
     /// opened.
-    pub closed: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
+    pub handle_no_run: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
 }
 
-const VIEWS: Views =
-    Views { tools: toolbox::create_tools, dialog: dialogs::dialog, saved_runs: saved_runs::list, closed };
+const VIEWS: Views = Views {
+    tools: toolbox::create_tools,
+    dialog: dialogs::dialog,
+    saved_runs: saved_runs::list,
+    handle_no_run,
+};
 
 browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
 browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
-browser::fetched_with!(later, read_address(options: Options) -> Fetching { orders::read(&options) });
+browser::fetched_with!(later, read_address(options: Options) -> Fetching { script_loading::read(&options) });
 browser::fetched_with!(later, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     inbox::open(source, ticket, on)
 });
@@ -68,12 +72,13 @@ thread_local! {
     static LOADED: Cell<Option<Views>> = const { Cell::new(None) };
 }
 
-/// Returns the views if they have been loaded.
+/// Returns the entry points of the panels and dialogs, or `None` if their code has not been loaded.
 pub fn views() -> Option<Views> {
     LOADED.get()
 }
 
-/// Loads the views and their style sheets. Returns `None` if the views cannot be fetched.
+/// Loads the code of the panels and dialogs, and their style sheets. Returns `None` if the code cannot be
+/// fetched.
 pub async fn load(on: &Callback<Msg>) -> Option<Views> {
     if let Some(loaded) = views() {
         return Some(loaded);
@@ -116,7 +121,7 @@ pub fn load_url_script(options: Options, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         match (load(&on).await, read_address(options).await) {
             (Some(_), Ok(reading)) => reading.await,
-            _ => OrderResult::NotFetched,
+            _ => OpenStepResult::NotFetched,
         }
     })
 }
@@ -130,7 +135,7 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
         }
         match (load(&on).await, open_import(source, ticket, on).await) {
             (Some(_), Ok(opening)) => opening.await,
-            _ => OrderResult::NotFetched,
+            _ => OpenStepResult::NotFetched,
         }
     })
 }

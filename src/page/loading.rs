@@ -6,14 +6,14 @@ use crate::page::widgets::dialog::dialog_header;
 use raftglass_text::{self as text, Label, lessons, palette, write_raft};
 use yew::{Callback, Html, html};
 
-/// The loading state of the lazily loaded views.
+/// The loading state of the lazily loaded code of the panels and dialogs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Loading {
-    /// The views have not been requested yet.
+    /// The code has not been requested yet.
     #[default]
     NotRequested,
     Fetching,
-    /// The views could not be fetched.
+    /// The code could not be fetched.
     Failed {
         /// Whether the cause is a newer version on the web server.
         outdated: bool,

@@ -2,7 +2,7 @@
 
 pub mod imports;
 pub mod learning;
-pub mod order;
+pub mod open_request;
 pub mod panels;
 pub mod script_start;
 pub mod take_once;
@@ -20,11 +20,11 @@ use yew::AttrValue;
 
 use imports::{ImportMsg, TraceMsg};
 use learning::{LearnMsg, TaskMsg};
-use order::{Order, Ticket};
+use open_request::{OpenRequest, Ticket};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
 use timeline::{Gesture, TimelineMsg};
 use tools::{
-    EmbedMsg, FileMsg, FirstThingsMsg, HostMsg, MenuMsg, PaletteMsg, PictureMsg, PresenterMsg, ShareMsg,
+    EmbedMsg, FileMsg, HostMsg, MenuMsg, OnboardingMsg, PaletteMsg, PresenterMsg, ShareMsg, SvgExportMsg,
 };
 
 /// A message from a component to the app, for the page or for the open run.
@@ -32,44 +32,45 @@ use tools::{
 pub enum Msg {
     /// An animation frame has started, with the milliseconds since the last one.
     Frame(f64),
-    /// The next slice of the timeline's replay is due, in a paused run.
-    Replay,
+    /// The timeline's next slice of background work, such as replaying the past, is due. Sent only while the
+    /// run is paused.
+    TimelineWork,
     /// Applies an action to the simulated cluster.
     Act(Action),
     ActAll(Rc<[Action]>),
-    /// Proposes a client command to the selected target.
+    /// Proposes a client command to the selected target server, or else to the leader.
     Propose(String),
     /// Sets the server that receives commands; `None` for the leader.
     SetTarget(Option<ServerId>),
-    /// Targets this server, and focuses the command line.
+    /// Makes this server the target of client commands, and focuses their input field.
     FocusCommandLine(ServerId),
     PlayPause,
     /// Steps to the next event.
     Step,
-    /// Steps to the next narrated event.
+    /// Steps to the next event that is notable enough to be described above the cluster.
     StepToNarration,
-    /// Shows or hides the rule behind the narrated decision.
+    /// Shows or hides the Raft rule behind the decision that is described above the cluster.
     ToggleWhy,
     Speed(Speed),
     Select(Selection),
-    /// Sets the log entry under the pointer.
+    /// Sets the log entry under the pointer, by its server and index; `None` if there is none.
     Hover(Option<(ServerId, Index)>),
-    /// Brings a panel to the front of its dock.
+    /// Brings a panel to the front of its dock (the panel area beside or below the cluster).
     ShowPanel(Panel),
     /// Sets the layout of the panels.
     SetLayout(Layout),
     Tool(Rc<ToolMsg>),
     Import(Rc<ImportMsg>),
     Trace(TraceMsg),
-    /// Loads the lazy views now.
+    /// Loads the code of the panels and dialogs now.
     LoadViews,
     /// Opens a dialog; `None` closes it.
     Dialog(Option<Dialog>),
     /// The browser has closed a dialog. A shortcut may have opened the next one in the meantime.
     DialogClosed,
-    /// Opens a run, cancelling any pending order.
-    Open(Box<Order>),
-    /// Reports the progress of opening a run: a label, and the work done and in total.
+    /// Opens a run, cancelling any pending request to open one.
+    Open(Box<OpenRequest>),
+    /// Reports the progress of opening a run: the request's ticket, a label, and the work done and in total.
     Progress(Ticket, Label, (u64, u64)),
     Language(Language),
     /// Sets the theme; `None` toggles between light and dark.
@@ -100,11 +101,12 @@ pub enum Msg {
     Command(Command),
     /// Enables or disables single-key shortcuts.
     EnableShortcuts(bool),
-    /// The stage was resized to this width and height, in CSS pixels.
+    /// The stage (the drawing of the cluster) was resized to this width and height, in CSS pixels.
     StageSize(f64, f64),
 }
 
-/// Defines [`ToolMsg`], and converts each tool's message into a [`Msg`].
+/// Defines [`ToolMsg`], the enum of the messages for panels and tools, and converts each of them into a
+/// [`Msg`].
 macro_rules! tool_messages {
     ($($tool:ident($message:ty),)+) => {
         #[derive(Debug)]
@@ -133,11 +135,11 @@ tool_messages! {
     Task(TaskMsg),
     Embedding(EmbedMsg),
     File(FileMsg),
-    FirstThings(FirstThingsMsg),
+    FirstThings(OnboardingMsg),
     Host(HostMsg),
     Menu(MenuMsg),
     Palette(PaletteMsg),
-    Picture(PictureMsg),
+    Picture(SvgExportMsg),
     Presenter(PresenterMsg),
     Share(ShareMsg),
 }

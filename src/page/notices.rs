@@ -3,7 +3,7 @@
 use crate::page::message::Msg;
 use crate::page::widgets::buttons::{Button, icon_button};
 use crate::page::widgets::icons;
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use raftglass_text as text;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};

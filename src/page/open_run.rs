@@ -39,7 +39,7 @@ pub struct OpenRun {
     session: PageSession,
     pub playback: Playback,
     introduction: Option<Introduction>,
-    /// Whether an introduction has ended, after which the panels fade in.
+    /// Whether the first-visit introduction has ended, after which the panels fade in.
     introduced: bool,
     /// The last known save status, for detecting when saving stops.
     save_status: Persistence,
@@ -52,7 +52,7 @@ pub struct OpenRun {
     /// The CSS transform that scales messages.
     scale: String,
     selection: Selection,
-    /// The open answer to *Why?*, if any.
+    /// The decision whose rule is shown after *Why?* was pressed, if any.
     reason: Option<ShownReason>,
     /// The hovered log entry.
     hovered: Option<(ServerId, Index)>,
@@ -67,11 +67,11 @@ pub struct OpenRun {
     tools: Option<Box<dyn Tools>>,
     pub layout: Layout,
     dock_sizes: DockSizes,
-    /// Whether the resize handles have to measure the docks again.
+    /// Whether the resize handles have to measure the docks (panel areas) again.
     docks_changed: bool,
     stage: NodeRef,
     size_observer: Option<SizeObserver>,
-    /// The command line's input.
+    /// The input field for client commands.
     command_field: NodeRef,
     /// Whether the run is still open; shared with the callback of [`while_open`].
     open: Rc<Cell<bool>>,
@@ -97,7 +97,7 @@ fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
 
 /// The decision whose rule is shown after *Why?* was pressed.
 struct ShownReason {
-    /// The number of the decision's event.
+    /// The number of the happening (the observer notification) that reported the decision.
     number: u64,
     /// Whether the run was playing before *Why?* paused it.
     was_playing: bool,
@@ -125,8 +125,8 @@ impl OpenRun {
         let open = Rc::new(Cell::new(true));
         let on = while_open(&open, on);
         let (mut playback, mut selection) = (Playback { playing, speed }, Selection::Nothing);
-        let mut arrival = session.take_import_metadata();
-        let source_script = arrival.as_mut().and_then(|arrival| arrival.script.take());
+        let mut metadata = session.take_import_metadata();
+        let source_script = metadata.as_mut().and_then(|metadata| metadata.script.take());
         let mut run = RunState {
             session: &mut session,
             playback: &mut playback,
@@ -135,8 +135,8 @@ impl OpenRun {
             jumped: false,
             on: &on,
         };
-        arrival.iter().for_each(|arrival| restore_shared_view(arrival, &mut run));
-        let timeline = Timeline::new(&mut run, arrival);
+        metadata.iter().for_each(|metadata| restore_shared_view(metadata, &mut run));
+        let timeline = Timeline::new(&mut run, metadata);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
             save_status: session.persistence(),
@@ -176,7 +176,8 @@ impl OpenRun {
         opening::notices(&self.session).into_iter().chain(opening::unsaved_notice(&self.save_status))
     }
 
-    /// Creates the tools, and starts the `requested` script. A second call does nothing.
+    /// Creates the lazily loaded panels and tools, and starts the `requested` script. A second call does
+    /// nothing.
     pub fn set_tools(&mut self, views: Views, requested: Option<Rc<ScriptStart>>) {
         if self.tools.is_some() {
             return;
@@ -219,12 +220,14 @@ impl OpenRun {
         self.refresh_now();
     }
 
-    /// Sends an event to the tools and returns their result, or `false` if they are not loaded.
+    /// Sends an event to the panels and tools. Returns the result documented on its `RunEvent` variant, or
+    /// `false` if they are not loaded.
     pub fn notify(&mut self, event: RunEvent) -> bool {
         self.with_context(|context, notify| notify(context, event))
     }
 
-    /// Renders the tools' content for a slot of the page, or nothing if they are not loaded.
+    /// Renders the content of the panels and tools for one area of the page, or nothing if they are not
+    /// loaded.
     pub fn slot(&self, slot: Slot) -> Html {
         self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
     }
@@ -233,14 +236,16 @@ impl OpenRun {
         self.world().setup().servers
     }
 
-    /// Returns the simulated cluster's digest while the run is paused, for tests that compare the run with
-    /// its replay. The cost grows with the cluster's state, so it is computed only under WebDriver.
+    /// Returns the hash of the simulated cluster's state while the run is paused, for tests that compare the
+    /// run with its replay. The cost grows with the state, so this returns `None` unless the browser is
+    /// controlled by WebDriver.
     pub fn digest(&self) -> Option<String> {
         let is_needed = self.tools.is_some() && !self.playback.playing && is_automated();
         is_needed.then(|| self.world().digest().to_string())
     }
 
-    /// Returns the open answer to *Why?*, as long as the run is paused at its event.
+    /// Returns the decision whose rule is shown after *Why?* was pressed, as long as the run is paused at its
+    /// event.
     fn reason(&self) -> Option<&ShownReason> {
         let paused = !self.playback.playing;
         self.reason.as_ref().filter(|reason| paused && reason.is_about(self.narrator.current()))

@@ -1,10 +1,11 @@
-//! Decides which stored run a URL or an order refers to, opens it, and creates the notices about the result.
+//! Decides which stored run a URL or an open request refers to, opens it, and creates the notices about the
+//! result.
 
 use crate::page::browser::{
     self, Area, Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun,
 };
 use crate::page::message::Msg;
-use crate::page::message::order::Access;
+use crate::page::message::open_request::Access;
 use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
 use raftglass_raft::ServerSet;
@@ -34,12 +35,12 @@ pub enum OpenTarget {
     },
     /// A run that another tab had open.
     OtherTab(RunInOtherTab, Access),
-    /// A new run that starts with the disks of a run whose record is unreadable.
+    /// A new run that starts with the disks of a run whose list of actions is unreadable.
     FromDisks(UnreadableRun),
 }
 
-/// Returns the run that a visit starts with. An embed without an ID stays in memory, because all embeds of a
-/// site share one storage.
+/// Returns the run that a visit starts with. An embedded page without an ID stays in memory, because all
+/// embedded pages of a site share one storage.
 pub fn for_visit(options: &Options) -> OpenTarget {
     let setup =
         Setup::new(options.seed.unwrap_or_else(random_seed), options.servers.unwrap_or(DEFAULT_SERVERS));
@@ -61,8 +62,8 @@ pub fn for_script(options: &Options, setup: Setup) -> OpenTarget {
     OpenTarget::Request(Request { which: embed_run(options).unwrap_or(RunChoice::Scripted), setup })
 }
 
-/// Returns the target for a new run, which may be for a script. In an embed with an ID, it replaces the
-/// stored run.
+/// Returns the target for a new run; `scripted` is set if a script sets it up. In an embedded page with an
+/// ID, it replaces the stored run.
 pub fn for_new_run(options: &Options, setup: Setup, scripted: bool) -> OpenTarget {
     match embed_run(options) {
         Some(RunChoice::Own(run, area)) => OpenTarget::Replace { run, area, setup, embedded: true },
@@ -72,8 +73,8 @@ pub fn for_new_run(options: &Options, setup: Setup, scripted: bool) -> OpenTarge
     }
 }
 
-/// Returns the single run of an embed or of a URL with `persist`, which is in memory or stored under its ID.
-/// Returns `None` for an ordinary visit.
+/// Returns the single run of an embedded page or of a URL with `persist`, which is in memory or stored under
+/// its ID. Returns `None` for an ordinary visit.
 fn embed_run(options: &Options) -> Option<RunChoice> {
     let stored = |area| Some(RunChoice::Own(options.id.clone()?, area));
     match options.persist {

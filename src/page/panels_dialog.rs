@@ -3,12 +3,12 @@
 use crate::page::message::Msg;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::dialog::dialog_header;
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use raftglass_embed::{Dock, Layout, Panel};
 use raftglass_text::{self as text, Label};
 use yew::{Callback, Event, Html, html};
 
-/// The dialog in which the user chooses the dock of each panel.
+/// The dialog in which the user places each panel beside or below the cluster, or hides it.
 #[derive(PartialEq)]
 pub struct PanelsDialog {
     pub layout: Layout,

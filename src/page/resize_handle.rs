@@ -1,9 +1,9 @@
-//! The splitter at a dock's edge, which resizes it by dragging or with keys.
+//! The splitter at the edge of a dock (a panel area), which resizes it by dragging or with keys.
 
 use super::dock_sizes;
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
-use crate::page::widgets::part::{Part, on_event, part};
+use crate::page::widgets::memoized_component::{Part, on_event, part};
 use raftglass_embed::{Dock, Layout};
 use raftglass_text as text;
 use std::cell::Cell;
@@ -12,7 +12,8 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Event, Html, KeyboardEvent, MouseEvent, PointerEvent, html};
 
-/// CSS pixels for each press of an arrow key. `SHIFT_STEP` applies with Shift.
+/// CSS pixels by which each press of an arrow key resizes a dock (a panel area). `SHIFT_STEP` applies with
+/// Shift.
 const STEP: i32 = 16;
 const SHIFT_STEP: i32 = 64;
 /// Minimum pointer movement, in pixels, that counts as a drag rather than a click.
@@ -33,7 +34,7 @@ pub fn resize_handle(layout: Layout, dock: Dock, on: &Callback<Msg>) -> Html {
 struct Drag {
     start_pointer: i32,
     start_size: i32,
-    /// The dock's new size; `None` until the pointer has passed the drag threshold.
+    /// The dock's new size in CSS pixels; `None` until the pointer has passed the drag threshold.
     size: Option<i32>,
 }
 
@@ -83,7 +84,7 @@ impl Part for ResizeHandle {
     }
 }
 
-/// The DOM elements of a handle and its dock.
+/// The DOM elements of a resize handle and of the dock (panel area) that it resizes.
 struct HandleElements {
     dock: Dock,
     grip: HtmlElement,
@@ -131,7 +132,7 @@ impl HandleElements {
         if self.dock == Dock::Side { self.aside.offset_width() } else { self.aside.offset_height() }
     }
 
-    /// Returns the minimum and maximum size of the dock that leave the cluster legible.
+    /// Returns the minimum and maximum size of the dock that leave the cluster legible, in CSS pixels.
     fn bounds(&self) -> (i32, i32) {
         let min = i32::from(self.dock.smallest());
         let available = match self.dock {
@@ -141,7 +142,7 @@ impl HandleElements {
         (min, available.clamp(min, i32::from(self.dock.largest())))
     }
 
-    /// Resizes the dock in the DOM. Returns the new size, clamped to the bounds.
+    /// Resizes the dock in the DOM. Returns the new size in CSS pixels, clamped to the bounds.
     fn resize(&self, size: i32) -> i32 {
         let (min, max) = self.bounds();
         let size = size.clamp(min, max);
@@ -159,10 +160,10 @@ impl HandleElements {
     }
 }
 
-/// The stage's minimum width and height in CSS pixels, as in the style sheet.
+/// The minimum width and height of the cluster's drawing in CSS pixels, as in the style sheet.
 const MIN_STAGE: (i32, i32) = (440, 160);
 
-/// Sets the ARIA values of both handles.
+/// Sets the ARIA values (current, minimum and maximum size) of both resize handles.
 pub fn update_aria_values(page: &Element) {
     for (dock, selector) in [(Dock::Side, ".side > .grip"), (Dock::Bottom, ".bottom > .grip")] {
         let grip = page.query_selector(selector).ok().flatten().and_then(|grip| grip.dyn_into().ok());

@@ -3,9 +3,9 @@
 use crate::page::browser::{self, WebStorage};
 use crate::page::learn::progress_storage;
 use crate::page::message::Msg;
-use crate::page::message::order::{Order, RunSource};
+use crate::page::message::open_request::{OpenRequest, RunSource};
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::{Part, on_enter, on_event};
+use crate::page::widgets::memoized_component::{Part, on_enter, on_event};
 use raftglass_embed::{MAX_SEED, MAX_SERVERS};
 use raftglass_node::store::Storage as _;
 use raftglass_run::{Header, RunId, StoredRun, run_names};
@@ -79,7 +79,7 @@ fn is_disposable(run: &RunId, header: Option<&Header>, untouched: bool) -> bool 
     browser::last_used(run).is_some() && (progress_storage::questions_in(run).is_some() || untouched())
 }
 
-/// Deletes the saved runs that need not be kept, except the open one.
+/// Deletes the saved exam questions and the saved runs without any actions, except the open run.
 pub fn delete_disposable(open: &RunId) {
     let Ok(storage) = WebStorage::local() else { return };
     // The end of a script links back to the previous run, so keep untouched runs then.
@@ -96,9 +96,9 @@ pub fn delete_disposable(open: &RunId) {
 /// since rendering resets its fields.
 #[derive(PartialEq)]
 pub struct NewRunDialog {
-    /// The number of servers that is suggested.
+    /// The number of servers that the dialog suggests for a new run.
     pub servers: u8,
-    /// The seed that is suggested.
+    /// The seed that the dialog suggests for a new run.
     pub seed: u64,
     pub saved_runs: Rc<[SavedRun]>,
     /// The `select` for the number of servers, and the `input` for the seed.
@@ -149,7 +149,7 @@ fn start_callback(servers_field: &NodeRef, seed_field: &NodeRef, on: &Callback<M
         let seed_field = seed_field.cast::<HtmlInputElement>().filter(HtmlInputElement::report_validity);
         let seed = seed_field.and_then(|field| field.value().parse().ok());
         if let (Some(servers), Some(seed)) = (servers, seed.filter(|seed| *seed <= MAX_SEED)) {
-            on.emit(Order::new(RunSource::New(Rc::new(Setup::new(seed, servers)))).into());
+            on.emit(OpenRequest::new(RunSource::New(Rc::new(Setup::new(seed, servers)))).into());
         }
     })
 }
@@ -176,7 +176,7 @@ fn saved_list(saved_runs: &[SavedRun], on: &Callback<Msg>) -> Html {
 fn saved_run_row(run: &SavedRun, on: &Callback<Msg>) -> Html {
     let open = Button {
         name: text::run_button(text::OPEN, &run.name).into(),
-        ..Button::new(text::OPEN, Order::new(RunSource::Saved(run.id.clone())).into())
+        ..Button::new(text::OPEN, OpenRequest::new(RunSource::Saved(run.id.clone())).into())
     };
     html! {
         <li key={run.id.to_string()}>

@@ -1,17 +1,18 @@
 //! The view models of the ring, the logs and the narration, recomputed only when the simulated cluster has
 //! changed.
 
-use super::command_line::CommandStatus;
+use super::command_input::CommandStatus;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{Digest, Happening, World};
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::kit::views::{self, KvView, LogView, ServerView};
 use std::rc::Rc;
 
-/// The cached view models of the ring, the logs and the narration.
+/// The cached view models of the ring of servers, the logs and the narration (the sentence about the current
+/// event).
 #[derive(Default)]
 pub struct Snapshot {
-    /// The cache key: the digest and the number of actions.
+    /// The cache key: the hash of the cluster's state, and the number of actions.
     cache_key: Option<(Digest, usize)>,
     pub servers: Rc<[ServerView]>,
     pub logs: Rc<[LogView]>,
@@ -21,7 +22,7 @@ pub struct Snapshot {
     /// The sentence that describes the current event.
     pub narration: Option<Rc<Sentence>>,
     narration_number: u64,
-    /// The status of the last command from the command line.
+    /// The status of the last client command that the user entered.
     pub command_status: Option<CommandStatus>,
 }
 

@@ -1,7 +1,9 @@
-//! Marks are collected as time passes and redrawn only when new ones appear. In each frame only the playhead
-//! moves.
+//! The timeline: the seek bar below the cluster, with time travel, undo and branches.
+//!
+//! Markers of notable events are collected as time passes and redrawn only when new ones appear. In each
+//! frame only the playhead moves.
 
-mod branches;
+mod branching;
 mod comparison;
 mod controls;
 mod dialog;
@@ -15,7 +17,7 @@ mod strip;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use comparison::BranchComparison;
 use controls::{Controls, Notice};
 use dialog::BranchesDialog;
@@ -34,13 +36,13 @@ use yew::{AttrValue, Callback, Html, html};
 pub struct Timeline {
     access: PastAccess,
     journal: Journal,
-    /// Whether a panel reads the journal and needs another slice of background work.
+    /// Whether a panel is loading past events and needs another slice of background work.
     work_requested: bool,
     tracks: Tracks,
     /// For each other branch: its id, the position at which it first differs from the viewed branch, and its
     /// end time.
     other_branches: Vec<(BranchId, Place, Micros)>,
-    /// The width of the strip, in CSS pixels.
+    /// The width of the seek bar, in CSS pixels.
     width: f64,
     /// The time range shown while zoomed in; `None` shows the whole run.
     zoom: Option<Window>,
@@ -54,9 +56,9 @@ pub struct Timeline {
     notice: Option<Notice>,
     /// The text of the live region, for screen readers.
     announcement: AttrValue,
-    /// The active branch as last read from the `Travel`, to detect changes.
+    /// The active branch as last read from the run's history, to detect changes.
     active: BranchId,
-    /// The `Travel`'s jump count as last read, to detect changes.
+    /// The number of seeks and other discontinuities as last read from the run's history, to detect new ones.
     jumps: u64,
     /// Whether the run was playing before the user moved into the past.
     was_playing: bool,
@@ -104,7 +106,8 @@ impl Timeline {
         self.compare_after(self.comparison.offset);
     }
 
-    /// Returns the track of the viewed branch.
+    /// Returns the summary of the viewed branch (its terms and notable events), or `None` if there is none
+    /// yet.
     pub fn track(&self) -> Option<&Track> {
         self.tracks.of(self.access.viewed())
     }
@@ -113,7 +116,7 @@ impl Timeline {
         &self.access
     }
 
-    pub fn react(&mut self, run: &mut RunState, msg: &TimelineMsg) {
+    pub fn handle_message(&mut self, run: &mut RunState, msg: &TimelineMsg) {
         match msg {
             TimelineMsg::Resize(width) => {
                 self.stale |= self.width != *width;
@@ -126,7 +129,7 @@ impl Timeline {
                 self.zoom = None;
                 self.stale = true;
             }
-            TimelineMsg::Step { forward, stride } => self.stride(run, *forward, *stride),
+            TimelineMsg::Step { forward, stride } => self.step_by(run, *forward, *stride),
             TimelineMsg::Page { forward } => self.seek_by_page(run, *forward),
             TimelineMsg::SeekEvent(events) => {
                 self.seek(run, ReplayEnd::Steps { events: *events, actions: usize::MAX });
@@ -159,7 +162,7 @@ impl Timeline {
             Command::Undo => self.undo(run),
             Command::Redo => self.redo(run),
             Command::Back => self.step_back(run),
-            Command::PreviousEvent => self.stride(run, false, Stride::Event),
+            Command::PreviousEvent => self.step_by(run, false, Stride::Event),
             Command::PreviousMark => self.jump_to_mark(run, None, false),
             Command::NextMark => self.jump_to_mark(run, None, true),
             _ => return,
@@ -175,7 +178,7 @@ impl Timeline {
         self.update_tracks(run);
     }
 
-    /// Updates the view models of the strip, its buttons and the dialog.
+    /// Updates the view models of the seek bar, its buttons and the branches dialog.
     pub fn update_view_models(&mut self, run: &mut RunState) {
         self.advance_comparison();
         if self.stale {
@@ -185,15 +188,15 @@ impl Timeline {
         self.update_dialog(run);
     }
 
-    /// Seeks to `moment`. Equivalent to [`TimelineMsg::SeekTime`], but keeps [`Timeline::react`] out of the
-    /// initial wasm module.
+    /// Seeks to the virtual time `moment`. Equivalent to [`TimelineMsg::SeekTime`], but keeps
+    /// [`Timeline::handle_message`] out of the initial wasm module.
     pub fn seek_to_time(&mut self, run: &mut RunState, moment: Micros) {
         self.seek(run, ReplayEnd::Time(moment));
         self.report_jumps(run);
     }
 
-    /// Returns to the head of the active branch. Equivalent to [`TimelineMsg::Now`], but keeps
-    /// [`Timeline::react`] out of the initial wasm module.
+    /// Returns from the past to the latest state of the active branch. Equivalent to [`TimelineMsg::Now`],
+    /// but keeps [`Timeline::handle_message`] out of the initial wasm module.
     pub fn return_to_now(&mut self, run: &mut RunState) {
         self.go_to_now(run);
         self.report_jumps(run);

@@ -12,7 +12,7 @@ mod share;
 mod svg_export;
 pub mod toolbox;
 
-pub use host::{closed, report_url_error};
+pub use host::{handle_no_run, report_url_error};
 pub use share::restore_shared_view;
 
 use crate::page::message::{Dialog, Msg, Selection, ToolMsg};
@@ -34,10 +34,10 @@ pub trait Tools {
     /// none.
     fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
 
-    /// Renders the content of a slot.
+    /// Renders the content of one area of the page, such as a panel or a dialog.
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
 
-    /// Returns the links and the partition line to draw on the stage.
+    /// Returns the links and the partition line to draw over the cluster.
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 }
 
@@ -49,11 +49,13 @@ pub enum RunEvent<'a> {
     BeforeFrame(f64),
     /// A frame of this many milliseconds of real time has been played.
     AfterFrame(f64),
-    /// The run is about to step to its next event. Returns `true` if a script or chaos has taken the step.
+    /// The run is about to step to its next event. Returns `true` if a script or the random fault injector
+    /// has taken the step.
     BeforeStep,
     /// The run has taken a step. Returns `true` if a script is waiting for the user.
     AfterStep,
-    /// The command line has text that is not a client command. Returns `true` if the palette recognizes it.
+    /// The input field for client commands has text that is not one. Returns `true` if the command palette
+    /// recognizes it.
     Typed(&'a str),
     /// A shortcut was pressed. Returns `true` if a tool has handled it.
     Key(Command),
@@ -63,7 +65,7 @@ pub enum RunEvent<'a> {
     Message(&'a ToolMsg),
     /// The simulated cluster may have changed.
     Changed,
-    /// An animation frame without a render.
+    /// An animation frame is due: the tools update the DOM directly, without a yew render.
     Paint,
     LanguageChanged,
     /// A dialog opens, or with `None`, all dialogs are closed.
@@ -81,7 +83,7 @@ pub enum Slot<'a> {
     Timeline(&'a Timeline),
     /// The banners above the cluster: violation, shared run, timeline notification, lesson card.
     Banner(&'a Timeline, &'a SafetyStop),
-    /// The rule behind a decision.
+    /// The explanation of the Raft rule behind a server's decision.
     Reason(&'a HappeningKind),
     /// The onboarding checklist.
     Onboarding,

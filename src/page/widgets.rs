@@ -7,7 +7,7 @@ pub mod dialog;
 pub mod download;
 pub mod icons;
 pub mod log_marks;
-pub mod part;
+pub mod memoized_component;
 pub mod shapes;
 pub mod table;
 pub mod why;

@@ -3,7 +3,7 @@
 
 pub use self::kit::{embedding, first_things, geometry, glyph, keys, knobs, menu, quorum, views, why};
 pub use self::panels::invariants::promises;
-pub use self::panels::logs::{walk as entry_walk, window as log_window};
+pub use self::panels::logs::{keyboard_navigation as entry_walk, window as log_window};
 pub use self::panels::network::{partition, timing};
 pub use self::panels::script::{editing, listing};
 pub use self::panels::{clients, diagram, events};
@@ -21,7 +21,7 @@ pub mod kit {
     }
 
     pub mod first_things {
-        pub use raftglass_view::kit::first_things::{Checklist as Tried, *};
+        pub use raftglass_view::kit::onboarding::{Checklist as Tried, *};
     }
 
     pub mod keys {
@@ -33,7 +33,7 @@ pub mod kit {
     }
 
     pub mod menu {
-        pub use raftglass_view::kit::menu::{MenuPlace as Place, *};
+        pub use raftglass_view::kit::menu_placement::{MenuPlace as Place, *};
     }
 
     pub mod quorum {
@@ -111,8 +111,8 @@ pub mod panels {
 
     pub mod rules {
         pub use raftglass_view::panels::rules::{
-            chart::{BAR_WIDTH as WIDTH, Bar, SIZE, bars, export, svg},
-            progress::Progress,
+            search_progress::Progress,
+            survey_histogram::{BAR_WIDTH as WIDTH, Bar, SIZE, bars, export, svg},
             *,
         };
 
@@ -124,7 +124,7 @@ pub mod panels {
         pub use raftglass_view::panels::script::*;
 
         pub mod editing {
-            pub use raftglass_view::panels::script::editing::{
+            pub use raftglass_view::panels::script::editor_geometry::{
                 ErrorMark as Marked, error_marks as marked, *,
             };
         }
@@ -147,7 +147,7 @@ pub mod shell {
     pub use super::kit::{embedding, first_things};
 
     pub mod event_follower {
-        pub use raftglass_view::shell::event_follower::{EventFollower as Ear, FollowedEvent as Sound, *};
+        pub use raftglass_view::shell::host_page_events::{EventFollower as Ear, FollowedEvent as Sound, *};
     }
 
     #[cfg(all(feature = "page", target_arch = "wasm32"))]

@@ -2,7 +2,7 @@
 
 use super::engine::check;
 use super::invariants::check_sent;
-use super::messages::{BodySpec, Number, Overlap};
+use super::message_generators::{BodySpec, Number, Overlap};
 use bolero::TypeGenerator;
 use raftglass::node::*;
 use raftglass::raft::*;

@@ -1,7 +1,7 @@
 //! Fuzzes the wire format: messages must round-trip, and only canonical encodings may be accepted.
 
 use super::engine::check;
-use super::messages::{BodySpec, Number};
+use super::message_generators::{BodySpec, Number};
 use super::mutation::Mutations;
 use bolero::TypeGenerator;
 use raftglass::raft::*;

@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::cluster::Cluster;
 use super::process::{Process, place, program};
+use super::protocol_helpers::{CLIENT_HANDSHAKE, CLUSTER_ID_REQUEST, peer_handshake};
 use super::proxy::start;
 use super::startup::{SingleServer, client, set};
 use super::waiting::{PATIENCE, sleep_ms, wait_for};
-use super::wire::{CLIENT_HANDSHAKE, CLUSTER_ID_REQUEST, peer_handshake};
 use raftglass::kv::{ClientId, Command};
 use raftglass::node::tcp::NoAnswer;
 use std::io::{BufRead as _, BufReader, Write as _};

@@ -2,8 +2,8 @@
 
 use super::client::Client;
 use super::process::{Process, place, program};
+use super::protocol_helpers::{frame, peer_handshake};
 use super::waiting::{PATIENCE, wait_for};
-use super::wire::{frame, peer_handshake};
 use raftglass::kv::{ClientId, Command};
 use raftglass::node::Packet;
 use raftglass::raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term, Write};

@@ -153,11 +153,11 @@ test("nothing of the site turns text into markup or code, or names another host"
     for (const [sink] of (await readFile(file, "utf8")).matchAll(sinks)) found.push(`${relative(ROOT, file)}: ${sink}`);
   }
   // What they draw is numbers and the names of servers, terms and messages: crates/view/src/panels/diagram/tests/drawing.rs and
-  // crates/view/src/shell/trace/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/chart.rs.
+  // crates/view/src/shell/trace/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
   assert.deepEqual(found.sort(), [
     "src/page/imports/trace_view/lanes.rs: from_html_unchecked",
     "src/page/panels/diagram/painting.rs: set_inner_html",
-    "src/page/panels/rules/question.rs: from_html_unchecked",
+    "src/page/panels/rules/multi_run_statistics.rs: from_html_unchecked",
   ]);
 
   const built = (await readdir(DIST)).filter((file) => /\.(js|html|css)$/.test(file));

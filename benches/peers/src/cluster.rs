@@ -2,8 +2,8 @@
 //!
 //! Each batch is proposed once the leader has applied the previous one and no message is in flight.
 
+use crate::checking_state_machine::{Commands, Service};
 use crate::member::{Host, Member, Network};
-use crate::service::{Commands, Service};
 
 /// Servers of one Raft library, with the messages in flight between them.
 pub struct Cluster<M: Member> {

@@ -3,13 +3,13 @@
 //! Run it with `./dev bench core`. The output is Markdown.
 
 mod allocations;
+mod checking_state_machine;
 mod cluster;
 mod disk;
 mod log_length;
 mod measure;
 mod member;
 mod methodology;
-mod service;
 mod table;
 
 use measure::{Case, Library};

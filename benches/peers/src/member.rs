@@ -4,8 +4,8 @@ pub mod raft_io;
 pub mod raft_rs;
 pub mod raftglass;
 
+use crate::checking_state_machine::{Commands, Service};
 use crate::disk::Disk;
-use crate::service::{Commands, Service};
 use std::mem;
 
 /// Maximum number of entries in one message, for all libraries.

@@ -43,9 +43,9 @@ pub struct Event {
 /// is reported as [`EventKind::Missed`].
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Number of the last `Happening` that was returned or skipped.
+    /// Sequence number of the last simulator event (`Happening`) that was returned or skipped.
     last_seen: u64,
-    /// Number of violations that were returned or skipped.
+    /// Number of invariant violations that were returned or skipped.
     violations: u64,
 }
 
@@ -104,7 +104,8 @@ impl Watch {
 }
 
 impl Event {
-    /// Converts a `Happening`. Its sequence number is offset by the number of `violations` reported earlier.
+    /// Converts a simulator event for host pages. Its sequence number is offset by the number of `violations`
+    /// reported earlier.
     fn of(happening: &Happening, violations: u64) -> Event {
         let description = text::happening(&happening.what);
         Event {
@@ -118,12 +119,12 @@ impl Event {
     }
 }
 
-/// Returns the number of the newest `Happening`, or 0 if there is none.
+/// Returns the sequence number of the newest event that `world` retains, or 0 if there is none.
 fn newest_number(world: &World) -> u64 {
     world.recent().back().map_or(0, |happening| happening.number)
 }
 
-/// Returns the number of the oldest retained `Happening`, or 0 if there is none.
+/// Returns the sequence number of the oldest event that `world` retains, or 0 if there is none.
 fn oldest_number(world: &World) -> u64 {
     world.recent().front().map_or(0, |happening| happening.number)
 }

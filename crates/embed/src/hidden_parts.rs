@@ -24,7 +24,7 @@ named! {
 
 impl Part {
     /// The parts that existed in the first releases.
-    #[deprecated = "lacks new ones, which `EVERY` has"]
+    #[deprecated = "use `EVERY`, which includes newer parts"]
     pub const ALL: [Part; 5] = [Part::Head, Part::Narration, Part::Timeline, Part::Controls, Part::Command];
 }
 

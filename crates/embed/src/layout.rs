@@ -15,7 +15,7 @@ use super::panel::Panel;
 use std::fmt;
 use std::str::FromStr;
 
-/// An area of the page that holds panels.
+/// An area of the page that holds panels as tabs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Dock {
     /// Beside the cluster.
@@ -49,7 +49,7 @@ impl Dock {
 /// dock always has a front panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Layout {
-    places: [Option<Dock>; Panel::EVERY.len()],
+    panel_docks: [Option<Dock>; Panel::EVERY.len()],
     fronts: [Option<Panel>; Dock::ALL.len()],
     sizes: [Option<u16>; Dock::ALL.len()],
 }
@@ -58,7 +58,7 @@ impl Default for Layout {
     /// Returns a layout with each panel in its default dock, Details and Logs in front, and Rules hidden.
     fn default() -> Layout {
         Layout {
-            places: Panel::EVERY.map(|panel| (panel != Panel::Rules).then(|| panel.home())),
+            panel_docks: Panel::EVERY.map(|panel| (panel != Panel::Rules).then(|| panel.home())),
             fronts: [Some(Panel::Details), Some(Panel::Logs)],
             sizes: [None; Dock::ALL.len()],
         }
@@ -69,16 +69,16 @@ impl Layout {
     /// Returns the dock that contains `panel`, or `None` if the panel is hidden.
     #[must_use]
     pub fn place(&self, panel: Panel) -> Option<Dock> {
-        self.places[panel as usize]
+        self.panel_docks[panel as usize]
     }
 
-    /// Returns the front panel of `dock`, or `None` if the dock is empty.
+    /// Returns the panel whose tab is selected in `dock`, or `None` if the dock is empty.
     #[must_use]
     pub fn front(&self, dock: Dock) -> Option<Panel> {
         self.fronts[dock as usize]
     }
 
-    /// Returns whether `panel` is visible, that is, in front in its dock.
+    /// Returns whether `panel` is visible, that is, the selected tab of its dock.
     #[must_use]
     pub fn in_sight(&self, panel: Panel) -> bool {
         self.place(panel).is_some_and(|dock| self.front(dock) == Some(panel))
@@ -91,7 +91,8 @@ impl Layout {
         self.sizes[dock as usize]
     }
 
-    /// Returns the layout with `dock` set to `size`, clamped to its limits. `None` restores the default size.
+    /// Returns the layout with the width or height of `dock` set to `size` in CSS pixels, clamped to its
+    /// limits. `None` restores the default size.
     #[must_use]
     pub fn sized(mut self, dock: Dock, size: Option<u16>) -> Layout {
         self.sizes[dock as usize] = size.map(|size| size.clamp(dock.smallest(), dock.largest()));
@@ -103,30 +104,31 @@ impl Layout {
         Panel::EVERY.into_iter().filter(move |panel| self.place(*panel) == Some(dock))
     }
 
-    /// Returns the layout with `panel` in front. A hidden panel is added to its default dock.
+    /// Returns the layout with `panel` as the selected tab of its dock. A hidden panel is added to its
+    /// default dock.
     #[must_use]
     pub fn with(mut self, panel: Panel) -> Layout {
         let dock = self.place(panel).unwrap_or(panel.home());
-        self.places[panel as usize] = Some(dock);
+        self.panel_docks[panel as usize] = Some(dock);
         self.fronts[dock as usize] = Some(panel);
         self
     }
 
-    /// Returns the layout with `panel` in front, or unchanged if the panel is hidden.
+    /// Returns the layout with `panel` as the selected tab of its dock, or unchanged if the panel is hidden.
     #[must_use]
     pub fn raising(self, panel: Panel) -> Layout {
         if self.place(panel).is_some() { self.with(panel) } else { self }
     }
 
-    /// Returns the layout with `panel` moved to the front of the dock `to`, or hidden if `to` is `None`. Has
-    /// no effect if the panel is already in that dock.
+    /// Returns the layout with `panel` moved to the dock `to` and selected there, or hidden if `to` is
+    /// `None`. Has no effect if the panel is already in that dock.
     #[must_use]
     pub fn moving(mut self, panel: Panel, to: Option<Dock>) -> Layout {
         let from = self.place(panel);
         if from == to {
             return self;
         }
-        self.places[panel as usize] = to;
+        self.panel_docks[panel as usize] = to;
         if let Some(from) = from.filter(|from| self.front(*from) == Some(panel)) {
             let next = self.panels(from).next();
             self.fronts[from as usize] = next;
@@ -140,7 +142,7 @@ impl Layout {
 
 impl fmt::Display for Layout {
     /// Formats the layout as `SIDE;BOTTOM`. Each dock is a comma-separated list of panels, with `*` after the
-    /// front panel unless it is the first, followed by `:SIZE` unless the size is the default.
+    /// selected tab unless it is the first, followed by `:SIZE` in CSS pixels unless the size is the default.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (dock, before) in [(Dock::Side, ""), (Dock::Bottom, ";")] {
             f.write_str(before)?;
@@ -164,7 +166,7 @@ pub enum NotALayout {
     Unknown(String),
     /// A panel is listed twice.
     Repeated(Panel),
-    /// A dock has two panels in front.
+    /// Two panels of this dock are marked with `*` as the selected tab.
     TwoInFront(Dock),
     /// A dock's size is not an integer from 0 to 65535.
     Size(String),
@@ -189,11 +191,15 @@ impl std::error::Error for NotALayout {}
 impl FromStr for Layout {
     type Err = NotALayout;
 
-    /// Parses the `Display` format. Unlisted panels are hidden.
+    /// Parses a layout such as `details,network*;logs:300`: the side and bottom docks, each with its panels,
+    /// `*` after the selected one, and an optional size in CSS pixels. Unlisted panels are hidden.
     fn from_str(text: &str) -> Result<Layout, NotALayout> {
         let no_fronts = [None; Dock::ALL.len()];
-        let mut layout =
-            Layout { places: [None; Panel::EVERY.len()], fronts: no_fronts, sizes: [None; Dock::ALL.len()] };
+        let mut layout = Layout {
+            panel_docks: [None; Panel::EVERY.len()],
+            fronts: no_fronts,
+            sizes: [None; Dock::ALL.len()],
+        };
         let mut docks = Dock::ALL.into_iter();
         for part in text.split(';') {
             let dock = docks.next().ok_or(NotALayout::ThirdDock)?;
@@ -217,7 +223,7 @@ impl Layout {
             if self.place(panel).is_some() {
                 return Err(NotALayout::Repeated(panel));
             }
-            self.places[panel as usize] = Some(dock);
+            self.panel_docks[panel as usize] = Some(dock);
             if star && starred.replace(panel).is_some() {
                 return Err(NotALayout::TwoInFront(dock));
             }

@@ -24,12 +24,12 @@ mod hidden_parts;
 mod layout;
 mod messages;
 mod named_enum;
+mod options;
 mod panel;
-mod parameters;
 mod persist;
 mod print_query;
 mod problem;
-mod query;
+mod query_encoding;
 mod speed;
 mod theme;
 #[cfg(any(feature = "serde", test))]
@@ -40,8 +40,8 @@ pub use layout::{Dock, Layout, NotALayout};
 pub use messages::{
     Call, CallError, InvalidCall, MAX_SEEK_TIME, MAX_TEXT_BYTES, Method, VERSION, Value, read_call,
 };
+pub use options::{MAX_AT, MAX_SEED, MAX_SERVERS, Options, PRACTICE, SCRIPT_END, ScriptSource, parse};
 pub use panel::Panel;
-pub use parameters::{MAX_AT, MAX_SEED, MAX_SERVERS, Options, PRACTICE, SCRIPT_END, ScriptSource, parse};
 pub use persist::Persist;
 pub use problem::{Parameter, Problem, ValueError};
 pub use speed::Speed;

@@ -14,13 +14,13 @@
 //!     "at" => Value::Number(1_500.0),
 //!     _ => Value::Missing,
 //! };
-//! let call = read_call(seek).expect("it is for us").expect("it is in order");
+//! let call = read_call(seek).expect("the message is a call").expect("the call is valid");
 //! assert_eq!(call.number, 1);
 //! assert!(matches!(call.method, Method::Seek { at } if at.0 == 1_500_000));
 //! assert!(read_call(|_| Value::Missing).is_none());
 //! ```
 
-use super::parameters::MAX_SEED;
+use super::options::MAX_SEED;
 use raftglass_sim::Micros;
 use std::fmt;
 
@@ -59,7 +59,8 @@ pub struct Call {
 /// A method that a host page can call, with its arguments.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Method {
-    /// `hello`: requests the details of the `ready` event, for hosts that start listening late.
+    /// `hello`: requests the data that the frame sent in its `ready` event, for hosts that start listening
+    /// late.
     Hello,
     /// `play`: starts playback.
     Play,
@@ -128,7 +129,8 @@ pub enum CallError {
     TooLong(&'static str),
 }
 
-/// The names of the methods.
+/// The methods that a host page can call, as a comma-separated list for the error message about an unknown or
+/// missing method.
 const METHODS: &str = "hello, play, pause, step, seek, run, cancel, state, reset, set";
 
 /// Maximum number of characters of an unknown method name that an error quotes.
@@ -208,7 +210,8 @@ fn to_safe_integer(number: f64) -> Option<u64> {
     fits.then_some(number as u64)
 }
 
-/// Reads a field that holds a virtual time in milliseconds.
+/// Reads the message field `name` as a virtual time in milliseconds. Fails unless it is a number from 0 to
+/// one hour.
 fn read_time(field: &impl Fn(&str) -> Value, name: &'static str) -> Result<Micros, CallError> {
     let error =
         CallError::Field { name, wanted: "a number of milliseconds of virtual time, from 0 to 3600000" };
@@ -241,7 +244,7 @@ mod tests {
             ("call", Value::Number(7.0)),
             ("method", Value::Text(method.to_string())),
         ];
-        match read(&[&first[..], more].concat()).expect("it is for us") {
+        match read(&[&first[..], more].concat()).expect("the message is a call") {
             Ok(Call { number, method }) => {
                 assert_eq!(number, 7);
                 Ok(method)

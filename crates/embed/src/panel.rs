@@ -98,7 +98,7 @@ panels! {
     }
 }
 
-/// The metadata of one panel.
+/// The metadata of one panel of the page: URL name, title, description, default dock and icon.
 struct Entry {
     /// The name used in URLs.
     word: &'static str,

@@ -1,9 +1,9 @@
 //! Formatting of `Options` as a URL query string, for links and embedded frames.
 
 use super::hidden_parts::Hidden;
-use super::parameters::{END, Options, SCRIPT_END, ScriptSource};
+use super::options::{END, Options, SCRIPT_END, ScriptSource};
 use super::problem::Parameter;
-use super::query::encode;
+use super::query_encoding::encode;
 use raftglass_text as text;
 use raftglass_text::challenges::ChallengeCard;
 use raftglass_text::lessons::Lesson;
@@ -35,8 +35,8 @@ impl Options {
         }
     }
 
-    /// Returns the unencoded URL value of `parameter`: an empty string for an enabled switch, or `None` if
-    /// the parameter is omitted.
+    /// Returns the unencoded URL value of `parameter`: an empty string for an enabled boolean parameter, or
+    /// `None` if the parameter is omitted.
     #[must_use]
     pub fn value(&self, parameter: Parameter) -> Option<String> {
         let switch = |on: bool| on.then(String::new);

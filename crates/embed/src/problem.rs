@@ -11,52 +11,53 @@ use std::fmt;
 named! {
     /// A URL parameter that the page supports.
     pub enum Parameter listed in EVERY {
-        /// `servers=5`
+        /// The number of servers: `servers=5`.
         Servers = "servers",
-        /// `seed=42`
+        /// The random seed of the run: `seed=42`.
         Seed = "seed",
-        /// `script=elect S1`
+        /// The text of a script that starts the run: `script=elect S1`.
         Script = "script",
-        /// `script-url=lessons/figure-8.raft`
+        /// The URL of a script that starts the run: `script-url=lessons/figure-8.raft`.
         ScriptUrl = "script-url",
-        /// `lesson=figure-8`
+        /// The lesson to open: `lesson=figure-8`.
         Lesson = "lesson",
-        /// `challenge=elect-s3`
+        /// The challenge to open: `challenge=elect-s3`.
         Challenge = "challenge",
-        /// `practice=elected`
+        /// The exam questions to practice, by kind or by name: `practice=elected`.
         Practice = "practice",
-        /// `learn`
+        /// Opens the list of lessons: `learn`.
         Learn = "learn",
-        /// `at=1500`
+        /// The virtual time to start at, in milliseconds: `at=1500`, or `at=end` for the end of the script.
         At = "at",
-        /// `speed=1/50`
+        /// The playback speed, relative to real time: `speed=1/50`.
         Speed = "speed",
-        /// `autoplay=0`
+        /// Whether playback starts automatically: `autoplay=0` starts paused.
         Autoplay = "autoplay",
-        /// `paused`
+        /// Starts with playback paused: `paused`.
         Paused = "paused",
-        /// `embed`
+        /// Selects the compact layout for an iframe, and enables messages to and from the host page: `embed`.
         Embed = "embed",
-        /// `panels=details,network*;logs`
+        /// The panels of the side and bottom docks, with `*` after a selected tab:
+        /// `panels=details,network*;logs`.
         Panels = "panels",
-        /// `hide=head,timeline`
+        /// The parts of the page to hide, separated by commas: `hide=head,timeline`.
         Hide = "hide",
-        /// `lang=zh`
+        /// The language of the user interface: `lang=zh`.
         Lang = "lang",
-        /// `theme=dark`
+        /// The color theme: `theme=dark`.
         Theme = "theme",
-        /// `present`
+        /// Starts in presenter mode, for a lecture hall: `present`.
         Present = "present",
-        /// `persist=named`
+        /// The browser storage that keeps the run across reloads: `persist=named`.
         Persist = "persist",
-        /// `id=figure-8`
+        /// The name of the run in the browser's storage, and of the frame in messages: `id=figure-8`.
         Id = "id",
     }
 }
 
 impl Parameter {
     /// The parameters of version 0.1.0.
-    #[deprecated(note = "`Parameter::EVERY` has those that have come since, too")]
+    #[deprecated(note = "use `Parameter::EVERY`, which includes newer parameters")]
     pub const ALL: [Parameter; 16] = [
         Parameter::Servers,
         Parameter::Seed,
@@ -133,9 +134,9 @@ pub enum ValueError {
         /// The latest allowed time.
         max: Micros,
     },
-    /// The value is not a speed from 1/1000 to 10.
+    /// The value is not a playback speed from 1/1000 to 10 times real time.
     NotASpeed,
-    /// The value is not `1`, `true`, `0`, `false` or empty.
+    /// The value of a boolean parameter is not `1`, `true`, `0`, `false` or empty.
     NotASwitch,
     /// The value is not a panel layout.
     NotALayout,

@@ -9,11 +9,11 @@ use std::fmt;
 pub struct Speed(u32);
 
 impl Speed {
-    /// 1/1000 of real time.
+    /// The slowest speed: 1/1000 of real time.
     pub const MIN: Speed = Speed(1_000);
     /// Real time.
     pub const REAL: Speed = Speed(1_000_000);
-    /// Ten times as fast as real time.
+    /// The fastest speed: ten times real time.
     pub const MAX: Speed = Speed(10_000_000);
     /// The speed on a first visit, 1/50: a message takes about 0.5 s of real time, and heartbeats are 2.5 s
     /// apart.

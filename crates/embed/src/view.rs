@@ -25,13 +25,13 @@ pub const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct View {
-    /// The engine version. The same version, seed and actions give the same digest.
+    /// The version of the simulation engine. The same version, seed and actions always give the same run.
     pub engine: u32,
     /// The random seed of the run.
     pub seed: u64,
     /// The virtual time in milliseconds; a run begins at 0.
     pub now: f64,
-    /// Number of events processed.
+    /// Number of simulation events processed so far.
     pub events: u64,
     /// Virtual time of the next event in milliseconds, or `None` if no event is scheduled.
     pub next_event: Option<f64>,
@@ -63,7 +63,7 @@ pub struct Window {
 pub struct EntryView {
     /// One-based log index.
     pub index: u64,
-    /// The term in which a leader received it.
+    /// The term in which a leader received the entry.
     pub term: u64,
     /// The command; `None` for the no-op of a new leader (§8).
     pub command: Option<String>,
@@ -100,7 +100,7 @@ pub struct ViolationView {
     pub index: u64,
     /// Virtual time of the violation, in milliseconds.
     pub at: f64,
-    /// Number of events processed when the violation was detected.
+    /// Number of simulation events processed when the violation was detected.
     pub event: u64,
 }
 

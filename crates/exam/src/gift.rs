@@ -13,15 +13,15 @@ pub fn gift(exam: &Exam) -> String {
     questions.map(|question| self::format_question(&question)).collect()
 }
 
-fn format_question(format_question: &Question) -> String {
-    let explanation = words::reason(format_question);
-    let answers: String = match &format_question.answers {
+fn format_question(question: &Question) -> String {
+    let explanation = words::reason(question);
+    let answers: String = match &question.answers {
         // The `=` is required: Moodle treats a 0 directly after `#` as a missing answer and then imports
         // nothing.
         Answers::Number { right, .. } => format!("#={right}"),
         Answers::One(options) | Answers::All(options) => {
-            let single = matches!(format_question.answers, Answers::One(_));
-            let option = options.iter().zip(feedback(format_question)).map(|(option, option_feedback)| {
+            let single = matches!(question.answers, Answers::One(_));
+            let option = options.iter().zip(feedback(question)).map(|(option, option_feedback)| {
                 let prefix = match option.right {
                     _ if !single => format!("~%{}%", fraction(options, option, false)),
                     true => "=".to_owned(),
@@ -33,11 +33,7 @@ fn format_question(format_question: &Question) -> String {
         }
     };
     let reason = escape(&format!("{} ({})", explanation.sentence, explanation.section));
-    format!(
-        "::{}::[html]{}{{{answers}\n####{reason}\n}}\n\n",
-        format_question.name,
-        escape(&html(format_question))
-    )
+    format!("::{}::[html]{}{{{answers}\n####{reason}\n}}\n\n", question.name, escape(&html(question)))
 }
 
 /// Escapes the characters that are special in GIFT.

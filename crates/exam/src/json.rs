@@ -38,7 +38,8 @@ pub fn json(question: &Question) -> String {
     object(&fields)
 }
 
-/// Returns JSON fields for the parameters that otherwise appear only in the question's text.
+/// Returns the names and JSON values of a question's parameters that otherwise appear only in its text, such
+/// as the candidate or the message.
 fn prompt_fields(prompt: &Prompt) -> Vec<(&'static str, String)> {
     let server = |server: &ServerId| quoted(&server.to_string());
     match prompt {

@@ -32,7 +32,7 @@ pub use gift::gift;
 pub use json::json;
 pub use moodle::moodle;
 pub use print::{key, sheet, sheets};
-pub use raftglass_text::markup::escaped;
+pub use raftglass_text::html_escaping::escaped;
 pub use solve::{Solved, solve};
 pub use table::{Table, state};
 pub use trace_sheet::{traced_key, traced_sheet};
@@ -46,9 +46,9 @@ use raftglass_practice::{Kind, Level, Name, Question, Seed, Study};
 pub struct Exam {
     /// Seed for all questions. Keep it secret: it is enough to generate the answer key.
     pub seed: Seed,
-    /// Number of questions in each version.
+    /// Number of questions in each version (variant) of the exam.
     pub questions: usize,
-    /// Number of versions, all of equal difficulty.
+    /// Number of versions of the exam (A, B, …), with different questions of equal difficulty.
     pub versions: usize,
     /// Kinds of questions, which the exam cycles through.
     pub kinds: Vec<Kind>,
@@ -57,7 +57,7 @@ pub struct Exam {
 }
 
 impl Exam {
-    /// Maximum number of questions in a version.
+    /// Maximum number of questions in one version of an exam.
     pub const MAX_QUESTIONS: usize = 100;
     /// Maximum number of versions, one for each letter from A to Z.
     pub const MAX_VERSIONS: usize = 26;
@@ -68,12 +68,12 @@ impl Exam {
         Exam { seed, questions: 10, versions: 1, kinds: Kind::ALL.to_vec(), level: None }
     }
 
-    /// Maximum number of attempts to find a question of the same form as its counterpart in the first
-    /// version.
+    /// Maximum number of attempts to generate a question that is as hard as its counterpart in the exam's
+    /// first version.
     const MAX_ATTEMPTS: usize = 200;
 
-    /// Generates the questions of a version, counted from 0. Questions at the same position have the same
-    /// kind and level in all versions and, if one is found, the same form.
+    /// Generates the questions of one version of the exam, counted from 0. Questions at the same position
+    /// have the same kind and level in all versions and, if one is found, the same subtype.
     pub fn version(&self, version: usize) -> impl Iterator<Item = Question> {
         let kinds = self.kinds.iter().copied().cycle().take(self.questions);
         kinds.enumerate().map(move |(number, kind)| self.question(version, number, kind))
@@ -114,7 +114,7 @@ pub fn points(question: &Question) -> u32 {
     u32::from(question.name.level.number())
 }
 
-/// Returns the letter that labels the option at a zero-based position.
+/// Returns the letter that labels the answer option at a zero-based position: A, B and so on, or `?` after Z.
 fn letter(position: usize) -> char {
     ('A'..='Z').nth(position).unwrap_or('?')
 }

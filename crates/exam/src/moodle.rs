@@ -3,10 +3,10 @@
 use super::table::state;
 use super::{Exam, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
-use raftglass_text::markup::escaped;
+use raftglass_text::html_escaping::escaped;
 use raftglass_text::{exams, practice as words};
 
-/// Exports all questions as Moodle XML, with one category for each version.
+/// Exports all questions as Moodle XML, with one category for each version of the exam.
 #[must_use]
 pub fn moodle(exam: &Exam) -> String {
     let versions = exam.letters().map(|(version, letter)| {
@@ -21,13 +21,13 @@ pub fn moodle(exam: &Exam) -> String {
     format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<quiz>\n{}</quiz>\n", versions.collect::<String>())
 }
 
-fn format_question(format_question: &Question) -> String {
-    let (kind, answers) = match &format_question.answers {
+fn format_question(question: &Question) -> String {
+    let (kind, answers) = match &question.answers {
         Answers::Number { right, .. } => ("numerical", numeric_answer(*right)),
-        Answers::One(options) => ("multichoice", choices(format_question, options, true)),
-        Answers::All(options) => ("multichoice", choices(format_question, options, false)),
+        Answers::One(options) => ("multichoice", choices(question, options, true)),
+        Answers::All(options) => ("multichoice", choices(question, options, false)),
     };
-    let explanation = words::reason(format_question);
+    let explanation = words::reason(question);
     format!(
         "  <question type=\"{kind}\">
     <name><text>{name}</text></name>
@@ -40,11 +40,11 @@ fn format_question(format_question: &Question) -> String {
 {answers}  </question>
 ",
         // The question's name distinguishes questions of the same kind in the question bank.
-        name = escaped(&format!("{} ({})", words::kind(format_question.name.kind), format_question.name)),
-        text = escaped(&html(format_question)),
+        name = escaped(&format!("{} ({})", words::kind(question.name.kind), question.name)),
+        text = escaped(&html(question)),
         reason = escaped(&escaped(&format!("{} ({})", explanation.sentence, explanation.section))),
-        points = points(format_question),
-        id = format_question.name,
+        points = points(question),
+        id = question.name,
     )
 }
 
@@ -91,8 +91,9 @@ pub(super) fn feedback(question: &Question) -> impl Iterator<Item = String> {
     words::reasons(question).into_iter().enumerate().map(feedback_for)
 }
 
-/// Returns an option's share of the grade, in percent. In multiple-choice questions, the wrong options
-/// together cancel out the correct ones, so selecting all options scores zero.
+/// Returns an option's share of the grade, in percent. `single` marks a single-choice question, whose wrong
+/// options score 0. Otherwise the wrong options together cancel out the correct ones, so selecting all
+/// options scores zero.
 pub(super) fn fraction(options: &[Choice], option: &Choice, single: bool) -> String {
     /// 100 divided by 1 to 9, written exactly as Moodle accepts them.
     const SHARES: [&str; 9] =

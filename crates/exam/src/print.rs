@@ -3,7 +3,7 @@
 use super::table::state;
 use super::{Exam, letter, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
-use raftglass_text::markup::escaped;
+use raftglass_text::html_escaping::escaped;
 use raftglass_text::{self as text, exams as labels, practice as words};
 
 /// Style sheet for printed pages. It sets no paper size, so the printer's default applies.
@@ -33,8 +33,8 @@ td:empty:first-child { border: 0 }
 .room { height: 40mm }
 ";
 
-/// Renders the question sheets of all versions as one HTML document, each starting on a new page. The seed is
-/// omitted.
+/// Renders the question sheets of all versions of an exam as one HTML document, each starting on a new page.
+/// The seed is omitted, because it reveals the answers.
 #[must_use]
 pub fn sheet(exam: &Exam) -> String {
     let versions = exam.letters().map(|(version, letter)| version_section(exam, version, letter));
@@ -59,7 +59,8 @@ fn version_section(exam: &Exam, version: usize, letter: char) -> String {
     )
 }
 
-/// Renders a sheet's title, name field, total points and instructions, followed by `questions`.
+/// Renders a question sheet as an HTML section: title, field for the student's name, total points and
+/// instructions, followed by the HTML in `questions`.
 pub(super) fn sheet_section(title: &str, points: u32, questions: &str) -> String {
     format!(
         "<section><h1>{title}</h1>\n<p class=\"name\"><span>{name}</span><span>{points}</span></p>\n<p>{rules} {marking}</p>\n{questions}</section>\n",
@@ -71,8 +72,8 @@ pub(super) fn sheet_section(title: &str, points: u32, questions: &str) -> String
     )
 }
 
-/// Renders questions or answers as a numbered list. Each number includes the version's letter, if any,
-/// because few browsers can print it in the page margins.
+/// Renders questions or answers as a numbered HTML list. Each number is prefixed with `letter`, the exam
+/// version's letter, because few browsers can print it in the page margins.
 pub(super) fn numbered(letter: Option<char>, questions: impl Iterator<Item = String>) -> String {
     let item = |(question, number): (String, usize)| {
         let number = letter.map_or_else(|| number.to_string(), |letter| labels::number(letter, number));
@@ -81,7 +82,7 @@ pub(super) fn numbered(letter: Option<char>, questions: impl Iterator<Item = Str
     format!("<ol class=\"questions\">\n{}</ol>", questions.zip(1..).map(item).collect::<String>())
 }
 
-/// Renders a question with its options or its answer field.
+/// Renders a question as HTML, with its options or its answer field.
 pub(super) fn question_html(question: &Question) -> String {
     let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
     let (hint, answers) = match &question.answers {
@@ -124,7 +125,7 @@ pub fn key(exam: &Exam) -> String {
     page(&labels::KEY, &format!("<p>{seed}</p>\n<p>{marking}</p>\n{}", versions.collect::<String>()))
 }
 
-/// Renders a question's correct answer and explanation, with `source` as a footnote.
+/// Renders a question's correct answer and explanation as HTML, with `source` as a footnote.
 pub(super) fn answer_html(question: &Question, source: &str) -> String {
     let right = match question.right() {
         Answer::Number(number) => number.to_string(),

@@ -5,19 +5,23 @@ use raftglass_practice::{AfterStory, Prompt, Question};
 use raftglass_raft::{Backtracking, Kind};
 use raftglass_text::practice::cluster_size;
 
-/// Variant of a question within its kind. Questions of the same kind, level and form are equally hard.
+/// Subtype of a question within its kind. Questions of the same kind, level and form are equally hard.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Form {
-    /// Handling of a message of this kind, and whether the message is a delayed duplicate.
+    /// A question about handling a message of this kind. The flag is set if the message is a delayed
+    /// duplicate.
     Message(Kind, bool),
-    /// Number of rejections under this backtracking strategy.
+    /// A question about how many AppendEntries a follower rejects under this backtracking strategy.
     Refusals(Backtracking),
-    /// Whether a property is violated. The rule is not part of the form: with the same rule in all versions,
-    /// neighbors would have the same answer.
+    /// A question about a changed rule or lost state. The flag is set if a safety property is violated. The
+    /// rule is not part of the form: with the same rule in all exam versions, neighbors would have the same
+    /// answer.
     Violation(bool),
-    /// Whether the command is applied at all, whether any server applies it again, and the cluster size.
+    /// A question about how often a command is applied. In its scenario, `ever` is set if any server applies
+    /// the command, `again` if a server applies it more than once, and `servers` is the cluster size.
     ApplyCount { ever: bool, again: bool, servers: u8 },
-    /// Variant of any other kind (first or second), and the cluster size.
+    /// A question of any other kind. The flag distinguishes that kind's two subtypes, such as asking for an
+    /// election's winner or for its time. The number is the cluster size, or 0 if any size is allowed.
     Variant(bool, u8),
 }
 

@@ -12,7 +12,7 @@ use parse::{ParsedQuestion, field};
 use raftglass_practice::{self as practice, Existence, Kind, Level, Name, Possible, Prompt, Scene, Seed};
 use raftglass_raft::EntryId;
 use raftglass_text::practice as practice_text;
-use raftglass_text::{Sentence, solving as messages};
+use raftglass_text::{Sentence, exam_solver as messages};
 use raftglass_trace::{Json, quoted};
 
 /// A question with its computed answer.
@@ -57,7 +57,8 @@ pub fn solve(bytes: &[u8]) -> Result<Vec<Result<Solved, String>>, String> {
     }
 }
 
-/// Solves one question, and compares the result with the answer stated in the file.
+/// Solves one question, and compares the result with the answer stated in the file. The error is a message
+/// that explains why it cannot be solved.
 fn solve_question(object: &Json<'_>) -> Result<Solved, String> {
     let parsed = ParsedQuestion::parse(object)?;
     let answer = match solve_by_regenerating(object) {
@@ -121,8 +122,8 @@ fn solve_question(object: &Json<'_>) -> Result<Solved, String> {
     Ok(Solved { question: parsed.question, answer: right, reason: explanation, wrong, json })
 }
 
-/// Returns an explanation if the scene is impossible. Skips `Kind::Possible`, where that is the question
-/// itself.
+/// Returns an explanation if the servers' state cannot occur in Raft. Returns `None` for `Kind::Possible`,
+/// where that is the question itself.
 fn contradiction(scene: &Scene, kind: Kind) -> Option<String> {
     if kind == Kind::Possible {
         return None;
@@ -179,8 +180,9 @@ fn stated_text(stated: &Json<'_>) -> String {
     }
 }
 
-/// Returns the answer stated in the file if it differs from `right`, or as an error if the two cannot be
-/// compared.
+/// Compares the answer `stated` in the file with the computed one. Returns `None` if they agree or none is
+/// stated, and otherwise the stated answer as text: as `Some` if it differs, or as an error if the two cannot
+/// be compared.
 fn differing_answer(
     parsed: &ParsedQuestion<'_>,
     right: &RightAnswer,
@@ -241,8 +243,8 @@ fn entries_agree(text: &str, entries: &[EntryId]) -> Option<bool> {
     )
 }
 
-/// Solves an exported story question by regenerating it from its name. Returns `None` for other kinds, or if
-/// its text was edited.
+/// Solves an exported question about a sequence of events by regenerating it from its kind, level and seed.
+/// Returns `None` for other kinds, or if its text was edited.
 fn solve_by_regenerating(object: &Json<'_>) -> Option<Answer> {
     let text = |name: &str| object.get(name).and_then(Json::as_str);
     let kind = Kind::named(text("kind")?)?;
@@ -273,7 +275,8 @@ fn solve_by_regenerating(object: &Json<'_>) -> Option<Answer> {
     is_same.then(|| Answer { right, explanation: practice_text::reason(&question) })
 }
 
-/// Serializes `object` with its answer and explanation replaced by the computed ones.
+/// Serializes `object` with its answer and explanation replaced by the computed ones. `marks` gives whether
+/// each option is correct; without options, `right` is the answer.
 fn as_json(
     object: &Json<'_>,
     parsed: &ParsedQuestion<'_>,

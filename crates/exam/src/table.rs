@@ -3,10 +3,10 @@
 
 use raftglass_practice::{Kind, Prompt, Question, ServerInScene, Timing};
 use raftglass_raft::{Body, ServerId};
-use raftglass_text::markup::escaped;
+use raftglass_text::html_escaping::escaped;
 use raftglass_text::{self as text, practice as words};
 
-/// Renders a question's story and its table of servers as HTML.
+/// Renders the events that a question narrates and its table of servers as HTML.
 #[must_use]
 pub fn state(question: &Question) -> String {
     let story: String =
@@ -34,7 +34,8 @@ pub struct Table {
 }
 
 impl Table {
-    /// Builds the table for a question. Returns `None` if it has no servers or differing delays to show.
+    /// Builds the table of a question's servers or, for a timing question, of its message delays. Returns
+    /// `None` if the question shows no servers, or if all delays are equal.
     #[must_use]
     pub fn of(question: &Question) -> Option<Table> {
         if let Prompt::Timing(timing) = &question.asked {
@@ -85,8 +86,8 @@ impl Table {
     }
 }
 
-/// Returns the first and last zero-based log position of each column. In long logs, adjacent positions with
-/// the same terms on all servers share a column.
+/// Returns the first and last zero-based log position of each table column. `longest` is the length of the
+/// longest log; if it exceeds 9, adjacent positions with the same terms on all servers share a column.
 fn columns(servers: &[ServerInScene], longest: usize) -> Vec<(usize, usize)> {
     const MAX_UNMERGED_COLUMNS: usize = 9;
     let mut columns: Vec<(usize, usize)> = Vec::new();

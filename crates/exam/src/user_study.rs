@@ -5,8 +5,8 @@ use super::print::{answer_html, numbered, page};
 use super::table::state;
 use super::{letter, points};
 use raftglass_practice::{Choice, Prompt, Question, Study};
-use raftglass_text::markup::escaped;
-use raftglass_text::{exams as labels, practice as words, study};
+use raftglass_text::html_escaping::escaped;
+use raftglass_text::{exams as labels, practice as words, user_study_quiz};
 
 /// Renders the question sheet of the Raft user study's quiz as an HTML document.
 #[must_use]
@@ -14,14 +14,17 @@ pub fn study_sheet() -> String {
     let questions: Vec<Question> = Study::questions().collect();
     let body = format!(
         "<h1>{}</h1>\n<p class=\"name\"><span>{}</span><span>{}</span></p>\n<p>{} {}</p>\n{}",
-        escaped(&study::TITLE),
+        escaped(&user_study_quiz::TITLE),
         escaped(&labels::NAME),
         escaped(&labels::points_of(questions.iter().map(points).sum())),
         escaped(&labels::RULES),
-        escaped(&study::EXPLAIN),
+        escaped(&user_study_quiz::EXPLAIN),
         numbered(None, questions.iter().map(question_html)),
     );
-    page(&study::TITLE, &format!("{body}\n<p><small>{}</small></p>", escaped(&study::PRINTED_CREDIT)))
+    page(
+        &user_study_quiz::TITLE,
+        &format!("{body}\n<p><small>{}</small></p>", escaped(&user_study_quiz::PRINTED_CREDIT)),
+    )
 }
 
 /// Renders the answer key of the Raft user study's quiz as an HTML document, with marking rules and the
@@ -30,16 +33,24 @@ pub fn study_sheet() -> String {
 pub fn study_key() -> String {
     let answer_item = |(question, stats): (Question, &Study)| {
         let number = question.name.study().unwrap_or_default();
-        let [marking, results] = [study::marking(number), &study::results(stats)].map(escaped);
+        let [marking, results] =
+            [user_study_quiz::marking(number), &user_study_quiz::results(stats)].map(escaped);
         format!("{}<p>{marking}</p><p><small>{results}</small></p>", answer_html(&question, ""))
     };
     let answers = numbered(None, Study::questions().zip(&Study::ALL).map(answer_item));
-    let body =
-        format!("<h1>{}</h1>\n<p>{}</p>\n{answers}", escaped(&labels::KEY), escaped(&study::study_results()));
-    page(&labels::KEY, &format!("{body}\n<p><small>{}</small></p>", escaped(&study::PRINTED_CREDIT)))
+    let body = format!(
+        "<h1>{}</h1>\n<p>{}</p>\n{answers}",
+        escaped(&labels::KEY),
+        escaped(&user_study_quiz::study_results())
+    );
+    page(
+        &labels::KEY,
+        &format!("{body}\n<p><small>{}</small></p>", escaped(&user_study_quiz::PRINTED_CREDIT)),
+    )
 }
 
-/// Renders a question with space for a written answer. Only questions about possible logs list their options.
+/// Renders a question as HTML with space for a written answer. Only questions about possible logs list their
+/// options.
 fn question_html(question: &Question) -> String {
     let lists_options = matches!(question.asked, Prompt::Possible(_));
     let option = |(position, option): (usize, &Choice)| {

@@ -30,8 +30,8 @@ pub fn is_invisible(ch: char) -> bool {
     )
 }
 
-/// Maps a full-width or typographic character to its ASCII equivalent: `＝` to `=`, `５` to `5`, `–` to `-`.
-/// Returns other characters unchanged.
+/// Maps a full-width or typographic character, or an Arabic-Indic digit, to its ASCII equivalent: `＝` to `=`,
+/// `５` to `5`, `–` to `-`. Returns other characters unchanged.
 #[must_use]
 pub fn half_width(ch: char) -> char {
     let shifted = |first: char, to: char| {

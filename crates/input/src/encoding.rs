@@ -8,8 +8,8 @@ use std::borrow::Cow;
 pub enum NotText {
     /// The bytes are binary data, such as an image, a program or a word processor document.
     Binary,
-    /// The bytes are in an unidentified pre-Unicode encoding. Such encodings are only tolerated in `//`
-    /// comment lines, whose content does not matter.
+    /// The bytes are in an unidentified pre-Unicode encoding, or only partly in UTF-8. Such bytes are
+    /// tolerated only in `//` comment lines, whose content does not matter.
     Legacy {
         /// Number of the first line that cannot be decoded unambiguously, starting at 1.
         line: usize,
@@ -58,7 +58,7 @@ fn decode_utf_16(bytes: &[u8], order: fn([u8; 2]) -> u16) -> Option<String> {
 }
 
 /// Recovers UTF-16LE text that was wrongly decoded as UTF-8, which leaves a NUL after each ASCII character
-/// and loses most other characters. Returns `None` unless all lines except comments are ASCII.
+/// and loses most other characters. Returns `None` unless all lines except `//` comments are ASCII.
 fn repair_misread_utf_16(text: &str) -> Option<String> {
     let mut repaired = String::new();
     for line in text.trim_start_matches('\u{fffd}').split_inclusive("\n\0") {
@@ -76,8 +76,9 @@ fn repair_misread_utf_16(text: &str) -> Option<String> {
     Some(repaired)
 }
 
-/// Decodes bytes that are not valid UTF-8 as Windows-1252, or lossily if they are partly UTF-8. Fails if a
-/// line other than a comment is ambiguous.
+/// Decodes bytes that are not valid UTF-8 as Windows-1252, or lossily as UTF-8 if parts of them are. Fails
+/// with `NotText::Binary` if they contain control bytes that text does not use, and with `NotText::Legacy` if
+/// the encoding of a line other than a `//` comment is ambiguous.
 fn decode_legacy(bytes: &[u8]) -> Result<String, NotText> {
     let is_control = |byte: &u8| matches!(byte, 0..=8 | 14..=26 | 28..=31 | 127);
     if bytes.iter().any(is_control) {
@@ -101,14 +102,15 @@ fn decode_legacy(bytes: &[u8]) -> Result<String, NotText> {
     }
 }
 
-/// Returns the byte offset that follows the given number of CR and LF bytes.
+/// Returns the byte offset after the first `line_breaks` line-break bytes. CR and LF each count as one.
 fn line_start(bytes: &[u8], line_breaks: usize) -> usize {
     let mut found = bytes.iter().enumerate().filter(|(_, byte)| matches!(byte, b'\n' | b'\r'));
     line_breaks.checked_sub(1).and_then(|last| found.nth(last)).map_or(0, |(at, _)| at + 1)
 }
 
-/// Returns whether a line looks like Windows-1252 text: accented letters occur singly or in lowercase pairs.
-/// Cyrillic, Greek, Chinese, Japanese and Korean text has longer runs of high bytes.
+/// Returns whether a line looks like Windows-1252 text: its non-ASCII bytes are common punctuation, or
+/// accented letters that occur singly or in pairs. Cyrillic, Greek, Chinese, Japanese and Korean text has
+/// longer runs of high bytes.
 fn looks_like_windows_1252(line: &[u8]) -> bool {
     let is_letter = |byte: &u8| *byte >= 0xc0;
     let known = |byte: &u8| {

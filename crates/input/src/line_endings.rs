@@ -3,7 +3,8 @@
 use super::chars::is_space;
 use std::borrow::Cow;
 
-/// Prefixes of comment and prose lines, in which double quotes do not delimit strings.
+/// Prefixes that mark a line of a script as a comment or as prose, in which double quotes do not delimit
+/// strings.
 const PROSE_PREFIXES: [&str; 5] = ["//", ">", "?", "+", "-"];
 
 /// Replaces unusual line endings with `\n`. `\r\n` is left unchanged.
@@ -47,7 +48,8 @@ struct QuoteState {
 }
 
 impl QuoteState {
-    /// Returns the initial state for the first line of `text`.
+    /// Returns the state at the start of the first line of `text`. Quotes are ignored in that line if it is a
+    /// comment or prose.
     fn for_line(text: &str) -> QuoteState {
         let trimmed = text.trim_start_matches(is_space);
         QuoteState {

@@ -51,7 +51,8 @@ pub(super) async fn fail_no_agree(lab: Lab) -> Verdict {
     Ok(())
 }
 
-/// Proposes five commands concurrently. Tries up to five times if the term changes in between.
+/// Test scenario: proposes five commands concurrently, and checks that all are committed. Tries up to five
+/// times if the term changes in between.
 pub(super) async fn concurrent_starts(lab: Lab) -> Verdict {
     for attempt in 0..5 {
         if attempt > 0 {
@@ -89,7 +90,7 @@ async fn start_concurrently(lab: &Lab) -> Verdict<bool> {
     missing.map_or(Ok(true), |command| Err(Failure::NoAgreement(command.clone())))
 }
 
-/// Checks that `index` is in `first..=last`.
+/// Fails with `Failure::WrongIndex` unless the log index `index` is in `first..=last`.
 pub(super) fn expect_index_in(index: u64, first: u64, last: u64) -> Verdict {
     if (first..=last).contains(&index) {
         Ok(())

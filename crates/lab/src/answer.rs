@@ -6,7 +6,7 @@ use raftglass_raft::{Command, Index, Term};
 use raftglass_sim::Micros;
 use raftglass_trace::{Field, Json};
 
-/// A protocol error in a program's answer to an event.
+/// A protocol error in an answer: the line of JSON with which an external Raft program responds to an event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum AnswerError {
     /// The line does not start with a JSON object.
@@ -19,7 +19,7 @@ pub enum AnswerError {
     Lacks(&'static str, &'static str),
     /// A field has an invalid value. Holds the field's name and the expected kind of value.
     Not(&'static str, ValueKind),
-    /// A message is addressed to a server that does not exist, or to its sender.
+    /// A message is addressed to this server number, which does not exist or is the sender's own.
     NoServer(u64),
     /// The answer contains this many messages, which exceeds [`MAX_MESSAGES`].
     TooManyMessages(usize),
@@ -50,17 +50,19 @@ pub enum ValueKind {
     List,
 }
 
-/// Maximum number of messages in one answer of a program.
+/// Maximum number of messages that an external Raft program may send in response to one event.
 pub const MAX_MESSAGES: usize = 1000;
 
-/// A program's parsed answer to an event.
+/// The parsed line of JSON with which an external Raft program responds to an event.
 #[derive(Default)]
 pub(super) struct Answer<'a> {
-    /// Outgoing requests: the recipient's number, and the `rpc` and `args` fields as JSON.
+    /// Outgoing requests: the recipient's server number, and the RPC's name and arguments as the JSON fields
+    /// `"rpc":…,"args":…`.
     pub(super) send: Vec<(u64, String)>,
-    /// The raw JSON of the reply; `null` means that no reply is sent.
+    /// The raw JSON of the reply to a request, or `None` if the field is omitted. `null` means that no reply
+    /// is sent.
     pub(super) reply: Option<&'a str>,
-    /// Keys and raw JSON values to write to the disk.
+    /// Keys and raw JSON values to write to the server's disk. The value `null` removes a key.
     pub(super) save: Vec<(String, &'a str)>,
     pub(super) apply: Vec<Applied>,
     /// The new timer duration. `Some(None)` cancels the timer, and `None` leaves it unchanged.
@@ -68,7 +70,7 @@ pub(super) struct Answer<'a> {
     pub(super) term: Option<Term>,
     pub(super) leader: Option<bool>,
     pub(super) index: Option<Index>,
-    /// Whether the program can restart from its saved state.
+    /// Whether the program can restart from its saved state, or `None` if the field is omitted.
     pub(super) disk: Option<bool>,
 }
 

@@ -26,8 +26,8 @@ pub(super) async fn unreliable_agree(lab: Lab) -> Verdict {
     if last < 246 { Err(Failure::TooFewEntries { last, commands: 246 }) } else { Ok(()) }
 }
 
-/// Figure 8 on an unreliable network, with leaders that are disconnected instead of crashed. From round 200,
-/// replies are also delayed and reordered.
+/// Test scenario for Figure 8 of the Raft paper on an unreliable network: disconnects leaders repeatedly,
+/// then checks that all servers still agree. From round 200 of 1000, replies are also delayed and reordered.
 pub(super) async fn figure_8_unreliable(lab: Lab) -> Verdict {
     lab.one(&lab.command(), 1, true).await?;
     let mut up = 5;
@@ -114,7 +114,8 @@ fn start_if_down(lab: &Lab, server: ServerId) {
     }
 }
 
-/// Proposes commands until `stop` is set. Returns the index and text of those that were seen committed.
+/// Proposes commands until `stop` is set, and returns the log index and text of those that were seen
+/// committed. The client's `number` staggers its retry delay.
 async fn run_client(lab: Lab, number: u64, stop: Rc<Cell<bool>>) -> Verdict<Vec<(u64, String)>> {
     let mut seen = Vec::new();
     while !stop.get() {
@@ -132,7 +133,8 @@ async fn run_client(lab: Lab, number: u64, stop: Rc<Cell<bool>>) -> Verdict<Vec<
     Ok(seen)
 }
 
-/// Polls with backoff and returns whether any server applied `index` in time.
+/// Polls with backoff for 380 ms of virtual time, and returns whether any server was seen to apply the log
+/// index `index`.
 async fn await_commit(lab: &Lab, index: u64) -> Verdict<bool> {
     for pause in [10, 20, 50, 100, 200] {
         if lab.committed(index) > 0 {

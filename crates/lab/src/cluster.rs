@@ -12,7 +12,7 @@ use raftglass_sim::Micros;
 use std::mem;
 use std::rc::Rc;
 
-/// The parameters of a lab run, apart from its scenario and its servers.
+/// The parameters of one run of a lab test: seed, cluster size, network reliability and tracing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setup {
     /// Seed of the random number generators.
@@ -21,24 +21,24 @@ pub struct Setup {
     pub servers: u8,
     /// Whether the network starts without message loss.
     pub reliable: bool,
-    /// Whether events are recorded for a trace.
+    /// Whether the run's events are logged, so that they can be exported as a trace.
     pub recorded: bool,
 }
 
-/// Maximum number of requests in a run; no test needs a third of it. Stops servers that resend in a loop
-/// without waiting.
+/// Maximum number of RPC requests in a run, above which the test fails; no test needs a third of it. Stops
+/// servers that resend in a loop without waiting.
 const MAX_REQUESTS: u64 = 50_000;
 
 /// An event in the cluster's queue.
 pub(super) enum Scheduled {
-    /// Resumes a task of the scenario.
+    /// Wakes a sleeping async task of the test scenario.
     Wake(TaskId),
-    /// Delivers a request.
+    /// Delivers an RPC request to its recipient.
     Request(Call),
-    /// Delivers a reply to the caller.
+    /// Delivers the encoded reply to an RPC request to its caller.
     Reply(Call, Vec<u8>),
     /// Fires a server's timer, unless the server has restarted or stopped since. Holds the server, its
-    /// incarnation and the timer ID.
+    /// incarnation (count of starts and stops) and the timer ID.
     Timer(ServerId, u32, u64),
 }
 
@@ -58,9 +58,9 @@ pub(super) struct Cluster {
 struct ServerState {
     running: bool,
     connected: bool,
-    /// Incremented at each start and each stop.
+    /// Count of the server's starts and stops, used to discard timers and messages of an earlier instance.
     incarnation: u32,
-    /// The server's latest actions, including its term and whether it is leader.
+    /// The server's output for its latest event, including its term and whether it is leader.
     actions: Actions,
 }
 
@@ -94,7 +94,8 @@ impl Cluster {
         }
     }
 
-    /// Ends a recorded run and returns its event log. Messages in flight are logged as lost.
+    /// Ends the run and returns its event log, or `None` if the run is not recorded. Messages in flight are
+    /// logged as lost.
     pub(super) fn finish(&mut self) -> Option<EventLog> {
         let (now, mut event_log) = (self.queue.now(), self.event_log.take()?);
         while let Some(scheduled) = self.queue.pop() {
@@ -125,7 +126,8 @@ impl Cluster {
         state.running.then_some((state.actions.term, state.actions.leads))
     }
 
-    /// Proposes a command (MIT's `Start`). Returns its log entry if the server is a running leader.
+    /// Proposes a command to a server (MIT's `Start`). Returns the new entry's index and term, or `None`
+    /// unless the server is a running leader.
     pub(super) fn propose(&mut self, id: ServerId, command: &str) -> Option<EntryId> {
         let index = self.dispatch(id, Event::Command(command))?;
         Some(EntryId { index, term: self.states[id.position()].actions.term })
@@ -200,8 +202,8 @@ impl Cluster {
         }
     }
 
-    /// Passes an event to a running server and executes its actions. Returns the log index if it accepted a
-    /// command.
+    /// Passes an event to a running server and executes its output: timers, messages and applied entries.
+    /// Returns the log index if it accepted a command.
     fn dispatch(&mut self, id: ServerId, event: Event<'_>) -> Option<Index> {
         let now = self.queue.now();
         let state = &mut self.states[id.position()];
@@ -266,19 +268,19 @@ impl Cluster {
     }
 
     /// Sends a reply, or drops it if either server is disconnected or has stopped since the request.
-    fn send_reply(&mut self, call: Call, send_reply: Vec<u8>) {
+    fn send_reply(&mut self, call: Call, reply: Vec<u8>) {
         let [caller, callee] = [call.from(), call.to()].map(|id| &self.states[id.position()]);
         let same_instances =
             caller.incarnation == call.0.from_incarnation && callee.incarnation == call.0.to_incarnation;
         let reachable = same_instances && caller.connected && callee.connected;
         match reachable.then(|| self.network.reply_delay()).flatten() {
-            Some(delay) => self.queue.schedule(delay, Scheduled::Reply(call, send_reply)),
+            Some(delay) => self.queue.schedule(delay, Scheduled::Reply(call, reply)),
             None => self.log_event(|| TraceEvent::LostReply(call)),
         }
     }
 
-    /// Processes events until one wakes a task, and returns that task. Returns `None` if the queue runs
-    /// empty.
+    /// Processes events until one wakes a task of the test scenario, and returns that task. Returns `None` if
+    /// the queue runs empty.
     pub(super) fn next_task(&mut self) -> Option<TaskId> {
         loop {
             match self.queue.pop()? {

@@ -4,14 +4,15 @@ use super::servers::{Applied, Call};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 
-/// Maximum number of events kept. A longer trace could not be read.
+/// Maximum number of events logged in a run. Later ones are dropped, because a longer trace could not be
+/// read.
 const MAX_EVENTS: usize = 900_000;
 
 /// The events of a run, in order.
 #[derive(Default)]
 pub(super) struct EventLog {
-    /// Events with strictly increasing timestamps: the virtual time, or one microsecond after the previous
-    /// timestamp.
+    /// Events with strictly increasing timestamps in microseconds: the virtual time, or one more than the
+    /// previous timestamp.
     events: Vec<(u64, TraceEvent)>,
     last_time: u64,
 }
@@ -23,9 +24,9 @@ pub(super) enum TraceEvent {
     Connected(ServerId),
     Disconnected(ServerId),
     Saved(ServerId),
-    /// A request was delivered.
+    /// An RPC request was delivered to its recipient.
     RequestDelivered(Call),
-    /// A server replied to a request.
+    /// A server sent this encoded reply to an RPC request.
     Replied(Call, Vec<u8>),
     /// A reply was delivered to the caller.
     ReplyDelivered(Call),
@@ -42,7 +43,7 @@ impl EventLog {
         }
     }
 
-    /// Returns a strictly increasing timestamp of at least `now`.
+    /// Returns a strictly increasing timestamp in microseconds, at least `now`.
     pub(super) fn next_timestamp(&mut self, now: Micros) -> u64 {
         self.last_time = now.0.max(self.last_time + 1);
         self.last_time

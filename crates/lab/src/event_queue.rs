@@ -31,12 +31,13 @@ impl<E> EventQueue<E> {
         self.events.insert((at, self.sequence), event);
     }
 
-    /// Returns the time of the next event.
+    /// Returns the time of the next event, or `None` if the queue is empty.
     pub(super) fn next_time(&self) -> Option<Micros> {
         self.events.first_key_value().map(|((at, _), _)| *at)
     }
 
-    /// Removes the next event and advances the clock to its time.
+    /// Removes and returns the next event, and advances the clock to its time. Returns `None` if the queue is
+    /// empty.
     pub(super) fn pop(&mut self) -> Option<E> {
         let ((at, _), event) = self.events.pop_first()?;
         self.now = at;

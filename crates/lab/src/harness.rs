@@ -86,14 +86,15 @@ impl Lab {
         all[self.random(all.len() as u64) as usize]
     }
 
-    /// Returns a new unique command. Used where MIT's tests draw a random one.
+    /// Returns a new command string that is unique in this run, such as `command 7`. Used where MIT's tests
+    /// draw a random one.
     pub fn command(&self) -> String {
         self.0.command_count.set(self.0.command_count.get() + 1);
         format!("command {}", self.0.command_count.get())
     }
 
-    /// Runs a scenario to completion, advancing virtual time. Tasks that are unfinished at its end are
-    /// dropped.
+    /// Runs a test scenario to completion, advancing virtual time, and returns its result. Spawned tasks that
+    /// are unfinished at its end are dropped.
     ///
     /// # Errors
     /// Returns the scenario's failure, or `Failure::TooLong` if it waits while no event is scheduled.
@@ -220,7 +221,7 @@ impl Lab {
         self.cluster_ref().network.rpcs
     }
 
-    /// Returns the total size of all requests sent and replies delivered (MIT's `bytesTotal`).
+    /// Returns the total size in bytes of all requests sent and replies delivered (MIT's `bytesTotal`).
     pub fn bytes(&self) -> u64 {
         self.cluster_ref().network.bytes
     }
@@ -305,26 +306,29 @@ impl Lab {
         entry.map(|entry| entry.index.0).ok_or_else(|| Failure::Refused(server, command.to_owned()))
     }
 
-    /// Proposes a command to every running server. Returns the servers that accepted, each with its new log
-    /// entry.
+    /// Proposes a command to every running server, calling `command` once per server to create it. Returns
+    /// the servers that accepted, each with its new log entry.
     pub fn propose_everywhere(&self, command: impl Fn() -> String) -> Vec<(ServerId, EntryId)> {
         let all = self.servers();
         all.into_iter().filter_map(|server| Some((server, self.propose(server, &command())?))).collect()
     }
 
-    /// Returns the number of servers that have applied `index` (MIT's `nCommitted`).
+    /// Returns the number of servers that have applied the log index `index` since their last start (MIT's
+    /// `nCommitted`).
     pub fn committed(&self, index: u64) -> usize {
         self.cluster_ref().safety.applied_count(index)
     }
 
-    /// Returns whether `command` was applied at `index`.
+    /// Returns whether any server applied `command` at the log index `index`.
     pub fn is_at(&self, index: u64, command: &str) -> bool {
         self.cluster_ref().safety.command_at(index) == Some(command.as_bytes())
     }
 
-    /// Waits until at least `servers` servers have applied `index` (MIT's `wait`).
+    /// Waits until at least `servers` servers have applied the log index `index`, and returns `true` (MIT's
+    /// `wait`).
     ///
-    /// Returns `false` as soon as any server is past `term`. Fails after 30 polls, about 30 seconds.
+    /// Returns `false` as soon as any server is past `term`, if given. Fails after 30 polls, about 30 virtual
+    /// seconds.
     pub async fn wait(&self, index: u64, servers: usize, term: Option<Term>) -> Verdict<bool> {
         let mut pause = 10;
         for _ in 0..30 {
@@ -364,7 +368,8 @@ impl Lab {
         Err(Failure::NoAgreement(command.to_owned()))
     }
 
-    /// Proposes a command to each connected server in turn, until one accepts it. Returns the log index.
+    /// Proposes a command to each connected server in turn, starting after the server index `cursor`, until
+    /// one accepts it. Returns the log index, or `None` if none does.
     fn propose_round_robin(&self, command: &str, cursor: &mut usize) -> Option<u64> {
         let all = self.servers();
         all.iter()

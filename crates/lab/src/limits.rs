@@ -5,7 +5,7 @@ use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::verdict::{Counted, Failure, Verdict};
 use raftglass_raft::ServerId;
 
-/// Checks by byte count that each command is sent to each follower only once.
+/// Test scenario: checks by byte count that each command is sent to each follower only once.
 pub(super) async fn rpc_bytes(lab: Lab) -> Verdict {
     lab.one("99", 3, false).await?;
     let (before, mut sent) = (lab.bytes(), 0);
@@ -19,7 +19,8 @@ pub(super) async fn rpc_bytes(lab: Lab) -> Verdict {
     expect_at_most(Counted::Bytes, got, 3 * sent + 50_000)
 }
 
-/// Limits the RPCs of the first election, of ten agreements, and of one idle second.
+/// Test scenario: checks that the number of RPCs stays within limits for the first election, for committing
+/// ten commands, and for one idle second.
 pub(super) async fn count(lab: Lab) -> Verdict {
     lab.check_one_leader().await?;
     let election_rpcs = lab.rpcs();
@@ -47,8 +48,8 @@ async fn agree_within_one_term(lab: &Lab) -> Verdict {
     Err(Failure::TermChangesTooOften)
 }
 
-/// Proposes twelve commands in a row and waits for ten of them. Returns `false` if the term changed in
-/// between.
+/// Proposes twelve commands in a row to `leader`, and waits until ten of them are applied. Returns `false` if
+/// the leader or the term changed in between.
 async fn agree(lab: &Lab, leader: ServerId) -> Verdict<bool> {
     let Some(first) = lab.propose(leader, "1") else { return Ok(false) };
     let commands: Vec<String> = (0..11).map(|_| lab.command()).collect();

@@ -26,10 +26,11 @@ pub struct Operation {
     pub client: u64,
     /// The command that the client sent.
     pub command: Command,
-    /// Time at which the command was first sent.
+    /// Time at which the command was first sent, in any unit that all clients share, such as microseconds or
+    /// an event count.
     pub invoked: u64,
-    /// Time and content of the response. `None` if there was none, in which case the command may or may not
-    /// have taken effect.
+    /// Time (in the same unit as `invoked`) and content of the response. `None` if there was none, in which
+    /// case the command may or may not have taken effect.
     pub answered: Option<(u64, Answer)>,
 }
 
@@ -55,8 +56,8 @@ pub fn check(history: &[Operation]) -> Result<(), Box<Evidence>> {
     Ok(())
 }
 
-/// Finds the shortest prefix that is not linearizable. Binary search works because every prefix of a
-/// linearizable history is linearizable.
+/// Returns the shortest prefix of one key's history that is not linearizable, as a counterexample. Binary
+/// search works because every prefix of a linearizable history is linearizable.
 fn shortest_failing_prefix(operations: &[&Operation]) -> Evidence {
     let answers = operations.iter().filter_map(|operation| operation.answered.as_ref());
     let moments: Vec<u64> = answers.map(|(at, _)| *at).collect::<BTreeSet<u64>>().into_iter().collect();
@@ -74,7 +75,7 @@ fn check_prefix(operations: &[&Operation], moment: u64) -> Verdict {
     search::linearize(&truncated.iter().collect::<Vec<_>>())
 }
 
-/// Returns the history as it was at `moment`: later invocations and responses are removed.
+/// Returns the history as it was at the time `moment`: later invocations and responses are removed.
 fn prefix(operations: &[&Operation], moment: u64) -> Vec<Operation> {
     let invoked = operations.iter().filter(|operation| operation.invoked <= moment);
     invoked

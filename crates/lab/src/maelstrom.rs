@@ -5,58 +5,62 @@
 //! each method.
 
 mod clients;
-mod faults;
+mod link_faults;
 mod tracer;
 
 use super::event_queue::EventQueue;
 use super::linearizability::{Evidence, Operation, check};
 use clients::Clients;
-use faults::Links;
+use link_faults::Links;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Generator, Micros};
 use raftglass_trace::{Json, quoted};
 use tracer::Tracer;
 
-/// Start and end of the period with faults, measured from the time when all nodes are ready.
+/// Start and end of the period in which link faults are injected, measured from the time when all nodes are
+/// ready.
 const FAULT_PERIOD: (Micros, Micros) = (Micros::from_millis(6_000), Micros::from_millis(22_000));
-/// Maximum time by which the first fault is postponed while waiting for an unreplicated write.
+/// Maximum time by which the first link fault is postponed, while waiting for a write that is acknowledged
+/// before it is replicated.
 const FIRST_FAULT_DELAY: Micros = Micros::from_millis(1_000);
-/// Duration of a run, measured from the time when all nodes are ready.
+/// Duration of a Maelstrom run, measured from the time when all nodes have replied to the `init` message.
 pub const END: Micros = Micros::from_millis(32_000);
-/// Time allowed for the nodes to reply to `init`.
+/// Time allowed for the nodes to reply to Maelstrom's `init` message.
 const INIT_TIMEOUT: Micros = Micros::from_millis(15_000);
 
-/// A Maelstrom `lin-kv` run: the network between the nodes, its faults, and the clients.
+/// A run of Maelstrom's `lin-kv` (linearizable key-value) workload: the network between the nodes, its
+/// faults, and the clients.
 pub struct Maelstrom {
     nodes: ServerSet,
     rng: Generator,
     queue: EventQueue<Scheduled>,
     links: Links,
-    /// Time of the next link change.
+    /// Time at which the current link fault is replaced or healed, or `None` if no change is scheduled.
     next_link_change: Option<Micros>,
     clients: Clients,
     tracer: Tracer,
-    /// The nodes that have replied to `init`.
+    /// The nodes that have replied to Maelstrom's `init` message.
     ready: ServerSet,
-    /// Time at which the last node replied to `init`.
+    /// Time at which the last node replied to the `init` message, or `None` until all have.
     ready_at: Option<Micros>,
     failure: Option<NodeFailure>,
 }
 
 /// An event in the run's queue.
 enum Scheduled {
-    /// Delivers a line to a node. Holds the call number if the line is a traced request.
+    /// Delivers a message, one line of JSON, to a node. Holds the request's sequence number in the trace if
+    /// it is an RPC request.
     Line(ServerId, String, Option<u64>),
-    /// Lets a client send a request or time out.
+    /// Lets the client with this index send a request or time out.
     Client(usize),
-    /// The links between the nodes change.
+    /// Starts the next link fault, or heals the links.
     Links,
 }
 
 /// A failure of a Maelstrom node other than a wrong response to a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NodeFailure {
-    /// The node did not reply to `init` in time.
+    /// The node did not reply to Maelstrom's `init` message within 15 seconds.
     NotThere(ServerId),
     /// The node printed this line, which is not a valid message.
     NoMessage(ServerId, String),
@@ -77,13 +81,13 @@ impl NodeFailure {
 /// The result of a Maelstrom run.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// The first node failure, if any.
+    /// The first failure of a node, such as an exit or invalid output, if any.
     pub failure: Option<NodeFailure>,
     /// The counterexample, if the clients' history is not linearizable.
     pub evidence: Option<Box<Evidence>>,
     /// Number of answered commands: in total, and after the faults ended.
     pub answered: (usize, usize),
-    /// The messages between the nodes, in the format of `docs/trace.md`.
+    /// Trace of the messages between the nodes, as JSON lines in the format of `docs/trace.md`.
     pub trace: String,
 }
 
@@ -114,13 +118,14 @@ impl Maelstrom {
         run
     }
 
-    /// Returns the time of the next scheduled event, if any.
+    /// Returns the time of the next scheduled event (a delivery, a client step or a link fault), if any.
     #[must_use]
     pub fn next(&self) -> Option<Micros> {
         self.queue.next_time()
     }
 
-    /// Processes all events due by `now`, and returns the lines to write to the nodes.
+    /// Processes all events due by `now`, and returns the messages to write to the nodes, each as its
+    /// recipient and one line of JSON.
     pub fn due(&mut self, now: Micros) -> Vec<(ServerId, String)> {
         let mut lines = Vec::new();
         if self.ready_at.is_none() && now > INIT_TIMEOUT {
@@ -169,7 +174,8 @@ impl Maelstrom {
             .for_each(|next_link_change| self.queue.schedule_at(next_link_change, Scheduled::Links));
     }
 
-    /// Handles a line that a node printed. The line may contain any number of messages.
+    /// Routes the messages in a line that a node printed to other nodes or to clients. The line may contain
+    /// any number of messages; an invalid one fails the run.
     pub fn handle_output(&mut self, now: Micros, node: ServerId, line: &str) {
         let mut rest = line.trim();
         while !rest.is_empty() {
@@ -234,7 +240,7 @@ impl Maelstrom {
         }
     }
 
-    /// Ends the run, checks the clients' history and returns the result.
+    /// Ends the run, checks that the clients' history is linearizable, and returns the result.
     #[must_use]
     pub fn finish(self, now: Micros) -> Outcome {
         let history: Vec<Operation> = self.clients.history();

@@ -9,7 +9,7 @@ const SCHEDULING_JITTER: Span = Span { min: Micros::ZERO, max: Micros(100) };
 const MAX_REQUEST_DELAY_MS: u64 = 27;
 /// Loss rate of requests, and of replies, on an unreliable network, in parts per million.
 const LOSS_PPM: u32 = 100_000;
-/// Number of replies in 900 that long reordering delays.
+/// Share of the replies, out of 900, that are delayed by 200 ms to 2.2 s while long reordering is on.
 const LATE_REPLIES_PER_900: u64 = 600;
 
 /// Decides the loss and delay of each message, and counts traffic.
@@ -21,7 +21,7 @@ pub(super) struct Network {
     pub(super) sent: u64,
     /// Number of requests delivered to a running, connected server. The tests' limits apply to this count.
     pub(super) rpcs: u64,
-    /// Total size of all requests sent and all replies delivered.
+    /// Total size in bytes of all requests sent and all replies delivered.
     pub(super) bytes: u64,
 }
 
@@ -75,7 +75,7 @@ mod tests {
         let mut network = Network::new(1, false);
         let requests: Vec<Micros> = (0..DRAWS).filter_map(|_| network.request_delay()).collect();
         assert_about(requests.len(), DRAWS * 9 / 10);
-        let longest = requests.iter().max().expect("some get through");
+        let longest = requests.iter().max().expect("some requests are delivered");
         assert!((26_000..=26_100).contains(&longest.0), "{longest}");
         let delay: u64 = requests.iter().map(|delay| delay.0).sum::<u64>() / requests.len() as u64;
         assert_about(delay as usize, 13_050);

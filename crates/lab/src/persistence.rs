@@ -63,8 +63,8 @@ pub(super) async fn persist3(lab: Lab) -> Verdict {
     Ok(())
 }
 
-/// Crashes leaders repeatedly, some before they commit or even send their new entries, so that entries of
-/// earlier terms reappear as in the paper's Figure 8.
+/// Test scenario: crashes leaders repeatedly, some before they commit or even send their new entries, so that
+/// entries of earlier terms reappear as in the Raft paper's Figure 8.
 pub(super) async fn figure_8(lab: Lab) -> Verdict {
     lab.one(&lab.command(), 1, true).await?;
     let mut up = 5;

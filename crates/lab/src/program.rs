@@ -10,7 +10,7 @@ use raftglass_trace::quoted;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-/// A line-based transport to the programs that act as servers.
+/// A line-based transport to the external programs that act as Raft servers, one program per server.
 pub trait Lines {
     /// Starts the program of a stopped server.
     ///
@@ -62,11 +62,11 @@ pub struct ProgramFailure {
     pub server: ServerId,
     /// Virtual time of the failure.
     pub time: Micros,
-    /// The event line that was sent to the program.
+    /// The event that was sent to the program, as a line of JSON.
     pub given: String,
     /// The cause of the failure.
     pub fault: ProgramFault,
-    /// The program's latest output other than its answers.
+    /// The program's latest output other than its protocol answers, such as an error message.
     pub printed: String,
 }
 
@@ -155,7 +155,8 @@ impl<L: Lines> Programs<L> {
         line + "}"
     }
 
-    /// Parses an answer and applies it to `actions` and to the server's disk and timer.
+    /// Parses a program's line of JSON in response to `event`, and applies it to `actions` and to the
+    /// server's disk and timer. Fails if the line violates the protocol.
     fn apply_answer(
         &mut self,
         id: ServerId,

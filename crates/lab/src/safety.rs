@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 pub(super) struct SafetyChecker {
     /// The commands that each server has applied since its last start, beginning at index 1.
     logs: Vec<Vec<Command>>,
-    /// For each index from 1, the first command applied there and the term of the server that applied it.
+    /// For each log index from 1, the first command applied there and the term of the server that applied it.
     first_applied: Vec<(Command, Term)>,
     /// The leader of each term.
     leaders: BTreeMap<Term, ServerId>,
-    /// The first failure.
+    /// The first failure of the run, if any.
     failure: Option<Failure>,
 }
 
@@ -41,7 +41,8 @@ impl SafetyChecker {
         }
     }
 
-    /// Records an election and checks Election Safety and Leader Completeness (Figure 3).
+    /// Records that server `id` became leader in `term`, and checks Election Safety and Leader Completeness
+    /// (Figure 3). `log_contains` tests whether its log has a command at an index.
     ///
     /// MIT's harness only polls for leaders; this checks every election.
     pub(super) fn on_elected(
@@ -91,17 +92,19 @@ impl SafetyChecker {
         self.failure.is_some()
     }
 
-    /// Returns the first failure so far, if any.
+    /// Returns the first failure so far as an error, or `Ok` if there is none.
     pub(super) fn verdict(&self) -> Verdict {
         self.failure.clone().map_or(Ok(()), Err)
     }
 
-    /// Returns the number of servers that have applied `index` (MIT's `nCommitted`).
+    /// Returns the number of servers that have applied the log index `index` since their last start (MIT's
+    /// `nCommitted`).
     pub(super) fn applied_count(&self, index: u64) -> usize {
         self.logs.iter().filter(|log| log.len() as u64 >= index).count()
     }
 
-    /// Returns the command that was applied at `index` by any server.
+    /// Returns the command that was first applied at the log index `index`, or `None` if no server has
+    /// applied it.
     pub(super) fn command_at(&self, index: u64) -> Option<&[u8]> {
         self.first_applied.get(usize::try_from(index.checked_sub(1)?).ok()?).map(|(command, _)| &**command)
     }

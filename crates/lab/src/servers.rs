@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 /// The set of Raft servers under test. The lab supplies the time and carries every message.
 pub trait Servers {
-    /// Handles an event at `server`, and writes the server's reaction to `actions`.
+    /// Handles an event at `server`, and writes its output (timers, messages and applied entries) to
+    /// `actions`.
     ///
     /// # Errors
     /// Returns a failure if the server cannot continue. This ends the test.
@@ -33,20 +34,23 @@ pub enum Event<'a> {
     Timer(u64),
     /// A request from another server has arrived.
     Request(&'a Call),
-    /// The reply to one of this server's requests has arrived.
+    /// The reply to one of this server's requests has arrived. Holds the original request and the encoded
+    /// reply.
     Reply(&'a Call, &'a [u8]),
     /// A client proposes a command.
     Command(&'a str),
 }
 
-/// A server's output in response to an event.
+/// A server's output in response to an event: timers to start, messages to send, applied entries, and its
+/// term and role.
 #[derive(Clone, Debug, Default)]
 pub struct Actions {
     /// Timers to start, each with its delay and an ID of the server's choice.
     pub wake: Vec<(Micros, u64)>,
-    /// Requests to send, each with its recipient.
+    /// RPC requests to send, each as its recipient and the encoded message.
     pub requests: Vec<(ServerId, Vec<u8>)>,
-    /// Replies to send, to the current request or to earlier ones.
+    /// Replies to send, each as the request that it answers (the current or an earlier one) and the encoded
+    /// message.
     pub replies: Vec<(Call, Vec<u8>)>,
     /// Whether the server wrote to its disk, before any of the other actions.
     pub saved: bool,
@@ -79,10 +83,12 @@ pub(super) struct PendingCall {
     pub(super) message: Vec<u8>,
     /// Sequence number in sending order, starting at 1.
     pub(super) number: u64,
-    /// Send time, as a timestamp of the event log.
+    /// Send time in microseconds, as a timestamp of the event log, or 0 if the run is not recorded.
     pub(super) sent: u64,
-    /// Incarnations of both servers at send time. A reply is sent only if neither has stopped since.
+    /// The sender's count of starts and stops at send time. A reply is sent only if neither server has
+    /// stopped since.
     pub(super) from_incarnation: u32,
+    /// The recipient's count of starts and stops at send time.
     pub(super) to_incarnation: u32,
 }
 

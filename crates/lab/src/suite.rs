@@ -44,7 +44,7 @@ impl Part {
     /// All parts, in MIT's order.
     pub const ALL: [Part; 3] = [Part::Elections, Part::Agreement, Part::Persistence];
 
-    /// Returns the part's label, such as `2A`.
+    /// Returns MIT's label for the part of the lab, such as `2A`.
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
@@ -79,8 +79,8 @@ impl Test {
         self.run_in(&Lab::new(self.setup(seed), servers))
     }
 
-    /// Runs the test with servers whose messages are JSON, and also returns a trace in the format of
-    /// `docs/trace.md`. The trace is `None` if the test passed and `if_passed` is `false`.
+    /// Runs the test with servers whose messages are JSON, and returns its report and a trace in the format
+    /// of `docs/trace.md`. The trace is `None` if the test passed and `if_passed` is `false`.
     #[must_use]
     pub fn run_with_trace(
         &self,
@@ -102,7 +102,8 @@ impl Test {
     }
 }
 
-/// Builds the statistics of MIT's reference solution. MIT does not publish the number of delivered RPCs.
+/// Builds the statistics of MIT's reference solution: duration, requests sent, bytes and committed entries.
+/// MIT does not publish the number of delivered RPCs.
 const fn lab(millis: u64, sent: u64, bytes: u64, commits: u64) -> Option<Figures> {
     Some(Figures { time: Micros::from_millis(millis), sent, rpcs: None, bytes, commits })
 }
@@ -114,7 +115,7 @@ const NO_RESTARTS: bool = false;
 
 macro_rules! suite {
     ($($part:ident $name:ident, $module:ident::$scenario:ident, $servers:literal, $reliable:ident, $restarts:ident, $lab:expr;)*) => {
-        /// All tests, in MIT's order.
+        /// All tests of the MIT Raft lab, in MIT's order.
         pub const ALL: &[Test] = &[$(Test {
             part: Part::$part,
             name: stringify!($name),

@@ -9,12 +9,13 @@ use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-/// The ID of a task. Task 0 is the scenario itself.
+/// The ID of an async task in a test run. Task 0 is the test scenario itself.
 pub(super) type TaskId = usize;
 
 type Task<T = ()> = Pin<Box<dyn Future<Output = T>>>;
 
-/// The executor's task bookkeeping. Time and wake-ups are in the cluster's event queue.
+/// The bookkeeping of the executor that runs a test's async tasks. Time and wake-ups are in the cluster's
+/// event queue.
 #[derive(Default)]
 pub(super) struct Tasks {
     running: Cell<TaskId>,
@@ -77,8 +78,8 @@ pub(super) fn run<T>(lab: &Lab, scenario: impl Future<Output = Verdict<T>>) -> V
     }
 }
 
-/// Polls a task, and then the scenario if that task has finished. Returns the scenario's result once it is
-/// complete.
+/// Polls a task, and then the main test scenario if that task has finished. Returns the scenario's result
+/// once it is complete, otherwise `None`.
 fn poll<T>(
     lab: &Lab,
     task: TaskId,

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// Start time of a trace, in microseconds since the Unix epoch. With epoch times, the trace reader need not
 /// guess the unit.
 const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
-/// Reply delay in microseconds above which a reply is marked as late.
+/// Reply delay in microseconds above which a reply is marked as late in the trace.
 const LATE_THRESHOLD_MICROS: u64 = 500;
 
 /// Formats the event log of the test `name` as a trace. The messages must be JSON.
@@ -34,9 +34,10 @@ pub(super) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> St
 #[derive(Default)]
 struct Writer<'a> {
     trace: String,
-    /// By call number: the time at which the request was delivered, later replaced by the time of its reply.
+    /// For each request's sequence number, the time in microseconds at which it was delivered, later replaced
+    /// by the time of its reply.
     times: BTreeMap<u64, u64>,
-    /// Delivered requests without a reply, by call number.
+    /// Delivered requests without a reply, by sequence number.
     unanswered: BTreeMap<u64, &'a Call>,
 }
 

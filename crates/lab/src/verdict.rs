@@ -19,24 +19,25 @@ pub enum Failure {
     TermsDiffer(Vec<Term>),
     /// A server is leader in term 0.
     TermZero,
-    /// The term changed from the first to the second without any fault. This is only a warning.
+    /// The term changed from the first value to the second although no fault was injected. This is only a
+    /// warning.
     TermChanged(Term, Term),
     /// The term changed too often for the test to complete.
     TermChangesTooOften,
-    /// The servers did not agree on this command.
+    /// The servers did not commit and apply this command in time.
     NoAgreement(String),
-    /// Too few servers applied an index in time.
+    /// Too few servers applied a log index in time.
     TooFewApplied {
-        /// The log index.
+        /// The log index that the test waited for.
         index: u64,
-        /// Number of servers that applied it.
+        /// Number of servers that applied the index.
         servers: usize,
-        /// Number of servers required.
+        /// Number of servers that had to apply the index.
         wanted: usize,
     },
     /// An entry was applied before any command was proposed.
     AppliedBeforeCommands,
-    /// This many servers applied a command that cannot be on a majority.
+    /// This many servers applied a command although no majority was connected to replicate it.
     AppliedWithoutMajority(usize),
     /// A command was placed at an unexpected log index.
     WrongIndex {
@@ -54,11 +55,11 @@ pub enum Failure {
         /// The expected command.
         command: String,
     },
-    /// The log has fewer entries than commands were agreed on.
+    /// The log has fewer entries than the number of commands that were committed.
     TooFewEntries {
         /// The last log index.
         last: u64,
-        /// Number of commands agreed on.
+        /// Number of commands that were committed.
         commands: u64,
     },
     /// A command that was applied is no longer in the log.
@@ -72,20 +73,20 @@ pub enum Failure {
     NoRequests,
     /// A limit on requests or bytes was exceeded.
     TooMuch {
-        /// The quantity that was counted.
+        /// The quantity whose limit was exceeded.
         what: Counted,
-        /// The measured amount.
+        /// The measured number of requests or bytes.
         got: u64,
-        /// The maximum allowed.
+        /// The maximum allowed number of requests or bytes.
         limit: u64,
     },
     /// A server applied an entry out of order.
     OutOfOrder {
         /// The server that applied the entry.
         server: ServerId,
-        /// The index that it applied.
+        /// The log index that the server applied.
         index: u64,
-        /// The index that it had applied last.
+        /// The log index that the server had applied before, or 0 if none.
         after: u64,
     },
     /// A server applied a no-op at this index. The tests count indexes, so they do not allow no-ops.
@@ -94,7 +95,7 @@ pub enum Failure {
     OtherCommand {
         /// The server that applied the index later.
         server: ServerId,
-        /// The log index.
+        /// The log index at which the commands differ.
         index: u64,
         /// The command that `server` applied.
         applied: String,
@@ -113,15 +114,15 @@ pub enum Failure {
 /// A quantity that the tests limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Counted {
-    /// Bytes of all messages, for ten long commands.
+    /// Bytes of all messages while ten commands of 5,000 bytes each are committed.
     Bytes,
-    /// Requests until the first leader.
+    /// RPC requests delivered until the first leader is found.
     FirstElection,
-    /// Requests for ten commands.
+    /// RPC requests delivered while ten commands are committed.
     TenCommands,
-    /// Requests in a second without commands.
+    /// RPC requests delivered in one second without commands.
     IdleSecond,
-    /// Requests in the whole test.
+    /// RPC requests sent in the whole test.
     Requests,
 }
 
@@ -132,10 +133,10 @@ pub struct Figures {
     pub time: Micros,
     /// Number of requests sent, including undelivered ones.
     pub sent: u64,
-    /// Number of requests delivered, if known.
+    /// Number of requests delivered, or `None` for MIT's reference solution, for which it is not published.
     pub rpcs: Option<u64>,
     /// Bytes of all requests sent and all replies that arrived.
     pub bytes: u64,
-    /// The highest index that was applied.
+    /// The highest log index that any server applied.
     pub commits: u64,
 }

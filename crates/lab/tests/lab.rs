@@ -3,10 +3,10 @@
 //! Each test runs with 100 seeds, both with instant disks and with disks that take up to 10 ms per write.
 //! `RAFTGLASS_SEEDS=1000 cargo test lab::` runs more; a failure prints the command that reproduces it.
 //! `docs/dev/tests.md` compares the results with MIT's; its table is printed by
-//! `cargo test lab::table -- --ignored --nocapture`.
+//! `cargo test lab::table_of_run_statistics -- --ignored --nocapture`.
 
 mod harness;
+mod node_options;
 mod node_servers;
 mod seeds;
-mod setup;
-mod table;
+mod table_of_run_statistics;

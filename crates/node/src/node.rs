@@ -18,9 +18,9 @@
 mod apply;
 mod clients;
 mod effects;
-mod elapsed;
 mod host;
 mod manual_host;
+mod monotonic_clock;
 mod no_answer;
 mod packet;
 mod reads;
@@ -49,7 +49,7 @@ pub use self::{FollowerRead as ReadIndex, FollowerReadBody as ReadIndexBody};
 
 use crate::store::StorageError;
 use clients::Clients;
-use elapsed::Elapsed;
+use monotonic_clock::Elapsed;
 use raftglass_raft::{
     Apply, Body, Command, Decision, Durable, EntryId, Gated, Index, Message, Options, Output, Passage, Raft,
     ReadOutcome, Refusal, Rules, ServerId, ServerSet, Term, Timer, TimerChange, TimerReason, Write,
@@ -60,8 +60,8 @@ use std::mem;
 use std::time::Duration;
 use uncommitted::Uncommitted;
 
-/// Maximum total size in bytes of a leader's uncommitted commands. A proposal is rejected only once this
-/// limit is already exceeded.
+/// Limit in bytes on the total size of a leader's uncommitted commands. The command that crosses the limit is
+/// still accepted; later ones get [`Reply::Busy`].
 pub const MAX_UNCOMMITTED_BYTES: usize = 16 << 20;
 
 /// The current leader and term, as known to one server.
@@ -103,9 +103,10 @@ pub struct Node<H, S: Service, C> {
     durable: Durable,
     /// Whether `durable` has changed since it was last reported to the algorithm.
     has_unreported_write: bool,
-    /// Messages held until their state is durable, each with the request that it replies to, if any.
+    /// Outgoing messages held until the state that they depend on is durable, each with the request that it
+    /// replies to, if any.
     pending_messages: Vec<(Gated, Option<Request>)>,
-    /// Monotonic time since the start. The times below are measured on this clock.
+    /// Monotonic time since the node started, on which its timers and deadlines are measured.
     elapsed: Elapsed,
     /// Deadline of each running timer.
     timers: BTreeMap<Timer, Duration>,
@@ -119,7 +120,7 @@ pub struct Node<H, S: Service, C> {
     reported_leader: Option<ServerId>,
     /// The storage error that stopped this node, if any.
     failed: Option<StorageError>,
-    /// Index up to which the service had applied the log before this start.
+    /// Index up to which a service that persists its own state had applied the log before this start.
     resumed: Index,
     /// If set, the server abstains from elections until its log has an entry of this term or a later one.
     abstain_until: Option<Term>,
@@ -134,8 +135,8 @@ impl<H, S: Service, C> fmt::Debug for Node<H, S, C> {
     }
 }
 
-/// Merges `writes` into one write with the final state and the lowest `changed_from`. This is safe because a
-/// message's gate checks the contents of the disk, not individual writes.
+/// Merges `writes` in place into one write with the final state and the lowest changed log index. This is
+/// safe because a held message waits for certain contents of the disk, not for an individual write.
 #[doc(hidden)]
 pub fn merge_writes(writes: &mut Vec<Write>) {
     let Some(changed_from) = writes.iter().map(|write| write.changed_from).min() else { return };
@@ -208,7 +209,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.abstain_until = Some(until);
     }
 
-    /// Returns whether the server still abstains from elections. See [`abstain`](Node::abstain).
+    /// Returns whether the server still stays out of elections because its disk was replaced. See
+    /// [`abstain`](Node::abstain).
     pub fn abstains(&self) -> bool {
         self.abstain_until.is_some()
     }
@@ -281,10 +283,11 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.propose_all([(command, client)])
     }
 
-    /// Proposes several commands in order, each with its client. Either all are accepted or none is. See
-    /// [`propose`](Node::propose).
+    /// Proposes several commands in order, each with the client that awaits its reply. Either all are
+    /// accepted or none is. See [`propose`](Node::propose).
     ///
-    /// Returns the ID of the last new log entry. The other entries directly precede it.
+    /// Returns the ID of the last new log entry, which the others directly precede, or `None` if the commands
+    /// were rejected or there are none.
     pub fn propose_all<K: Into<Command>>(
         &mut self,
         commands: impl IntoIterator<Item = (K, C)>,
@@ -341,8 +344,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.raft.cancel_transfer(&mut self.output)
     }
 
-    /// Reports the new durable state after the completion of a write for which the disk returned
-    /// [`Written::Later`].
+    /// Passes in the disk's new durable state once an asynchronous write, one for which the disk returned
+    /// [`Written::Later`], has completed.
     pub fn written(&mut self, durable: Durable) {
         self.durable = durable;
         self.raft.written(&self.durable, &mut self.output);
@@ -393,13 +396,14 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         Ok(self.clients.take_replies())
     }
 
-    /// Returns the clients whose requests timed out in the last turn. The outcome of their commands is
-    /// unknown. The next turn drops any that were not retrieved.
+    /// Returns the clients whose requests timed out in the last call of [`turn`](Node::turn). The outcome of
+    /// their commands is unknown. The next turn drops any that were not retrieved.
     pub fn unanswered(&mut self) -> Vec<C> {
         self.clients.take_unanswered()
     }
 
-    /// Returns the current leader and term if the leader has changed since the last call.
+    /// Returns the current leader and term if the leader has changed since the last call, and otherwise
+    /// `None`.
     pub fn new_leadership(&mut self) -> Option<Leadership> {
         let leader = self.raft.leader();
         let has_changed = mem::replace(&mut self.reported_leader, leader) != leader;
@@ -415,8 +419,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.clients.push_reply(client, reply);
     }
 
-    /// Executes the algorithm's output, with at most one write. A write that completes synchronously may
-    /// produce more output, but a further write waits for the next turn.
+    /// Executes the algorithm's output, with at most one disk write. A write that completes synchronously may
+    /// produce more output, but a further write waits for the next iteration of the event loop.
     fn execute_output(&mut self) -> Result<(), StorageError> {
         loop {
             merge_writes(&mut self.output.writes);
@@ -433,7 +437,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
     }
 
-    /// Moves the algorithm's outgoing messages to `pending_messages`, and pairs `request` with its reply.
+    /// Moves the algorithm's outgoing messages to `self.pending_messages`. `request`, the message just
+    /// received, is attached to the one that replies to it.
     fn queue_messages(&mut self, mut request: Option<Request>) {
         for gated in self.output.messages.drain(..) {
             let message = gated.message();

@@ -17,9 +17,11 @@
 //! 2 3 set x 5 #bf422eea
 //! ```
 //!
+//! `last 2@3` identifies the last entry as `index@term`, with the checksum of its line. `tail` is the index
+//! of the tail's first entry, and `check` is a checksum of the lines above it.
+//!
 //! An entry's line holds its index, term and payload, and a checksum over these and the previous line's
-//! checksum. This chain spans all cells, so an edited, missing or outdated line is detected. `last`
-//! identifies the end of the chain, and `check` is a checksum of the lines above it.
+//! checksum. This chain spans all cells, so an edited, missing or outdated line is detected.
 //!
 //! Setting `state` is the commit point of a write. Blocks that leave the tail are set first, and are not part
 //! of the log until the commit. To truncate the log in a block before the tail, that block's entries first
@@ -29,7 +31,7 @@
 //!
 //! A [`Storage`] holds the cells: [`KeyValues`] in memory, a browser's storage, or files in a directory
 //! (`FileStore`). A disk without cells counts as new. To distinguish a lost disk from a new one, a directory
-//! is marked once it has held a disk, and a run in the browser has its record.
+//! is marked once it has held a disk, and a run in the browser has its list of past actions.
 //!
 //! A standalone server should use a `LogFile` instead, which appends the same lines to a single file.
 //!
@@ -95,8 +97,9 @@ pub type Cells = KeyValues;
 #[deprecated(note = "use `OsDirectory`")]
 pub type Folder = OsDirectory;
 
-/// Version of the cell format. A disk of any other version is rejected.
+/// Version of the key-value storage format of a server's durable state. A disk of any other version is
+/// rejected.
 pub const VERSION: u64 = 1;
 
-/// Number of log entries in a full block.
+/// Number of consecutive log entries in a full block, which is stored under one key.
 pub const BLOCK: u64 = 64;

@@ -6,7 +6,7 @@ mod fault_injection;
 mod proxy;
 mod tcp;
 mod tcp_in_process;
-mod tcp_persistence;
+mod tcp_stateful_service;
 
 use raftglass_node::node::{Disk, ManualHost, Node, Packet, Reply, Service, Sessions, Stale, Written};
 use raftglass_node::store::StorageError;
@@ -122,7 +122,7 @@ fn client_of_an_overwritten_entry_is_redirected() {
     cluster.partitioned = Some(id(1));
     cluster.node(1).propose(*b"lost", "client");
     assert_eq!(cluster.advance(1000), []);
-    let leader = cluster.node(2).raft().leader().expect("the others elect one");
+    let leader = cluster.node(2).raft().leader().expect("the other servers elect a leader");
     cluster.node(leader.number()).propose(*b"kept", "other client");
     assert_eq!(cluster.advance(100), [("other client", Reply::Done(1))]);
     cluster.partitioned = None;
@@ -148,8 +148,8 @@ fn leader_without_a_majority_limits_uncommitted_bytes() {
 fn transfers_leadership_to_the_given_server() {
     let mut cluster = Cluster::new(false);
     cluster.advance(400);
-    assert!(!cluster.node(1).cancel_transfer(), "there is none");
-    cluster.node(1).transfer_leadership(id(3)).expect("it leads");
+    assert!(!cluster.node(1).cancel_transfer(), "no transfer is in progress");
+    cluster.node(1).transfer_leadership(id(3)).expect("the server is the leader");
     cluster.advance(100);
     assert!((1..=3).all(|number| cluster.node(number).raft().leader() == Some(id(3))));
 }

@@ -20,7 +20,8 @@ pub struct Applied {
     pub by: Vec<(ServerId, usize)>,
 }
 
-/// Makes one attempt to generate a question. Returns `None` if the random story is unsuitable.
+/// Makes one attempt to generate a question about how often a command is applied. Returns `None` if the
+/// random sequence of events is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let mut story = Story::new(if rng.below(2) == 0 { 3 } else { 5 });
     let members = story.scenario.cluster.members();

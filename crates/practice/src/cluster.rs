@@ -44,7 +44,7 @@ pub(super) struct HandledMessage {
     pub(super) reply: Option<Body>,
 }
 
-/// Result of an election campaign.
+/// Result of a campaign: one candidate's election attempts, repeated until it wins or cannot win.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Election {
     /// Servers that voted for the candidate, including itself.
@@ -119,12 +119,12 @@ impl Cluster {
     /// Makes all leaders send heartbeats until no term, log or commitIndex changes.
     pub(super) fn send_heartbeats(&mut self) {
         // With a changed rule, the state may never converge.
-        const MAX_DELIVERIES: usize = 20;
+        const MAX_ROUNDS: usize = 20;
         let state = |cluster: &Cluster| -> Vec<(Term, EntryId, Index)> {
             let running = cluster.servers.iter().filter_map(|member| member.raft.as_ref());
             running.map(|raft| (raft.term(), raft.log().last(), raft.commit_index())).collect()
         };
-        for _ in 0..MAX_DELIVERIES {
+        for _ in 0..MAX_ROUNDS {
             let before = state(self);
             for id in self.members.iter() {
                 if self.is_leader(id) {
@@ -210,8 +210,8 @@ impl Cluster {
         }
     }
 
-    /// Returns whether a safety property appears to be violated. This is a quick estimate; the simulator's
-    /// safety check is authoritative.
+    /// Returns whether a Raft safety property appears to be violated. This is a quick estimate; the
+    /// simulator's safety check is authoritative.
     pub(super) fn may_violate_safety(&self) -> bool {
         let running = || self.servers.iter().filter_map(|member| member.raft.as_ref());
         let terms = |raft: &Raft, to: Index| -> Vec<Term> {
@@ -249,7 +249,8 @@ impl Cluster {
         }
     }
 
-    /// Calls a server and delivers all resulting messages. Returns `None` if the server is down.
+    /// Runs `call` on the Raft state of server `id`, then delivers all resulting messages. Returns `None` if
+    /// the server is down.
     fn call<T>(&mut self, id: ServerId, call: impl FnOnce(&mut Raft, &mut Output) -> T) -> Option<T> {
         let Member { raft, output, .. } = self.servers.get_mut(id.position())?;
         let result = call(raft.as_mut()?, output);
@@ -263,8 +264,8 @@ impl Cluster {
     /// server are dropped.
     fn deliver_all(&mut self, mut queue: VecDeque<Message>) {
         // With changed rules, servers may reply to each other forever.
-        const MAX_DELIVERIES: usize = 2_000;
-        for _ in 0..MAX_DELIVERIES {
+        const MAX_ROUNDS: usize = 2_000;
+        for _ in 0..MAX_ROUNDS {
             let Some(message) = queue.pop_front() else { return };
             let (from, to, before) = (message.from, message.to, queue.len());
             let Some(Member { raft: Some(raft), output, .. }) = self.servers.get_mut(to.position()) else {

@@ -35,11 +35,13 @@ pub struct Copies {
     pub entry: EntryId,
     /// Servers that store the entry.
     pub on: ServerSet,
-    /// A server that lacks the entry but can still be elected, and would then overwrite it.
+    /// A server that lacks the entry but can still be elected, and would then overwrite it. `None` if there
+    /// is none, or if the question does not need it.
     pub lost_to: Option<ServerId>,
 }
 
-/// Makes one attempt to generate a question. Returns `None` if the random state is unsuitable.
+/// Makes one attempt to generate a question about committed or losable entries. Returns `None` if the random
+/// state is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let (scenario, scene, prompt) = random_leader_state(rng)?;
     if name.level == Level::Hard {
@@ -49,7 +51,8 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     }
 }
 
-/// Builds a random state of five servers with a leader in the newest term.
+/// Builds a random cluster of five servers with a leader in the newest term. Returns the cluster with its
+/// script, a snapshot of it, and the leader's entries, or `None` if the state is unsuitable.
 pub(super) fn random_leader_state(rng: &mut Generator) -> Option<(Scenario, Scene, Committed)> {
     let mut scenario = Scenario::new(5);
     scenario.run_elections(2 + rng.below(3), rng);
@@ -93,7 +96,8 @@ pub(super) fn capture_leader_state(
     Some((scenario, scene, Committed { leader, term, known: Some(known), entries }))
 }
 
-/// Builds the question that asks for the leader's commitIndex.
+/// Builds the question that asks for the leader's commitIndex. Returns `None` if the state does not suit the
+/// level.
 fn commit_index_question(
     name: Name,
     scenario: &Scenario,
@@ -151,7 +155,8 @@ fn commit_next_lines(scenario: &Scenario, leader: ServerId, index: Index) -> Vec
     lines
 }
 
-/// Builds the question that asks which of the leader's entries can still be lost.
+/// Builds the question that asks which of the leader's entries can still be lost. Returns `None` if the state
+/// is ambiguous or unsuitable.
 fn losable_entries_question(
     name: Name,
     scenario: &Scenario,
@@ -203,7 +208,7 @@ fn losable_entries_question(
 
 /// Builds a question about which entries of `owner`'s log can still be lost, for a state from a trace in
 /// which entries up to `committed` are committed. The options are the entries around the first that can be
-/// lost.
+/// lost. Returns `None` if none can be lost or the state is ambiguous.
 pub(super) fn from_trace(name: Name, scene: Scene, owner: ServerId, committed: Index) -> Option<Question> {
     const SAFE_OPTIONS: usize = 2;
     const MAX_OPTIONS: usize = 5;
@@ -265,9 +270,9 @@ fn lacking(scenario: &Scenario, entry: EntryId) -> impl Iterator<Item = ServerId
     scenario.cluster.members().iter().filter(lacks)
 }
 
-/// Returns a server that can overwrite `entry`, and the script lines in which it does. If no server without
-/// the entry can be elected now, none ever can, because newer entries then come only from leaders that have
-/// it.
+/// Returns a server that can overwrite `leader`'s `entry` and the script lines in which it does, or `None` if
+/// the entry is safe. If no server without the entry can be elected now, none ever can, because newer entries
+/// then come only from leaders that have it.
 pub(super) fn find_loss(
     scenario: &Scenario,
     leader: ServerId,

@@ -17,8 +17,8 @@ pub struct Demonstration {
 }
 
 impl Question {
-    /// Returns the script lines that follow `before`. For a choice question, these are the lines of the first
-    /// option.
+    /// Returns the script lines that demonstrate the answer, to be run after those of [`Question::before`].
+    /// For a choice question, these are the lines of the first option.
     pub(super) fn continuation(&self) -> &[Line] {
         match &self.answers {
             Answers::Number { shows, .. } => shows,
@@ -28,11 +28,11 @@ impl Question {
         }
     }
 
-    /// Returns script lines for the state to display while the question is open.
+    /// Returns script lines that set up the cluster to display while the question is unanswered.
     ///
     /// These are the lines of [`before`](Question::before), with two exceptions that avoid revealing the
-    /// answer. A story runs up to its first partition or crash. A question about possible logs sets up only
-    /// the servers that it shows.
+    /// answer. A story (the question's list of events) runs up to its first partition or crash. A question
+    /// about possible logs sets up only the servers that it shows.
     #[must_use]
     pub fn shown(&self) -> Vec<Line> {
         if let Prompt::Possible(possible) = &self.asked {
@@ -73,7 +73,7 @@ impl Question {
         Script { lines: self.before.iter().chain(self.demonstration_lines(answer)).cloned().collect() }
     }
 
-    /// Returns whether there is a run that demonstrates `answer`.
+    /// Returns whether the question has a simulator run that shows whether `answer` is correct.
     #[must_use]
     pub fn has_demonstration(&self, answer: &Answer) -> bool {
         !self.demonstration_lines(answer).is_empty()

@@ -48,7 +48,8 @@ impl Timing {
         self.delays.iter().all(|(_, _, delay)| delay == first).then_some(*first)
     }
 
-    /// Returns the message delay between two running servers, in milliseconds.
+    /// Returns the one-way message delay between two servers in milliseconds, or `None` unless they are
+    /// distinct and both running.
     #[must_use]
     pub fn between(&self, one: ServerId, other: ServerId) -> Option<u64> {
         let is_pair =
@@ -56,7 +57,8 @@ impl Timing {
         self.delays.iter().find(is_pair).map(|(_, _, delay)| *delay)
     }
 
-    /// Returns the times at which `candidate` receives the other servers' replies, in ascending order.
+    /// Returns the times at which `candidate` receives the other servers' replies, in milliseconds since the
+    /// leader's crash and in ascending order.
     fn replies(&self, candidate: ServerId) -> Vec<u64> {
         let start = self.timers.iter().find(|(server, _)| *server == candidate).map_or(0, |(_, at)| *at);
         let others = self.members().iter().filter_map(|other| self.between(candidate, other));
@@ -65,7 +67,8 @@ impl Timing {
         replies
     }
 
-    /// Returns the time at which a candidate wins or, in a split vote, the last reply arrives.
+    /// Returns the time at which a candidate wins or, in a split vote, the last reply arrives, in
+    /// milliseconds since the leader's crash.
     pub(super) fn decided_at(&self) -> u64 {
         let last = self.timers.iter().filter_map(|(candidate, _)| self.replies(*candidate).last().copied());
         self.won.map(|(_, at)| at).or(last.max()).unwrap_or_default()
@@ -75,7 +78,8 @@ impl Timing {
 /// Upper bound for an election's duration: the last timer plus one round trip.
 const MAX_DURATION: Micros = Micros::from_millis(400);
 
-/// Makes one attempt to generate a question. Returns `None` if the random election is unsuitable.
+/// Makes one attempt to generate a question about election timing. Returns `None` if the random election is
+/// unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let servers = if name.level == Level::Easy && rng.below(2) == 0 { 3 } else { 5 };
     let members = ServerSet::up_to(servers);

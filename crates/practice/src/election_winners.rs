@@ -29,7 +29,8 @@ struct Candidacy {
     lines: Vec<Line>,
 }
 
-/// Makes one attempt to generate a question. Returns `None` if the random state is unsuitable.
+/// Makes one attempt to generate a question about votes or election winners. Returns `None` if the random
+/// state is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let servers = if name.level == Level::Hard && rng.below(2) == 0 { 7 } else { 5 };
     let mut scenario = Scenario::new(servers);
@@ -56,8 +57,8 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     }
 }
 
-/// Runs a campaign for each running server in its own copy of the cluster. Returns `None` if one ends in a
-/// term that is already in use, because the candidate might get more votes in a later term.
+/// Lets each running server stand for election in its own copy of the cluster. Returns `None` if a candidate
+/// ends in a term that is already in use, because it might get more votes in a later term.
 fn run_all_campaigns(scene: &Scene) -> Option<Vec<Candidacy>> {
     let cluster = scene.cluster();
     let newest = scene.servers.iter().map(|server| server.term).max()?;
@@ -71,8 +72,8 @@ fn run_all_campaigns(scene: &Scene) -> Option<Vec<Candidacy>> {
     scene.running().map(run_campaign).collect()
 }
 
-/// Builds the question that asks which servers vote for `candidate`. If `from_trace` is set, states with a
-/// trivial answer are accepted too.
+/// Builds the question that asks which servers vote for `candidate`, or returns `None` if the state is
+/// unsuitable. If `from_trace` is set, states with a trivial answer are accepted too.
 pub(super) fn voters_question(
     name: Name,
     scene: Scene,
@@ -109,8 +110,8 @@ pub(super) fn voters_question(
     Some(question)
 }
 
-/// Builds the question that asks which servers can become the next leader. If `from_trace` is set, states
-/// with a trivial answer are accepted too.
+/// Builds the question that asks which servers can become the next leader, or returns `None` if the state is
+/// unsuitable. If `from_trace` is set, states with a trivial answer are accepted too.
 pub(super) fn winners_question(name: Name, scene: Scene, from_trace: bool) -> Option<Question> {
     let candidacies = run_all_campaigns(&scene)?;
     let winners = candidacies.iter().filter(|candidacy| candidacy.won).count();

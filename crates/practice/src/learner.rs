@@ -1,8 +1,8 @@
 //! The learner model: the skill in each kind of question, and the misconceptions that are due for repetition.
 
-use super::filter::QuestionFilter;
 use super::misconception::Misconception;
 use super::question::{Answer, Question};
+use super::question_filter::QuestionFilter;
 use super::question_name::{Kind, Level};
 use raftglass_sim::Generator;
 use std::fmt;
@@ -65,7 +65,7 @@ impl Learner {
     /// second review.
     const REVIEW_INTERVALS: [u32; 2] = [3, 8];
 
-    /// Parses the format that `Display` writes. Unrecognized words are ignored.
+    /// Parses stored progress, in the format that `Display` writes. Unrecognized words are ignored.
     #[must_use]
     pub fn read(text: &str) -> Learner {
         let mut learner = Learner::default();
@@ -132,8 +132,8 @@ impl Learner {
         weakest.filter(|skill| wrong(skill) > 0).map(|skill| skill.kind)
     }
 
-    /// Records an answer, and updates the level and the review schedule. Questions of the user study are
-    /// ignored.
+    /// Records an answer, and updates the difficulty level and the schedule for reviewing misconceptions.
+    /// Questions from the Raft user study's quiz are ignored.
     pub fn answer(&mut self, question: &Question, answer: &Answer) {
         let (kind, level) = (question.name.kind, question.name.level);
         if kind == Kind::Study {
@@ -166,7 +166,8 @@ impl Learner {
         self.record_result(kind, level, right);
     }
 
-    /// Appends a result to the history of `kind` and adjusts its level.
+    /// Appends whether a question of `kind` and `level` was answered correctly to that kind's history, and
+    /// adjusts the level of its next question.
     fn record_result(&mut self, kind: Kind, level: Level, right: bool) {
         let position = self.skills.iter().position(|skill| skill.kind == kind).unwrap_or_else(|| {
             self.skills.push(Skill { kind, level, last: Vec::new() });
@@ -229,7 +230,10 @@ impl Learner {
 }
 
 impl fmt::Display for Learner {
-    /// Formats the progress for storage, for example `elected~2~11010 longer-log~elected~1~3~3`.
+    /// Formats the progress for storage as space-separated words. Each kind of question is
+    /// `KIND~LEVEL~ANSWERS`, with 1 for a correct and 0 for a wrong answer (`elected~2~11010`). Each pending
+    /// review is `MISCONCEPTION~KIND~LEVEL~REMAINING~INTERVAL`, the last two counted in questions
+    /// (`longer-log~elected~1~3~3`).
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut space = "";
         for Skill { kind, level, last } in &self.skills {
@@ -315,7 +319,7 @@ mod tests {
         learner.answer(&asked, &asked.right());
         assert_eq!(answers_until_review(&mut learner), 8);
         learner.answer(&asked, &asked.right());
-        assert_eq!(answers_until_review(&mut learner), 20, "it was overcome");
+        assert_eq!(answers_until_review(&mut learner), 20, "two correct answers end the reviews");
     }
 
     #[test]

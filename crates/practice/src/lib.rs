@@ -26,8 +26,8 @@
 //! | topic | files |
 //! |---|---|
 //! | questions and their marking | `question.rs`, `scene.rs`, `simulator_check.rs`, `misconception.rs` |
-//! | showing a question in the simulated cluster | `demonstration.rs`, `story_steps.rs` |
-//! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `filter.rs` |
+//! | showing a question in the simulated cluster | `demonstration.rs`, `story_replay.rs` |
+//! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `question_filter.rs` |
 //! | driving a cluster into an interesting state | `scenario.rs`, `story.rs`, `cluster.rs` |
 //! | questions about a state | `election_winners.rs`, `committed_entries.rs`, `possible_logs.rs`, `true_statements.rs` |
 //! | questions about a message or an election | `message_handling.rs`, `election_timing.rs` |
@@ -55,12 +55,12 @@ mod committed_entries;
 mod demonstration;
 mod election_timing;
 mod election_winners;
-mod filter;
 mod learner;
 mod message_handling;
 mod misconception;
 mod possible_logs;
 mod question;
+mod question_filter;
 mod question_name;
 mod safety_violation;
 mod scenario;
@@ -72,7 +72,7 @@ mod solve;
 mod statement;
 mod story;
 mod story_outcome;
-mod story_steps;
+mod story_replay;
 mod trace_questions;
 mod true_statements;
 mod user_study;
@@ -82,12 +82,12 @@ pub use committed_entries::{Committed, Copies};
 pub use demonstration::Demonstration;
 pub use election_timing::Timing;
 pub use election_winners::Elected;
-pub use filter::{FilterError, QuestionFilter};
 pub use learner::{Learner, NextQuestion, Skill};
 pub use message_handling::{IncomingMessage, Outcome, Refusals};
 pub use misconception::Misconception;
 pub use possible_logs::{Flaw, Possible};
 pub use question::{Answer, Answers, Choice, Claim, Prompt, Question};
+pub use question_filter::{FilterError, QuestionFilter};
 pub use question_name::{Kind, Level, Name, QuestionGenerator, Seed};
 pub use safety_violation::Change;
 pub use scene::{Scene, ServerInScene};

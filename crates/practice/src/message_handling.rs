@@ -65,7 +65,8 @@ pub enum Outcome {
     },
 }
 
-/// Makes one attempt to generate a question. Returns `None` if the random state is unsuitable.
+/// Makes one attempt to generate a question about message handling or log backtracking. Returns `None` if the
+/// random state is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
         Level::Easy => request_vote_question(name, rng),
@@ -75,7 +76,8 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     }
 }
 
-/// Generates a question about a RequestVote.
+/// Tries to generate a question about how a server handles a RequestVote. Returns `None` if the random state
+/// is unsuitable.
 fn request_vote_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let mut scenario = Scenario::new(5);
     scenario.run_elections(3 + rng.below(4), rng);
@@ -89,15 +91,16 @@ fn request_vote_question(name: Name, rng: &mut Generator) -> Option<Question> {
     scenario.cluster.time_out(candidate);
     let handled = scenario.cluster.inbox().first()?;
     let wrong_answers = mistaken_vote_outcomes(handled)?;
-    let mut moment = before;
-    moment.lines.extend([
+    let mut snapshot = before;
+    snapshot.lines.extend([
         act(Action::Timeout { server: candidate }),
         wait_for_sent(Kind::RequestVote, candidate, voter),
     ]);
-    build_question(name, &moment, handled, false, wrong_answers, rng)
+    build_question(name, &snapshot, handled, false, wrong_answers, rng)
 }
 
-/// Returns the outcome of a RequestVote under each relevant misconception about Figure 2.
+/// Returns the outcome of a RequestVote under each relevant misconception about Figure 2, or `None` if
+/// `handled` is not an answered RequestVote.
 fn mistaken_vote_outcomes(handled: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
     let Body::RequestVote { last_log } = handled.message.body else { return None };
     let right = outcome(handled)?;
@@ -133,18 +136,18 @@ fn append_entries_question(name: Name, rng: &mut Generator) -> Option<Question> 
         return None;
     }
     scenario.connect(scenario.cluster.members());
-    let mut moment = scenario.clone();
+    let mut snapshot = scenario.clone();
     scenario.cluster.record_inbox(follower);
     scenario.cluster.time_out(leader);
     let number = rng.below(scenario.cluster.inbox().len() as u64) as usize;
     let handled = scenario.cluster.inbox().get(number)?;
-    moment.lines.push(act(Action::Timeout { server: leader }));
+    snapshot.lines.push(act(Action::Timeout { server: leader }));
     for _ in 0..number {
         let arrived = Event::Delivered(pattern(Kind::AppendEntries, leader, follower));
-        moment.lines.extend([wait_for(arrived), wait_for_sent(Kind::AppendEntries, leader, follower)]);
+        snapshot.lines.extend([wait_for(arrived), wait_for_sent(Kind::AppendEntries, leader, follower)]);
     }
     let wrong_answers = mistaken_append_outcomes(handled)?;
-    build_question(name, &moment, handled, false, wrong_answers, rng)
+    build_question(name, &snapshot, handled, false, wrong_answers, rng)
 }
 
 /// Generates a question about a duplicate AppendEntries that arrives after newer ones.
@@ -181,15 +184,16 @@ fn late_append_question(name: Name, rng: &mut Generator) -> Option<Question> {
         scenario.campaign(next);
         scenario.propose(next);
     }
-    let moment = scenario.clone();
+    let snapshot = scenario.clone();
     scenario.cluster.record_inbox(follower);
     scenario.cluster.deliver(copied);
     let handled = scenario.cluster.inbox().first()?;
     let wrong_answers = mistaken_append_outcomes(handled)?;
-    build_question(name, &moment, handled, true, wrong_answers, rng)
+    build_question(name, &snapshot, handled, true, wrong_answers, rng)
 }
 
-/// Returns the outcome of an AppendEntries under each relevant misconception about Figure 2.
+/// Returns the outcome of an AppendEntries under each relevant misconception about Figure 2, or `None` if
+/// `handled` is not an answered AppendEntries.
 fn mistaken_append_outcomes(handled: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
     let Body::AppendEntries { prev_log, entries, leader_commit } = &handled.message.body else { return None };
     let right = outcome(handled)?;
@@ -239,16 +243,18 @@ fn mistaken_append_outcomes(handled: &HandledMessage) -> Option<Vec<(Misconcepti
     ])
 }
 
-/// Builds the question about `handled`, with script lines that deliver the message and check the outcome.
+/// Builds the question about how a server handles a message, with script lines that deliver it and check the
+/// outcome. `snapshot` is the cluster before the delivery, and `late` marks a delayed duplicate. Returns
+/// `None` if the state is unsuitable.
 fn build_question(
     name: Name,
-    moment: &Scenario,
+    snapshot: &Scenario,
     handled: &HandledMessage,
     late: bool,
     wrong_answers: Vec<(Misconception, Outcome)>,
     rng: &mut Generator,
 ) -> Option<Question> {
-    let scene = moment.scene();
+    let scene = snapshot.scene();
     if !scene.is_varied() {
         return None;
     }
@@ -268,12 +274,13 @@ fn build_question(
             lines.push(expect(to, Fact::Number(Number::Commit, Comparison::exactly(commit.0))));
         }
     }
-    assemble_question(name, (scene, moment.lines.clone()), handled, (late, lines), wrong_answers, rng)?
+    assemble_question(name, (scene, snapshot.lines.clone()), handled, (late, lines), wrong_answers, rng)?
         .validated()
 }
 
-/// Builds a question about a message from a trace. It has no demonstration run, because the sender was
-/// another Raft implementation.
+/// Builds a question about how a server handles a message from a trace, or returns `None` if the receiver is
+/// unknown or does not reply. It has no demonstration run, because the sender was another Raft
+/// implementation.
 pub(super) fn from_trace(
     name: Name,
     scene: Scene,
@@ -292,8 +299,8 @@ pub(super) fn from_trace(
     )
 }
 
-/// Returns additional wrong outcomes. For most messages in a trace, the misconceptions alone yield too few
-/// options.
+/// Returns additional outcomes to offer as wrong options. For most messages in a trace, the misconceptions
+/// alone yield too few.
 fn extra_wrong_outcomes(handled: &HandledMessage, right: &Outcome) -> Vec<Outcome> {
     let (before, message) = (&handled.before, &handled.message);
     match right {
@@ -314,8 +321,9 @@ fn extra_wrong_outcomes(handled: &HandledMessage, right: &Outcome) -> Vec<Outcom
     }
 }
 
-/// Assembles a message question from the script lines that lead to its state (`before`) and those that
-/// demonstrate the outcome (`lines`).
+/// Assembles a single-choice question about how a server handles a message. `before` are the script lines
+/// that lead to its state, `lines` demonstrate the outcome, and `late` marks a delayed duplicate. Returns
+/// `None` if the server did not reply.
 fn assemble_question(
     name: Name,
     (mut scene, before): (Scene, Vec<Line>),
@@ -399,7 +407,7 @@ fn refusals_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let found = Fact::Peer(PeerNumber::Match, follower, Comparison::exactly(last.0));
     let condition = Condition::Servers(ServerSelector::One(leader), found);
     let shows = vec![
-        // Messages are counted from this mark.
+        // Messages are counted from this script line on.
         step(Step::Mark("nextIndex".to_owned())),
         act(Action::Timeout { server: leader }),
         step(Step::Wait(Wait::Until { condition, within: DEFAULT_WAIT_TIMEOUT })),
@@ -451,7 +459,8 @@ fn vote_outcome(grants: bool, term: Term, vote: Option<ServerId>) -> Outcome {
     Outcome::Votes { grants, term, vote }
 }
 
-/// Returns the actual outcome of a handled request, or `None` if the server did not reply.
+/// Returns a server's reply to a RequestVote or AppendEntries and its state afterwards, or `None` if it sent
+/// no such reply.
 pub(super) fn outcome(handled: &HandledMessage) -> Option<Outcome> {
     let after = &handled.after;
     match handled.reply.as_ref()? {

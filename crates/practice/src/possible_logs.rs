@@ -50,7 +50,7 @@ pub enum Flaw {
     Gap(Index),
     /// The log has an entry from the leader's current term that the leader does not have.
     Unsent {
-        /// Leader of the entry's term.
+        /// Leader of the entry's term, which cannot have sent the entry.
         leader: ServerId,
         /// Index of the entry.
         at: Index,
@@ -94,7 +94,8 @@ impl Possible {
 /// Number of logs to choose from.
 const OPTION_COUNT: usize = 5;
 
-/// Makes one attempt to generate a question. Returns `None` if the random state is unsuitable.
+/// Makes one attempt to generate a question about which logs can exist. Returns `None` if the random state is
+/// unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
         Level::Easy => single_log_question(name, rng),
@@ -102,7 +103,8 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     }
 }
 
-/// Generates a question in which each log is judged on its own.
+/// Tries to generate a question that asks which of five logs can exist, each judged on its own. Returns
+/// `None` if the random logs are unsuitable.
 fn single_log_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let logs = distinct_logs((0..OPTION_COUNT).map(|_| random_log(rng)))?;
     let mut flaws = Vec::new();
@@ -175,8 +177,9 @@ const fn server(number: u8) -> ServerId {
     }
 }
 
-/// Builds a scenario in which S1 gets `log` up to the first decreasing term, by leading each term in it. If a
-/// term decreases, S2 leads that term, rejoins later and tries to send S1 an entry.
+/// Builds a cluster and its script in which S1 gets `log` up to the first decreasing term, by leading each
+/// term in it. If a term decreases, S2 leads that term, rejoins later and tries to send S1 an entry. Returns
+/// `None` if an election fails.
 pub(super) fn scenario_for_log(log: &[Term]) -> Option<Scenario> {
     let decrease = log.windows(2).position(|pair| pair[1] < pair[0]).map(|before| before + 1);
     let sorted_prefix = log.get(..decrease.unwrap_or(log.len()))?;
@@ -279,11 +282,11 @@ fn coexisting_logs_question(name: Name, rng: &mut Generator) -> Option<Question>
         Question { name, scene, story: Vec::new(), asked: prompt, answers, mistakes, before: scenario.lines };
     question.scene.servers.iter_mut().for_each(|server| server.commit = None);
     let question = question.validated()?;
-    let is_shown = |option: &Choice| match &option.claim {
+    let is_demonstrable = |option: &Choice| match &option.claim {
         Claim::Log(log) => option.right || breaks_log_matching(&question.scene.servers, log),
         _ => false,
     };
-    question.options().iter().all(is_shown).then_some(question)
+    question.options().iter().all(is_demonstrable).then_some(question)
 }
 
 /// Returns a copy of `log` or of a shown server's log with one term replaced at random, keeping the terms

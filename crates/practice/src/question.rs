@@ -1,4 +1,4 @@
-//! The `Question` type: its state, prompt and possible answers, and how answers are marked.
+//! The `Question` type: its state, prompt and possible answers, and how answers are graded.
 
 use super::apply_count::Applied;
 use super::committed_entries::Committed;
@@ -24,7 +24,8 @@ pub struct Question {
     pub name: Name,
     /// State of the servers that the question shows.
     pub scene: Scene,
-    /// Events that the question lists, in order. Empty if it has no story.
+    /// Events that the question narrates, such as elections and crashes, in order. Empty if it shows only a
+    /// state.
     pub story: Vec<StoryEvent>,
     /// Type of the question, with the data that the answer is based on.
     pub asked: Prompt,
@@ -49,12 +50,13 @@ pub enum Prompt {
     Message(IncomingMessage),
     /// Asks how many AppendEntries a follower rejects.
     Refusals(Refusals),
-    /// Asks for the outcome of a story.
+    /// Asks for the outcome of a sequence of elections, partitions and crashes.
     Story(AfterStory),
-    /// Asks which property is violated first under a changed rule. Contains the violation, if there is one.
+    /// Asks which safety property is violated first under a changed rule. Contains the change and the
+    /// violation, if there is one.
     Changed(Change, Option<Violation>),
-    /// Asks which property is violated first when a server loses state. Contains the violation, if there is
-    /// one.
+    /// Asks which safety property is violated first when a server loses state. Contains the lost state and
+    /// the violation, if there is one.
     Forgotten(Forgotten, Option<Violation>),
     /// Asks how often a command is applied, summed over all servers.
     Applied(Applied),
@@ -62,7 +64,7 @@ pub enum Prompt {
     Timing(Timing),
     /// Asks which statements are true.
     Statements(Vec<EvaluatedStatement>),
-    /// A question of the Raft user study that matches no other variant.
+    /// A question with prewritten text from the Raft user study's quiz.
     Study,
 }
 
@@ -105,7 +107,7 @@ pub enum Claim {
     Log(Vec<Term>),
     /// A server's reply to a message, and its state afterwards.
     Outcome(Outcome),
-    /// The property that is violated first, or `None` for no violation.
+    /// The safety property that is violated first, or `None` for no violation.
     Breaks(Option<Invariant>),
     /// A client command.
     Command(String),
@@ -116,7 +118,7 @@ pub enum Claim {
         /// Earliest term of the next leader.
         term: Term,
     },
-    /// No server.
+    /// No server: the election has no winner.
     Nobody,
     /// A statement about the cluster.
     That(Statement),
@@ -139,14 +141,15 @@ pub enum Answer {
 }
 
 impl Question {
-    /// Minimum number of distinct wrong answers that misconceptions must lead to.
+    /// Minimum number of distinct wrong answers that misconceptions must lead to for a generated question to
+    /// be used.
     const MIN_MISTAKES: usize = 2;
 
-    /// Minimum number of options. With fewer, guessing is too easy.
+    /// Minimum number of answer options. With fewer, guessing is too easy.
     const MIN_OPTIONS: usize = 3;
 
-    /// Deduplicates the mistakes, and returns the question if it has enough options and enough mistakes
-    /// remain.
+    /// Removes the misconceptions that add no distinct wrong answer. Returns `None` if too few of them
+    /// remain, or if the question has too few options.
     pub(super) fn validated(self) -> Option<Question> {
         if !matches!(self.answers, Answers::Number { .. }) && self.options().len() < Question::MIN_OPTIONS {
             return None;

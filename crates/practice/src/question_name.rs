@@ -142,19 +142,19 @@ impl Seed {
         self.0
     }
 
-    /// Returns the generator version that the seed belongs to, starting at 1.
+    /// Returns the version of the question generator that the seed belongs to, starting at 1.
     pub(super) fn version(self) -> u64 {
         self.0 / Seed::SEEDS_PER_VERSION + 1
     }
 
-    /// Derives an independent seed of the newest version for each `number`, for example for the questions of
-    /// an exam.
+    /// Derives an independent seed in the newest generator version's range for each `number`, for example for
+    /// the questions of an exam.
     #[must_use]
     pub fn derive(self, number: u64) -> Seed {
         Seed::draw(&mut self.rng("exam", number))
     }
 
-    /// Returns a random seed of the newest version, which generates the widest variety of states.
+    /// Returns a random seed for the newest generator version, which generates the widest variety of states.
     #[must_use]
     pub fn draw(rng: &mut Generator) -> Seed {
         Seed(Seed::LIMIT - Seed::SEEDS_PER_VERSION + rng.below(Seed::SEEDS_PER_VERSION))
@@ -195,8 +195,8 @@ impl QuestionGenerator {
         QuestionGenerator { name, purpose: format!("practice {name}"), attempt: 0 }
     }
 
-    /// Makes one attempt. Returns `None` if its state was unsuitable; the first question returned is the one
-    /// that the name identifies.
+    /// Makes one attempt to generate the question. Returns `None` if the random state was unsuitable, and the
+    /// caller should try again. Only the first question returned is the one that the name identifies.
     pub fn attempt(&mut self) -> Option<Question> {
         let name = self.name;
         let mut rng = name.seed.rng(&self.purpose, self.attempt);

@@ -68,12 +68,14 @@ pub(super) const PROPERTIES: [Invariant; 5] = [
     Invariant::StateMachineSafety,
 ];
 
-/// Makes one attempt to generate a question. Returns `None` if the random story is unsuitable.
+/// Makes one attempt to generate a question about which safety property is violated first. Returns `None` if
+/// the random sequence of events is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     if name.kind == Kind::Lost { lost_state_question(name, rng) } else { changed_rule_question(name, rng) }
 }
 
-/// Generates a question in which a rule is changed.
+/// Tries to generate a question about which safety property a changed rule of Raft violates first. Returns
+/// `None` if the random events are unsuitable.
 fn changed_rule_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let changes: &[Change] = match (name.level, name.seed.version()) {
         (Level::Easy, _) => &[Change::VoteForAnyLog, Change::KeepVoteInMemory, Change::StepBackSlowly],
@@ -112,7 +114,8 @@ fn changed_rule_question(name: Name, rng: &mut Generator) -> Option<Question> {
     build_question(name, story, |violation| Prompt::Changed(change, violation))
 }
 
-/// Generates a question in which a server loses state in a crash.
+/// Tries to generate a question about which safety property is violated first after a server loses state in a
+/// crash. Returns `None` if the random events are unsuitable.
 fn lost_state_question(name: Name, rng: &mut Generator) -> Option<Question> {
     // Each level has several kinds of loss, so that the level does not reveal the answer. Hard questions
     // mostly lose the vote.
@@ -135,9 +138,9 @@ fn lost_state_question(name: Name, rng: &mut Generator) -> Option<Question> {
     build_question(name, story, |violation| Prompt::Forgotten(lost_state, violation))
 }
 
-/// Returns whether the story must avoid a violation although the change or loss could cause one. Without such
-/// stories, the change or loss alone would reveal the answer. Always `false` for easy questions and in
-/// version 1.
+/// Returns whether the question's events must avoid a safety violation, although its changed rule or lost
+/// state could cause one. Without such questions, the change or loss alone would reveal the answer. Always
+/// `false` for easy questions and in generator version 1.
 fn avoids_violation(name: Name) -> bool {
     name.level != Level::Easy && name.seed.version() > 1 && name.seed.rng("spared", 0).below(3) == 0
 }
@@ -146,8 +149,9 @@ fn choose<T: Copy>(all: &[T], rng: &mut Generator) -> Option<T> {
     all.get(rng.below(all.len() as u64) as usize).copied()
 }
 
-/// Extends `story` with random events until a violation is suspected or it has `steps` to `steps + 2` events,
-/// so that its length does not reveal the answer. If `state_to_lose` is set, one server loses that state.
+/// Extends `story` with random events until a safety violation is suspected or it has `steps` to `steps + 2`
+/// events, so that its length does not reveal the answer. If `state_to_lose` is set, one server loses that
+/// state. Returns `None` if a random event is not possible.
 fn random_story(
     mut story: Story,
     state_to_lose: Option<Forgotten>,
@@ -180,7 +184,8 @@ fn random_story(
     (has_lost_state == state_to_lose.is_some()).then_some(story)
 }
 
-/// A random permutation of the servers. A story refers to servers by their positions in it.
+/// A random permutation of the servers, which assigns them to the numbered roles of a fixed sequence of
+/// events.
 struct Roles(Vec<ServerId>);
 
 impl Roles {
@@ -199,8 +204,9 @@ impl Roles {
     }
 }
 
-/// Builds the story of Figure 8: two successive leaders append entries that reach only a minority. If
-/// `violates` is `false`, the last leader is a server that the first has brought up to date.
+/// Appends the events of Figure 8 to `story`: two successive leaders append entries that reach only a
+/// minority. If `violates` is `false`, the last leader is a server that the first has brought up to date.
+/// Returns `None` if an election or partition fails.
 fn figure_8_story(story: &mut Story, violates: bool, rng: &mut Generator) -> Option<()> {
     let roles = Roles::shuffled(story, rng);
     let (first, last) = (roles.server(0)?, roles.server(4)?);
@@ -215,8 +221,9 @@ fn figure_8_story(story: &mut Story, violates: bool, rng: &mut Generator) -> Opt
     (succeeded && story.partition(roles.group(side)) && story.elect(next)).then_some(())
 }
 
-/// Builds a story in which a partitioned leader accepts `isolated_commands` commands while the majority
-/// commits one, and is then elected again. If `violates` is `false`, an up-to-date server is elected instead.
+/// Appends events to `story` in which a partitioned leader accepts `isolated_commands` commands while the
+/// majority commits one, and is then elected again. If `violates` is `false`, an up-to-date server is elected
+/// instead. Returns `None` if an election or partition fails.
 fn outdated_leader_story(
     story: &mut Story,
     isolated_commands: u64,
@@ -235,10 +242,10 @@ fn outdated_leader_story(
     (succeeded && story.partition(roles.group(side)) && story.elect(last)).then_some(())
 }
 
-/// Builds a story in which two leaders append equally many entries in different partitions, and a third
-/// appends after those of the second. Every server has an entry at each prevLogIndex, so the answer does not
-/// depend on how a missing entry is handled. If `violates` is `false`, the second leader first brings the
-/// others up to date.
+/// Appends events to `story` in which two leaders append equally many entries in different partitions, and a
+/// third appends after those of the second. Every server has an entry at each prevLogIndex, so the answer
+/// does not depend on how a missing entry is handled. If `violates` is `false`, the second leader first
+/// brings the others up to date. Returns `None` if an election or partition fails.
 fn mismatched_logs_story(story: &mut Story, violates: bool, rng: &mut Generator) -> Option<()> {
     let roles = Roles::shuffled(story, rng);
     let (first, second, last) = (roles.server(0)?, roles.server(2)?, roles.server(3)?);
@@ -255,8 +262,9 @@ fn mismatched_logs_story(story: &mut Story, violates: bool, rng: &mut Generator)
     succeeded.then_some(())
 }
 
-/// Builds a story in which one of three servers loses state that the other two rely on. If `violates` is
-/// `false`, a different server loses its state.
+/// Builds a sequence of events in which one of three servers loses state that the other two rely on. If
+/// `violates` is `false`, a different server loses its state, and no safety property is violated. Returns
+/// `None` if a step fails.
 fn lost_state_story(lost_state: Forgotten, violates: bool, rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(3);
     let roles = Roles::shuffled(&story, rng);
@@ -296,7 +304,8 @@ fn election_winner(event: &StoryEvent) -> Option<ServerId> {
     }
 }
 
-/// Builds the question for a finished story.
+/// Builds the question that asks which safety property the events of `story` violate first. Returns `None` if
+/// they are too few or too many, or if the simulator disagrees on whether there is a violation.
 fn build_question(
     name: Name,
     story: Story,

@@ -70,7 +70,7 @@ impl Scenario {
         Scenario { cluster, lines, command_count: 0, step_delay: SETTLE_TIME, proposed: Vec::new() }
     }
 
-    /// Creates a scenario whose servers have just started from the durable state in `scene`.
+    /// Creates a scenario whose servers have just started from the terms, votes and logs in `scene`.
     pub(super) fn from_disks(scene: &Scene) -> Scenario {
         let command_count = scene.commands().len();
         Scenario {
@@ -196,13 +196,13 @@ impl Scenario {
         &self.proposed
     }
 
-    /// Allocates a new, unique command.
+    /// Allocates a new, unique client command: `a`, `b` and so on.
     pub(super) fn take_command(&mut self) -> String {
         self.command_count += 1;
         command_name(self.command_count - 1)
     }
 
-    /// Returns the next command without allocating it.
+    /// Returns the next unused client command without allocating it.
     pub(super) fn next_command(&self) -> String {
         command_name(self.command_count)
     }

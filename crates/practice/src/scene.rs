@@ -13,7 +13,7 @@ pub struct Scene {
     pub servers: Vec<ServerInScene>,
 }
 
-/// State of one server in a [`Scene`].
+/// State of one server in a [`Scene`], the cluster snapshot that a question shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ServerInScene {
     /// ID of the server.
@@ -33,7 +33,7 @@ pub struct ServerInScene {
 }
 
 impl ServerInScene {
-    /// Returns the index and term of the last log entry, or `0@0` for an empty log.
+    /// Returns the index and term of the last log entry, both 0 for an empty log.
     #[must_use]
     pub fn last(&self) -> EntryId {
         let term = self.log.last().copied().unwrap_or_default();
@@ -60,7 +60,7 @@ impl Scene {
     /// Maximum number of entries in a log, so that it fits on a phone screen and a printed sheet.
     const MAX_LOG_LEN: usize = 7;
 
-    /// Returns the server with the given ID, if it is in the scene.
+    /// Returns the server with the given ID, if it is in this snapshot.
     #[must_use]
     pub fn server(&self, id: ServerId) -> Option<&ServerInScene> {
         self.servers.iter().find(|server| server.id == id)
@@ -88,8 +88,8 @@ impl Scene {
         self.servers.iter().filter(|server| predicate(server)).map(|server| server.id).collect()
     }
 
-    /// Returns whether the scene suits a question: every log has 2 to `MAX_LOG_LEN` entries, and not all end
-    /// in the same term.
+    /// Returns whether this snapshot suits a question: every log has 2 to `MAX_LOG_LEN` entries, and not all
+    /// end in the same term.
     pub(super) fn is_varied(&self) -> bool {
         let lengths = 2..=Scene::MAX_LOG_LEN;
         let mut last_terms: Vec<Term> = self.servers.iter().map(|server| server.last().term).collect();
@@ -106,7 +106,8 @@ impl Scene {
         commands
     }
 
-    /// Creates a cluster whose running servers have just started from the scene's durable state.
+    /// Creates a cluster whose running servers have just started from the terms, votes and logs in this
+    /// snapshot.
     pub(super) fn cluster(&self) -> Cluster {
         let commands = self.commands();
         let disk = |server: &ServerInScene| {
@@ -122,8 +123,8 @@ impl Scene {
         cluster
     }
 
-    /// Returns script lines that set up the scene's servers under their own IDs. Servers with lower IDs that
-    /// are not in the scene are down.
+    /// Returns script lines that set up the servers of this snapshot under their own IDs. Servers with lower
+    /// IDs that it omits are down.
     pub(super) fn partial_lines(&self) -> Vec<Line> {
         let Some(last) = self.servers.iter().map(|server| server.id.number()).max() else {
             return Vec::new();
@@ -143,7 +144,8 @@ impl Scene {
         Scene { servers: ServerSet::up_to(last).iter().map(server).collect() }.lines()
     }
 
-    /// Returns script lines that set up the scene's durable state and crash the servers that are down.
+    /// Returns script lines that set up each server's term, vote and log, and crash the servers that are
+    /// down.
     pub(super) fn lines(&self) -> Vec<Line> {
         let commands = self.commands();
         let disk = |server: &ServerInScene| {

@@ -1,8 +1,8 @@
 //! A series of questions with its answers and its score.
 
-use super::filter::QuestionFilter;
 use super::misconception::Misconception;
 use super::question::{Answer, Answers, Question};
+use super::question_filter::QuestionFilter;
 use super::question_name::{Kind, Name};
 use std::fmt;
 use std::str::FromStr;
@@ -27,7 +27,7 @@ pub struct Series {
 struct SeriesQuestion {
     name: Name,
     answer: Option<Answer>,
-    /// Whether the answer is correct, or `None` if it has not been marked, for example after parsing.
+    /// Whether the answer is correct, or `None` if it has not been graded, for example after parsing.
     right: Option<bool>,
     /// Misconception that leads to the answer, if known.
     misconception: Option<Misconception>,
@@ -40,7 +40,7 @@ pub struct WeakKind {
     pub kind: Kind,
     /// Number of correct answers.
     pub right: usize,
-    /// Number of marked answers.
+    /// Number of graded answers.
     pub of: usize,
     /// Misconception behind the most recent wrong answer that matches one.
     pub why: Option<Misconception>,
@@ -75,7 +75,7 @@ impl Series {
         });
     }
 
-    /// Records and marks the answer to the last question. Does nothing if `question` is not the last one.
+    /// Records and grades the answer to the last question. Does nothing if `question` is not the last one.
     pub fn answer(&mut self, question: &Question, answer: Answer) {
         if let Some(given) = self.questions.last_mut().filter(|given| given.name == question.name) {
             (given.right, given.misconception) =
@@ -101,8 +101,8 @@ impl Series {
         self.questions.iter().map(|given| (given.name, given.answer.as_ref()))
     }
 
-    /// Regenerates every answered question and marks its answer. Returns `None` if an answer is not valid for
-    /// its question.
+    /// Regenerates every answered question and grades its answer. Returns `None` if an answer is not valid
+    /// for its question.
     #[must_use]
     pub fn marked(mut self) -> Option<Series> {
         for given in &mut self.questions {
@@ -115,7 +115,7 @@ impl Series {
         Some(self)
     }
 
-    /// Marks the answers that have not been marked yet and finds their misconceptions, by regenerating their
+    /// Grades the answers that have not been graded yet and finds their misconceptions, by regenerating their
     /// questions.
     #[must_use]
     pub fn mark_remaining(mut self) -> Series {
@@ -129,8 +129,8 @@ impl Series {
         self
     }
 
-    /// Returns the kinds with wrong answers, most wrong answers first. Only marked answers count; see
-    /// [`mark_remaining`](Series::mark_remaining).
+    /// Returns the kinds of question with wrong answers, most wrong answers first. Only graded answers count;
+    /// see [`mark_remaining`](Series::mark_remaining).
     #[must_use]
     pub fn weak(&self) -> Vec<WeakKind> {
         let of_kind = |kind: &Kind| {
@@ -147,7 +147,7 @@ impl Series {
         weak
     }
 
-    /// Returns the number of correct answers and the number of questions. Unmarked answers are marked by
+    /// Returns the number of correct answers and the number of questions. Ungraded answers are graded by
     /// regenerating their questions. If a question occurs twice, only its first answer can score.
     #[must_use]
     pub fn marks(&self) -> (usize, usize) {
@@ -165,8 +165,9 @@ impl Series {
 }
 
 impl fmt::Display for Series {
-    /// Formats the series as comma-separated names, each followed by `~` and the one-based options, or by `:`
-    /// and a number.
+    /// Formats the series as comma-separated question names. An answered question is followed by `~` and the
+    /// selected options (one-based, separated by dots), or by `:` and the number given:
+    /// `elected-2-71~1.3,applied-1-5:4`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (position, (name, answer)) in self.given().enumerate() {
             write!(f, "{}{name}", if position == 0 { "" } else { "," })?;
@@ -276,7 +277,7 @@ mod tests {
         assert_eq!(
             wrong.parse::<Series>().map(|series| series.marks()),
             Err(ParseSeriesError),
-            "not in their order"
+            "the options must be in ascending order"
         );
         let twice: Series = "elected-2-71~1,elected-2-71~1.2,elected-2-71~2".parse().unwrap();
         assert!(twice.marks().0 <= 1 && twice.marks().1 == 3);

@@ -1,4 +1,5 @@
-//! Answers questions about an arbitrary [`Scene`] by starting Raft servers from its state.
+//! Answers questions about an arbitrary [`Scene`] (a snapshot of the servers) by starting Raft servers from
+//! its state.
 
 mod cluster_search;
 mod log_coexistence;
@@ -16,15 +17,16 @@ use raftglass_raft::{
 };
 
 impl Scene {
-    /// Returns the votes that each running server can get after all have restarted, given any number of
-    /// attempts.
+    /// Returns each running server with the voters that it can get as a candidate, including itself, after
+    /// all have restarted and given any number of attempts.
     #[must_use]
     pub fn votes(&self) -> Vec<(ServerId, ServerSet)> {
         let cluster = self.cluster();
         self.running().map(|server| (server.id, cluster.clone().campaign(server.id).votes)).collect()
     }
 
-    /// Returns a running server that lacks `entry` but can be elected, so that the entry can be lost.
+    /// Returns a running server that lacks `entry` but can be elected, or `None` if the entry cannot be lost
+    /// that way.
     #[must_use]
     pub fn lost_to(&self, entry: EntryId) -> Option<ServerId> {
         let cluster = self.cluster();
@@ -44,12 +46,12 @@ impl Scene {
         self.running().filter(|server| server.has(entry)).map(|server| server.id).find(commits)
     }
 
-    /// Returns the leader's entries with their replicas, and its commitIndex once it has every follower's
-    /// matchIndex.
+    /// Returns the leader's entries with the servers that store them, and its commitIndex once it has every
+    /// follower's matchIndex.
     ///
-    /// If the scene has no commitIndex for the leader, the entries of older terms that cannot be lost are
-    /// assumed to have been committed at its election. Returns `None` if
-    /// [`commit_index`](Scene::commit_index) does.
+    /// If this snapshot has no commitIndex for the leader, the entries of older terms that cannot be lost are
+    /// assumed to have been committed at its election. Returns `None` if the leader is not in the snapshot or
+    /// is in term 0.
     #[must_use]
     pub fn committed(&self, leader: ServerId) -> Option<(Committed, Index)> {
         let leader_state = self.server(leader)?;
@@ -65,8 +67,8 @@ impl Scene {
         Some((Committed { leader, term: leader_state.term, known: Some(known), entries }, commit))
     }
 
-    /// Returns the commitIndex that is assumed for the leader at its election, if the scene omits it and the
-    /// assumption determines the current commitIndex.
+    /// Returns the commitIndex that is assumed for the leader at its election. Returns `None` if this
+    /// snapshot gives the leader's commitIndex, or if the assumption does not affect the current commitIndex.
     #[must_use]
     pub fn assumed_commit(&self, leader: ServerId) -> Option<Index> {
         let is_unknown = self.server(leader)?.commit.is_none();
@@ -75,8 +77,8 @@ impl Scene {
     }
 
     /// Returns the commitIndex that `leader` reaches from 0 after it is elected in its term, proposes that
-    /// term's entries, and receives every follower's matchIndex. Returns `None` if the server is not in the
-    /// scene or is in term 0.
+    /// term's entries, and receives every follower's matchIndex. Returns `None` if the server is not in this
+    /// snapshot or is in term 0.
     #[must_use]
     pub fn commit_index(&self, leader: ServerId) -> Option<Index> {
         let leader_state = self.server(leader)?;

@@ -55,8 +55,8 @@ pub enum Evidence {
 }
 
 impl Scene {
-    /// Evaluates a statement. Returns `None` if a `Votes` statement names a missing server or a crashed
-    /// candidate, or if a `Committed` statement has no leader to refer to.
+    /// Evaluates a statement about this cluster state. Returns `None` if a `Votes` statement names a missing
+    /// server or a crashed candidate, or if a `Committed` statement has no leader to refer to.
     #[must_use]
     pub fn judge(&self, statement: Statement) -> Option<EvaluatedStatement> {
         let (holds, because) = match statement {

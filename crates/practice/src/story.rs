@@ -5,7 +5,7 @@ use raftglass_raft::{Durable, Index, Options, Rules, ServerId, ServerSet, Term};
 use raftglass_script::script::{DiskState, LogEntry, Step};
 use raftglass_sim::{Action, Generator, Micros};
 
-/// An event in the story of a question.
+/// An event in a story, the sequence of events that a question narrates.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StoryEvent {
     /// A server wins an election.
@@ -52,8 +52,8 @@ pub enum Forgotten {
     CommitIndex,
 }
 
-/// A scenario that also records its steps as events for the question to list. Leaders send periodic
-/// heartbeats.
+/// A cluster that is driven step by step, with its script and the list of events that a question narrates.
+/// Leaders send periodic heartbeats.
 #[derive(Clone, Debug)]
 pub(super) struct Story {
     pub(super) scenario: Scenario,
@@ -76,7 +76,8 @@ impl Story {
         }
     }
 
-    /// Runs a campaign for `server`. Returns `false` if it loses, in which case the story must be discarded.
+    /// Starts elections on `server` until it wins or cannot win. Returns `false` if it loses, in which case
+    /// the story must be discarded.
     pub(super) fn elect(&mut self, server: ServerId) -> bool {
         let won = self.scenario.campaign(server).won;
         let term = self.scenario.term(server);

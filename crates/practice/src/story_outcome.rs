@@ -13,7 +13,7 @@ use raftglass_script::script::{
 };
 use raftglass_sim::{Action, Generator, Micros};
 
-/// Subject of a question about the outcome of a story.
+/// Subject of a question about the outcome of a story (a sequence of elections, partitions and crashes).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum AfterStory {
     /// Asks which commands are in all logs at the end.
@@ -30,7 +30,8 @@ pub enum AfterStory {
     },
 }
 
-/// Makes one attempt to generate a question. Returns `None` if the random story is unsuitable.
+/// Makes one attempt to generate a question about the outcome of a sequence of events. Returns `None` if the
+/// random events are unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     match name.level {
         Level::Easy => final_logs_question(name, minority_leader_story(rng)?),
@@ -39,7 +40,8 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     }
 }
 
-/// Builds a story in which a leader is partitioned into a minority and accepts commands there.
+/// Builds a sequence of events in which a leader is partitioned into a minority and accepts commands there.
+/// Returns `None` if the random choices are unsuitable.
 fn minority_leader_story(rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(5);
     let members = story.scenario.cluster.members();
@@ -63,7 +65,8 @@ fn minority_leader_story(rng: &mut Generator) -> Option<Story> {
     Some(story)
 }
 
-/// Builds a story of random events that ends with all servers running and connected, and with a leader.
+/// Builds a sequence of random events that ends with all servers running and connected, and with a leader.
+/// Returns `None` if an event is not possible or there are too many.
 fn random_story(rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(5);
     let members = story.scenario.cluster.members();
@@ -105,7 +108,8 @@ fn random_story(rng: &mut Generator) -> Option<Story> {
     (story.events.len() <= 11).then_some(story)
 }
 
-/// Builds the question that asks which commands are in all logs at the end of the story.
+/// Builds the question that asks which commands are in all logs after the events of `story`. Returns `None`
+/// if the logs differ or the question would be unsuitable.
 fn final_logs_question(name: Name, story: Story) -> Option<Question> {
     let Story { scenario, events } = story;
     let log = |server: ServerId| -> Option<Vec<LogEntry>> {

@@ -28,7 +28,7 @@ pub struct Traced {
 }
 
 /// The servers' states just before an event of a trace.
-struct Moment {
+struct TraceSnapshot {
     test: usize,
     event: usize,
     servers: Vec<ServerId>,
@@ -36,7 +36,7 @@ struct Moment {
     states: Vec<ServerState>,
 }
 
-/// Type of question to ask about a moment.
+/// Type of question to ask about the state at one point in a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum QuestionForm {
     Winners,
@@ -47,13 +47,14 @@ enum QuestionForm {
 
 const FORMS: [QuestionForm; 4] =
     [QuestionForm::Winners, QuestionForm::Lost, QuestionForm::Message, QuestionForm::Voters];
-/// Maximum number of tests to sample. A trace may have thousands.
+/// Maximum number of a trace's tests to draw questions from. A trace may have thousands.
 const MAX_TESTS: usize = 10;
-/// Maximum number of moments to sample, per test and in total.
-const MAX_MOMENTS: usize = 120;
-/// Maximum cluster size that the page supports.
+/// Maximum number of points in a trace to consider for questions, per test and in total.
+const MAX_SNAPSHOTS: usize = 120;
+/// Maximum cluster size in a question about a trace, which is the largest that the page can show.
 const MAX_SERVERS: usize = 9;
-/// Maximum number of log columns in a table. Indexes with the same terms on the same servers share a column.
+/// Maximum number of log columns in a question's table of servers. Indexes with the same terms on the same
+/// servers share a column.
 const MAX_COLUMNS: usize = 9;
 
 impl Traced {
@@ -70,19 +71,20 @@ impl Traced {
         let mut tests: Vec<(usize, &Test)> = trace.tests.iter().enumerate().collect();
         shuffle(&mut tests, &mut rng);
         let tests = tests.into_iter().take(MAX_TESTS);
-        let moments = tests.flat_map(|(position, test)| moments((position, test), &servers(test), &mut rng));
-        let mut moments: Vec<Moment> = moments.collect();
-        shuffle(&mut moments, &mut rng);
-        moments.truncate(MAX_MOMENTS);
+        let snapshots =
+            tests.flat_map(|(position, test)| sample_snapshots((position, test), &servers(test), &mut rng));
+        let mut snapshots: Vec<TraceSnapshot> = snapshots.collect();
+        shuffle(&mut snapshots, &mut rng);
+        snapshots.truncate(MAX_SNAPSHOTS);
         let forms = FORMS.map(|form| {
-            let ask = |moment: &Moment| {
-                let question = moment.question(trace.tests.get(moment.test)?, form, seed, &mut rng)?;
+            let ask = |snapshot: &TraceSnapshot| {
+                let question = snapshot.question(trace.tests.get(snapshot.test)?, form, seed, &mut rng)?;
                 // Skip questions in which every option is correct.
                 question.options().iter().find(|option| !option.right)?;
-                let servers = moment.servers.clone();
-                Some(Traced { question, test: moment.test, event: moment.event, servers })
+                let servers = snapshot.servers.clone();
+                Some(Traced { question, test: snapshot.test, event: snapshot.event, servers })
             };
-            let mut selected: Vec<Traced> = moments.iter().filter_map(ask).collect();
+            let mut selected: Vec<Traced> = snapshots.iter().filter_map(ask).collect();
             // Prefer questions to which many misconceptions apply.
             selected.sort_by_key(|traced| Reverse(traced.question.mistakes.len()));
             selected
@@ -95,7 +97,7 @@ impl Traced {
     }
 
     /// Returns whether both questions are about the same event.
-    fn is_same_moment(&self, other: &Traced) -> bool {
+    fn is_same_event(&self, other: &Traced) -> bool {
         (self.test, self.event) == (other.test, other.event)
     }
 
@@ -111,15 +113,16 @@ impl Traced {
             && if is_message { one.answers == other.answers } else { logs(one) == logs(other) }
     }
 
-    /// Returns whether the simulator reproduces the question's state and answer. Message questions have no
-    /// run and always pass.
+    /// Returns whether the simulator reproduces the question's state and answer. Questions about a message
+    /// have no simulator run and always pass.
     fn is_reproducible(&self) -> bool {
         self.question.name.kind == Kind::Message || self.question.is_reproducible()
     }
 }
 
-/// Selects up to `questions` questions by taking the best of each form in turn. Other forms, and finally
-/// duplicates, make up for forms with too few.
+/// Selects up to `questions` questions by taking the best remaining one from each list in `forms` (one list
+/// per type of question) in turn. The other lists, and finally duplicates, make up for lists that are too
+/// short.
 fn select_questions(forms: [Vec<Traced>; FORMS.len()], questions: usize) -> Vec<Traced> {
     let mut forms = forms.map(|form| (form.into_iter().peekable(), 0));
     let (mut selected, mut similar): (Vec<Traced>, Vec<Traced>) = (Vec::new(), Vec::new());
@@ -135,7 +138,7 @@ fn select_questions(forms: [Vec<Traced>; FORMS.len()], questions: usize) -> Vec<
                     if !next.is_reproducible() {
                         continue;
                     }
-                    if selected.iter().any(|other| next.is_same_moment(other) || next.is_duplicate(other)) {
+                    if selected.iter().any(|other| next.is_same_event(other) || next.is_duplicate(other)) {
                         similar.push(next);
                         continue;
                     }
@@ -152,9 +155,13 @@ fn select_questions(forms: [Vec<Traced>; FORMS.len()], questions: usize) -> Vec<
     selected
 }
 
-/// Returns a sample of a test's interesting moments before its first fault, after which the servers no longer
-/// follow Raft.
-fn moments((position, test): (usize, &Test), servers: &[ServerId], rng: &mut Generator) -> Vec<Moment> {
+/// Returns the servers' states at a random sample of a test's crashes and notable requests. Only events
+/// before the first violation of Raft's rules are sampled. `position` is the test's index in the trace.
+fn sample_snapshots(
+    (position, test): (usize, &Test),
+    servers: &[ServerId],
+    rng: &mut Generator,
+) -> Vec<TraceSnapshot> {
     if !(3..=MAX_SERVERS).contains(&servers.len()) || test.unread.is_some() {
         return Vec::new();
     }
@@ -171,14 +178,14 @@ fn moments((position, test): (usize, &Test), servers: &[ServerId], rng: &mut Gen
     let interesting = before.filter(|(_, event)| is_interesting(event, &mut seen_appends));
     let mut events: Vec<usize> = interesting.map(|(position, _)| position).collect();
     shuffle(&mut events, rng);
-    events.truncate(MAX_MOMENTS);
+    events.truncate(MAX_SNAPSHOTS);
     let states = test.states_before(events.iter().copied());
-    let moment = |(event, states): (usize, Vec<ServerState>)| {
+    let snapshot = |(event, states): (usize, Vec<ServerState>)| {
         let state = |server: &ServerId| states.iter().find(|state| state.server == *server).cloned();
         let states = servers.iter().map(state).collect::<Option<Vec<_>>>()?;
-        Some(Moment { test: position, event, servers: servers.to_vec(), states })
+        Some(TraceSnapshot { test: position, event, servers: servers.to_vec(), states })
     };
-    events.into_iter().zip(states).filter_map(moment).collect()
+    events.into_iter().zip(states).filter_map(snapshot).collect()
 }
 
 /// Returns whether an event is a crash, a RequestVote, or an AppendEntries that has entries, is rejected, or
@@ -205,7 +212,7 @@ fn is_known(state: &ServerState) -> bool {
     state.condition != Condition::Unknown && !state.may_have_more
 }
 
-impl Moment {
+impl TraceSnapshot {
     /// Maps a server's ID in the trace to its ID in the question.
     fn question_id(&self, server: ServerId) -> Option<ServerId> {
         let position = self.servers.iter().position(|other| *other == server)?;
@@ -220,7 +227,8 @@ impl Moment {
         self.states.iter().all(is_known) && columns.len() <= MAX_COLUMNS
     }
 
-    /// Returns the servers' states as a scene without a leader, as after a restart.
+    /// Returns the servers' states as a question shows them: numbered from S1 and without a leader, as after
+    /// a restart.
     fn scene(&self) -> Option<Scene> {
         let to_server = |state: &ServerState| {
             Some(ServerInScene {
@@ -236,7 +244,8 @@ impl Moment {
         Some(Scene { servers: self.states.iter().map(to_server).collect::<Option<_>>()? })
     }
 
-    /// Builds a question of the given form, or returns `None` if the form does not suit this moment.
+    /// Builds a question of type `form` about this point in the trace, or returns `None` if that type does
+    /// not suit it.
     fn question(&self, test: &Test, form: QuestionForm, seed: Seed, rng: &mut Generator) -> Option<Question> {
         let event = test.events.get(self.event)?;
         let message = event.call().and_then(|call| match &call.request {
@@ -280,8 +289,9 @@ impl Moment {
         )
     }
 
-    /// Builds a question about how the receiver handles `message`. Returns `None` if the trace does not
-    /// determine enough state to explain the recorded reply.
+    /// Builds a question about how the receiver handles `message`. `agreed` is whether the traced reply
+    /// granted the vote or accepted the entries. Returns `None` if the trace does not determine enough state
+    /// to explain that reply.
     fn message_question(
         &self,
         message: &Message,

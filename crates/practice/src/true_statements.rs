@@ -18,7 +18,8 @@ use raftglass_sim::{Action, Generator};
 /// Number of statements in a question.
 const OPTION_COUNT: usize = 4;
 
-/// Makes one attempt to generate a question. Returns `None` if the random state is unsuitable.
+/// Makes one attempt to generate a question about which statements are true. Returns `None` if the random
+/// state is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     let (scenario, scene, leader_state) =
         if name.level == Level::Hard { figure_8_state(rng)? } else { random_leader_state(rng)? };

@@ -29,7 +29,7 @@ pub struct Study {
 impl Study {
     /// Number of participants in the study.
     pub const STUDENTS: u32 = 45;
-    /// Number of participants who named the entries in the second question.
+    /// Number of participants who correctly named the entries that are safe to apply (question 2).
     pub const NAMED_ENTRIES: u32 = 12;
 
     /// Results for each question, in order.
@@ -52,7 +52,8 @@ impl Study {
 }
 
 impl Name {
-    /// Returns the one-based number of the user study question, or `None` for any other kind.
+    /// Returns the question's one-based number in the Raft user study's quiz, or `None` if it is not from
+    /// that quiz.
     #[must_use]
     pub fn study(self) -> Option<usize> {
         let position = self.seed.number() % Study::ALL.len() as u64;
@@ -288,7 +289,8 @@ fn script_succeeds(lines: &[Line]) -> bool {
     !lines.is_empty() && script::run(&Script { lines: lines.to_vec() }).is_ok()
 }
 
-/// Creates the prewritten options of a question, one for each element of `right`.
+/// Creates the prewritten options of a quiz question. `right` gives whether each is correct, and `shows` the
+/// script lines that demonstrate it.
 fn text_options<const N: usize>(name: Name, right: [bool; N], shows: &[Line]) -> Vec<Choice> {
     let number = name.study().unwrap_or_default();
     let option = |(position, right)| Choice {
@@ -299,7 +301,7 @@ fn text_options<const N: usize>(name: Name, right: [bool; N], shows: &[Line]) ->
     right.into_iter().enumerate().map(option).collect()
 }
 
-/// Builds a single-choice question with prewritten options and no scene.
+/// Builds a single-choice question with prewritten options, which shows no server state.
 fn text_question(
     name: Name,
     options: Vec<Choice>,

@@ -4,12 +4,12 @@
 //! `RAFTGLASS_PRACTICE_SEEDS=10000` generates that many questions of each kind instead of 50, and 500 of the
 //! kinds that need a search.
 
-mod elections;
+mod election_winners_exhaustive;
 mod examples;
+mod json_solver;
 mod questions;
 mod reference_solver;
 mod scene_helpers;
-mod solver;
 mod stability;
 mod trace_questions;
 mod user_study;

@@ -27,7 +27,7 @@ impl Raft {
         &self.options
     }
 
-    /// Returns the rules that the server follows.
+    /// Returns the switches that select which rules of the paper the server follows.
     #[must_use]
     pub fn rules(&self) -> &Rules {
         &self.rules
@@ -63,7 +63,7 @@ impl Raft {
         self.commit_index
     }
 
-    /// Returns lastApplied, the highest index passed to the service.
+    /// Returns lastApplied, the highest index that has been output for the state machine to apply.
     #[must_use]
     pub fn last_applied(&self) -> Index {
         self.last_applied

@@ -98,8 +98,8 @@ impl Raft {
         output.arm(Timer::Election, TimerReason::HeardFromLeader);
     }
 
-    /// Counts the leading `entries` that the log already has, with the same index and term (§5.3, Log
-    /// Matching).
+    /// Counts the leading `entries`, which follow `prev_log_index`, that the log already has with the same
+    /// index and term (§5.3, Log Matching).
     fn count_known(&self, prev_log_index: Index, entries: &[Entry]) -> usize {
         let known = |(offset, entry): &(usize, &Entry)| {
             self.log().term_at(prev_log_index.plus(offset + 1)) == Some(entry.term)
@@ -114,13 +114,14 @@ impl Raft {
         let terms = entries.iter().map(|entry| entry.term);
         let in_order = iter::once(prev_log.term).chain(terms).chain([self.term()]).is_sorted();
         let first_new = prev_log.index.plus(known).next();
-        let against_commitment = known < entries.len() && first_new <= self.commit_index;
+        let replaces_committed = known < entries.len() && first_new <= self.commit_index;
         in_order
             && entries.first().is_none_or(|first| first.term > Term::ZERO)
-            && (!against_commitment || self.rules.modified())
+            && (!replaces_committed || self.rules.modified())
     }
 
-    /// Replies false, with the conflict hint that lets the leader skip a whole term (§5.3).
+    /// Rejects an AppendEntries whose `prev_log` is not in the log, with the conflict hint that lets the
+    /// leader skip a whole term (§5.3).
     fn refuse_entries(&self, leader: ServerId, prev_log: EntryId, output: &mut Output) {
         let (last, mine) = (self.log().last(), self.log().term_at(prev_log.index));
         output.explain(|| Decision::RefuseEntries { leader, prev_log, mine, last });

@@ -12,7 +12,8 @@ use super::server::Raft;
 use std::mem;
 
 impl Raft {
-    /// Handles the election timer of a leader: aborts a pending transfer and checks the quorum.
+    /// Handles the election timer of a leader: aborts a pending leadership transfer and, with `check_quorum`,
+    /// steps down unless a majority has replied.
     pub(super) fn leader_election_timeout(&mut self, output: &mut Output) {
         let aborted = self.abort_transfer(output);
         if self.options.check_quorum {
@@ -49,6 +50,9 @@ impl Raft {
     /// Acknowledges the durable prefix of the log, even an empty one, if the reply to the previous heartbeat
     /// still waits for the disk. Otherwise a leader that checks its quorum would count a follower with a slow
     /// disk as failed.
+    ///
+    /// `entries` and `matched` are the current request's entries and the last entry that it covers. Does
+    /// nothing unless that request is a heartbeat and `check_quorum` is set.
     pub(super) fn acknowledge_durable_prefix(
         &mut self,
         leader: ServerId,

@@ -1,4 +1,4 @@
-//! Commands: bytes for the service, opaque to Raft.
+//! Commands: bytes for the replicated state machine, opaque to Raft.
 
 use std::fmt;
 use std::ops::Deref;
@@ -7,7 +7,7 @@ use std::sync::Arc;
 /// Maximum size in bytes of a command that is stored inline.
 const MAX_INLINE_BYTES: usize = 23;
 
-/// A command for the service: bytes that Raft does not interpret.
+/// A command for the replicated state machine: bytes that Raft does not interpret.
 ///
 /// Commands of up to 23 bytes are stored inline and copied, which is cheaper than reference counting. Longer
 /// commands are shared between logs and messages, and never copied.

@@ -6,7 +6,7 @@ use super::ids::{EntryId, Index, ServerId, ServerSet, Term};
 /// A decision that a server made, with the values that it is based on.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Decision {
-    /// The election timeout elapsed, and the server started an election (§5.2).
+    /// The server started an election (§5.2), after its election timeout or at a leader's request.
     Campaign {
         /// The term of the election.
         term: Term,
@@ -40,18 +40,18 @@ pub enum Decision {
     },
     /// The leader started a leadership transfer (thesis §3.10).
     HandOver {
-        /// The transferee.
+        /// The server that is to become leader.
         to: ServerId,
     },
     /// A leadership transfer timed out or was cancelled, and the server remains leader.
     KeepLeadership {
-        /// The intended transferee.
+        /// The server that was to become leader.
         to: ServerId,
     },
     /// A read can be served, because a majority confirmed the leader's term after the read arrived (§8;
     /// thesis §6.4).
     ServeRead {
-        /// The readIndex. All entries up to it have been applied.
+        /// The readIndex: the commitIndex at which the read is served.
         index: Index,
         /// The servers that confirmed the term, including the leader.
         confirmed_by: ServerSet,
@@ -121,7 +121,8 @@ pub enum Decision {
         /// Number of entries that were appended.
         new_entries: usize,
     },
-    /// An entry conflicted with the leader's, so the follower deleted it and all that follow it (step 3).
+    /// An entry conflicted with the leader's, so the follower deleted it and all that follow it (Figure 2,
+    /// AppendEntries RPC, step 3).
     Truncate {
         /// The first deleted index.
         from: Index,
@@ -132,8 +133,8 @@ pub enum Decision {
         /// The term of the leader's entry at `from`.
         theirs: Term,
     },
-    /// The follower refused an AppendEntries because it has no entry at prevLogIndex with prevLogTerm (step
-    /// 2).
+    /// The follower refused an AppendEntries because it has no entry at prevLogIndex with prevLogTerm (Figure
+    /// 2, AppendEntries RPC, step 2).
     RefuseEntries {
         /// The leader.
         leader: ServerId,
@@ -194,7 +195,7 @@ pub enum Decision {
         /// The servers that have the entry on disk.
         stored_on: ServerSet,
     },
-    /// The follower advanced its commitIndex to follow the leader's (step 5).
+    /// The follower advanced its commitIndex to follow the leader's (Figure 2, AppendEntries RPC, step 5).
     FollowCommit {
         /// The previous commitIndex.
         from: Index,
@@ -209,7 +210,7 @@ pub enum Decision {
     Ignore {
         /// The sender, or the server itself for a timeout.
         from: ServerId,
-        /// The reason.
+        /// The reason for ignoring it.
         because: Ignored,
     },
 }
@@ -222,7 +223,7 @@ pub enum VoteRefusal {
     AlreadyVoted {
         /// The candidate that received the vote.
         voted_for: ServerId,
-        /// The term.
+        /// The term of that vote.
         term: Term,
     },
     /// The voter's log is more up-to-date (§5.4.1).
@@ -264,7 +265,8 @@ pub struct Matched {
 }
 
 impl Matched {
-    /// Maximum number of servers whose indexes are recorded. The limit keeps a [`Decision`] small and `Copy`.
+    /// Maximum number of servers whose match indexes are recorded. The limit keeps a [`Decision`] small and
+    /// `Copy`.
     pub const MAX_SERVERS: usize = 9;
 
     /// Records the index that `index_of` returns for each member. Indexes saturate at `u32::MAX`.
@@ -277,7 +279,8 @@ impl Matched {
         Matched { members, indexes }
     }
 
-    /// Returns each server with its index, for at most [`Matched::MAX_SERVERS`] servers.
+    /// Returns each server with the highest index known to be durable on it, for at most
+    /// [`Matched::MAX_SERVERS`] servers.
     pub fn iter(&self) -> impl Iterator<Item = (ServerId, Index)> + use<> {
         let indexes = self.indexes;
         self.members.iter().zip(indexes).map(|(server, index)| (server, Index(u64::from(index))))

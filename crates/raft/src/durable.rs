@@ -58,7 +58,8 @@ impl Durable {
         self.log.clone_from(&write.log);
     }
 
-    /// Records that `write`, the last of several, has reached the disk. Returns the previous log for reuse.
+    /// Records that `write`, and with it every earlier write, has reached the disk. Returns the previous
+    /// durable log, so that its allocation can be reused.
     pub(super) fn replace(&mut self, write: Write) -> Log {
         (self.term, self.vote) = (write.term, write.vote);
         mem::replace(&mut self.log, write.log)

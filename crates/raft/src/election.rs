@@ -13,7 +13,8 @@ use std::iter;
 impl Raft {
     /// "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send
     /// RequestVote RPCs to all other servers" (Figure 2, Candidates). A candidate whose timer fires does the same, and
-    /// so does the server to which a leader transfers its leadership.
+    /// so does the server to which a leader transfers its leadership. `requested_by` is that leader, or
+    /// `None` after a timeout.
     pub(super) fn start_election(&mut self, requested_by: Option<ServerId>, output: &mut Output) {
         let term = self.term().next();
         if term == self.term() {
@@ -35,7 +36,8 @@ impl Raft {
         }
     }
 
-    /// Handles a RequestVote RPC, following the steps of its "Receiver implementation" (Figure 2).
+    /// Handles a RequestVote RPC, following the steps of its "Receiver implementation" (Figure 2). `theirs`
+    /// is the candidate's last log entry.
     pub(super) fn handle_request_vote(
         &mut self,
         candidate: ServerId,

@@ -1,4 +1,4 @@
-//! The entries of a message.
+//! The list of log entries in an AppendEntries request.
 
 use super::entry::Entry;
 use std::fmt;
@@ -19,7 +19,8 @@ use std::sync::Arc;
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
 pub struct Entries(EntryStorage);
 
-/// A single entry is always stored as `One`, so the derived `Eq` and `Hash` are correct.
+/// The representation of [`Entries`]. A single entry is always stored as `One`, so the derived `Eq` and
+/// `Hash` are correct.
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum EntryStorage {
     /// Stored inline. Most messages carry one entry, and an allocation would dominate their cost.

@@ -17,7 +17,7 @@ pub struct Entry {
 pub enum Payload {
     /// An empty entry, which a new leader may append to commit the entries of earlier terms (§8).
     Noop,
-    /// A command for the service, opaque to Raft.
+    /// A command for the replicated state machine, opaque to Raft.
     Command(Command),
 }
 

@@ -15,8 +15,8 @@
 //! | RequestVote and elections | `election.rs`, `role/candidate.rs` |
 //! | AppendEntries: the receiver; the leader | `append.rs`; `replication.rs`, `role/leader.rs`, `role/progress.rs` |
 //! | the log | `log.rs`, `entry.rs`, `command.rs`, `ids.rs` |
-//! | persisting state before sending messages | `rules/gate.rs`, `durable.rs` |
-//! | inputs and outputs | `message.rs`, `entries.rs`, `output.rs`, `refusal.rs`, `accessors.rs` |
+//! | persisting state before sending messages | `rules/durability_gate.rs`, `durable.rs` |
+//! | inputs and outputs | `message.rs`, `entries.rs`, `output.rs`, `client_refusal.rs`, `accessors.rs` |
 //! | explanations of a server's decisions | `decision.rs` |
 //! | rules that can be turned off | `rules.rs` |
 //! | extensions beyond the paper | `options.rs`, `pre_vote.rs`, `check_quorum.rs`, `transfer.rs`, `read.rs` |
@@ -26,6 +26,7 @@
 mod accessors;
 mod append;
 mod check_quorum;
+mod client_refusal;
 mod command;
 mod decision;
 mod durable;
@@ -40,13 +41,13 @@ mod output;
 mod persistent;
 mod pre_vote;
 mod read;
-mod refusal;
 mod replication;
 mod role;
 mod rules;
 mod server;
 mod transfer;
 
+pub use client_refusal::Refusal;
 pub use command::Command;
 pub use decision::{Decision, Ignored, Matched, VoteRefusal};
 pub use durable::{Durable, DurableId, Write};
@@ -57,7 +58,6 @@ pub use log::Log;
 pub use message::{AppendReply, Body, Kind, Message, ReadId};
 pub use options::{Backtracking, Options};
 pub use output::{Apply, Output, ReadOutcome, Timer, TimerChange, TimerReason};
-pub use refusal::Refusal;
 pub use role::{Candidate, Follower, Leader, Progress, Replication, Role};
 pub use rules::{CheckPrevLog, Gate, Gated, Passage, Rules, UpToDate};
 pub use server::Raft;

@@ -1,7 +1,7 @@
 //! The log: entries from index 1, contiguous, in shared immutable blocks.
 
 mod list;
-mod slots;
+mod write_once_array;
 
 use super::entries::Entries;
 use super::entry::Entry;
@@ -13,7 +13,7 @@ use std::hash::{Hash, Hasher};
 use std::iter;
 use std::sync::Arc;
 
-/// Number of entries in a shared block.
+/// Number of entries in a block, the immutable chunk that clones of a log share.
 const BLOCK_SIZE: usize = 64;
 
 /// A server's log (Figure 2, State).
@@ -47,9 +47,10 @@ pub struct Log {
 /// The storage of a [`Log`].
 #[derive(Default)]
 struct Parts {
-    /// The full blocks, [`BLOCK_SIZE`] entries each.
+    /// The log's entries in full chunks of [`BLOCK_SIZE`], which are immutable and shared between clones.
     blocks: List<Arc<[Entry]>>,
-    /// The entries after the last full block. They are not shared, so appending needs no locks.
+    /// The entries after the last full block (chunk of [`BLOCK_SIZE`] entries). They are not shared, so
+    /// appending needs no locks.
     tail: Vec<Entry>,
     /// The first entry of each distinct term: at most one per election. If two logs share this `Arc`, the
     /// shorter is a prefix of the longer; see `may_append`.
@@ -66,7 +67,7 @@ impl Log {
         self.last.index
     }
 
-    /// Returns the index and term of the last entry, or `0@0` if the log is empty.
+    /// Returns the index and term of the last entry, or index 0 and term 0 if the log is empty.
     #[must_use]
     pub fn last(&self) -> EntryId {
         self.last
@@ -76,14 +77,14 @@ impl Log {
     #[must_use]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         match index.cmp(&self.last.index) {
-            Ordering::Less => Some(self.term_start_at(index).map_or(Term::ZERO, |run| run.term)),
+            Ordering::Less => Some(self.term_start_at(index).map_or(Term::ZERO, |start| start.term)),
             Ordering::Equal => Some(self.last.term),
             Ordering::Greater => None,
         }
     }
 
     /// Returns whether the log holds this entry and therefore, by Log Matching, all entries before it. Every
-    /// log contains `0@0`.
+    /// log contains index 0 with term 0.
     #[must_use]
     pub fn contains(&self, id: EntryId) -> bool {
         self.term_at(id.index) == Some(id.term)
@@ -115,7 +116,8 @@ impl Log {
         all.zip(first..).map(|(entry, index)| (Index(index), entry))
     }
 
-    /// Returns the entries of a block. The block after the last full one is the tail.
+    /// Returns the entries of the block (chunk of [`BLOCK_SIZE`] entries) with this zero-based number, or
+    /// `None` past the end. The last block is partly filled or empty.
     fn block(&self, block: usize) -> Option<&[Entry]> {
         let Parts { blocks, tail, .. } = &*self.parts;
         if block == blocks.len() { Some(tail) } else { blocks.get(block).map(|block| &**block) }
@@ -166,8 +168,8 @@ impl Log {
         let keep = from.previous();
         self.last = EntryId { index: keep, term: self.term_at(keep).unwrap_or_default() };
         let Parts { blocks, tail, terms, may_append } = &mut *self.parts;
-        let runs = terms.partition_point(|run| run.index <= keep);
-        Arc::make_mut(terms).truncate(runs);
+        let term_count = terms.partition_point(|start| start.index <= keep);
+        Arc::make_mut(terms).truncate(term_count);
         *may_append = true;
         let (block, offset) = locate(keep.0);
         if let Some(entries) = blocks.get(block) {
@@ -185,35 +187,37 @@ impl Log {
         if index > self.last_index() {
             return None;
         }
-        self.term_start_at(index).map(|run| run.index)
+        self.term_start_at(index).map(|start| start.index)
     }
 
     /// Returns the index of the last entry with this term, if there is one.
     #[must_use]
     pub fn last_of_term(&self, term: Term) -> Option<Index> {
-        let after = self.parts.terms.partition_point(|run| run.term <= term);
-        self.parts.terms.get(after.checked_sub(1)?).filter(|run| run.term == term)?;
+        let after = self.parts.terms.partition_point(|start| start.term <= term);
+        self.parts.terms.get(after.checked_sub(1)?).filter(|start| start.term == term)?;
         Some(self.parts.terms.get(after).map_or(self.last_index(), |next| next.index.previous()))
     }
 
-    /// Returns the first entry of the term that `index` belongs to.
+    /// Returns the first entry with the same term as the entry at `index`; `None` at index 0.
     fn term_start_at(&self, index: Index) -> Option<&EntryId> {
         if let Some(last) = self.parts.terms.last().filter(|last| last.index <= index) {
             return Some(last);
         }
-        let runs = self.parts.terms.partition_point(|run| run.index <= index);
-        self.parts.terms.get(runs.checked_sub(1)?)
+        let term_count = self.parts.terms.partition_point(|start| start.index <= index);
+        self.parts.terms.get(term_count.checked_sub(1)?)
     }
 }
 
 impl Parts {
-    /// Stops sharing `terms` so that this log may append, and records the start of a new term, if any.
+    /// Makes this log the sole owner of its list of term starts (`terms`), so that it may append, and adds
+    /// `term_start`, the first entry of a new term, if any.
     fn unshare(&mut self, term_start: Option<EntryId>) {
         Arc::make_mut(&mut self.terms).extend(term_start);
         self.may_append = true;
     }
 
-    /// Shares the terms and full blocks of `other`, and clears the tail.
+    /// Shares the term starts and full blocks (chunks of entries) of `other`, and clears the entries after
+    /// the last full block.
     fn share_blocks(&mut self, other: &Parts) {
         if !Arc::ptr_eq(&self.terms, &other.terms) {
             self.terms = Arc::clone(&other.terms);
@@ -222,7 +226,7 @@ impl Parts {
         self.tail.clear();
     }
 
-    /// Moves the full tail into a new shared block.
+    /// Moves the last [`BLOCK_SIZE`] entries from `tail` into a new immutable block that clones can share.
     fn seal_block(&mut self) {
         self.blocks.push(self.tail.drain(..).collect());
     }
@@ -275,7 +279,8 @@ impl fmt::Debug for Log {
     }
 }
 
-/// Returns the block number and the offset in that block for a zero-based position.
+/// Returns the number of the block (chunk of [`BLOCK_SIZE`] entries) and the offset in it for a zero-based
+/// position in the log.
 fn locate(position: u64) -> (usize, usize) {
     let block_size = BLOCK_SIZE as u64;
     // A block number that does not fit in `usize` is past the end of any log.
@@ -325,9 +330,9 @@ mod tests {
                 let shared = log.clone();
                 log.truncate_from(Index(kept + 1));
                 assert_eq!(log, long(kept.min(length)), "{length} cut to {kept}");
-                assert_eq!(shared, long(length), "a clone does not see the cut");
+                assert_eq!(shared, long(length), "truncation must not affect a clone");
                 (kept..length).for_each(|_| _ = log.append(Entry::noop(Term(777))));
-                assert_eq!(shared, long(length), "a clone does not see what comes instead");
+                assert_eq!(shared, long(length), "later appends must not affect a clone");
             }
         }
     }

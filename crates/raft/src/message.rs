@@ -53,10 +53,11 @@ pub enum Body {
         /// Whether the sender would grant its vote.
         vote_granted: bool,
     },
-    /// A leader that is transferring its leadership asks the transferee to start an election immediately
-    /// (thesis, §3.10).
+    /// A leader that is transferring its leadership asks the chosen successor to start an election
+    /// immediately (thesis, §3.10).
     TimeoutNow,
-    /// A leader asks whether the receiver is still in its term, for a read ([`Raft::read`](super::Raft::read)).
+    /// A leader asks whether the receiver is still in its term, before it serves a linearizable read
+    /// ([`Raft::read`](super::Raft::read)).
     ConfirmTerm {
         /// The leader's newest pending read.
         read: ReadId,
@@ -68,7 +69,7 @@ pub enum Body {
     },
 }
 
-/// Identifies a read. The host chooses it, and it must be greater than all earlier IDs.
+/// Identifies a linearizable read. The caller chooses it, and it must be greater than all earlier IDs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ReadId(pub u64);
 
@@ -81,7 +82,8 @@ pub enum AppendReply {
         /// prevLogIndex plus the number of entries that the request carried.
         match_index: Index,
     },
-    /// Failure: the follower has no entry at prevLogIndex whose term is prevLogTerm (step 2).
+    /// Failure: the follower has no entry at prevLogIndex whose term is prevLogTerm (Figure 2, AppendEntries
+    /// RPC, step 2).
     Mismatch {
         /// The prevLogIndex of the refused request.
         prev_log_index: Index,
@@ -91,7 +93,8 @@ pub enum AppendReply {
         /// lower nextIndex to it in one step (§5.3, the optimization at the end).
         first_index: Index,
     },
-    /// Failure: the request's term was older than the follower's (step 1). The log was not checked.
+    /// Failure: the request's term was older than the follower's (Figure 2, AppendEntries RPC, step 1). The
+    /// log was not checked.
     StaleTerm,
 }
 
@@ -110,9 +113,9 @@ pub enum Kind {
     PreVote,
     /// The reply to a PreVote.
     PreVoteReply,
-    /// A leader asks the transferee to start an election.
+    /// A leader that is transferring its leadership asks the chosen successor to start an election.
     TimeoutNow,
-    /// A leader asks whether the receiver is still in its term.
+    /// A leader asks whether the receiver is still in its term, before it serves a linearizable read.
     ConfirmTerm,
     /// The reply to a ConfirmTerm.
     ConfirmTermReply,
@@ -135,7 +138,7 @@ impl Kind {
         }
     }
 
-    /// Returns whether this is a request. The lab counts each request as one RPC.
+    /// Returns whether this is a request, as opposed to a reply.
     #[must_use]
     pub fn is_request(self) -> bool {
         match self {

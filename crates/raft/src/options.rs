@@ -1,7 +1,7 @@
 //! The configuration of a server.
 
-/// A server's options. The default is the lab's configuration: the paper's basic algorithm without
-/// extensions.
+/// A server's options. The default is the paper's basic algorithm without extensions, as the MIT 6.5840 lab
+/// expects it.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }

@@ -1,4 +1,4 @@
-//! The effects that a server asks its host to perform.
+//! The effects that a server asks its host (the program that runs it) to perform.
 
 use super::decision::Decision;
 use super::durable::{Durable, Write};
@@ -8,8 +8,8 @@ use super::log::Log;
 use super::message::{Message, ReadId};
 use super::rules::{Gated, Passage};
 
-/// The effects that calls on [`Raft`](super::Raft) ask the host to perform. Writes must become durable in the
-/// order given; the other effects may be performed in any order.
+/// The effects that calls on [`Raft`](super::Raft) ask the host (the program that runs the server) to
+/// perform. Writes must become durable in the order given; the other effects may be performed in any order.
 ///
 /// The host keeps one `Output` and passes it to every call. Calls only append to it, so the host removes the
 /// effects that it has performed.
@@ -37,12 +37,12 @@ use super::rules::{Gated, Passage};
 pub struct Output {
     /// Writes to make durable. Report each with [`Raft::written`](super::Raft::written).
     pub writes: Vec<Write>,
-    /// Messages to send, each as soon as its gate opens.
+    /// Messages to send, each as soon as the state that it depends on is durable.
     pub messages: Vec<Gated>,
     /// Committed entries to pass to the service, in this order (Figure 2: "apply `log[lastApplied]` to state
     /// machine").
     pub applies: Vec<Apply>,
-    /// Completed reads. Serve them after applying the entries in `applies`.
+    /// Completed linearizable reads. Serve them after applying the entries in `applies`.
     pub reads: Vec<ReadOutcome>,
     /// Timers to start or stop.
     pub timers: Vec<TimerChange>,
@@ -63,7 +63,7 @@ impl Output {
         Output { decisions: Some(Vec::new()), ..Output::default() }
     }
 
-    /// Calls `send` for each message whose gate is open given `durable`. Messages that wait for a write
+    /// Calls `send` for each message that depends only on state in `durable`. Messages that wait for a write
     /// remain in the output, and those that can [never](super::Passage::Never) be sent are dropped.
     pub fn release(&mut self, durable: &Durable, mut send: impl FnMut(Message)) {
         let mut waiting = Vec::new();
@@ -106,7 +106,7 @@ impl Output {
     }
 }
 
-/// A committed entry for the service to apply.
+/// A committed entry for the state machine to apply.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Apply {
     /// The entry's index, which is one greater than that of the previous `Apply`.
@@ -115,7 +115,7 @@ pub struct Apply {
     pub entry: Entry,
 }
 
-/// The result of a [read](super::Raft::read).
+/// The result of a [linearizable read](super::Raft::read).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ReadOutcome {
     /// The ID of the read.
@@ -157,26 +157,28 @@ pub enum TimerChange {
 /// Rules for Servers).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum TimerReason {
-    /// The server has started.
+    /// The server started, which starts its election timer.
     Started,
-    /// An AppendEntries came from the current leader.
+    /// An AppendEntries from the current leader reset the election timer.
     HeardFromLeader,
-    /// A vote was granted.
+    /// The server granted a vote, which resets its election timer.
     GrantedVote,
-    /// An election was started.
+    /// The server started an election, which resets its election timer.
     StartedElection,
     /// A leader has become a follower and needs an election timer again.
     SteppedDown,
-    /// The server became leader.
+    /// The server became leader, which starts its heartbeat timer and, with `check_quorum`, restarts its
+    /// election timer.
     BecameLeader,
-    /// The leader sent heartbeats.
+    /// The leader sent heartbeats, which restarts its heartbeat timer.
     SentHeartbeat,
-    /// The server started a pre-vote round.
+    /// The server started a pre-vote round, which resets its election timer.
     AskedForPreVotes,
     /// The leader passed a quorum check, and repeats it after an election timeout.
     HeardFromMajority,
     /// The leader started a leadership transfer, which it aborts after an election timeout.
     HandsOver,
-    /// A message arrived while [`rearm_only_as_stated`](super::Rules::rearm_only_as_stated) is off.
+    /// A message of any kind reset the election timer, because the rule
+    /// [`rearm_only_as_stated`](super::Rules::rearm_only_as_stated) is off.
     AnyMessage,
 }

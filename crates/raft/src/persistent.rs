@@ -54,7 +54,7 @@ impl Raft {
     }
 
     /// "Updated on stable storage before responding to RPCs" (Figure 2, State): outputs a write if the state
-    /// has changed. The replies wait for it behind their gates.
+    /// has changed. The replies are held back until that write is durable.
     pub(super) fn persist_changes(&mut self, output: &mut Output) {
         if let Some(changed_from) = self.changed_from.take() {
             let PersistentState { term, vote, log: ref current } = self.persistent;
@@ -65,8 +65,8 @@ impl Raft {
         }
     }
 
-    /// Returns the last entry of the current log that is known to be durable. Returns `0@0` if the last entry
-    /// on disk has since been truncated, because Log Matching then proves no common prefix.
+    /// Returns the last entry of the current log that is known to be durable. Returns index 0 and term 0 if
+    /// the last entry on disk has since been truncated, because Log Matching then proves no common prefix.
     pub(super) fn durable_entry(&self) -> EntryId {
         if self.log().contains(self.durable.last) { self.durable.last } else { EntryId::default() }
     }

@@ -29,8 +29,9 @@ impl Raft {
         self.count_pre_vote(self.id, output);
     }
 
-    /// Replies whether this server would vote for `candidate` in the next term. `receive` has already dropped
-    /// the request if there is a current leader. Neither the vote nor the election timer changes.
+    /// Replies whether this server would vote in the next term for `candidate`, whose log ends with `theirs`.
+    /// `Raft::receive` has already dropped the request if there is a current leader. Neither the vote nor the
+    /// election timer changes.
     pub(super) fn handle_pre_vote(
         &mut self,
         candidate: ServerId,

@@ -4,12 +4,12 @@
 //! confirmed its term since the read arrived. It must also have committed an entry of its own term, because
 //! until then its commitIndex may be behind.
 
+use super::client_refusal::Refusal;
 use super::decision::{Decision, Ignored};
 use super::entry::Payload;
 use super::ids::{ServerId, Term};
 use super::message::{AppendReply, Body, ReadId};
 use super::output::{Output, ReadOutcome};
-use super::refusal::Refusal;
 use super::role::Role;
 use super::server::Raft;
 use std::iter;
@@ -95,9 +95,9 @@ impl Raft {
         self.serve_reads(output);
     }
 
-    /// Outputs the reads that a majority has confirmed. Their readIndex is commitIndex, which covers all
-    /// commits of earlier leaders once it points to an entry of the current term. Committed entries have
-    /// already been output.
+    /// Outputs the pending reads for which a majority has confirmed the leader's term. Their readIndex is
+    /// commitIndex, which covers all commits of earlier leaders once it points to an entry of the current
+    /// term; until then no read is served.
     pub(super) fn serve_reads(&mut self, output: &mut Output) {
         let (index, term) = (self.commit_index, self.term());
         let Role::Leader(leader) = &mut self.role else { return };

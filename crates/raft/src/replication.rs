@@ -1,12 +1,12 @@
 //! Log replication, the leader's side (Figure 2, Leaders; §5.3).
 
+use super::client_refusal::Refusal;
 use super::decision::{Decision, Ignored, Matched};
 use super::entry::{Entry, Payload};
 use super::ids::{EntryId, ServerId, Term};
 use super::message::{AppendReply, Body};
 use super::options::Backtracking;
 use super::output::{Output, Timer, TimerReason};
-use super::refusal::Refusal;
 use super::role::Role;
 use super::server::Raft;
 
@@ -38,8 +38,8 @@ impl Raft {
     }
 
     /// "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
-    /// nextIndex" (Figure 2, Leaders), in as many messages as the window allows. Returns whether any message
-    /// was sent.
+    /// nextIndex" (Figure 2, Leaders), in as many messages as the limit on unacknowledged entries allows.
+    /// Returns whether any message was sent.
     fn send_entries(&mut self, follower: ServerId, output: &mut Output) -> bool {
         let mut sent = false;
         while let Role::Leader(leader) = &self.role
@@ -144,7 +144,8 @@ impl Raft {
         self.serve_reads(output);
     }
 
-    /// Checks that this server can accept `count` more commands now.
+    /// Checks that this server can accept `count` more commands now. Fails if it is not the leader, is
+    /// transferring its leadership, or would exceed `max_uncommitted_entries`.
     pub(super) fn check_can_propose(&self, count: usize) -> Result<(), Refusal> {
         let Role::Leader(leader) = &self.role else {
             return Err(Refusal::NotLeader { leader: self.leader() });
@@ -158,7 +159,7 @@ impl Raft {
     }
 
     /// Returns the number of uncommitted entries of the leader's own term. Returns 0 if commitIndex is past
-    /// the end of the log, which is only possible with a rule off.
+    /// the end of the log, which is only possible with a rule of the paper turned off.
     fn uncommitted(&self) -> u64 {
         let last = self.log().last();
         let own = (last.term == self.term()).then(|| self.log().first_of_term_at(last.index)).flatten();

@@ -1,9 +1,9 @@
-//! Switches that turn off individual rules of the paper, and the gates that enforce the two persistence
-//! rules.
+//! Switches that turn off individual rules of the paper, and the gates that hold messages back until state is
+//! durable, which enforce the two persistence rules.
 
-mod gate;
+mod durability_gate;
 
-pub use gate::{Gate, Gated, Passage};
+pub use durability_gate::{Gate, Gated, Passage};
 
 /// The rules of the paper that a server follows. By default all are on. A cluster with any rule off is not
 /// Raft, and is labelled as modified wherever it is shown.

@@ -1,5 +1,6 @@
-//! A Raft server: its state (Figure 2, State) and the methods that its host calls.
+//! A Raft server: its state (Figure 2, State) and the methods that its host (the program that runs it) calls.
 
+use super::client_refusal::Refusal;
 use super::command::Command;
 use super::decision::{Decision, Ignored};
 use super::durable::{Durable, DurableId};
@@ -9,7 +10,6 @@ use super::message::{Body, Message};
 use super::options::Options;
 use super::output::{Apply, Output, Timer, TimerReason};
 use super::persistent::PersistentState;
-use super::refusal::Refusal;
 use super::role::{Follower, Role};
 use super::rules::{Gate, Gated, Rules};
 use std::iter;
@@ -92,8 +92,8 @@ pub struct Raft {
     /// lastApplied: "index of highest log entry applied to state machine (initialized to 0, increases monotonically)"
     /// (Figure 2, State).
     pub(super) last_applied: Index,
-    /// The index acknowledged in the reply to the leader's last heartbeat. Only used with
-    /// [`Options::check_quorum`].
+    /// The index acknowledged in the reply to the leader's last heartbeat, to detect that this reply still
+    /// waits for the disk. Only used with [`Options::check_quorum`].
     pub(super) last_heartbeat_ack: Index,
     pub(super) role: Role,
 }
@@ -212,7 +212,9 @@ impl Raft {
     /// the index and term of the last entry; the others directly precede it.
     ///
     /// # Errors
-    /// Fails like [`propose`](Raft::propose), or with [`Refusal::NO_COMMANDS`] if `commands` is empty.
+    /// Returns a [`Refusal`] and changes nothing if this server is not the leader, is transferring its
+    /// leadership, or would exceed [`Options::max_uncommitted_entries`]. Returns [`Refusal::NO_COMMANDS`] if
+    /// `commands` is empty.
     pub fn propose_all<C: Into<Command>>(
         &mut self,
         commands: impl ExactSizeIterator<Item = C>,
@@ -258,7 +260,8 @@ impl Raft {
         }
     }
 
-    /// Outputs further committed entries after `Output::max_applies` was reached.
+    /// Outputs the committed entries that were held back because `output.applies` had reached
+    /// `Output::max_applies`.
     #[doc(hidden)]
     pub fn apply_more(&mut self, output: &mut Output) {
         self.commit_to(self.commit_index, output);
@@ -295,7 +298,8 @@ impl Raft {
         self.role = Role::Follower(Follower { leader, pre_votes: None });
     }
 
-    /// Rejects a message of an older term (§5.1). Sends `reply`, if any, which carries the newer term.
+    /// Rejects a message whose term, `theirs`, is older than this server's (§5.1). Sends `reply`, if any,
+    /// which carries the newer term.
     pub(super) fn refuse_stale_term(
         &self,
         from: ServerId,
@@ -315,7 +319,7 @@ impl Raft {
         self.send_gated(to, self.rules.term_gate(self.term()), body, output);
     }
 
-    /// Sends a message in this server's term, once `gate` opens.
+    /// Sends a message in this server's term, once the state that `gate` requires is durable.
     pub(super) fn send_gated(&self, to: ServerId, gate: Gate, body: Body, output: &mut Output) {
         let message = Message { from: self.id, to, term: self.term(), body };
         output.messages.push(Gated::new(gate, message));

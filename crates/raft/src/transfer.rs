@@ -2,11 +2,11 @@
 //! log up to date, and asks it to start an election immediately. If this takes longer than an election
 //! timeout, the leader aborts the transfer and accepts commands again.
 
+use super::client_refusal::Refusal;
 use super::decision::{Decision, Ignored};
 use super::ids::{ServerId, Term};
 use super::message::Body;
 use super::output::{Output, Timer, TimerReason};
-use super::refusal::Refusal;
 use super::role::{Progress, Role};
 use super::server::Raft;
 
@@ -57,7 +57,7 @@ impl Raft {
     }
 
     /// Cancels a leadership transfer, so that this server accepts commands again. Returns whether one was in
-    /// progress. A transferee that has already been sent TimeoutNow still starts its election.
+    /// progress. A successor that has already been sent TimeoutNow still starts its election.
     pub fn cancel_transfer(&mut self, output: &mut Output) -> bool {
         let cancelled = self.abort_transfer(output);
         if cancelled && !self.options.check_quorum {
@@ -66,8 +66,9 @@ impl Raft {
         cancelled
     }
 
-    /// Sends TimeoutNow if `follower` is the transferee and its log is up to date. Called after each of its
-    /// replies, because the message may be lost. A late duplicate has an older term and is rejected.
+    /// Sends TimeoutNow if `follower` is the target of a leadership transfer and its log is up to date.
+    /// Called after each of its replies, because the message may be lost. A late duplicate has an older term
+    /// and is rejected.
     pub(super) fn send_timeout_now_if_ready(&mut self, follower: ServerId, output: &mut Output) {
         let Role::Leader(leader) = &self.role else { return };
         if leader.transferee() != Some(follower) {
@@ -89,7 +90,7 @@ impl Raft {
         }
     }
 
-    /// Aborts the transfer in progress, if any. Returns whether there was one.
+    /// Aborts the leadership transfer in progress, if any. Returns whether there was one.
     pub(super) fn abort_transfer(&mut self, output: &mut Output) -> bool {
         let Role::Leader(leader) = &mut self.role else { return false };
         let Some(to) = leader.set_transferee(None) else { return false };

@@ -2,14 +2,12 @@
 //! its source and the paper's rule. They cover the twenty classes of bugs that recur in the issue trackers of
 //! public implementations.
 
-//! implementations.
-
-mod backlog;
 mod commitment;
 mod crashes;
 mod elections;
+mod leader_performance;
+mod next_and_match_index;
 mod pre_vote;
-mod progress;
 mod reads;
 mod redis_raft;
 mod replication;
@@ -17,7 +15,7 @@ mod terms;
 
 use crate::raft::harness;
 use crate::raft::safety::SafetyProperty;
-use crate::raft::scripted_run::Run;
+use crate::raft::scripted_cluster::Run;
 use raftglass_raft::{Options, Rules};
 
 /// Starts servers in `term` with these logs and all rules on.
@@ -25,7 +23,7 @@ fn run(term: u64, logs: &[&[u64]]) -> Run {
     Run::new(Rules::default(), term, logs)
 }
 
-/// Like [`run`], with the given options.
+/// Starts servers in `term` with these logs and options, and all rules on.
 fn run_with(options: Options, term: u64, logs: &[&[u64]]) -> Run {
     Run::with(options, Rules::default(), term, logs)
 }

@@ -4,8 +4,6 @@
 //! behaviour (a no-op on election, time in ticks, a candidate that gives up), it is adapted to the paper, and
 //! its comment notes that.
 
-//! paper says, and the test says so.
-
 mod client_interaction;
 mod committing_entries_from_previous_terms;
 mod election_restriction;

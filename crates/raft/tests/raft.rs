@@ -13,5 +13,5 @@ mod partitions;
 mod rules;
 pub mod safety;
 mod schedules;
-pub mod scripted_run;
+pub mod scripted_cluster;
 mod timed_cluster;

@@ -54,26 +54,27 @@ impl RunId {
         self.0.starts_with(SCRIPTED_PREFIX)
     }
 
-    /// Returns the storage key of the run's header.
+    /// Returns the storage key of the run's header, which holds its setup and last saved position.
     #[must_use]
     pub fn header_key(&self) -> String {
         format!("{KEY_PREFIX}{self}/header")
     }
 
-    /// Returns the storage key of the metadata item named `note`, such as a detail for the list of saved
-    /// runs.
+    /// Returns the storage key for an extra item of the run, `raftglass/1/<run>/<note>`, such as its inactive
+    /// branches or a detail for the list of saved runs.
     #[must_use]
     pub fn note_key(&self, note: &str) -> String {
         format!("{KEY_PREFIX}{self}/{note}")
     }
 
-    /// Returns the storage key of a record block. Blocks are numbered from 1.
+    /// Returns the storage key of a record block (a chunk of the run's action list). Blocks are numbered from
+    /// 1.
     #[must_use]
     pub fn record_key(&self, block: usize) -> String {
         format!("{KEY_PREFIX}{self}/record/{block}")
     }
 
-    /// Returns the storage key of a cell of a server's disk.
+    /// Returns the storage key that mirrors the key `cell`, such as `state`, of a server's simulated disk.
     #[must_use]
     pub fn cell_key(&self, server: ServerId, cell: &str) -> String {
         format!("{KEY_PREFIX}{self}/{server}/{cell}")
@@ -143,7 +144,7 @@ pub fn delete(storage: &mut impl Storage, run: &RunId) -> Result<(), StorageErro
     Ok(())
 }
 
-/// Removes all record blocks after the first `blocks`.
+/// Removes all stored record blocks (chunks of the run's action list) after the first `blocks`.
 pub(super) fn truncate_record(storage: &mut impl Storage, run: &RunId, blocks: usize) {
     let prefix = format!("{}record/", run.prefix());
     let after = |key: &str| key.strip_prefix(&prefix)?.parse().ok().filter(|block: &usize| *block > blocks);
@@ -153,13 +154,13 @@ pub(super) fn truncate_record(storage: &mut impl Storage, run: &RunId, blocks: u
     }
 }
 
-/// Returns the number of lines in each stored record block.
+/// Returns the number of lines, one per action, in each stored chunk of the run's record.
 pub(super) fn record_lines(storage: &impl Storage, run: &RunId) -> Vec<usize> {
     let blocks = (1..).map_while(|block| storage.get(&run.record_key(block)));
     blocks.map(|text| text.lines().count()).collect()
 }
 
-/// Returns the most recently opened run, as stored by [`remember`].
+/// Returns the most recently opened run, as stored by [`remember`], or `None` if no valid name is stored.
 #[must_use]
 pub fn last(storage: &impl Storage) -> Option<RunId> {
     RunId::new(&storage.get(LAST_RUN_KEY)?)

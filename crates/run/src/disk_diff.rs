@@ -6,17 +6,18 @@ use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{DiskChange, Server, World};
 use std::sync::Arc;
 
-/// The set of disk cells that differ between storage and a simulated cluster.
+/// The set of disk cells (key-value pairs on the servers' disks) that differ between storage and a simulated
+/// cluster.
 #[derive(Clone, Debug)]
 pub struct DiskDiff {
     stored: FoundCells,
-    /// Server and key of each differing cell, sorted.
+    /// Server and key of each disk cell (key-value pair) that differs, sorted.
     differing: Vec<(ServerId, String)>,
 }
 
 impl DiskDiff {
-    /// Compares the stored cells with the disks of `world`. Ignores cells of servers that `world` does not
-    /// have.
+    /// Compares the disk contents read from storage with the simulated disks of `world`. Ignores servers that
+    /// `world` does not have.
     #[must_use]
     pub fn new(stored: FoundCells, world: &World) -> DiskDiff {
         let mut diff = DiskDiff { stored, differing: Vec::new() };
@@ -73,7 +74,7 @@ impl DiskDiff {
         changes.collect()
     }
 
-    /// Returns the cells that were read from storage.
+    /// Returns the disk contents that were read from storage.
     pub fn into_stored(self) -> FoundCells {
         self.stored
     }
@@ -84,7 +85,7 @@ impl DiskDiff {
         self.differing.is_empty()
     }
 
-    /// Returns the servers whose simulated disk has cells but whose stored disk has none.
+    /// Returns the servers whose simulated disk has data but whose stored disk is empty.
     #[must_use]
     pub fn lost_disks(&self, world: &World) -> ServerSet {
         let written = world.servers().filter(|server| !server.disk().cells().is_empty());
@@ -92,7 +93,8 @@ impl DiskDiff {
         written.map(Server::id).filter(|server| !stored.contains(*server)).collect()
     }
 
-    /// Iterates over the differing cells in sorted order, yielding server, key and stored value.
+    /// Iterates over the disk keys that differ, in sorted order. Yields the server, the key and the stored
+    /// value, which is `None` if storage lacks the key.
     pub fn iter(&self) -> impl Iterator<Item = (ServerId, &str, Option<&str>)> {
         self.differing.iter().map(|cell| (cell.0, cell.1.as_str(), self.stored.get(cell).map(String::as_str)))
     }

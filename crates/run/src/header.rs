@@ -5,7 +5,8 @@ use raftglass_script::script::{self, LineError};
 use raftglass_sim::{Micros, Place, Setup, World};
 use std::fmt;
 
-/// The header of a stored run, which holds its setup and last saved position. Stored as text:
+/// The header of a stored run, which holds its setup and last saved position. Stored as text, with `@` before
+/// the virtual time in microseconds and `#` before the number of events:
 ///
 /// ```text
 /// raftglass run 1
@@ -23,7 +24,7 @@ pub struct Header {
     pub incarnations: Vec<u64>,
     /// Number of recorded actions before `place`.
     pub actions: usize,
-    /// Position of the run when the header was written.
+    /// Position of the run (virtual time and event count) when the header was written.
     pub place: Place,
 }
 
@@ -113,7 +114,7 @@ pub enum HeaderError {
     },
 }
 
-/// The kind of header line that the parser expected, reported in [`HeaderError::Line`].
+/// The kind of line that the parser of a stored run's header expected, reported in [`HeaderError::Line`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HeaderLine {
     /// Exactly this text.
@@ -127,11 +128,13 @@ pub enum HeaderLine {
     },
     /// The number of actions: `actions 12`.
     Actions,
-    /// The position of the run: `place @1234567 #890`.
+    /// The position of the run, as virtual microseconds and event count: `place @1234567 #890`.
     Place,
-    /// The number of actions to take from the record blocks during a branch switch: `redo after 64`.
+    /// `redo after 64`, in a header written during a branch switch: the number of stored actions that the new
+    /// branch keeps.
     Redo,
-    /// An action with its position: `@1200000 #870 crash S1`.
+    /// An action in a header written during a branch switch, after its virtual time in microseconds and the
+    /// event count: `@1200000 #870 crash S1`.
     Action,
 }
 

@@ -49,7 +49,8 @@ impl Lease {
         self.is_mine(storage) && self.write(storage, now_ms + Lease::LIFE_MS)
     }
 
-    /// Like [`Lease::renew`], but extends the lease by [`Lease::HIDDEN_LIFE_MS`], for a hidden tab.
+    /// Extends the lease to [`Lease::HIDDEN_LIFE_MS`] from now, for a hidden tab. Returns `false` if this tab
+    /// no longer holds it or the write fails.
     pub fn renew_hidden(&self, storage: &mut impl Storage, now_ms: u64) -> bool {
         self.is_mine(storage) && self.write(storage, now_ms + Lease::HIDDEN_LIFE_MS)
     }

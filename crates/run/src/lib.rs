@@ -6,8 +6,8 @@
 //! | topic | files |
 //! |---|---|
 //! | the open run and its copy in storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record_blocks.rs`, `reserve.rs` |
-//! | history, branches, and switching the stored branch | `travel.rs`, `mirror/switch.rs`, `redo_header.rs` |
-//! | reopening a stored run | `opening.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
+//! | history, branches, and switching the stored branch | `travel.rs`, `mirror/switch.rs`, `branch_switch_header.rs` |
+//! | reopening a stored run | `open_stored_run.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
 //! | names and keys of stored runs | `catalog.rs` |
 //! | sharing runs as links and files | `share.rs` and its folder |
 //! | result codes of lessons and challenges | `result_code.rs` |
@@ -38,20 +38,20 @@
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
+mod branch_switch_header;
 mod catalog;
 mod disk_diff;
 #[doc(hidden)]
 pub mod header;
 mod lease;
 mod mirror;
-mod opening;
+mod open_stored_run;
 mod pace;
 #[doc(hidden)]
 pub mod percent;
 mod record_blocks;
 mod record_text;
 mod recovery;
-mod redo_header;
 mod reserve;
 pub mod result_code;
 #[doc(hidden)]
@@ -64,7 +64,7 @@ pub use catalog::{RunId, StoredRun, delete, last, remember, run_names, stored_ru
 pub use header::{Header, HeaderError, HeaderLine};
 pub use lease::Lease;
 pub use mirror::Rewritten;
-pub use opening::{OpenError, Opening, Progress};
+pub use open_stored_run::{OpenError, Opening, Progress};
 pub use pace::Pace;
 pub use record_text::RecordText;
 pub use reserve::Reserve;

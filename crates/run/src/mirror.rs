@@ -27,7 +27,7 @@ pub struct Mirror<S> {
     record: RecordBlocks,
     /// Disk changes not yet written to storage. They precede those still queued in the world.
     unwritten: Vec<DiskChange>,
-    /// Position in the last header written, or `None` before the first write.
+    /// Run position and action count in the last header written, or `None` before the first write.
     header: Option<HeaderPosition>,
     /// Number of flushes since the last header write in which only time advanced.
     idle_flushes: u32,
@@ -47,8 +47,8 @@ impl<S: Storage> Mirror<S> {
     /// Number of flushes after which the header is rewritten even if only time has advanced.
     const MAX_IDLE_FLUSHES: u32 = 16;
 
-    /// Creates a mirror and allocates the storage reserve. `record` describes the blocks already stored, and
-    /// `unwritten` lists the disk changes that storage lacks.
+    /// Creates a mirror, and sets aside space for writes that arrive when storage is full. `record` describes
+    /// the actions already stored, and `unwritten` lists the disk changes that storage lacks.
     pub(super) fn new(
         mut storage: S,
         run: RunId,
@@ -75,13 +75,14 @@ impl<S: Storage> Mirror<S> {
         self.record.actions()
     }
 
-    /// Tries to refill the storage reserve, and returns whether it is fully restored.
+    /// Tries to restore the reserve (space set aside for when storage is full), and returns whether it is
+    /// fully restored.
     pub(super) fn refill_reserve(&mut self) -> bool {
         self.reserve.refill(&mut self.storage)
     }
 
     /// Deletes the run if its header was never written, since it could not be opened and would waste space.
-    /// Then refills the reserve.
+    /// Then restores the reserve (space set aside for when storage is full).
     pub(super) fn discard_if_headerless(&mut self) {
         if self.storage.get(&self.run.header_key()).is_none() {
             // Keys that cannot be removed appear in the list of runs, where the user can delete them.
@@ -90,8 +91,8 @@ impl<S: Storage> Mirror<S> {
         self.reserve.refill(&mut self.storage);
     }
 
-    /// Writes the new actions, then the disk changes. Returns the servers whose writes needed space from the
-    /// reserve.
+    /// Writes the new actions, then the disk changes. Returns the servers whose writes only fit by using
+    /// reserved space, because storage is full.
     pub(super) fn write(&mut self, world: &World, changes: &[DiskChange]) -> Result<ServerSet, StorageError> {
         for (key, block) in self.record.append(&self.run, world.record().actions()) {
             self.put(&key, &block)?;
@@ -118,7 +119,7 @@ impl<S: Storage> Mirror<S> {
         }
     }
 
-    /// Writes the header if it is out of date: immediately if `changed` is set, otherwise after
+    /// Writes the run's header if it is out of date: immediately if `changed` is set, otherwise after
     /// `MAX_IDLE_FLUSHES` calls or `MAX_HEADER_LAG` of virtual time.
     pub(super) fn write_header(&mut self, world: &World, changed: bool) -> Result<(), StorageError> {
         let now = HeaderPosition { place: Place::of(world), actions: world.record().actions().len() };
@@ -135,8 +136,8 @@ impl<S: Storage> Mirror<S> {
         Ok(())
     }
 
-    /// Sets a key. If storage is full, frees space by evicting the inactive branches first, then pieces of
-    /// the reserve.
+    /// Sets a key, and returns whether that took free or reserved space. If storage is full, first evicts the
+    /// inactive branches, then releases reserved space piece by piece.
     fn put(&mut self, key: &str, value: &Arc<str>) -> Result<Space, StorageError> {
         let mut space = Space::Free;
         loop {
@@ -152,7 +153,8 @@ impl<S: Storage> Mirror<S> {
     }
 }
 
-/// The kind of storage space that a write used.
+/// The kind of storage space that a write used: free space, or the reserve set aside for when storage is
+/// full.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Space {
     Free,

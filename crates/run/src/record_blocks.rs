@@ -1,11 +1,12 @@
-//! Stores the record as blocks of lines, of which only the last one grows.
+//! Stores the record (the run's action list) as blocks of lines, of which only the last one grows.
 
 use super::catalog::RunId;
 use raftglass_script::script;
 use raftglass_sim::{Actions, Placed};
 use std::sync::Arc;
 
-/// The state needed to append to a stored record: its counts and the text of its last block.
+/// The state needed to append to a stored record (action list), which is split into blocks with one storage
+/// key each: its counts and the text of its last block.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RecordBlocks {
     /// Number of actions written.
@@ -63,7 +64,8 @@ impl RecordBlocks {
         blocks
     }
 
-    /// Adds the current block to `blocks` unless it is empty, and starts the next one.
+    /// Adds the current block's storage key and text to `blocks` unless it is empty, and starts the next
+    /// block.
     fn start_next_block(&mut self, run: &RunId, blocks: &mut Vec<(String, Arc<str>)>) {
         if self.lines > 0 {
             blocks.push((run.record_key(self.block), self.text.as_str().into()));

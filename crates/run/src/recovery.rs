@@ -5,12 +5,13 @@ use super::saved_run::FoundCells;
 use raftglass_sim::{DiskChange, Micros, Placed, ReplayError, World};
 use std::collections::VecDeque;
 
-/// A search that simulates on from the header's position, one disk change at a time, until the simulated
-/// disks match the stored ones. Needed because the tab may have closed between any two `set` calls.
+/// A search that simulates on from a run's last saved position, one disk change at a time, until the
+/// simulated disks match the stored ones. Needed because the tab may have closed between any two storage
+/// writes.
 pub(super) struct RecoverySearch {
     world: World,
-    /// Actions after the header's position that remain to be replayed. The run is known to have reached the
-    /// last of them.
+    /// Recorded actions after the last saved position that remain to be replayed. The run is known to have
+    /// reached the last of them.
     remaining: VecDeque<Placed>,
     /// Index in the record of the next action to replay.
     next_index: usize,
@@ -21,7 +22,7 @@ pub(super) struct RecoverySearch {
     last_recorded: Option<World>,
 }
 
-/// The outcome of a `RecoverySearch`.
+/// The outcome of replaying a stored run in search of a state that matches its stored disks.
 pub(super) enum RecordMatch {
     /// Replaying the record reproduces the stored disks.
     Matched {
@@ -34,8 +35,8 @@ pub(super) enum RecordMatch {
 }
 
 impl RecoverySearch {
-    /// Creates a search from `world` at the header's position. `remaining` holds the later actions, the first
-    /// of which has the index `next_index`, and `found` holds the stored disks.
+    /// Creates a search from `world`, the run at its last saved position. `remaining` holds the later
+    /// actions, the first of which has the index `next_index`, and `found` holds the stored disks.
     pub(super) fn new(
         mut world: World,
         remaining: VecDeque<Placed>,

@@ -11,16 +11,17 @@ use std::sync::Arc;
 /// message that depends on it is sent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reserve {
-    /// Number of pieces currently in storage.
+    /// Number of filler values currently in storage.
     pieces: usize,
-    /// Largest number of pieces that has fit so far.
+    /// Largest number of filler values that has fit so far.
     peak_pieces: usize,
 }
 
 impl Reserve {
-    /// Maximum number of pieces: one for each of nine servers and one for the record.
+    /// Maximum number of pieces (filler values that reserve space): one for each of nine servers and one for
+    /// the action list.
     pub const PIECES: usize = 10;
-    /// Size of one piece, in characters.
+    /// Size of one filler value, in characters.
     pub const PIECE: usize = 24 * 1024;
 
     /// Creates a reserve by writing as many filler pieces as fit in `storage`.
@@ -30,8 +31,8 @@ impl Reserve {
         reserve
     }
 
-    /// Writes as many of the missing pieces as fit. Returns whether the reserve is back at its largest size
-    /// so far.
+    /// Writes as many of the missing filler values as fit. Returns whether the reserve is back at its largest
+    /// size so far.
     pub fn refill(&mut self, storage: &mut impl Storage) -> bool {
         let filler: Arc<str> = ".".repeat(Reserve::PIECE).into();
         while self.pieces < Reserve::PIECES {
@@ -46,7 +47,7 @@ impl Reserve {
         self.pieces == self.peak_pieces
     }
 
-    /// Removes one piece to free its space. Returns `false` if none is left or the removal fails.
+    /// Removes one filler value to free its space. Returns `false` if none is left or the removal fails.
     pub fn give_up_one(&mut self, storage: &mut impl Storage) -> bool {
         let Some(remaining) = self.pieces.checked_sub(1) else { return false };
         self.pieces = remaining;

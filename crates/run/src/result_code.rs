@@ -20,7 +20,7 @@ const ANSWERS_PREFIX: &str = "answers=";
 const PRACTICE_PREFIX: &str = "practice=";
 const RUN_PREFIX: &str = "run=";
 
-/// The score obtained by checking a result code.
+/// The score obtained by checking a result code (a student's encoded answers or solution).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reached {
     /// A lesson's score: the number of correct answers and the number of questions.
@@ -36,7 +36,7 @@ pub enum Reached {
     },
 }
 
-/// The reason why a result code cannot be checked against a script.
+/// The reason why a result code (a student's encoded answers or solution) cannot be checked against a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Uncheckable {
     /// The script fails with the given error, or (`None`) has neither questions nor goals.
@@ -49,8 +49,8 @@ pub enum Uncheckable {
     OtherLesson(String),
 }
 
-/// Encodes lesson answers as a result code, without the lesson name and check digits that [`code_of_lesson`]
-/// adds.
+/// Encodes lesson answers as a result code such as `answers=2.1.0`, without lesson name or check digits. Each
+/// answer is a number starting at 1, or 0 if unanswered.
 #[must_use]
 pub fn code_of_answers(given: &[usize]) -> String {
     format!("{ANSWERS_PREFIX}{}", format_answers(given))
@@ -65,7 +65,8 @@ pub fn code_of_lesson(name: Option<&str>, given: &[usize]) -> String {
     format!("{ANSWERS_PREFIX}{text}-{}", check_digits(&text))
 }
 
-/// Encodes a record as a result code, up to the position at which the challenge was solved.
+/// Encodes a student's solution of a challenge as a `run=` result code: the actions of `record` up to the
+/// position `solved`.
 #[must_use]
 pub fn code_of_run(record: &Record, solved: Place) -> String {
     let actions = record.actions().iter().filter(|action| action.after <= solved.events).cloned().collect();
@@ -82,8 +83,8 @@ pub fn code_of_series(series: &Series) -> String {
     format!("{PRACTICE_PREFIX}{text},{}", check_digits(&text))
 }
 
-/// Decodes a `practice=` result code into exam questions that can be [marked](Series::marks). Returns `None`
-/// for other kinds of code.
+/// Decodes a `practice=` result code into exam questions with a student's answers, ready to be
+/// [graded](Series::marks). Returns `None` for other kinds of code.
 ///
 /// # Errors
 /// Returns [`Uncheckable::Code`] if the code is corrupt or contains an answer that its question does not
@@ -100,7 +101,8 @@ pub fn series(code: &str) -> Option<Result<Series, Uncheckable>> {
     Some(marked.ok_or(Uncheckable::Code(ShareError::Damaged)))
 }
 
-/// Returns whether `text` contains the prefix of a result code, even if the code is corrupt.
+/// Returns whether `text` contains the prefix of a result code (`answers=`, `practice=` or `run=`), even if
+/// the code is corrupt.
 #[must_use]
 pub fn is_code(text: &str) -> bool {
     let text = text.to_lowercase();
@@ -125,7 +127,8 @@ pub fn name_of_file(path: &str) -> Option<&str> {
     Some(name).filter(|name| !["", "lesson"].contains(name))
 }
 
-/// Grades a result code against `script`, ignoring any lesson name in the code.
+/// Grades a result code (a student's encoded answers or solution) against `script`, ignoring any lesson name
+/// in the code.
 ///
 /// # Errors
 /// Returns [`Uncheckable`] if the code is invalid or does not match the script, or if the script fails.
@@ -133,10 +136,12 @@ pub fn check(script: &Script, code: &str) -> Result<Reached, Uncheckable> {
     check_named(None, script, code)
 }
 
-/// Grades a result code against `script`, and verifies that any lesson name in the code matches `name`.
+/// Grades a result code (a student's encoded answers or solution) against `script`, and verifies that any
+/// lesson name in the code matches `name`.
 ///
 /// # Errors
-/// As [`check`], and [`Uncheckable::OtherLesson`] if the code names another lesson.
+/// Returns [`Uncheckable`] if the code is invalid, belongs to another script or lesson, or if the script
+/// fails.
 pub fn check_named(name: Option<&str>, script: &Script, code: &str) -> Result<Reached, Uncheckable> {
     let code = code.trim();
     let answers = Answers::from_code(code).transpose()?;
@@ -159,7 +164,7 @@ pub fn check_named(name: Option<&str>, script: &Script, code: &str) -> Result<Re
     }
 }
 
-/// The contents of an `answers=` result code.
+/// The contents of an `answers=` result code: a student's answers to the questions of a lesson.
 struct Answers {
     /// Name of the lesson, if the code includes it.
     lesson: Option<String>,
@@ -200,7 +205,7 @@ fn slugify(name: &str) -> String {
     name.to_lowercase().replace(|ch: char| !ch.is_alphanumeric(), "-")
 }
 
-/// Returns four check digits, which miss one typo in 10,000.
+/// Returns a four-digit decimal checksum of `text`, which misses one typo in 10,000.
 fn check_digits(text: &str) -> String {
     format!("{:04}", xxh64(text.as_bytes(), 0) % 10_000)
 }

@@ -1,27 +1,27 @@
 //! Reads a run's header, record and disks from storage, without replaying it.
 
+use super::branch_switch_header::RedoHeader;
 use super::catalog::{self, RunId};
 use super::header::{Header, HeaderError};
-use super::redo_header::RedoHeader;
 use raftglass_node::store::Storage;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{self, LineError};
 use raftglass_sim::Placed;
 use std::collections::BTreeMap;
 
-/// Disk cells read from storage, keyed by server and cell name.
+/// The contents of the servers' disks as read from storage: each value, keyed by server and disk key.
 pub type FoundCells = BTreeMap<(ServerId, String), String>;
 
 /// A run as read from storage: parsed, but not yet validated by replay.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Saved {
-    /// The run's header.
+    /// The run's setup and last saved position.
     pub header: Header,
     /// The recorded actions. There are at least as many as the header counts.
     pub actions: Vec<Placed>,
-    /// Number of actions in each record block.
+    /// Number of actions in each record block (stored chunk of the action list).
     pub blocks: Vec<usize>,
-    /// The stored disk cells of all servers.
+    /// The stored key-value pairs of all servers' disks.
     pub cells: FoundCells,
     /// Whether a branch switch was interrupted. If so, the header and actions describe the new branch, and
     /// `cells` may be only partly updated.
@@ -37,7 +37,7 @@ pub enum Unreadable {
     Header(HeaderError),
     /// A line of the record is invalid.
     Record {
-        /// Block number, starting at 1.
+        /// Number of the record block (stored chunk of the action list), starting at 1.
         block: usize,
         /// Line number within the block, starting at 1.
         line: usize,
@@ -46,7 +46,7 @@ pub enum Unreadable {
     },
     /// The record has fewer actions than the header requires.
     RecordShort {
-        /// Number of actions found before the gap.
+        /// Number of actions found in storage.
         found: usize,
         /// Number of actions that the header requires.
         expected: usize,
@@ -81,14 +81,15 @@ impl Saved {
         }))
     }
 
-    /// Splits the actions into those before and those after the header's position.
+    /// Splits the actions into those before and those after the run's last saved position.
     #[must_use]
     pub fn divided(&self) -> (&[Placed], &[Placed]) {
         self.actions.split_at(self.header.actions.min(self.actions.len()))
     }
 }
 
-/// Reads up to `limit` actions of the record. Returns them and the number read from each block.
+/// Reads up to `limit` of the run's stored actions. Returns them and the number read from each block (storage
+/// key).
 fn read_record(
     storage: &impl Storage,
     run: &RunId,
@@ -115,7 +116,7 @@ fn check_action_count(found: usize, expected: usize) -> Result<(), Unreadable> {
     if found < expected { Err(Unreadable::RecordShort { found, expected }) } else { Ok(()) }
 }
 
-/// Reads the disk cells of all servers of a run, even if its header is unreadable.
+/// Reads the stored disk contents of all servers of a run, even if its header is unreadable.
 #[must_use]
 pub fn read_cells(storage: &impl Storage, run: &RunId) -> FoundCells {
     let cells = catalog::contents(storage, run).into_iter().filter_map(|(key, value)| {

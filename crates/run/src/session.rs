@@ -29,7 +29,7 @@ pub enum OpenResult {
     /// The stored disks had been modified. Their contents were added to the record, and every running server
     /// was restarted from its disk.
     Changed {
-        /// The cells that were edited, lost or added.
+        /// Server and key of each disk value that was edited, lost or added.
         cells: Vec<(ServerId, String)>,
     },
     /// The run is a copy or an in-memory view of another run, and continues from that run's position.
@@ -101,7 +101,7 @@ impl Permit for AlwaysPermit {
     }
 }
 
-/// Maximum virtual time between two flushes.
+/// Maximum virtual time between two writes of pending changes to storage.
 const MAX_FLUSH_INTERVAL: Micros = Micros::from_millis(1_000);
 
 /// The open run: a simulated cluster and its optional copy in storage. All changes go through the session,
@@ -204,8 +204,8 @@ impl<S: Storage> Session<S> {
         }
     }
 
-    /// Returns whether the session shows a past state (see [`Travel`](super::Travel)). Nothing is written to
-    /// storage while it does.
+    /// Returns whether the session shows a past state after time travel (see [`Travel`](super::Travel)).
+    /// Nothing is written to storage while it does.
     #[must_use]
     pub fn is_past(&self) -> bool {
         self.past
@@ -217,7 +217,7 @@ impl<S: Storage> Session<S> {
         self.mirror.as_ref().ok().map(Mirror::run)
     }
 
-    /// Returns a shared handle to the record's text, which is updated with each action.
+    /// Returns a shared handle to the run's setup and actions as text, which is updated with each action.
     #[must_use]
     pub fn record_text(&self) -> &RecordText {
         &self.text
@@ -295,15 +295,15 @@ impl<S: Storage> Session<S> {
     /// Writes pending changes to storage, if there are any. Call it once per frame, after advancing time and
     /// before drawing.
     ///
-    /// If storage is full, the affected server's disk is marked as full ([`Action::FillDisk`]). If the
-    /// reserve is exhausted too, or another tab has taken over the run, the session continues in memory; see
-    /// [`Session::persistence`].
+    /// If storage is full, the affected server's disk is marked as full ([`Action::FillDisk`]). If the space
+    /// reserved for that case is exhausted too, or another tab has taken over the run, the session continues
+    /// in memory; see [`Session::persistence`].
     pub fn flush(&mut self) {
         self.write(false);
     }
 
-    /// Like [`Session::flush`], but also writes the current position if only time has advanced. Call it when
-    /// playback stops or the page is about to close.
+    /// Writes pending changes to storage, and unlike [`Session::flush`] also the current position if only
+    /// time has advanced. Call it when playback stops or the page is about to close.
     pub fn save(&mut self) {
         self.write(true);
     }

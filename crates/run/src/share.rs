@@ -9,8 +9,8 @@
 //! | data types | `shared_run.rs`, `view_settings.rs` |
 //! | text format, for files and (more compact) for links | `serialize.rs`, `parse.rs`, `directives.rs`, `action_lines.rs` |
 //! | link encoding | `link.rs`, `link_repair.rs`, `deflate.rs`, `dictionary.rs` |
-//! | built-in and attached scripts | `shipped.rs`, `attached_script.rs` |
-//! | export and import | `export.rs`, `import.rs`, `reopening.rs`, `script_execution.rs`, `checked_replay.rs` |
+//! | built-in and attached scripts | `builtin_scripts.rs`, `attached_script.rs` |
+//! | export and import | `export.rs`, `import.rs`, `replay_verification.rs`, `script_execution.rs`, `replay_checksums.rs` |
 //!
 //! # File format
 //!
@@ -31,21 +31,22 @@
 //! //: view selected=S2 tab=network speed=100000 playing
 //! ```
 //!
-//! `checks` lists the low 16 bits of the running digest at evenly spaced events, to locate where another
-//! engine version first diverges. The script that produced the run may follow, one directive per line:
-//! `//: script crash S1`. Unknown directives and view settings are ignored.
+//! `@` is the virtual time in microseconds, and `#` the number of events. `checks` lists the low 16 bits of
+//! the running digest at evenly spaced events, to locate where another engine version first diverges. The
+//! script that produced the run may follow, one directive per line: `//: script crash S1`. Unknown directives
+//! and view settings are ignored.
 //!
 //! # Link format
 //!
 //! `#run=1.` is followed by the URL-safe base64 encoding of the compressed data's length (LEB128), 32 bits of
 //! its xxh64 hash, and the data itself: raw deflate with a preset dictionary. The text is that of a file, but
-//! with positions relative to the previous action and without `//|`. If the run begins like a [shipped
+//! with positions relative to the previous action and without `//|`. If the run begins like a [built-in
 //! script](SHIPPED), a directive such as `//: based on figure_8 HASH engine 1 after 12` replaces the setup
 //! and the first twelve actions.
 
 mod action_lines;
 mod attached_script;
-mod checked_replay;
+mod builtin_scripts;
 mod deflate;
 mod dictionary;
 mod directives;
@@ -56,14 +57,15 @@ mod limits;
 mod link;
 mod link_repair;
 mod parse;
-mod reopening;
+mod replay_checksums;
+mod replay_verification;
 mod script_execution;
 mod serialize;
 mod shared_run;
-mod shipped;
 mod view_settings;
 
 pub use attached_script::{has_narration, performance_at, script_in_file, with_script};
+pub use builtin_scripts::{SHIPPED, Shipped};
 pub use error::ShareError;
 pub use export::Export;
 pub use import::Import;
@@ -73,11 +75,10 @@ pub use link_repair::names_run;
 #[doc(hidden)]
 pub use link_repair::undo_transport_encoding;
 pub use parse::{FromFile, from_file, from_saved, is_foreign};
-pub use reopening::{Agreement, Reopened, ReopenedBranch, Reopening};
+pub use replay_verification::{Agreement, Reopened, ReopenedBranch, Reopening};
 pub use script_execution::ScriptExecution;
 pub use serialize::to_file;
 pub use shared_run::{SharedBranch, SharedRun};
-pub use shipped::{SHIPPED, Shipped};
 pub use view_settings::{Selected, View};
 
 // Names from earlier releases.

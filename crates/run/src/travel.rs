@@ -12,26 +12,26 @@
 //!
 //! | topic | files |
 //! |---|---|
-//! | rebuilding a session's history | `rebuild.rs` |
+//! | rebuilding a session's history | `history_rebuild.rs` |
 //! | seeking, stepping and advancing time | `navigation.rs` |
 //! | applying actions and managing branches | `branching.rs` |
 //! | undo and redo | `undo.rs` |
 //! | exporting and importing branches | `shared_branches.rs` |
 //! | saving and restoring inactive branches | `saved_branches.rs` |
-//! | comparing two branches | `compare.rs`, `contrast.rs` |
+//! | comparing two branches | `compare_branches.rs`, `cluster_diff.rs` |
 
 mod branching;
-mod compare;
-mod contrast;
+mod cluster_diff;
+mod compare_branches;
+mod history_rebuild;
 mod navigation;
-mod rebuild;
 mod saved_branches;
 mod shared_branches;
 mod undo;
 
-pub use contrast::{Contrast, Difference, RoleKind, contrast};
+pub use cluster_diff::{Contrast, Difference, RoleKind, contrast};
+pub use history_rebuild::{HistoryRebuild, RebuildError};
 pub use navigation::{StepResult, Stride};
-pub use rebuild::{HistoryRebuild, RebuildError};
 
 // Names from earlier releases.
 #[doc(hidden)]
@@ -45,7 +45,7 @@ use raftglass_node::store::Storage;
 use raftglass_sim::{Action, BranchId, History, Place, Record, World};
 use undo::UndoStep;
 
-/// The history of a session, with operations to seek, branch, undo and redo. See the module documentation.
+/// The history of the open run, with operations to seek in time, branch, undo and redo.
 pub struct Travel {
     history: History,
     /// Branch that the session's world belongs to. Equals the active branch while the run is live.
@@ -90,8 +90,8 @@ impl Travel {
         }
     }
 
-    /// Returns all branches with their names, parents and records. The head of the active branch may lag
-    /// behind the live run; [`Travel::head`] returns the current one.
+    /// Returns all branches with their names, parents and actions. The active branch's head (latest state)
+    /// may lag behind the live run; [`Travel::head`] returns the current one.
     #[must_use]
     pub fn history(&self) -> &History {
         &self.history
@@ -118,7 +118,7 @@ impl Travel {
         self.history.branch(branch).map(|branch| branch.head())
     }
 
-    /// Returns the complete record of `branch`, or `None` if it does not exist.
+    /// Returns the setup and all actions of `branch`, or `None` if it does not exist.
     #[must_use]
     pub fn record<'a, S>(&'a self, session: &'a Session<S>, branch: BranchId) -> Option<&'a Record> {
         self.head(session, branch).map(World::record)
@@ -128,7 +128,7 @@ impl Travel {
     /// for an inactive branch, enough space.
     #[must_use]
     pub fn is_saved<S: Storage>(&self, session: &Session<S>, branch: BranchId) -> bool {
-        let is_written = || self.saved_branches.iter().any(|(is_written, ..)| *is_written == branch);
+        let is_written = || self.saved_branches.iter().any(|(id, ..)| *id == branch);
         session
             .mirror
             .as_ref()
@@ -142,8 +142,8 @@ impl Travel {
         self.jumps
     }
 
-    /// Saves the live world to storage and records it as the head of the active branch. Has no effect while
-    /// viewing the past.
+    /// Saves the live world to storage and records it as the head (latest state) of the active branch. Has no
+    /// effect while viewing the past.
     fn sync_head<S: Storage>(&mut self, session: &mut Session<S>) {
         if !session.past {
             session.save();
@@ -163,7 +163,8 @@ impl Travel {
         self.jumps += 1;
     }
 
-    /// Moves the session to the head of the active branch, which is already in storage, and makes it live.
+    /// Moves the session to the latest state of the active branch, which is already in storage, and makes it
+    /// live.
     fn go_live<S: Storage>(&mut self, session: &mut Session<S>) {
         self.viewed = self.history.active();
         if let Some(active) = self.history.branch(self.viewed) {
@@ -175,8 +176,8 @@ impl Travel {
         self.known_actions = session.world.record().actions().len();
     }
 
-    /// Completes a switch to the newly active branch, whose head is the session's world. `before` is the head
-    /// currently in storage.
+    /// Completes a switch to the newly active branch, whose latest state is the session's world. `before` is
+    /// the state currently in storage, and `begun` is whether the switch created the branch.
     fn finish_switch<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -193,7 +194,8 @@ impl Travel {
 
 impl<S: Storage> Session<S> {
     /// Makes the session's world live and writes it to storage in place of `before`, the previously stored
-    /// head.
+    /// state. Returns the counts of rewritten keys, or `None` if the run is in memory only or the write
+    /// fails.
     fn switch_stored_branch(&mut self, before: &World) -> Option<Rewritten> {
         self.past = false;
         self.text.replace(self.world.record());

@@ -3,6 +3,6 @@
 mod files;
 mod golden;
 mod link_length;
-mod reopening;
+mod replay_verification;
 mod round_trip;
 mod support;

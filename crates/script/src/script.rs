@@ -83,37 +83,37 @@
 
 mod action;
 mod answers;
-mod blocker;
 mod challenge;
-mod client_command;
 mod client_results;
 mod comparison;
 mod complete;
 mod condition;
 mod condition_eval;
-mod condition_text;
+mod condition_syntax;
 mod corrections;
-mod durations;
 mod entries;
 mod failure;
 mod failure_cause;
+mod goal_blockers;
 mod goals;
 mod lenient;
-mod lesson_prefix;
+mod lenient_durations;
 mod line_error;
 mod lines;
+mod match_run_to_lesson;
 mod message;
-mod parse_log;
+mod normalize_command;
+mod parser_expectations;
 mod pasted;
+mod playback_target;
 mod player;
 mod quiz;
 mod quote;
 mod reader;
-mod record;
+mod record_format;
 mod runner;
 mod setting_value;
 mod setup;
-mod stage;
 mod step;
 mod suggestions;
 mod trace;
@@ -123,31 +123,31 @@ mod trace_format;
 pub use action::Verb;
 pub use action::{parse_line, print_action, print_line};
 pub use answers::{JudgedAnswer, Obstacle};
-pub use blocker::Blocker;
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
-pub use client_command::command;
 pub use client_results::{Asker, ClientOutcome};
 pub use comparison::{Comparison, Operator};
 pub use complete::{CompletionContext, Offer, OfferKind, complete};
 pub use condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
-pub use durations::time;
 pub use entries::{DiskState, LogEntry};
 pub use failure::{Failure, WhyFailed};
 pub use failure_cause::Cause;
+pub use goal_blockers::Blocker;
 pub use lenient::unitless;
+pub use lenient_durations::time;
 pub use line_error::{Expected, FoundText, LineError};
 pub use lines::{Header, Line, Script};
 pub use message::{MessageName, Pattern};
+pub use normalize_command::command;
 #[doc(hidden)]
 pub use pasted::strip_paste_artifacts;
+pub use playback_target::Stage;
 pub use player::{PlayerState, ScriptPlayer};
 pub use quiz::QuizQuestion;
 #[doc(hidden)]
 pub use reader::is_fence;
-pub use record::{ScriptError, parse, print};
+pub use record_format::{ScriptError, parse, print};
 pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, print_setup};
-pub use stage::Stage;
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};
 pub use trace::trace;
 
@@ -164,5 +164,5 @@ pub use self::{
     QuizQuestion as Asked, ServerSelector as Who,
 };
 #[doc(hidden)]
-#[deprecated = "every action can always be printed"]
+#[deprecated = "does nothing; remove the call"]
 pub fn equip() {}

@@ -29,21 +29,21 @@
 //! | topic | file |
 //! |---|---|
 //! | fault injection, and the definition of a failure | `fault_injection.rs`, `breach.rs` |
-//! | running one script with many seeds | `survey.rs` |
+//! | running one script with many seeds | `multi_seed_survey.rs` |
 //! | requests to search workers, and their progress reports | `request.rs` |
 //! | replaying and shrinking a failing run | `trial.rs`, `shrink.rs` |
 
 mod breach;
 mod fault_injection;
+mod multi_seed_survey;
 mod request;
 mod shrink;
-mod survey;
 mod trial;
 
 pub use breach::Breach;
+pub use multi_seed_survey::{Answer, Question, Sample, csv};
 pub use request::{Goal, SearchProgress, SearchRequest, SearchTask};
 pub use shrink::Shrinker;
-pub use survey::{Answer, Question, Sample, csv};
 pub use trial::Trial;
 
 // Names from earlier releases.
@@ -60,14 +60,15 @@ use raftglass_sim::{Place, Record, Setup, SetupError};
 #[derive(Clone, Debug)]
 pub struct Search {
     setup: Setup,
-    /// The next seed to run. Seeds advance by `stride`.
+    /// The next seed to run. Seeds advance by `stride`, the number of parallel shards.
     next_seed: u64,
     stride: u64,
     runs: u64,
     shrinking: Option<(Breach, Shrinker)>,
     /// The shortest failing run so far.
     shortest: Option<BrokenRun>,
-    /// Part of `MAX_SHRUNK_RUNS` that has been used. A leaderless run counts several times.
+    /// Number of failing runs shrunk so far; the search ends at `MAX_SHRUNK_RUNS`. A run that fails by
+    /// electing no leader counts several times, because it is slower to shrink.
     shrink_budget_used: u64,
     /// Number of seeds after which the search stops looking for a shorter run.
     run_limit: u64,
@@ -80,7 +81,7 @@ pub struct BrokenRun {
     pub breach: Breach,
     /// The setup and actions that reproduce the failure.
     pub record: Record,
-    /// Position in the run at which the failure occurs.
+    /// Position in the run (virtual time and event count) at which the failure occurs.
     pub end: Place,
 }
 
@@ -118,7 +119,8 @@ impl Search {
     /// Maximum number of failing runs to shrink, which is enough for one of them to be short.
     const MAX_SHRUNK_RUNS: u64 = 16;
 
-    /// Maximum number of leaderless runs to shrink. The limit is lower because each check takes longer.
+    /// Maximum number of runs to shrink that fail by electing no leader. It is lower than the limit for
+    /// safety violations, because each check takes longer.
     const MAX_SHRUNK_LEADERLESS_RUNS: u64 = 3;
 
     /// Minimum number of additional seeds to search for a shorter run after the first failure.
@@ -210,7 +212,8 @@ fn wrap_seed(seed: u64) -> u64 {
     seed % Setup::SEED_LIMIT
 }
 
-/// Builds the result for a shrunk trial, replaying it to find the position of the failure.
+/// Builds the search result from `smallest`, the fully shrunk failing run, replaying it to find the position
+/// of the failure.
 fn to_broken_run(breach: Breach, smallest: &Trial) -> BrokenRun {
     let record = Record::new(smallest.setup.clone(), smallest.actions.clone());
     let world = smallest.world(|_| true).map(|mut world| {

@@ -8,8 +8,8 @@ use raftglass_node::kv::{ClientId, RequestTag};
 use raftglass_raft::{EntryId, ReadId, ServerId, ServerSet};
 use std::fmt;
 
-/// An input to the simulated cluster from the page, a script or a test: a client request, a fault or a
-/// repair.
+/// An external input to the simulated cluster, from the web page, a script or a test: a client request, a
+/// fault or a repair.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Action {
     /// Proposes a command directly to a leader, without retries (§5.3, §8).
@@ -49,8 +49,8 @@ pub enum Action {
         /// Server to crash and restart.
         server: ServerId,
     },
-    /// Simulates a page reload: discards all volatile state, messages in flight and pending writes. Running
-    /// servers restart from their disks; stopped servers stay stopped.
+    /// Simulates a reload of the web page that hosts the cluster: discards all volatile state, messages in
+    /// flight and pending writes. Running servers restart from their disks; stopped servers stay stopped.
     ReloadAll,
     /// Drops a message in flight.
     Drop {
@@ -73,9 +73,9 @@ pub enum Action {
     SetCell {
         /// Server whose disk is edited.
         server: ServerId,
-        /// Key of the cell.
+        /// Key to overwrite or remove.
         key: String,
-        /// New contents of the cell, or `None` to remove it.
+        /// New value for the key, or `None` to remove it.
         value: Option<String>,
     },
     /// Erases the disk of a stopped server.
@@ -120,7 +120,7 @@ pub enum Action {
     /// Partitions the network, replacing all earlier cuts. Two servers can communicate only if they share a
     /// group. A server may be in several groups; the servers that are in none form an additional group.
     Partition {
-        /// The groups, each with at least one server.
+        /// The groups of servers that can communicate with each other, each with at least one server.
         groups: Vec<ServerSet>,
     },
     /// Adds latency to one direction of a link. A very large value simulates congestion; zero restores the
@@ -207,7 +207,7 @@ pub enum Action {
     /// Changes a timing or network setting (one of the [`Dials`](super::Dials)). Affects only messages,
     /// writes and timers that start afterwards.
     Turn {
-        /// The setting and its new value.
+        /// The timing or network setting to change, and its new value.
         dial: DialValue,
     },
     /// Starts a leadership transfer (Ongaro's thesis, §3.10).
@@ -258,8 +258,7 @@ pub enum Outcome {
     },
 }
 
-/// Reason for rejecting an [`Action`]. A rejected action changes neither the simulated cluster nor its
-/// record.
+/// Reason for rejecting an [`Action`]. A rejected action changes nothing, and is not recorded for replay.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ActionError {
     /// The server is not a member of the cluster.
@@ -333,12 +332,13 @@ pub enum ActionError {
         /// The invalid target.
         server: ServerId,
     },
-    /// Never returned.
-    #[deprecated = "every build can do every action"]
+    /// Deprecated error for an action that the build did not support. Never returned.
+    #[deprecated = "all builds support all actions"]
     NotHere,
-    /// The links or the message are already in the requested state.
+    /// The action would change nothing: the link is already cut, slow or healthy, or the message already held
+    /// or released, as requested.
     AsBefore,
-    /// A duration or a rate is out of range.
+    /// A duration or a loss or duplication rate in the action is out of range.
     OutOfBounds(SetupError),
 }
 

@@ -3,12 +3,13 @@
 use std::mem;
 use std::sync::Arc;
 
-/// Append-only list whose clones share their blocks.
+/// Append-only list stored in fixed-size blocks (chunks), which its clones share.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct BlockList<T> {
-    /// Full blocks. A clone copies this vector of references when it fills a further block.
+    /// Completed chunks of `BLOCK_LEN` elements each. A clone copies this vector of references when it fills
+    /// a further chunk.
     full: Arc<Vec<Arc<Vec<T>>>>,
-    /// Elements after the last full block.
+    /// Elements of the last, incomplete chunk.
     tail: Arc<Vec<T>>,
 }
 
@@ -38,7 +39,8 @@ impl<T> BlockList<T> {
 }
 
 impl<T: Clone> BlockList<T> {
-    /// Returns the first `count` elements (all if there are fewer), sharing the full blocks.
+    /// Returns a list of the first `count` elements (all if there are fewer), which shares storage with this
+    /// one.
     pub(super) fn prefix(&self, count: usize) -> BlockList<T> {
         if count >= self.len() {
             return self.clone();
@@ -57,8 +59,8 @@ impl<T: Clone> BlockList<T> {
 }
 
 impl<T: PartialEq> BlockList<T> {
-    /// Returns the first index at which the two lists differ or only one has an element. Shared blocks are
-    /// skipped.
+    /// Returns the first index at which the two lists differ or only one has an element, or `None` if they
+    /// are equal. Shared storage is skipped without comparison.
     pub(super) fn first_difference(&self, other: &BlockList<T>) -> Option<usize> {
         let blocks = self.full.iter().zip(other.full.iter());
         let shared = blocks.take_while(|(one, other)| Arc::ptr_eq(one, other)).count() * Self::BLOCK_LEN;

@@ -71,9 +71,9 @@ fn random_span(rng: &mut Generator, max_millis: u64) -> Span {
 #[derive(Clone, Debug)]
 pub struct Chaos {
     rng: Generator,
-    /// Range of the delay between two actions.
+    /// Range of the virtual time between two generated actions.
     interval: Span,
-    /// Kinds of action, with their relative probabilities.
+    /// Kinds of action to generate, each with its relative probability.
     weights: Vec<(ActionKind, u64)>,
     /// Servers whose disks may lose durable writes or be wiped.
     unreliable_disks: ServerSet,
@@ -130,7 +130,7 @@ impl Chaos {
         self
     }
 
-    /// Returns a random delay until the next action.
+    /// Returns a random delay until the next generated action.
     fn next_delay(&mut self) -> Micros {
         self.rng.within(self.interval)
     }
@@ -190,7 +190,7 @@ impl Chaos {
         }
     }
 
-    /// Returns a random setting with a valid random value.
+    /// Returns a random timing or network setting with a valid random value.
     fn random_dial(&mut self) -> DialValue {
         let rng = &mut self.rng;
         let timeouts = [Span::millis(150, 300), Span::millis(30, 60), Span::millis(500, 1000)];
@@ -204,15 +204,16 @@ impl Chaos {
         }
     }
 
-    /// Picks a random server in the leader role, which may be a stale leader.
+    /// Picks a random server in the leader role, which may be a stale leader. Returns `None` if there is
+    /// none.
     fn pick_leader(&mut self, world: &World) -> Option<ServerId> {
         self.pick_server(world, |server| {
             server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)))
         })
     }
 
-    /// Picks the target of a fault. Prefers a leader half of the time, because faults on leaders have more
-    /// effect.
+    /// Picks the server at which to inject a fault. Prefers a leader half of the time, because faults on
+    /// leaders have more effect.
     fn pick_target(&mut self, world: &World) -> Option<ServerId> {
         let leader = if self.rng.below(2) == 0 { self.pick_leader(world) } else { None };
         leader.or_else(|| self.pick_server(world, |_| true))

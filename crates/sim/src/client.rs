@@ -29,7 +29,7 @@ pub struct Client {
     pub(super) id: ClientId,
     /// Serial number of the latest command.
     pub(super) serial: u64,
-    /// The presumed leader.
+    /// The presumed leader, to which the client sends its next request.
     pub(super) contact: ServerId,
     pub(super) call: Option<Call>,
     pub(super) generator: Generator,
@@ -42,7 +42,7 @@ pub struct Client {
 pub struct Call {
     /// Client ID and serial number of the command.
     pub tag: RequestTag,
-    /// The command, without the tag.
+    /// The command text, without the prefix of client ID and serial number.
     pub command: String,
     /// Virtual time at which the command was submitted to the client.
     pub since: Micros,
@@ -52,12 +52,12 @@ pub struct Call {
     pub(super) redirects: u32,
 }
 
-/// A step in the processing of a client's command.
+/// A progress report for a client's command, from submission to the reply or giving up.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientStep {
     /// The command was submitted to the client.
     Began {
-        /// The command, without the tag.
+        /// The command text, without the prefix of client ID and serial number.
         command: String,
     },
     /// The client sent the command to a server.
@@ -91,7 +91,7 @@ pub enum ClientStep {
 pub enum WhyGaveUp {
     /// All attempts ([`ClientSettings::attempts`]) timed out.
     NoAnswer,
-    /// The page was reloaded, which reset the client.
+    /// A simulated reload of the web page (`Action::ReloadAll`) reset the client.
     Reloaded,
 }
 
@@ -119,7 +119,7 @@ pub struct ClientMessage {
 pub enum ClientMessageBody {
     /// A client's request to execute a command.
     Ask {
-        /// The command, without the tag.
+        /// The command text, without the prefix of client ID and serial number.
         command: String,
     },
     /// A server's rejection of the command: the server is not the leader, is transferring its leadership, or
@@ -145,11 +145,11 @@ pub(super) struct PendingReply {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     pub(super) all: Vec<Client>,
-    /// Sorted by ID.
+    /// Messages in flight between clients and servers, sorted by ID.
     pub(super) messages: Vec<ClientMessage>,
-    /// At most one per unapplied entry.
+    /// Replies that servers will send once they apply a client's command; at most one per unapplied entry.
     pub(super) pending_replies: Vec<PendingReply>,
-    /// For display only.
+    /// Request histories of the most recent commands, for display only.
     pub(super) journeys: Journeys,
 }
 

@@ -50,7 +50,7 @@ impl DigestInput {
         self.tag(server.number())
     }
 
-    /// Appends a vote, with 0 for `None`.
+    /// Appends the number of the server voted for to the hash input, or 0 for `None`.
     pub(super) fn vote(&mut self, vote: Option<ServerId>) -> &mut DigestInput {
         self.tag(vote.map_or(0, ServerId::number))
     }
@@ -84,7 +84,7 @@ impl DigestInput {
         }
     }
 
-    /// Appends a message in its wire format, which is self-delimiting.
+    /// Appends a message to the hash input in its wire format, which is self-delimiting.
     pub(super) fn message(&mut self, message: &Message) -> &mut DigestInput {
         wire::encode_into(message, &mut self.0);
         self

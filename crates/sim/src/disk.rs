@@ -1,4 +1,4 @@
-//! The simulated disk of a server: key-value cells of text, written sequentially with latency.
+//! The simulated disk of a server: cells (key-value pairs of text), written sequentially with latency.
 
 use super::queue::EventKey;
 use super::random::Generator;
@@ -13,19 +13,21 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     cells: KeyValues,
-    /// Decoded contents of `cells`, cached so that they need not be parsed after each write.
+    /// Term, vote and log decoded from the disk's key-value pairs, cached so that they need not be parsed
+    /// after each write.
     durable: Durable,
-    /// Queued writes. Each contains a log, so clones of the disk share them.
+    /// Writes that are not durable yet, oldest first. Each contains a log, so clones of the disk share them.
     pending: VecDeque<Arc<PendingWrite>>,
     full: bool,
     fail_next_write: bool,
     extra_latency: Span,
-    /// Cells that survive a crash. `Some` only while the disk reports writes as durable without persisting
-    /// them.
+    /// Key-value pairs that would survive a crash. `Some` only while the disk reports writes as durable
+    /// without persisting them.
     cells_after_crash: Option<KeyValues>,
-    /// Decoded contents of `cells_after_crash`.
+    /// Term, vote and log that would survive a crash, decoded from `cells_after_crash`.
     crash_state: Durable,
-    /// Changes since the last call to `take_changes`, or `None` if tracking is off.
+    /// Changes to the disk's key-value pairs since the last call to `take_changes`, or `None` if tracking is
+    /// off.
     change_log: Option<Vec<Change>>,
 }
 
@@ -34,7 +36,7 @@ pub struct Disk {
 pub struct DiskChange {
     /// Server whose disk changed.
     pub server: ServerId,
-    /// The cell that was set or removed.
+    /// The key-value pair that was set or removed.
     pub change: Change,
 }
 
@@ -66,8 +68,8 @@ impl Disk {
         &self.cells
     }
 
-    /// Returns the term, vote and log stored on the disk. If the cells are corrupt, or were edited while the
-    /// server was running, returns the last state that was written or read successfully.
+    /// Returns the term, vote and log stored on the disk. If its contents are corrupt, or were edited while
+    /// the server was running, returns the last state that was written or read successfully.
     #[must_use]
     pub fn durable(&self) -> &Durable {
         &self.durable
@@ -96,15 +98,15 @@ impl Disk {
         self.extra_latency
     }
 
-    /// Returns the cells that would survive a crash while [`Action::Lie`](crate::Action::Lie) is in effect,
-    /// or `None` if the disk persists its writes.
+    /// Returns the key-value pairs that would survive a crash while the disk only pretends to persist writes
+    /// ([`Action::Lie`](crate::Action::Lie)), or `None` if it persists them.
     #[must_use]
     pub fn cells_after_crash(&self) -> Option<&KeyValues> {
         self.cells_after_crash.as_ref()
     }
 
     /// Returns the term, vote and log that would survive a crash now. Equal to [`durable`](Disk::durable)
-    /// unless [`Action::Lie`](crate::Action::Lie) is in effect.
+    /// unless the disk only pretends to persist writes ([`Action::Lie`](crate::Action::Lie)).
     #[must_use]
     pub fn durable_after_crash(&self) -> &Durable {
         if self.cells_after_crash.is_some() { &self.crash_state } else { &self.durable }
@@ -119,7 +121,8 @@ impl Disk {
         self.pending.push_back(Arc::new(write));
     }
 
-    /// Completes or fails the write in progress. Returns `None` if there is none.
+    /// Completes the write in progress and returns its term, vote and last entry, or an error if the disk is
+    /// full or failing. Returns `None` if no write is pending.
     pub(super) fn finish_write(&mut self) -> Option<Result<DurableId, WriteError>> {
         let fails = mem::take(&mut self.fail_next_write);
         if self.full || fails {
@@ -135,7 +138,8 @@ impl Disk {
     }
 
     /// Simulates a crash: applies a random prefix of the write in progress, and discards all pending writes.
-    /// Returns the ID of the interrupted write and the events to cancel.
+    /// Returns the ID of the interrupted write, if any, and the writes' completion events, which the caller
+    /// must cancel.
     pub(super) fn crash(&mut self, generator: &mut Generator) -> (Option<DurableId>, Vec<EventKey>) {
         let torn = self.pending.front().map(|pending| pending.write.clone());
         if let Some(write) = torn.as_ref().filter(|_| self.cells_after_crash.is_none()) {
@@ -149,7 +153,7 @@ impl Disk {
     }
 
     /// Discards all pending writes, and all writes that were reported as durable but not persisted. Returns
-    /// the events to cancel.
+    /// the completion events of the pending writes, which the caller must cancel.
     pub(super) fn discard_pending(&mut self) -> Vec<EventKey> {
         if let Some(cells_after_crash) = self.cells_after_crash.as_ref() {
             let changes = diff(&self.cells, cells_after_crash);
@@ -160,8 +164,8 @@ impl Disk {
         mem::take(&mut self.pending).into_iter().map(|pending| pending.key).collect()
     }
 
-    /// Changes cells directly, bypassing the write queue. If `reload` is set, also refreshes `durable` from
-    /// the cells.
+    /// Changes the disk's key-value pairs directly, bypassing the write queue. If `reload` is set, also
+    /// decodes the term, vote and log from them again.
     pub(super) fn edit(&mut self, changes: &[Change], reload: bool) {
         self.apply_changes(changes);
         if let Some(cells_after_crash) = self.cells_after_crash.as_mut() {
@@ -189,7 +193,8 @@ impl Disk {
         self.change_log.as_mut().map(mem::take).unwrap_or_default()
     }
 
-    /// Parses the cells into `durable`.
+    /// Decodes the term, vote and log from the disk's key-value pairs and caches them. Fails if the disk is
+    /// corrupt.
     pub(super) fn load(&mut self) -> Result<(), Corruption> {
         self.durable = store::recover(&self.cells)?;
         Ok(())

@@ -17,18 +17,19 @@ use std::sync::Arc;
 /// produce several.
 #[derive(Clone, Debug)]
 pub struct Happening {
-    /// Sequence number within the run, starting at 1, without gaps.
+    /// Sequence number of the notification within the run, starting at 1, without gaps.
     pub number: u64,
-    /// Number of events processed at that time, including the event that produced this happening.
+    /// Number of simulation events processed at that time, including the one that produced this notification.
     pub event: u64,
-    /// Virtual time of the happening.
+    /// Virtual time at which the notification was produced.
     pub at: Micros,
-    /// Kind and details of the happening.
+    /// Kind and details of the notification, such as a sent message or a crash.
     pub what: HappeningKind,
 }
 
 impl Happening {
-    /// Returns whether the happening is more important than [`Weight::Routine`].
+    /// Returns whether the notification is more than routine activity such as heartbeats
+    /// ([`Weight::Routine`]).
     #[must_use]
     pub fn is_notable(&self) -> bool {
         weight(&self.what) > Weight::Routine
@@ -92,7 +93,7 @@ impl MessageSummary {
     }
 }
 
-/// Kind and details of a [`Happening`].
+/// Kind and details of a [`Happening`], a notification for observers of a run.
 #[derive(Clone, Debug)]
 pub enum HappeningKind {
     /// A server's Raft core made a decision, such as granting a vote or committing entries.
@@ -122,7 +123,7 @@ pub enum HappeningKind {
     Delivered(MessageSummary),
     /// A message was lost.
     Lost {
-        /// The lost message.
+        /// Metadata of the lost message.
         trip: MessageSummary,
         /// Reason for the loss.
         why: LossReason,
@@ -227,17 +228,17 @@ pub enum HappeningKind {
         /// The stopped server.
         server: ServerId,
     },
-    /// An action without a more specific kind of happening was applied, such as a partition or a pause.
+    /// An action that has no more specific variant here was applied, such as a partition or a pause.
     Done(Arc<Action>),
-    /// The page was reloaded ([`Action::ReloadAll`]).
+    /// A simulated reload of the web page ([`Action::ReloadAll`]) restarted all running servers.
     Reloaded,
 }
 
-/// Bounded buffer of the most recent happenings.
+/// Bounded buffer of the most recent happenings (notifications for observers).
 #[derive(Clone, Debug, Default)]
 pub(super) struct HappeningBuffer {
     ring: VecDeque<Happening>,
-    /// The most recent notable happenings that were evicted from `ring`.
+    /// The most recent non-routine notifications that were evicted from the main buffer, `ring`.
     notable: VecDeque<Happening>,
     number: u64,
     event: u64,
@@ -245,15 +246,15 @@ pub(super) struct HappeningBuffer {
 }
 
 impl HappeningBuffer {
-    /// Number of happenings retained from earlier events.
+    /// Number of notifications retained from earlier events.
     const CAPACITY: usize = 256;
 
-    /// Number of evicted notable happenings that are retained: enough for an election among nine servers, up
-    /// to the last commitIndex update.
+    /// Number of non-routine notifications retained after eviction from the main buffer: enough for an
+    /// election among nine servers, up to the last commitIndex update.
     const NOTABLE_CAPACITY: usize = 32;
 
-    /// Starts an event or action. Old happenings are evicted only here, so all that it produces are retained
-    /// until the next call.
+    /// Sets the event number and virtual time for the notifications of the next event or action. Old
+    /// notifications are evicted only here, so all new ones are retained until the next call.
     pub(super) fn begin(&mut self, event: u64, at: Micros) {
         (self.event, self.at) = (event, at);
         while self.ring.len() > HappeningBuffer::CAPACITY {
@@ -269,7 +270,7 @@ impl HappeningBuffer {
         self.ring.push_back(Happening { number: self.number, event: self.event, at: self.at, what: kind });
     }
 
-    /// Replaces the kind of the latest happening.
+    /// Replaces the kind and details of the latest notification.
     pub(super) fn replace_last(&mut self, kind: HappeningKind) {
         if let Some(last) = self.ring.back_mut() {
             last.what = kind;

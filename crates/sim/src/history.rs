@@ -9,8 +9,8 @@ mod keyframes;
 
 pub use comparison::{Compared, Comparison};
 
-use super::record::{Place, Placed, Record};
 use super::replay::{Replay, ReplayEnd, ReplayError};
+use super::replay_record::{Place, Placed, Record};
 use super::world::World;
 use keyframes::Keyframes;
 use std::fmt;
@@ -19,25 +19,27 @@ use std::fmt;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
-/// One timeline of a run: its record, its latest state and its keyframes.
+/// One timeline of a run: its actions, its latest state, and keyframes (snapshots of the cluster) for
+/// seeking.
 #[derive(Clone, Debug)]
 pub struct Branch {
     id: BranchId,
     name: String,
-    /// Parent branch and the position of the fork.
+    /// Parent branch and the position in the run at which this one forked from it, or `None` for a root
+    /// branch.
     parent: Option<(BranchId, Place)>,
-    /// Latest state of the branch.
+    /// Latest state of the simulated cluster in this branch.
     head: World,
     keyframes: Keyframes,
 }
 
-/// All branches of a run, with keyframes for seeking. One branch is active, and is extended as the run
-/// continues.
+/// All branches (alternative timelines) of a run, with keyframes (snapshots of the cluster) for seeking. One
+/// branch is active, and is extended as the run continues.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; pub use raftglass_sim as sim; }
 /// use raftglass::raft::ServerId;
-/// use raftglass::sim::{Action, History, Micros, Place, Setup, Until, World};
+/// use raftglass::sim::{Action, History, Micros, Place, ReplayEnd, Setup, World};
 ///
 /// let mut world = World::new(Setup::new(7, 3))?;
 /// let mut history = History::new(&world);
@@ -49,8 +51,8 @@ pub struct Branch {
 /// let there = Place::of(&world);
 ///
 /// // Seek to an earlier position, and continue from there with a different action.
-/// let until = Until::Steps { events: 100, actions: 0 };
-/// let mut earlier = history.seek(history.active(), until).ok_or("a branch")?;
+/// let until = ReplayEnd::Steps { events: 100, actions: 0 };
+/// let mut earlier = history.seek(history.active(), until).ok_or("no such branch")?;
 /// while !earlier.advance(1_000)? {}
 /// let mut other = earlier.into_world();
 /// let server = ServerId::new(1).ok_or("S1")?;
@@ -59,12 +61,12 @@ pub struct Branch {
 ///
 /// assert_eq!(history.branches().len(), 2);
 /// assert_eq!(history.first_difference(branch, history.root()).map(|place| place.events), Some(100));
-/// assert_eq!(Place::of(history.branch(history.root()).ok_or("it is kept")?.head()), there);
+/// assert_eq!(Place::of(history.branch(history.root()).ok_or("no root")?.head()), there);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Debug)]
 pub struct History {
-    /// In order of creation. Never empty.
+    /// All branches, in order of creation. Never empty.
     branches: Vec<Branch>,
     active: BranchId,
     last_id: u32,
@@ -95,7 +97,7 @@ impl Branch {
         &self.head
     }
 
-    /// Returns the record of the branch, including the actions that it shares with its parent.
+    /// Returns the setup and all actions of the branch, including those that it shares with its parent.
     #[must_use]
     pub fn record(&self) -> &Record {
         self.head.record()
@@ -109,7 +111,7 @@ impl Branch {
 }
 
 impl History {
-    /// Creates a history with a single branch, whose head and first keyframe are `world`.
+    /// Creates a history with a single branch, with `world` as its first snapshot and its latest state.
     #[must_use]
     pub fn new(world: &World) -> History {
         let id = BranchId(1);
@@ -146,8 +148,8 @@ impl History {
         self.branches.iter_mut().find(|branch| branch.id == id)
     }
 
-    /// Stores `world` as a keyframe of the active branch if one is due. Cheap otherwise, so it can be called
-    /// after every event.
+    /// Stores `world` as a snapshot of the active branch for later seeks, if enough events have passed since
+    /// the last one. Cheap otherwise, so it can be called after every event.
     pub fn note(&mut self, world: &World) {
         if let Some(branch) = self.branch_mut(self.active) {
             branch.keyframes.insert_if_due(world);
@@ -162,7 +164,7 @@ impl History {
         }
     }
 
-    /// Stores `world`, an intermediate state of a replay of `branch`, as a keyframe if no other is nearby.
+    /// Stores `world`, an intermediate state of a replay of `branch`, as a snapshot if no other is nearby.
     /// This speeds up later seeks.
     pub fn note_replayed(&mut self, branch: BranchId, world: &World) {
         if let Some(branch) = self.branch_mut(branch) {
@@ -170,8 +172,8 @@ impl History {
         }
     }
 
-    /// Returns a replay of `branch` from the nearest earlier keyframe to `until`, or to the branch's head if
-    /// `until` is beyond it. Returns `None` if the branch does not exist.
+    /// Returns a replay of `branch` from the nearest earlier snapshot to `until`, or to the branch's latest
+    /// state if `until` is beyond it. Returns `None` if the branch does not exist.
     #[must_use]
     pub fn seek(&self, branch: BranchId, until: ReplayEnd) -> Option<Replay> {
         let branch = self.branch(branch)?;
@@ -183,9 +185,9 @@ impl History {
         })
     }
 
-    /// Returns the latest keyframe or head of `branch` that is not past `until`, or the first keyframe if all
-    /// are. It can be the starting point for replaying a record that extends the branch's own. Returns `None`
-    /// if the branch does not exist.
+    /// Returns the latest stored snapshot of `branch` (possibly its latest state) that is not past `until`,
+    /// or the first snapshot if all are. It can be the starting point for replaying actions that extend the
+    /// branch's own. Returns `None` if the branch does not exist.
     #[must_use]
     pub fn snapshot_before(&self, branch: BranchId, until: ReplayEnd) -> Option<&World> {
         let branch = self.branch(branch)?;
@@ -195,15 +197,15 @@ impl History {
         Some(head.unwrap_or(keyframe))
     }
 
-    /// Returns the latest keyframe of `branch` that precedes the happening with this number, or the first
-    /// keyframe if none does. Returns `None` if the branch does not exist.
+    /// Returns the latest snapshot of `branch` that precedes the happening (notification for observers) with
+    /// this sequence number, or the first snapshot if none does. Returns `None` if the branch does not exist.
     #[must_use]
     pub fn snapshot_before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
         Some(self.branch(branch)?.keyframes.before_happening(number))
     }
 
-    /// Replays the record of `branch` on `world` towards `until`, for at most `max_events` events; see
-    /// [`Record::advance_world`]. Returns whether the end was reached, or `None` if the branch does not
+    /// Replays the actions of `branch` on `world` towards `until`, for at most `max_events` events; see
+    /// [`Record::advance_world`]. Returns whether `until` was reached, or `None` if the branch does not
     /// exist.
     ///
     /// # Errors
@@ -218,14 +220,14 @@ impl History {
         Some(self.branch(branch)?.record().advance_world(world, until, max_events))
     }
 
-    /// Creates a child of the active branch with `world` as its head, activates it and returns its ID.
-    /// `world` is an earlier state of the active branch, to which a new action may have been applied.
+    /// Creates a child of the active branch with `world` as its latest state, activates it and returns its
+    /// ID. `world` is an earlier state of the active branch, to which a new action may have been applied.
     pub fn fork(&mut self, world: &World) -> BranchId {
         self.fork_from(self.active, world)
     }
 
-    /// Creates a child of `parent` with `world` as its head, activates it and returns its ID. See
-    /// [`History::fork`].
+    /// Creates a child branch of `parent` with `world` as its latest state, activates it and returns its ID.
+    /// `world` is an earlier state of `parent`, to which a new action may have been applied.
     pub fn fork_from(&mut self, parent: BranchId, world: &World) -> BranchId {
         self.last_id += 1;
         let id = BranchId(self.last_id);
@@ -281,8 +283,8 @@ impl History {
         true
     }
 
-    /// Returns the position of the first action in which two branches differ, or `None` if their actions are
-    /// identical or a branch does not exist.
+    /// Returns the position (virtual time and event count) of the first action in which two branches differ,
+    /// or `None` if their actions are identical or a branch does not exist.
     #[must_use]
     pub fn first_difference(&self, one: BranchId, other: BranchId) -> Option<Place> {
         let difference = Difference::of(self.branch(one)?.record(), self.branch(other)?.record());
@@ -290,12 +292,13 @@ impl History {
     }
 }
 
-/// The first action in which two records differ.
+/// The first action in which two runs differ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Difference {
-    /// Zero-based index of the action.
+    /// Zero-based index of the first differing action.
     index: usize,
-    /// Position of the action in the run; the earlier one if both records have an action at this index.
+    /// Virtual time and event count of the first differing action; the earlier one if both runs have an
+    /// action at this index.
     place: Place,
 }
 

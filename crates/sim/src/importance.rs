@@ -1,10 +1,10 @@
-//! Classification of happenings by their importance to an observer.
+//! Classification of happenings (notifications about a run) by their importance to an observer.
 
 use super::happening::HappeningKind;
 use super::network::LossReason;
 use raftglass_raft::Decision;
 
-/// Importance of a happening to an observer, in ascending order.
+/// Importance of a happening (a notification about a run) to an observer, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
     /// Constant background activity, such as heartbeats and message deliveries.
@@ -18,7 +18,7 @@ pub enum Weight {
     Headline,
 }
 
-/// Returns the importance of a happening to an observer.
+/// Returns the importance of a happening (a notification about a run) to an observer, from routine to major.
 #[must_use]
 pub fn weight(kind: &HappeningKind) -> Weight {
     match kind {

@@ -42,9 +42,9 @@ use violation::Violations;
 /// Incremental invariant checker for one simulated cluster.
 #[derive(Clone, Debug, Default)]
 pub(super) struct InvariantChecker {
-    /// Shadow state of each server, indexed by position.
+    /// The checker's copy of each server's state after the previous event, by zero-based server index.
     shadows: Vec<Shadow>,
-    /// Bit set of the positions of the servers that the current event affected.
+    /// Bit set of the servers that the current event affected, by zero-based server index.
     touched: u16,
     elections: Elections,
     /// Longest log prefix that a leader has committed.
@@ -54,7 +54,7 @@ pub(super) struct InvariantChecker {
     /// Whether `CommittedOnMajority` must be rechecked, because the committed prefix grew or a disk changed
     /// within it.
     needs_disk_count: bool,
-    /// ID of the latest message that was checked.
+    /// ID of the latest sent message that was checked against its sender's disk and log.
     last_checked_message: MessageId,
     found: Violations,
 }
@@ -92,7 +92,7 @@ impl InvariantChecker {
         (self.found.event, self.found.at) = (event, at);
     }
 
-    /// Marks a server that stepped or stopped for checking.
+    /// Marks a server to be checked at the end of the event, because it processed an input or stopped.
     pub(super) fn touch(&mut self, id: ServerId) {
         self.touched_shadow(id);
     }
@@ -125,7 +125,8 @@ impl InvariantChecker {
         shadow.changes.disk_from = shadow.changes.disk_from.min(from);
     }
 
-    /// Checks that the entry that a server applies is the next one in its `log`.
+    /// Checks that the entry that a server applies is the next one in its `log`, and records a violation if
+    /// not.
     pub(super) fn on_apply(&mut self, id: ServerId, apply: &Apply, log: &Log) {
         let Some(shadow) = self.shadows.get_mut(id.position()) else { return };
         let next = shadow.last_applied.next();
@@ -135,7 +136,8 @@ impl InvariantChecker {
         }
     }
 
-    /// Checks all changes made by the event or action that just ended.
+    /// Checks all changes made by the event or action that just ended against the invariants, and records any
+    /// violations.
     pub(super) fn check(&mut self, servers: &[Server], network: &Network) {
         let view = WorldView { servers };
         let mut touched = mem::take(&mut self.touched);
@@ -196,7 +198,7 @@ impl InvariantChecker {
         }
     }
 
-    /// Checks a state change of a running server.
+    /// Checks the invariants for a running server whose Raft state changed from `before` to `now`.
     fn check_step(
         &mut self,
         raft: &Raft,
@@ -224,7 +226,7 @@ impl InvariantChecker {
         self.check_progress(raft, (fresh, now), view);
     }
 
-    /// Checks a won election, and newly committed and applied entries.
+    /// Checks the invariants if a server has just won an election, or has committed or applied entries.
     fn check_progress(&mut self, raft: &Raft, (before, now): (RaftSnapshot, RaftSnapshot), view: WorldView) {
         if now.role == RoleKind::Leader && !before.is_leader_in(now.term) {
             self.check_elected(raft);
@@ -237,7 +239,7 @@ impl InvariantChecker {
         }
     }
 
-    /// Updates the shadow of a stopped server, whose log is the one on its disk.
+    /// Updates the checker's copy of a stopped server's state, and checks the log on its disk.
     fn track_stopped(&mut self, server: &Server) {
         let Some(shadow) = self.shadows.get_mut(server.id.position()) else { return };
         shadow.state = None;

@@ -41,7 +41,8 @@ mod action_list;
 mod block_list;
 pub mod chaos;
 mod client;
-mod cluster;
+mod commit_times;
+mod detect_denied_votes;
 mod digest;
 mod disk;
 mod happening;
@@ -50,19 +51,18 @@ mod importance;
 mod invariants;
 mod journal;
 mod links;
-mod milestones;
 mod network;
 mod queue;
 mod random;
 mod read;
-mod record;
-mod recovery;
 mod replay;
+mod replay_record;
 mod request;
+mod reset_faults;
 mod server;
 mod setup;
+mod state_machine_harness;
 mod time;
-mod vote_refusal;
 mod wasm_memory;
 mod world;
 
@@ -72,7 +72,8 @@ pub use client::{
     Call, Client, ClientMessage, ClientMessageBody, ClientSettings, ClientStep, Journey, JourneyEnd, Leg,
     LegOutcome, WhyGaveUp,
 };
-pub use cluster::Cluster;
+pub use commit_times::Milestone;
+pub use detect_denied_votes::{refuses_vote, vote_refused};
 pub use digest::Digest;
 pub use disk::{Disk, DiskChange, PendingWrite};
 pub use happening::{Gist, Happening, HappeningKind, MessageSummary};
@@ -80,17 +81,16 @@ pub use history::{Branch, BranchId, Compared, Comparison, History};
 pub use importance::{Weight, weight};
 pub use invariants::{Invariant, Violation};
 pub use journal::{Journal, Progress, Source};
-pub use milestones::Milestone;
 pub use network::{InFlight, LossReason, MessageId, ScheduledLoss};
 pub use random::Generator;
 pub use read::{ClientRead, ReadResult};
-pub use record::{Place, Placed, Record};
 pub use replay::{Replay, ReplayEnd, ReplayError};
+pub use replay_record::{Place, Placed, Record};
 pub use request::{Request, RequestId, RequestOutcome, WhyLost, WhyUnknown};
 pub use server::{Armed, Running, Server, State, StopReason};
 pub use setup::{Dial, DialValue, Dials, ENGINE, Setup, SetupError};
+pub use state_machine_harness::Cluster;
 pub use time::{Micros, Span};
-pub use vote_refusal::{refuses_vote, vote_refused};
 pub use world::World;
 
 // Names from earlier releases.
@@ -101,5 +101,5 @@ pub use self::{
 #[doc(hidden)]
 pub use self::{HappeningKind as What, ReplayEnd as Until};
 #[doc(hidden)]
-#[deprecated = "a world can always do everything"]
+#[deprecated = "does nothing; remove the call"]
 pub fn equip() {}

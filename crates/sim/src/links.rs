@@ -6,9 +6,9 @@ use raftglass_raft::{Message, ServerId, ServerSet};
 /// The link directions that are cut or slow.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Links {
-    /// Sorted, and usually short.
+    /// Directions of links that are cut. Sorted, and usually few.
     cut: Vec<Direction>,
-    /// Sorted by direction.
+    /// Directions of links that are slow, each with its additional latency. Sorted by direction.
     slow: Vec<(Direction, Span)>,
 }
 

@@ -37,7 +37,7 @@ pub struct InFlight {
     pub doomed: Option<ScheduledLoss>,
     /// Whether the message is a duplicate created by the network.
     pub copy: bool,
-    /// Virtual time since which the message is held, or `None` if it is not held.
+    /// Virtual time at which `Action::Hold` suspended the message's delivery, or `None` if it is not held.
     pub held: Option<Micros>,
     pub(super) key: EventKey,
 }
@@ -95,7 +95,7 @@ pub enum LossReason {
     ReceiverStopped,
     /// The message was dropped by [`Action::Drop`](crate::Action::Drop).
     Dropped,
-    /// The page was reloaded, which discards all messages in flight.
+    /// A simulated reload of the web page (`Action::ReloadAll`) discarded all messages in flight.
     Reloaded,
 }
 
@@ -112,7 +112,7 @@ pub(super) struct Delivery {
 #[derive(Clone, Debug)]
 pub(super) struct Network {
     generator: Generator,
-    /// Sorted by ID, which is the sending order.
+    /// Messages in flight, sorted by ID, which is the sending order.
     in_flight: Vec<InFlight>,
     sent_count: u64,
     disconnected: ServerSet,

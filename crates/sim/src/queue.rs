@@ -29,7 +29,7 @@ pub(super) struct EventKey {
 }
 
 impl EventKey {
-    /// Key of an event that is not scheduled.
+    /// Placeholder key for an event that is not scheduled.
     pub(super) const NONE: EventKey = EventKey { at: Micros(u64::MAX), sequence: u64::MAX };
 }
 
@@ -40,7 +40,7 @@ impl EventKey {
 /// elements, which matters when a leader with 100,000 new commands has as many pending writes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EventQueue {
-    /// Sorted by key, next event first.
+    /// Scheduled events with their keys, sorted so that the next event is first.
     events: VecDeque<(EventKey, Event)>,
     next_sequence: u64,
 }

@@ -20,7 +20,7 @@ impl Generator {
         Generator(Pcg32::new(xxh64(&bytes, purpose_hash), xxh64(&bytes, !purpose_hash)))
     }
 
-    /// Creates the generator for one incarnation of a server.
+    /// Creates the random number generator for one incarnation (one start) of a server.
     pub(super) fn of_server(seed: u64, server: ServerId, incarnation: u32) -> Generator {
         Generator::new(seed, b"server", u64::from(incarnation) << 8 | u64::from(server.number()))
     }

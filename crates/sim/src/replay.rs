@@ -1,14 +1,14 @@
 //! Incremental replay of a record up to any position.
 
 use super::action::ActionError;
-use super::record::{Place, Placed, Record};
+use super::replay_record::{Place, Placed, Record};
 use super::setup::SetupError;
 use super::time::Micros;
 use super::world::World;
 use std::fmt;
 
 impl Place {
-    /// Returns the current position of `world` in its run.
+    /// Returns the current position of `world` in its run: its virtual time and event count.
     #[must_use]
     pub fn of(world: &World) -> Place {
         Place { at: world.now(), events: world.events() }
@@ -16,8 +16,8 @@ impl Place {
 }
 
 impl Record {
-    /// Replays all actions of the record, and returns the simulated cluster at the position `until`, as
-    /// obtained from [`Place::of`].
+    /// Replays the run from its setup and all its actions, and returns the simulated cluster at the position
+    /// `until` (a virtual time and event count, as from [`Place::of`]).
     ///
     /// # Errors
     /// Returns [`ReplayError`] if the setup is invalid, an action is rejected, or a position does not occur
@@ -61,8 +61,8 @@ impl Record {
     }
 }
 
-/// Advances the clock of `world` to `place`. Fails unless the event count matches and no event is due
-/// earlier.
+/// Advances the clock of `world` to the virtual time of `place`. Fails unless the event counts match and no
+/// event is due earlier.
 fn set_clock(world: &mut World, place: Place) -> Result<(), ReplayError> {
     let reached = world.events() == place.events && world.wait_until(place.at);
     let number = world.record().actions().len();
@@ -72,13 +72,13 @@ fn set_clock(world: &mut World, place: Place) -> Result<(), ReplayError> {
 /// The point at which a replay stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplayEnd {
-    /// At this position, after all actions of the record.
+    /// At this position (virtual time and event count), after all recorded actions.
     Place(Place),
-    /// After the given numbers of events and actions, with the clock at the last of them.
+    /// After the given numbers of events and actions, with the clock at the time of the last one.
     Steps {
         /// Number of events to process.
         events: u64,
-        /// Maximum number of actions to apply. Actions placed after more than `events` events are not
+        /// Maximum number of actions to apply. Actions recorded after more than `events` events are not
         /// applied.
         actions: usize,
     },
@@ -87,7 +87,8 @@ pub enum ReplayEnd {
 }
 
 impl ReplayEnd {
-    /// Returns whether the action with the zero-based index `number` is part of the replay.
+    /// Returns whether the recorded action `placed`, whose zero-based index is `number`, is applied before
+    /// the replay stops.
     fn includes(self, number: usize, placed: &Placed) -> bool {
         match self {
             ReplayEnd::Place(_) => true,
@@ -103,7 +104,8 @@ impl ReplayEnd {
         world.events() <= events && world.now() <= at && world.record().actions().len() <= actions
     }
 
-    /// Sets the final clock, once all events and actions before the end are processed.
+    /// Sets the clock of `world` to the end time of the replay, once all earlier events and actions are
+    /// processed. Fails if the end position does not occur in the run.
     fn finish(self, world: &mut World) -> Result<(), ReplayError> {
         match self {
             ReplayEnd::Place(place) => set_clock(world, place),
@@ -125,7 +127,7 @@ impl ReplayEnd {
     }
 }
 
-/// An incremental replay of a record, which processes a bounded number of events per call.
+/// An incremental replay of a recorded run, which processes a bounded number of events per call.
 #[derive(Clone, Debug)]
 pub struct Replay {
     record: Record,
@@ -134,7 +136,8 @@ pub struct Replay {
 }
 
 impl Replay {
-    /// Starts a replay of `record` from its beginning up to the position `until`. See [`Record::replay`].
+    /// Starts an incremental replay of the run in `record`, from its beginning up to the position `until` (a
+    /// virtual time and event count).
     ///
     /// # Errors
     /// Returns [`ReplayError::Setup`] if the record's setup is invalid.
@@ -143,7 +146,8 @@ impl Replay {
         Ok(Replay { record, until: ReplayEnd::Place(until), world })
     }
 
-    /// Starts a replay from `world`, which must be a state of `record`.
+    /// Starts a replay of `record` up to `until` from `world`, which must be an intermediate state of that
+    /// run.
     pub(super) fn from_world(world: World, record: Record, until: ReplayEnd) -> Replay {
         Replay { record, until, world }
     }
@@ -176,21 +180,22 @@ impl Replay {
     }
 }
 
-/// Reason why a record cannot be replayed.
+/// Reason why a recorded run cannot be replayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplayError {
-    /// The record's setup is invalid.
+    /// The setup of the recorded run is invalid.
     Setup(SetupError),
-    /// The position of an action, or of the end of the replay, does not occur in the run.
+    /// The replayed run never reaches the virtual time and event count of an action, or of the requested end.
     Misplaced {
-        /// Zero-based index of the action in the record, or the number of actions if the end is misplaced.
+        /// Zero-based index of the action whose position is never reached, or the number of actions if that
+        /// is the end position.
         number: usize,
-        /// The position that does not occur.
+        /// The virtual time and event count that the run never reaches.
         place: Place,
     },
-    /// An action was rejected at its position.
+    /// A recorded action was rejected when it was replayed.
     Action {
-        /// Zero-based index of the action in the record.
+        /// Zero-based index of the rejected action in the recorded run.
         number: usize,
         /// Reason for the rejection.
         error: ActionError,

@@ -76,14 +76,15 @@ pub enum WhyLost {
 pub enum WhyUnknown {
     /// The server that accepted the request stopped before it replied.
     ServerStopped,
-    /// The page was reloaded, which discarded the waiting client.
+    /// A simulated reload of the web page (`Action::ReloadAll`) discarded the waiting client.
     Reloaded,
 }
 
 /// Bounded buffer of the most recent requests, with an index of the pending ones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
-    /// Holds up to twice `CAPACITY`, to amortize eviction. Only the last `CAPACITY` are exposed.
+    /// The latest requests, oldest first. Holds up to twice `CAPACITY`, to amortize eviction; only the last
+    /// `CAPACITY` are exposed.
     recent: Vec<Request>,
     last_id: u64,
     /// IDs of the pending requests in `recent`, oldest first. A server that was leader twice may have several
@@ -92,7 +93,7 @@ pub(super) struct Requests {
 }
 
 impl Requests {
-    /// Number of requests exposed.
+    /// Number of most recent requests that are available to callers.
     const CAPACITY: usize = 256;
 
     pub(super) fn recent(&self) -> &[Request] {

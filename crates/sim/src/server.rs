@@ -16,7 +16,7 @@ pub struct Server {
     pub(super) version: u64,
     pub(super) state: State,
     pub(super) disk: Disk,
-    /// Virtual time since which the timers are frozen.
+    /// Virtual time since which the server's timers are frozen, or `None` if they are not.
     pub(super) frozen: Option<Micros>,
 }
 
@@ -52,7 +52,7 @@ pub struct Running {
     pub(super) election: Option<Armed>,
     pub(super) heartbeat: Option<Armed>,
     pub(super) waiting: Vec<Gated>,
-    /// Deferred events in order, or `None` if the server is not paused.
+    /// Events deferred while the server is paused, in order, or `None` if it is not paused.
     pub(super) paused: Option<Vec<Event>>,
 }
 

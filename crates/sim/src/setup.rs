@@ -20,7 +20,7 @@ pub struct Setup {
     pub servers: u8,
     /// Raft options of all servers, such as pre-vote.
     pub options: Options,
-    /// Rules of the paper that are enabled.
+    /// Switches for the rules of the Raft paper, which can be disabled to show what each prevents.
     pub rules: Rules,
     /// Initial timing and network settings.
     pub dials: Dials,
@@ -51,17 +51,17 @@ pub struct Dials {
 /// One timing or network setting from [`Dials`], with a value.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum DialValue {
-    /// A value for [`Dials::election_timeout`].
+    /// A new range for the election timeout, [`Dials::election_timeout`].
     ElectionTimeout(Span),
-    /// A value for [`Dials::heartbeat`].
+    /// A new heartbeat interval, [`Dials::heartbeat`].
     Heartbeat(Micros),
-    /// A value for [`Dials::latency`].
+    /// A new range for the one-way network latency, [`Dials::latency`].
     Latency(Span),
-    /// A value for [`Dials::disk`].
+    /// A new range for the duration of a disk write, [`Dials::disk`].
     Disk(Span),
-    /// A value for [`Dials::loss_ppm`].
+    /// A new message loss rate in parts per million, [`Dials::loss_ppm`].
     Loss(u32),
-    /// A value for [`Dials::duplicate_ppm`].
+    /// A new message duplication rate in parts per million, [`Dials::duplicate_ppm`].
     Duplication(u32),
 }
 
@@ -91,7 +91,7 @@ impl Setup {
     /// time advances.
     pub const MIN_TIMER: Micros = Micros::from_millis(1);
 
-    /// Creates the setup that the page uses by default: default settings, plus a no-op entry after each
+    /// Creates the setup that the web page uses by default: default settings, plus a no-op entry after each
     /// election (§8).
     #[must_use]
     pub fn new(seed: u64, servers: u8) -> Setup {
@@ -153,7 +153,8 @@ impl Dials {
         if found > Setup::MILLION { Err(SetupError::Loss { found }) } else { Ok(()) }
     }
 
-    /// Changes one setting. Leaves all unchanged if the result would be invalid.
+    /// Changes one timing or network setting. Returns an error and changes nothing if the result would be
+    /// invalid.
     pub(super) fn set(&mut self, dial: DialValue) -> Result<(), SetupError> {
         let mut updated = self.clone();
         match dial {
@@ -234,9 +235,9 @@ pub enum SetupError {
     IdleClients,
     /// A duration is too short or too long, or its maximum is below its minimum.
     Dial {
-        /// The invalid setting.
+        /// The duration setting that is out of range.
         dial: Dial,
-        /// The invalid value.
+        /// The invalid range of durations.
         found: Span,
         /// Minimum allowed value. The maximum is [`Setup::MAX_DURATION`].
         shortest: Micros,

@@ -1,6 +1,6 @@
 //! Preallocation of WebAssembly memory for long runs.
 
-/// Grows memory by a further quarter if it has grown since the last call.
+/// Grows the WebAssembly memory by a further quarter if it has grown since the last call.
 ///
 /// The WebAssembly allocator requests one 64 KiB page at a time, and each request is slow: in Node, 100,000
 /// commands take three times as long without this.
@@ -24,6 +24,6 @@ pub(super) fn reserve_memory() {
     }
 }
 
-/// Does nothing: native allocators grow efficiently.
+/// Does nothing. Memory is preallocated only on WebAssembly, because native allocators grow efficiently.
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) fn reserve_memory() {}

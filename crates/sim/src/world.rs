@@ -3,23 +3,23 @@
 mod actions;
 mod clients;
 mod digest;
-mod disks;
+mod disk_actions;
 mod effects;
 mod events;
-mod links;
+mod network_actions;
 mod pauses;
 mod timers;
 
 use super::client::Clients;
+use super::commit_times::{Milestone, Milestones};
 use super::digest::{Digest, RunningDigest};
 use super::disk::{Disk, DiskChange};
 use super::happening::{Happening, HappeningBuffer};
 use super::invariants::{InvariantChecker, Violation};
-use super::milestones::{Milestone, Milestones};
 use super::network::{InFlight, Network};
 use super::queue::EventQueue;
 use super::read::{ClientRead, Reads};
-use super::record::Record;
+use super::replay_record::Record;
 use super::request::{Request, Requests};
 use super::server::{Server, State, StopReason};
 use super::setup::{Dials, Setup, SetupError};
@@ -41,7 +41,7 @@ pub struct World {
     queue: EventQueue,
     pub(super) servers: Vec<Server>,
     network: Network,
-    /// Current settings, which actions may have changed from those of the setup.
+    /// Current timing and network settings, which actions may have changed from those of the setup.
     dials: Dials,
     requests: Requests,
     clients: Clients,
@@ -55,7 +55,7 @@ pub struct World {
     disk_changes: Option<Vec<DiskChange>>,
     /// The invariant checker, if enabled. Not part of the simulated state.
     pub(super) invariants: Option<Box<InvariantChecker>>,
-    /// Empty between events; kept to reuse its allocations.
+    /// Buffer for the Raft core's output. Empty between events; kept to reuse its allocations.
     output: Output,
 }
 
@@ -71,8 +71,8 @@ impl World {
         Ok(World::initial(setup, Some(Box::new(InvariantChecker::new(members)))))
     }
 
-    /// Creates a simulated cluster like [`World::new`], but without invariant checking. See
-    /// [`World::disregard_invariants`].
+    /// Creates a simulated cluster at time 0, whose servers have just started with empty disks, without
+    /// invariant checking. See [`World::disregard_invariants`].
     ///
     /// # Errors
     /// Returns [`SetupError`] if a value in `setup` is out of range.
@@ -136,9 +136,9 @@ impl World {
         self.advance_until_violation(moment, usize::MAX);
     }
 
-    /// Advances like [`World::advance_to`], but stops as soon as there are more than `known_violations`
-    /// invariant violations. Returns `true` if it stopped for that reason, possibly without processing any
-    /// event.
+    /// Processes events up to the virtual time `moment` and sets the clock to it, but stops as soon as there
+    /// are more than `known_violations` invariant violations. Returns `true` if it stopped for that reason,
+    /// possibly without processing any event.
     pub fn advance_until_violation(&mut self, moment: Micros, known_violations: usize) -> bool {
         while self.violations().len() <= known_violations {
             if self.next_event_at().is_none_or(|at| at > moment) {
@@ -268,21 +268,22 @@ impl World {
         self.reads.recent()
     }
 
-    /// Returns the recent happenings, oldest first: all from the last event or action, and about 256 before
-    /// those.
+    /// Returns the recent happenings (notifications for observers), oldest first: all from the last event or
+    /// action, and about 256 before those.
     #[must_use]
     pub fn recent(&self) -> &VecDeque<Happening> {
         self.happenings.recent()
     }
 
-    /// Returns the total number of happenings so far, which is also the number of the latest one.
+    /// Returns the total number of happenings (notifications for observers) so far, which is also the
+    /// sequence number of the latest one.
     #[must_use]
     pub fn happening_count(&self) -> u64 {
         self.recent().back().map_or(0, |happening| happening.number)
     }
 
-    /// Returns the recent happenings that are not routine, oldest first. At least the last 32 are retained,
-    /// regardless of their age.
+    /// Returns the recent happenings (notifications for observers) that are not routine, oldest first. At
+    /// least the last 32 are retained, regardless of their age.
     pub fn notable(&self) -> impl DoubleEndedIterator<Item = &Happening> {
         self.happenings.notable()
     }
@@ -349,8 +350,8 @@ impl World {
         }
     }
 
-    /// Removes and returns the changes to disk cells since the last call, in order. Returns none unless
-    /// enabled with [`World::watch_disks`].
+    /// Removes and returns the changes to the disks' key-value pairs since the last call, in order. The list
+    /// is empty unless tracking is enabled with [`World::watch_disks`].
     pub fn take_disk_changes(&mut self) -> Vec<DiskChange> {
         self.disk_changes.as_mut().map(mem::take).unwrap_or_default()
     }
@@ -366,8 +367,8 @@ impl World {
         }
     }
 
-    /// Returns the happenings after the one with this number that are still in [`World::recent`], oldest
-    /// first.
+    /// Returns the happenings (notifications for observers) whose sequence number is above `number` and that
+    /// are still in [`World::recent`], oldest first.
     pub fn since(&self, number: u64) -> impl ExactSizeIterator<Item = &Happening> {
         let recent = self.recent();
         let first = recent.front().map_or(0, |happening| happening.number);

@@ -9,7 +9,7 @@ mod helpers;
 mod history;
 mod invariants;
 mod network;
-mod observer;
+mod observer_helper;
 mod replay;
 mod request_outcomes;
 mod safety;

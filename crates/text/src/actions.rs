@@ -8,7 +8,7 @@ use raftglass_raft::ServerId;
 use raftglass_script::script;
 use raftglass_sim::{Action, Span};
 
-/// The texts of an action's button.
+/// The label, tooltip and accessible name of a button that acts on a server or message, such as “Crash”.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ActionText {
     pub label: Label,
@@ -116,7 +116,8 @@ pub const READ: ActionText = ActionText::new(
 )
 .with_name(label!("Read from {server}"));
 
-/// Describes a completed action on the network, a disk or a timer.
+/// Describes an action that was performed on the network, a disk or a timer, as a sentence for the event
+/// list.
 pub fn done(action: &Action) -> String {
     match action {
         Action::Cut { from, to } => t!("The link from {from} to {to} is cut.", from, to),

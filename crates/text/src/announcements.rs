@@ -12,7 +12,7 @@ pub fn elections(count: u32, leader: ServerId, term: Term) -> String {
     }
 }
 
-/// Announces `count` elections that have no winner.
+/// Announces that `count` elections have begun without a winner so far, the latest in `term`.
 pub fn candidacies(count: u32, term: Term) -> String {
     if count == 1 {
         t!("An election begins in term {term}.", term)

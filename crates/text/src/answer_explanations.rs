@@ -1,7 +1,7 @@
 //! Explains the correct answer to an exam question, with the deciding values and the section of the paper.
 
 use super::Sentence;
-use super::exam_helpers::{cluster_size, join_list, sentences};
+use super::exam_formatting::{cluster_size, join_list, sentences};
 use super::log_comparisons::{explain_append, explain_flaw, explain_follower_commit, explain_vote};
 use super::practice::claim;
 use super::servers::server_list;
@@ -17,7 +17,7 @@ use raftglass_sim::{Invariant, Violation};
 /// Explains the correct answer to an exam question.
 pub fn reason(question: &Question) -> Sentence {
     if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
-        return super::study::reason(number);
+        return super::user_study_quiz::reason(number);
     }
     let mut explanation = why(&question.asked, &question.scene, question.options());
     if let Prompt::Applied(applied) = &question.asked {
@@ -27,7 +27,8 @@ pub fn reason(question: &Question) -> Sentence {
     explanation
 }
 
-/// Explains the correct answer like [`reason`], given only a question's prompt, servers and options.
+/// Explains the correct answer to an exam question from its prompt, the state of its servers (`scene`) and
+/// its options.
 pub fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
     match asked {
         Prompt::Study => Sentence::new("", String::new()),
@@ -119,7 +120,7 @@ fn explain_commit(committed: &Committed, scene: &Scene) -> Sentence {
     Sentence::new("§5.3, §5.4.2", sentences([committed].into_iter().chain(next)))
 }
 
-/// Explains from which index on the entries of a log can be lost.
+/// Explains from which index on a leader's entries can still be lost, and which server could replace them.
 fn explain_entry_loss(committed: &Committed) -> Sentence {
     let lost = committed.entries.iter().find_map(|copies| Some((copies, copies.lost_to?)));
     let Some((copies, winner)) = lost else { return Sentence::new("§5.4.1", String::new()) };
@@ -147,7 +148,7 @@ fn explain_logs(possible: &Possible) -> Sentence {
     Sentence::new(section, sentences(rule.into_iter().chain(shared).chain(flaws)))
 }
 
-/// Explains each statement, omitting duplicate explanations.
+/// Explains why each statement of a true-or-false question holds or not, omitting duplicate explanations.
 fn explain_statements(all: &[EvaluatedStatement], scene: &Scene) -> Sentence {
     let mut reasons: Vec<String> = Vec::new();
     for stated in all {
@@ -210,7 +211,8 @@ pub(super) fn explain_statement(
     }
 }
 
-/// Explains how the votes are distributed, and when a candidate reaches a majority.
+/// Explains the result of an election-timing question: the votes of each candidate, and when one reaches a
+/// majority.
 fn explain_timing(timing: &Timing) -> Sentence {
     let votes = join_list(timing.votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())));
     let votes = t!(
@@ -322,7 +324,8 @@ fn change_section(change: Change) -> &'static str {
     }
 }
 
-/// Describes the violation and the violated property, or explains why the change is harmless.
+/// Describes the safety violation `broken` or, if it is `None`, explains why a changed rule is harmless.
+/// `forgets` means that a crash loses state instead.
 fn explain_violation(broken: Option<&Violation>, section: &'static str, forgets: bool) -> Sentence {
     if let Some(violation) = broken {
         let (promise, _) = super::safety::promise(violation.invariant);
@@ -339,7 +342,8 @@ fn explain_violation(broken: Option<&Violation>, section: &'static str, forgets:
     Sentence::new(section, harmless.to_owned())
 }
 
-/// Explains that a change is unsafe, but violates nothing in this story.
+/// Explains that a changed rule is unsafe, but violates no safety property in the events that the question
+/// narrates.
 fn explain_no_violation(section: &'static str) -> Sentence {
     let sentence = t!(
         "This could violate a property, but in this story it does not: no term has two leaders, each new leader has all committed entries, and the logs match."
@@ -363,7 +367,8 @@ fn explain_apply_count(Applied { command, by }: &Applied) -> Sentence {
     Sentence::new(t!("Figure 2"), sentences([counts].into_iter().chain(again)))
 }
 
-/// Explains why some servers do not apply a committed command.
+/// Explains why some servers do not apply a committed command. Returns `None` if all or none of them apply
+/// it.
 fn explain_not_applied(Applied { by, .. }: &Applied, question: &Question) -> Option<String> {
     let all = ServerSet::up_to(cluster_size(question)?);
     let without: ServerSet =

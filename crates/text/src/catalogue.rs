@@ -14,7 +14,7 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// Creates a catalogue. `sentences` must be ordered by [`index_of`].
+    /// Creates the table of translations for a language. `sentences` must be ordered by [`index_of`].
     pub(super) const fn new(language: Language, sentences: &'static [&'static str]) -> Catalogue {
         Catalogue { language, sentences }
     }
@@ -28,7 +28,8 @@ impl Catalogue {
     }
 }
 
-/// Returns the index of a sentence in every catalogue. A sentence without a translation is a compile error.
+/// Returns the index of an English sentence in every translation table. A sentence without a translation is a
+/// compile error.
 pub(super) const fn index_of(english: &str) -> u16 {
     let (mut from, mut to) = (0, ENGLISH.len());
     while from < to {

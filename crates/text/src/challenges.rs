@@ -6,7 +6,8 @@ use raftglass_raft::{Kind, ServerId, VoteRefusal};
 use raftglass_script::script::{Blocker, ClientOutcome, Judgement, Pattern, print_action};
 use raftglass_sim::{Action, Micros};
 
-/// A challenge in the list. Its script is `www/challenges/NAME.raft`, in Chinese `www/challenges/zh/NAME.raft`.
+/// An entry in the list of challenges (puzzles with a goal). Its script is `www/challenges/NAME.raft`, in
+/// Chinese `www/challenges/zh/NAME.raft`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ChallengeCard {
     /// The identifier used in file names and URLs.
@@ -46,12 +47,12 @@ const fn card(part: Part, level: u8, name: &'static str, title: Label) -> Challe
     ChallengeCard { name, part, title, level }
 }
 
-/// Returns the path of a challenge's English script.
+/// Returns the path of a challenge's English script: `challenges/NAME.raft`.
 pub fn address_of(name: &str) -> String {
     format!("{FOLDER}{name}{EXTENSION}")
 }
 
-/// Returns the challenge name in a script's path; the inverse of [`address_of`].
+/// Returns the `NAME` in a script path `challenges/NAME.raft`, or `None` for any other path.
 pub fn name_at(path: &str) -> Option<&str> {
     name_in(FOLDER, path)
 }
@@ -72,7 +73,7 @@ impl ChallengeCard {
         localized_path(FOLDER, self.name)
     }
 
-    /// Returns the following challenge in `CHALLENGES`.
+    /// Returns the following challenge in `CHALLENGES`, or `None` after the last one.
     pub fn next(&self) -> Option<&'static ChallengeCard> {
         let index = CHALLENGES.iter().position(|card| card == self)?;
         CHALLENGES.get(index + 1)
@@ -89,7 +90,7 @@ impl ChallengeCard {
 
 pub const TITLE: Label = label!("Challenges");
 
-/// Returns the title and the names of all challenges, as in [`lessons::names`](super::lessons::names).
+/// Lists the names of all challenges in one line: `Challenges: elect-s3, lonely-candidate`.
 pub fn names() -> String {
     format_names(TITLE, CHALLENGES.iter().map(|card| card.name))
 }
@@ -118,8 +119,8 @@ fn action_count(count: usize) -> String {
     if count == 1 { t!("1 action").to_string() } else { t!("{count} actions", count) }
 }
 
-/// Returns a challenge's status line: the number of actions so far or, once solved, the result and the best
-/// known one.
+/// Returns a challenge's status line: the number of actions so far or, once solved, that number and the
+/// lowest known one, `best`.
 pub fn standing(judgement: &Judgement, best: usize) -> String {
     let (actions, best) = (action_count(judgement.actions), best);
     if judgement.solved.is_some() && judgement.actions < best {
@@ -136,10 +137,10 @@ pub fn forbidden(action: &Action) -> String {
     t!("“{action}” is not allowed in this challenge. Undo it to go on.", action = print_action(action))
 }
 
-/// Label of the button that seeks to the last moment at which the goal was still reachable.
+/// Label of the button that rewinds to the last point at which a challenge's goal was still reachable.
 pub const GO_BACK: Label = label!("Go back to just before");
 
-/// Explains why the next goal can no longer be reached.
+/// Explains why the next goal of a challenge can no longer be reached.
 pub fn hindrance(hindrance: &Blocker) -> String {
     match hindrance {
         Blocker::LaterTerm { server, term } => t!(

@@ -61,24 +61,24 @@ With several scripts, the exit status of run is the highest.
 "
 );
 
-/// Error for `run` without a file.
+/// Error for `raftglass run` without a file.
 pub const NO_SCRIPT: Label =
     label!("No script given. Usage: raftglass run FILE.raft, or - for standard input.");
-/// Error for `check` without a file.
+/// Error for `raftglass check` without a file.
 pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE, or - for standard input.");
-/// Error for `check --open` with several files.
+/// Error for `raftglass check --open` with several files.
 pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
-/// Error for `serve` in a build without the page.
+/// Error for `raftglass serve` in a build that does not include the web page.
 pub const NO_PAGE: Label = label!(
     "This build of raftglass does not include the page. In a clone of Raftglass, run ./dev serve. To include the page, run \
      ./dev build there, then cargo install --path . --features serve, or npm install --global ./dist/api."
 );
-/// Error for `result` without a script or a code.
+/// Error for `raftglass result` without a lesson or a student's result code.
 pub const NO_CODE: Label = label!(
     "Expected a lesson or challenge, then result codes or a CSV file. Usage: raftglass result figure-8 CODE..., or \
             raftglass result figure-8 FILE.csv -o FILE.csv."
 );
-/// Error for `scorm` without a lesson.
+/// Error for `raftglass scorm` without a lesson to package.
 pub const NO_UNIT: Label = label!(
     "Expected a lesson, challenge or script. Usage: raftglass scorm figure-8, or raftglass scorm FILE.raft -o FILE.zip."
 );
@@ -86,10 +86,10 @@ pub const NO_UNIT: Label = label!(
 pub const UNREPORTED: Label = label!("No learning platform was found. Your result is not reported.");
 pub const REVIEWED: Label =
     label!("This is a finished attempt: what you do here is not saved. To try again, start a new attempt.");
-/// Notice in a SCORM package, followed by the result code.
+/// Notice in a SCORM package that the learning platform did not save the result. The result code follows it.
 pub const UNSAVED: Label =
     label!("The learning platform did not save your result. Send this code to your teacher:");
-/// Error printed after a file name, like the other lowercase texts.
+/// Error for a file that does not exist, printed after the file name.
 pub const MISSING: Label = label!("this file does not exist");
 pub const FOLDER: Label = label!("this is a folder; specify the files in it");
 pub const FORBIDDEN: Label = label!("permission denied");
@@ -97,7 +97,7 @@ pub const EMPTY: Label = label!("no script found: every line is empty or a comme
 pub const FOREIGN: Label =
     label!("not a script or a saved run. If it is a trace of your own Raft, try raftglass check FILE");
 
-/// Printed after the errors of one of several files.
+/// Summary for a file that could not be read or parsed, if `raftglass run` was given several.
 pub const NOT_CHECKED: Label = label!("could not be checked");
 
 /// Returns the error for a failed write to the output.
@@ -123,7 +123,7 @@ pub fn no_option(word: &str) -> String {
     t!("Unknown option “{word}”. See raftglass --help. If it is a file name, put -- before it.", word)
 }
 
-/// Returns the error for an extra argument to `serve`.
+/// Returns the error for an extra argument to `raftglass serve`.
 pub fn too_much(word: &str) -> String {
     t!("Unexpected argument “{word}”. Usage: raftglass serve [PORT].", word)
 }
@@ -138,13 +138,13 @@ pub fn too_long(bytes: usize) -> String {
     t!("the file exceeds the size limit of {megabytes} MB", megabytes = bytes >> 20)
 }
 
-/// Returns the error for a file that cannot be read.
+/// Returns the error for a file that cannot be read. `why` is the operating system's message.
 pub fn refused(why: &str) -> String {
     t!("cannot read the file: {why}", why)
 }
 
-/// Summarizes a script's result. `holds` is whether no safety property is violated, and `stopped` is the line
-/// that failed.
+/// Summarizes a script's result, with `met` of `all` expectations met. `holds` is whether no safety property
+/// is violated, and `stopped` is the line that failed, if any.
 pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) -> String {
     match stopped {
         Some(line) => t!("stopped at line {line}; {met} of {all} expectations met", line, met, all),
@@ -154,7 +154,7 @@ pub fn verdict(holds: bool, stopped: Option<usize>, (met, all): (usize, usize)) 
     }
 }
 
-/// Summarizes the results of several scripts.
+/// Summarizes the results of `all` scripts. `mistaken` counts those that could not be read or parsed.
 pub fn summary(all: usize, [passed, failed, mistaken]: [usize; 3]) -> String {
     t!("{all} scripts: {passed} ok, {failed} failed, {mistaken} with errors", all, passed, failed, mistaken)
 }
@@ -208,18 +208,18 @@ pub const NEITHER_CODE_NOR_FILE: Label =
     label!("not a result code or an existing file. Codes begin with answers=, run= or practice=");
 pub const NO_TABLE: Label = label!("not a text file. Export the spreadsheet as CSV");
 pub const NO_CODES: Label = label!("no result codes found. Codes begin with answers=, run= or practice=");
-/// Error for a CSV file whose encoding is ambiguous.
+/// Error for a CSV file of students that is not in Unicode, and so cannot be printed reliably.
 pub const LEGACY_TABLE: Label = label!(
     "the file is not in Unicode, so names could be garbled when printed. Use -o FILE.csv to preserve them"
 );
-/// Heading of a column that `raftglass result` adds to a CSV file, like `OF` and `REMARK`.
+/// Heading of the column with each student's score, which `raftglass result` adds to a CSV file.
 pub const POINTS: Label = label!("points");
 pub const OF: Label = label!("of");
 pub const REMARK: Label = label!("remark");
-/// Value of the column [`REMARK`] for a student without a code.
+/// Remark in a graded CSV file for a student who submitted no result code.
 pub const WITHOUT_CODE: Label = label!("no code");
 
-/// Returns the message that the marks were written to `file`.
+/// Returns the message that the grades of `marked` of `all` students were written to `file`.
 pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
     t!("{file}: marks for {marked} of {all} students", file, marked, all)
 }
@@ -227,7 +227,7 @@ pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
 pub const DAMAGED_CODE: Label =
     label!("the code is incomplete or has been changed. Ask the student to copy all of it again");
 pub const OTHER_SCRIPT: Label = label!("this code belongs to another lesson or challenge");
-/// Returns the error for a result code that belongs to the lesson `name`.
+/// Returns the error for a student's result code that belongs to a different lesson, `name`.
 pub fn other_lesson(name: &str) -> String {
     t!("this code belongs to the lesson {name}", name)
 }

@@ -50,7 +50,7 @@ pub(super) fn client_step(tag: RequestTag, step: &ClientStep) -> String {
 }
 
 pub const STATE_MACHINES: Label = label!("State machines");
-/// Heading of the column of keys.
+/// Heading of the column of keys in the table of the servers' key-value states.
 pub const KEY: Label = label!("key");
 /// Heading of the row that shows how far each server has applied its log.
 pub const APPLIED: Label = label!("lastApplied");
@@ -72,7 +72,7 @@ pub const SIGNS: Label = label!(
 );
 /// Accessible name of the list of servers that a command was sent to.
 pub const WAY: Label = label!("Servers it was sent to");
-/// Prefix of a server's name, like `ASKED_AGAIN` and `ASKED_FIRST`.
+/// Text before a server's name, for a client's command that was redirected to that server.
 pub const SENT_ON: Label = label!("redirected to");
 pub const ASKED_AGAIN: Label = label!("retried at");
 pub const ASKED_FIRST: Label = label!("sent to");
@@ -80,7 +80,7 @@ pub const NOT_REACHED: Label = label!("lost on the way there");
 pub const IGNORED: Label = label!("no reply: too many uncommitted commands there");
 pub const NOT_HEARD: Label = label!("its reply is lost");
 pub const WAITS: Label = label!("Waiting for a reply");
-/// State of a copy, which is one of the log entries of a retried command.
+/// Status of a log entry that holds a client's command and is not committed yet.
 pub const COPY_WAITS: Label = label!("not committed yet");
 pub const COPY_DONE: Label = label!("committed and executed");
 pub const COPY_SUPPRESSED: Label =
@@ -96,7 +96,7 @@ pub fn redirects(leader: Option<ServerId>) -> String {
     }
 }
 
-/// Returns the note for `count` earlier attempts that are not listed.
+/// Returns the note that a client tried `count` more servers before those that are listed.
 pub fn asked_before(count: u32) -> String {
     match count {
         1 => t!("1 server before").to_owned(),
@@ -104,7 +104,7 @@ pub fn asked_before(count: u32) -> String {
     }
 }
 
-/// Formats the reply to a command with its latency.
+/// Formats the reply to a client's command with its latency, given in microseconds.
 pub fn answered(answer: &Answer, micros: u64) -> String {
     t!("Reply after {time}: {answer}", time = milliseconds(micros), answer = reply(answer))
 }
@@ -118,8 +118,8 @@ pub fn gave_up(why: WhyGaveUp) -> String {
     why.to_owned()
 }
 
-/// Describes a command that was sent or committed more than once. `table` is whether the servers have a
-/// duplicate table.
+/// Describes a client's command that was sent `attempts` times and is in `entries` log entries. `table` is
+/// whether the servers deduplicate commands (§8).
 pub fn repeated(attempts: u32, entries: usize, table: bool) -> String {
     match (entries, table) {
         (0 | 1, _) => t!("Sent {attempts} times.", attempts),

@@ -257,7 +257,8 @@ pub fn decision(server: ServerId, decision: &Decision) -> Sentence {
     }
 }
 
-/// Explains why a follower cannot append a leader's entries.
+/// Explains why a follower rejects AppendEntries. `mine` is its term at the index of `prev_log`, or `None` if
+/// its log ends earlier, at `last`.
 fn mismatch_reason(prev_log: EntryId, mine: Option<Term>, last: EntryId) -> String {
     let index = prev_log.index;
     match mine {
@@ -303,7 +304,8 @@ fn ignored_sentence(server: ServerId, from: ServerId, because: Ignored) -> Strin
     }
 }
 
-/// Returns only the reason for a reply, as a clause, or `None` if the decision has no such clause.
+/// Returns the reason for granting or refusing a vote or for rejecting entries, as a clause. Returns `None`
+/// for any other decision.
 pub fn reason(server: ServerId, decision: &Decision) -> Option<String> {
     Some(match *decision {
         Decision::GrantVote { candidate, mine, theirs, .. } => {

@@ -10,14 +10,14 @@ use raftglass_sim::{Gist, HappeningKind, LossReason, MessageSummary, Micros, Vio
 
 pub use super::timeline::term;
 
-/// The accessible name of the drawing.
+/// The accessible name of the space-time diagram's drawing.
 pub const DIAGRAM: Label = label!("Space-time diagram");
 /// The accessible name of the diagram's toolbar.
 pub const CONTROLS: Label = label!("View of the diagram");
 pub const ZOOM_IN: Label = label!("Zoom in");
 pub const ZOOM_OUT: Label = label!("Zoom out");
 pub const FIT: Label = label!("Whole run");
-/// Label of the switch that scrolls the diagram with the run.
+/// Label of the switch that keeps the space-time diagram scrolled to the newest events.
 pub const FOLLOW: Label = label!("Follow");
 pub const FOLLOW_ABOUT: Label = label!("Keep the newest events in view");
 pub const FOLD: Label = label!("Hide heartbeats");
@@ -27,33 +27,33 @@ pub const SAVE_SVG: Label = label!("Save as SVG");
 pub const SAVE_PNG: Label = label!("Save as PNG");
 pub const NOT_SAVED: Label = label!("The PNG could not be created. Save it as SVG instead.");
 pub const GATHERING: Label = label!("Replaying earlier events…");
-/// Hint shown while the pointer is not over an element.
+/// Hint of the space-time diagram, shown while the pointer is not over an arrow or symbol.
 pub const HINT: Label =
     label!("Point at an arrow or a symbol to see what it is. Click it to go to that moment.");
-/// Replaces [`HINT`] when zoomed out too far for single messages.
+/// Hint shown while the space-time diagram is zoomed out too far for single messages.
 pub const FAR_HINT: Label =
     label!("The shading of a lane shows how many messages its server sent. Zoom in to see single messages.");
-/// Accessible name of the event list for screen readers.
+/// Accessible name of the list of the latest events in the diagram, for screen readers.
 pub const LATEST: Label = label!("Latest events in view");
-/// Keyboard instructions for screen readers.
+/// Keyboard instructions for the space-time diagram, for screen readers.
 pub const KEYS: Label = label!(
     "Left and right: move through time. Up and down: previous or next event. Enter: go to that moment. \
      Plus and minus: zoom. 0: whole run. End: now."
 );
 
-/// An item of the exported picture's legend.
+/// An item in the legend of an exported space-time diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Key {
     Vote,
     Entries,
     Heartbeat,
-    /// A reply of any kind.
+    /// The arrow of a reply of any kind.
     Answer,
     /// The arrow of a lost message.
     Lost,
-    /// The number of messages, when zoomed out.
+    /// The indicator of the number of messages sent, when zoomed out.
     Traffic,
-    /// The number of lost messages, when zoomed out.
+    /// The indicator of the number of lost messages, when zoomed out.
     Losses,
     Elected,
     Crash,
@@ -62,7 +62,7 @@ pub enum Key {
     Follower,
     Stopped,
     Timeout,
-    /// A write that became durable.
+    /// The symbol of a disk write that became durable.
     Durable,
     Commit,
 }
@@ -103,7 +103,7 @@ pub fn summary(from: Micros, to: Micros, messages: usize, lost: usize) -> String
     t!("Space-time diagram from {from} to {to}: messages {messages}, lost {lost}.", from, to, messages, lost)
 }
 
-/// Replaces [`summary`] when zoomed out too far for single messages.
+/// Returns the diagram's description for screen readers when it is zoomed out too far for single messages.
 pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64, commits: u64) -> String {
     t!(
         "Space-time diagram from {from} to {to}, overview: elections {elections}, crashes {crashes}, \
@@ -116,7 +116,8 @@ pub fn summary_from_afar(from: Micros, to: Micros, elections: u64, crashes: u64,
     )
 }
 
-/// Returns the tooltip of a segment of a server's lane.
+/// Returns the tooltip of a period in which a server has one role and term, in its row of the space-time
+/// diagram.
 pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -> String {
     t!(
         "{server}: {role}, term {term}, from {from} to {to}.",
@@ -128,7 +129,7 @@ pub fn lane(server: ServerId, role: Key, term: Term, from: Micros, to: Micros) -
     )
 }
 
-/// The outcome of a message. Durations are measured from when it was sent.
+/// The outcome of a message in the space-time diagram. Durations are measured from when it was sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ended {
     Flying,
@@ -137,7 +138,7 @@ pub enum Ended {
     Lost(Micros, LossReason),
 }
 
-/// Returns the tooltip of a message's arrow.
+/// Returns the tooltip of a message's arrow in the space-time diagram: kind, send time and outcome.
 pub fn message(trip: &MessageSummary, sent: Micros, ended: Ended) -> Sentence {
     let MessageSummary { from, to, term, .. } = *trip;
     let (what, sent) = (message_kind(trip), seconds(sent.0));
@@ -198,7 +199,7 @@ fn loss_reason(why: LossReason) -> &'static str {
     }
 }
 
-/// Returns the tooltip of an event's symbol.
+/// Returns the tooltip of an event's symbol in the space-time diagram: its time and description.
 pub fn mark(event: &HappeningKind, at: Micros) -> Sentence {
     let Sentence { section, sentence } = happening(event);
     Sentence::new(section, format!("{}: {sentence}", seconds(at.0)))
@@ -210,12 +211,12 @@ pub fn broken(found: &Violation) -> Sentence {
     Sentence::new(section, format!("{}: {sentence}", seconds(found.at.0)))
 }
 
-/// Returns the title of the exported picture.
+/// Returns the title of an exported space-time diagram, with its range of virtual time.
 pub fn title(from: Micros, to: Micros) -> String {
     t!("Raft from {from} to {to}", from = seconds(from.0), to = seconds(to.0))
 }
 
-/// Returns the caption that identifies the run in the exported picture.
+/// Returns the caption that identifies the run in an exported diagram. `engine` is the simulator's version.
 pub fn origin(seed: u64, servers: u8, engine: u32, actions: usize) -> String {
     t!(
         "Raftglass · seed {seed} · servers {servers} · actions {actions} · engine {engine}",

@@ -3,7 +3,8 @@
 use super::servers::entry_id;
 use raftglass_node::store::{Corruption, Expected, FoundContent};
 
-/// Describes a disk corruption: the key, the line, what was found and what was expected.
+/// Describes corrupted data on a server's disk: the storage key, the line, what was found and what was
+/// expected.
 pub fn corruption(corruption: &Corruption) -> String {
     let Corruption { cell, line, found, expected } = corruption;
     let location =

@@ -8,7 +8,7 @@ pub const WHAT: Label = label!("Content");
 pub const CLUSTER: Label = label!("A new cluster");
 pub const RUN: Label = label!("This run, from here");
 pub const SCRIPT: Label = label!("This script, from the start");
-/// Label of the choice between [`PLAYING`] and [`PAUSED`].
+/// Label of the choice whether an embedded page starts automatically or paused.
 pub const BEGINS: Label = label!("Start");
 pub const PLAYING: Label = label!("automatically");
 pub const PAUSED: Label = label!("paused");
@@ -17,13 +17,13 @@ pub const AUTO: Label = label!("reader’s setting");
 pub const LIGHT: Label = label!("light");
 pub const DARK: Label = label!("dark");
 pub const LANGUAGE: Label = label!("Language");
-/// Label of the checkboxes for the parts of the page.
+/// Label of the checkboxes that select which parts of the page an embedding shows.
 pub const PARTS: Label = label!("Show");
 pub const HEAD: Label = label!("Header");
 pub const NARRATION: Label = label!("Narration");
 pub const COMMAND: Label = label!("Command field");
 pub const LINKS: Label = label!("Links to other lessons");
-/// Label of the choice between `FORGOTTEN`, `OF_THE_TAB` and `OF_THE_BROWSER`.
+/// Label of the choice where an embedded page saves its run: nowhere, in the tab or in the browser.
 pub const DISKS: Label = label!("Save the run");
 pub const FORGOTTEN: Label = label!("no");
 pub const OF_THE_TAB: Label = label!("in the tab");
@@ -52,7 +52,7 @@ pub const COPY: Label = label!("Copy the code");
 pub const COPIED: Label = label!("Code copied.");
 pub const COPY_BY_HAND: Label =
     label!("This browser blocks clipboard access. The code is selected: press Ctrl+C, or ⌘C.");
-/// The `title` of the iframe.
+/// The `title` attribute of the iframe in the generated embed code.
 pub const TITLE: Label = label!("Raft cluster simulation");
 
 /// States the length of the embed code, with a warning if it is `long`.

@@ -5,12 +5,12 @@ use crate::Label;
 use raftglass_raft::{Index, ServerId, ServerSet};
 
 pub const JUMP: Label = label!("Go to index");
-/// The placeholder of the field [`JUMP`].
+/// The placeholder of the field that scrolls the logs to an index.
 pub const JUMP_HINT: Label = label!("index");
 pub const ENTRY_HOLDERS: Label = label!("Servers that have it");
-/// Shown for a server that has a different entry at the index.
+/// Shown in a log entry's details for a server that has a different entry at that index.
 pub const HAS_ANOTHER: Label = label!("another entry");
-/// Shown for a server whose log ends before the index.
+/// Shown in a log entry's details for a server whose log ends before that index.
 pub const HAS_NOTHING: Label = label!("nothing there");
 pub const KNOWS_COMMITTED: Label = label!("knows it is committed");
 pub const CONFLICTS: Label = label!(
@@ -28,7 +28,7 @@ pub fn entry_of(server: ServerId) -> String {
     t!("in {server}'s log", server)
 }
 
-/// States on how many disks an entry is, and whether it is committed.
+/// States on how many of `all` servers' disks a log entry is, and whether it is committed.
 pub fn quorum(on_disk: ServerSet, all: usize, majority: usize, committed: bool) -> String {
     let count = on_disk.len();
     match (committed, count >= majority) {
@@ -55,7 +55,7 @@ pub const PROPOSED: Label = label!("Proposed");
 pub const FIRST_COMMITTED: Label = label!("Committed");
 pub const NOT_PROPOSED: Label = label!("before this run began");
 pub const NOT_COMMITTED: Label = label!("not yet");
-/// Shown if the entry is committed, but no running server's commitIndex covers it.
+/// Note for a log entry that is committed, although no running server's commitIndex covers it.
 pub const FORGOTTEN: Label = label!(
     "No running server knows this now, because commitIndex is only in memory. They learn it again when the next leader commits an entry (Figure 2)."
 );
@@ -65,7 +65,7 @@ pub fn at_moment(at: u64) -> String {
     t!("at {time}", time = seconds(at))
 }
 
-/// Formats the time from proposal to commit.
+/// Formats the time from an entry's proposal to its commit, given in microseconds.
 pub fn took(micros: u64) -> String {
     t!("after {time}", time = milliseconds(micros))
 }

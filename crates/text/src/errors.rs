@@ -126,7 +126,7 @@ pub(super) fn replay_error(error: &ReplayError) -> String {
     }
 }
 
-/// Explains why an action was rejected.
+/// Explains why the simulator rejected an action, such as crashing a stopped server.
 pub fn refused(error: &ActionError) -> String {
     match error {
         ActionError::NoSuchServer { server } => t!("There is no {server}.", server),

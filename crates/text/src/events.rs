@@ -51,10 +51,10 @@ pub fn kind(kind: Kind) -> &'static str {
 
 pub const LIST: Label = label!("What happened");
 pub const SEARCH: Label = label!("Search events");
-/// The placeholder of the field [`SEARCH`].
+/// The placeholder of the search field in the event list.
 pub const SEARCH_HINT: Label = label!("Search");
 pub const SERVER: Label = label!("Show only this server");
-/// The filter's option for all servers.
+/// The option of the event filter that shows the events of all servers.
 pub const ALL_SERVERS: Label = label!("All");
 pub const KINDS: Label = label!("Types of events");
 pub const NEWEST_FIRST: Label = label!("Newest first");
@@ -63,17 +63,18 @@ pub const CLEAR: Label = label!("Clear the filter");
 pub const TO_PRESENT: Label = label!("Scroll to the current moment");
 pub const BEGINNING: Label = label!("Start of the run.");
 
-/// States how many categories the filter shows, such as `3/8 types`.
+/// States how many event categories the filter shows, out of all: `3/8 types`.
 pub fn kinds_listed(listed: usize) -> String {
     t!("{listed} types", listed = kinds_in_short(listed))
 }
 
-/// Formats how many categories the filter shows, such as `3/8`.
+/// Formats how many event categories the filter shows, out of all: `3/8`.
 pub fn kinds_in_short(listed: usize) -> String {
     format!("{listed}/{}", Kind::ALL.len())
 }
 
-/// Returns the message for an empty event list, which names the active filter.
+/// Returns the message for an empty event list, which names the active filters: search `words`, `server`, and
+/// the number of categories shown.
 pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
     let mut filters: Vec<String> = Vec::new();
     if !words.is_empty() {
@@ -92,12 +93,12 @@ pub fn nothing(words: &str, server: Option<ServerId>, kinds: usize) -> String {
     }
 }
 
-/// Returns the progress message of a search through the run.
+/// Returns the progress message of a search through the run's events, which has reached number `event`.
 pub fn reading(event: u64) -> String {
     t!("Searching the run, at event {event}…", event = grouped(event))
 }
 
-/// Returns the label of the button that seeks to `at`, in microseconds.
+/// Returns the label of the button that seeks to the virtual time `at`, in microseconds.
 pub fn go_there(at: u64) -> String {
     t!("Go to {time}", time = seconds(at))
 }
@@ -107,10 +108,11 @@ pub const DECISION_BEFORE: Label = label!("Previous decision");
 pub const NEXT_DECISION: Label = label!("Next decision");
 pub const NO_DECISION: Label = label!("No decision yet.");
 pub const COMPARED: Label = label!("Numbers compared");
-/// Marks the comparison that settled the decision.
+/// Marks the comparison of two values that determined a server's decision, in the card that explains it.
 pub const DECIDED: Label = label!("decides");
 
-/// Returns the label for the servers whose decisions [`DECISION_BEFORE`] and [`NEXT_DECISION`] step through.
+/// Returns the label that shows whose decisions the previous and next buttons step through: one server's, or
+/// all if `None`.
 pub fn decisions_of(server: Option<ServerId>) -> String {
     server.map_or_else(|| t!("all servers").to_owned(), |server| t!("{server} only", server))
 }

@@ -27,7 +27,7 @@ pub fn key_of(letter: char) -> String {
     t!("Key to version {letter}", letter)
 }
 
-/// Formats a question's number, with the version's letter so that each page shows it.
+/// Formats a question's number after the letter of the exam's version: `A 3`.
 pub fn number(letter: char, number: usize) -> String {
     format!("{letter}\u{a0}{number}")
 }
@@ -36,7 +36,7 @@ pub fn points(points: u32) -> String {
     if points == 1 { t!("1 point").to_owned() } else { t!("{points} points", points) }
 }
 
-/// Returns the line in which the marker enters the points.
+/// Returns the line of a printed exam in which the grader enters the score, out of `all` points.
 pub fn points_of(all: u32) -> String {
     t!("Points: ____ of {all}", all)
 }
@@ -54,14 +54,14 @@ pub fn seed_of_trace(seed: u64) -> String {
     t!("Seed: {seed}. Whoever knows it can print this key: raftglass exam --trace FILE --seed {seed}.", seed)
 }
 
-/// Describes the line of a trace that a question is about, and its event.
+/// Describes the event of a trace that an exam question is about, with its test and line number.
 pub fn at_line(trace: &Trace, test: &Test, event: &Event) -> String {
     let test = if test.name.is_empty() { String::new() } else { format!("{}. ", test.name) };
     let (description, _) = super::traces::event(trace, event);
     test + &t!("Line {line} of the trace: {happens}.", line = event.line, happens = description)
 }
 
-/// Printed between [`at_line`] and the assumptions.
+/// Introduces the servers' logs in an exam question about a trace.
 pub const JUST_BEFORE: Label = label!("These were your servers' logs just before. Assume from there:");
 
 pub const NO_MOMENT: Label = label!(
@@ -81,11 +81,11 @@ pub fn not_together(option: &str, other: &str) -> String {
 pub const NO_TRACE: Label = label!("--trace needs a file name, such as /tmp/trace.");
 
 pub const NO_FILE: Label = label!("-o needs a file name, such as exam.html.");
-/// Error for a build without a source of random numbers.
+/// Error for `raftglass exam` without `--seed`, if no random numbers are available.
 pub const NO_SEED: Label =
     label!("No random seed is available. Specify one: raftglass exam --seed 48392017465512.");
 
-/// Returns the message that the exam and its answer key were written.
+/// Returns the message that the exam was written to the file `sheet`, and its answer key to the file `key`.
 pub fn written(sheet: &str, key: &str) -> String {
     t!("{sheet}: the exam to print. {key}: the key, which has the seed.", sheet, key)
 }
@@ -111,7 +111,8 @@ pub fn newer_seed(seed: u64) -> String {
     t!("Seed {seed} is from a newer version of Raftglass.", seed)
 }
 
-/// Returns the error for an invalid question filter.
+/// Returns the error for an invalid selection of practice questions: an unknown kind, or a seed from a newer
+/// version.
 pub fn unwanted(error: &FilterError) -> String {
     match error {
         FilterError::NoKind(word) => no_kind(word),

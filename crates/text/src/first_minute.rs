@@ -3,31 +3,32 @@
 use super::{Label, server_list};
 use raftglass_raft::{ServerId, ServerSet, Term};
 
-/// A step of the introduction, with the servers involved in this run.
+/// A step of the introduction for first-time visitors, with the servers involved in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Moment {
     /// No server has been a candidate yet.
     NoLeader,
-    /// A server's election timer has expired, and its vote requests are in flight.
+    /// This server's election timer has expired, and its vote requests for this term are in flight.
     Election(ServerId, Term),
-    /// A candidate has the votes of a majority.
+    /// This server has won the election with the votes of these servers.
     Leader(ServerId, ServerSet),
-    /// All followers have had contact with this leader, so it can accept a command.
+    /// All followers have had contact with this leader, so it can accept the introduction's command,
+    /// `set x 5`.
     Ready(ServerId),
-    /// This leader's AppendEntries with the command are in flight.
+    /// This leader's AppendEntries with the client's command are in flight.
     Copies(ServerId),
     /// This leader has committed the command, which these servers have on disk. The leader crashes next.
     Committed(ServerId, ServerSet),
-    /// This leader has crashed.
+    /// This leader has crashed, and no new one is elected yet.
     Crashed(ServerId),
-    /// This server is the new leader and has the command.
+    /// This server is the new leader, and its log still has the committed command.
     Kept(ServerId),
 }
 
 impl Moment {
     pub const STEPS: usize = 7;
 
-    /// Returns the step number, starting at 1.
+    /// Returns the number of this step of the first-visit introduction, from 1 to 7.
     pub fn step(self) -> usize {
         match self {
             Moment::NoLeader => 1,
@@ -40,7 +41,7 @@ impl Moment {
         }
     }
 
-    /// Returns the narration for this step.
+    /// Returns the narration for this step of the first-visit introduction.
     pub fn says(self) -> String {
         match self {
             Moment::NoLeader => t!(
@@ -83,7 +84,7 @@ impl Moment {
         }
     }
 
-    /// Returns the label of the button that advances to the next step.
+    /// Returns the label of the button that advances the first-visit introduction to its next step.
     pub fn next(self) -> Label {
         match self {
             Moment::Ready(_) => super::palette::SEND_A_COMMAND,
@@ -93,7 +94,8 @@ impl Moment {
     }
 }
 
-/// Returns the status of the client in the picture.
+/// Returns the status of the client's command in the first-visit introduction: not sent yet, sent to a
+/// server, or stored.
 pub fn client(sent_to: Option<ServerId>, answered: bool) -> String {
     match sent_to {
         None => t!("not sent yet").to_string(),
@@ -111,7 +113,7 @@ pub const PITCH: Label =
 pub const INTRODUCTION: Label = label!("Introduction");
 pub const NEXT: Label = label!("Next");
 pub const BACK: Label = label!("Back");
-/// An answer to the question “Is x=5 lost?”, like [`NOT_LOST`].
+/// The answer “Yes” to the introduction's question whether a committed command is lost in a crash.
 pub const LOST: Label = label!("Yes");
 pub const NOT_LOST: Label = label!("No");
 pub const RIGHT: Label = label!("You are right.");

@@ -1,7 +1,7 @@
 //! The inspector: labels and values of the selected server or message.
 
-use super::commands::command;
 use super::disk_errors::corruption;
+use super::entry_commands::command;
 use super::messages::message_kind;
 use super::servers::{FOLLOWER, entry_id};
 use super::sim_events::stored;
@@ -17,17 +17,17 @@ pub const CLOSE: Label = label!("Close");
 pub const DISMISS: Label = label!("Dismiss");
 pub const MEMORY: Label = label!("Memory");
 pub const DISK: Label = label!("Disk");
-/// Placeholder in the column “Disk” for state that is only in memory.
+/// Placeholder in the column “Disk” of a server's state table, for a variable that is only in memory.
 pub const NOT_STORED: Label = label!("—");
 pub const LAST_ENTRY: Label = label!("last entry");
 pub const WRITES: Label = label!("Writes in progress");
-/// Heading of the messages that wait for a disk write.
+/// Heading of a server's outgoing messages that wait for a disk write.
 pub const WAITING: Label = label!("Waiting for the disk");
 pub const FOLLOWERS: Label = label!("Followers, as this leader sees them");
 pub const KEY_VALUES: Label = label!("Key-value state");
 pub const TIMER: Label = label!("Timer");
 
-/// Label of the button that reveals the other actions on a server.
+/// Label of the button that reveals the less common actions on a server.
 pub const MORE: Label = label!("More");
 pub const DISK_FAULTS: Label = label!("Disk faults");
 pub const RUNS_OUT_IN: Label = label!("Timer runs out in");
@@ -54,12 +54,12 @@ pub fn last_entry(entry: EntryId) -> String {
     if entry.index == Index::ZERO { t!("no entries").to_string() } else { entry_id(entry) }
 }
 
-/// Describes a disk write in progress and its remaining time.
+/// Describes a disk write in progress, by its term, vote and last index, and its remaining time.
 pub fn write_under_way(name: &DurableId, left: Micros) -> String {
     t!("{stored}: done in {left}", stored = stored(name), left = milliseconds(left.0))
 }
 
-/// Describes a message that waits for a disk write.
+/// Describes an outgoing message that waits for a disk write, by its kind and recipient.
 pub fn waiting_message(message: &Message) -> String {
     t!("{message} to {to}", message = message_kind(message), to = message.to)
 }
@@ -92,7 +92,7 @@ pub fn timer(timer: Timer, left: Micros, whole: Micros, why: TimerReason) -> Str
     )
 }
 
-/// Returns the label of a follower's replication mode.
+/// Returns the label for how a leader replicates to a follower: probing or pipelining.
 pub fn replication(replication: Replication) -> &'static str {
     match replication {
         Replication::Probe { awaiting_reply: false } => t!("probing"),
@@ -147,7 +147,7 @@ pub fn on_the_way(messages: usize, entries: usize) -> String {
     }
 }
 
-/// Formats the time since a leader's last contact with a follower.
+/// Formats the time since a leader's last contact with a follower, or “not recently” for `None`.
 pub fn time_since_heard(since: Option<Micros>) -> String {
     since.map_or_else(|| t!("not recently").to_string(), |since| milliseconds(since.0))
 }
@@ -269,7 +269,7 @@ pub fn journey(flight: &InFlight, now: Micros) -> String {
     }
 }
 
-/// Describes the status of a client's read.
+/// Describes the status of a client's read: waiting for the leader's confirmation, answered, or lost.
 pub fn read_so_far(read: &ClientRead) -> String {
     let ClientRead { key, at, result, .. } = read;
     match result {

@@ -9,7 +9,7 @@ use raftglass_lab::{
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 
-/// Describes a test's failure or warning.
+/// Describes why one of the lab's tests failed or gave a warning.
 pub fn failure(failure: &Failure) -> String {
     match failure {
         Failure::NoLeader => t!("no connected server became leader within 5 seconds").to_owned(),
@@ -211,25 +211,25 @@ fn shorten(text: &str) -> String {
     truncated(text, 40)
 }
 
-/// Error for `lab` without a program.
+/// Error for `raftglass lab` without a program to test.
 pub const NO_PROGRAM: Label = label!(
     "No program given. Put it after --, for example: raftglass lab -- python3 my_raft.py. For a template, run raftglass lab --new \
      python."
 );
-/// Error for `lab --new` without a supported language.
+/// Error for `raftglass lab --new` without a supported programming language.
 pub const NO_LANGUAGE: Label =
     label!("--new needs a language: raftglass lab --new python, or --new javascript.");
 pub const NO_PROCESSES: Label = label!(
     "The npm package cannot start your servers. Use a release binary, or run cargo install --path . in a clone of Raftglass."
 );
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
-/// Note for a failed run whose trace has no error.
+/// Note for a failed lab test whose messages all follow Figure 2.
 pub const NOTHING_WRONG: Label = label!(
     "no message breaks Figure 2 in this run: check the timers, and which entries are applied and when"
 );
 pub const PRINTED: Label = label!("last lines of standard error:");
 
-/// Returns the error for an unknown test or part.
+/// Returns the error for an argument of `raftglass lab` that names neither a test nor a group of tests.
 pub fn no_test(word: &str) -> String {
     t!(
         "Unknown test or part “{word}”. raftglass lab --list lists the tests; the parts are elections, agreement and persistence.",
@@ -260,7 +260,7 @@ pub fn left_out(tests: usize) -> String {
     t!("{tests} tests with restarts were skipped, because the program has no disk", tests)
 }
 
-/// Formats the number of runs of a test that passed them all.
+/// Formats the number of runs of a lab test that passed in all of them: `100 runs`.
 pub fn runs(runs: u64) -> String {
     t!("{runs} runs", runs)
 }
@@ -294,22 +294,23 @@ pub fn questions_about(trace: &str) -> String {
     t!("questions about this run: raftglass exam --trace {trace}", trace)
 }
 
-/// Returns the line with the command that reproduces a run.
+/// Returns the line with the shell command that reproduces a failed lab test.
 pub fn repeat(command: &str) -> String {
     t!("to reproduce: {command}", command)
 }
 
-/// Returns the line that shows the event on which a program failed.
+/// Returns the report line that shows the input `line` on which the program under test failed, and its
+/// virtual `time`.
 pub fn given(time: &str, line: &str) -> String {
     t!("input at {time}: {line}", time, line)
 }
 
-/// Returns the line that shows a program's answer to that event.
+/// Returns the report line that shows the output `line` with which the program under test failed.
 pub fn answer(line: &str) -> String {
     t!("answer: {line}", line)
 }
 
-/// Returns a test's description, or an empty string for an unknown name.
+/// Returns the one-line description of the lab test with this name, or an empty string for an unknown name.
 pub fn about(test: &str) -> &'static str {
     match test {
         "InitialElection" => t!("a leader is elected and remains leader"),
@@ -337,22 +338,24 @@ pub fn about(test: &str) -> &'static str {
     }
 }
 
-/// Returns the error for a program that cannot be started.
+/// Returns the error for a program under test that cannot be started. `why` is the operating system's
+/// message.
 pub fn not_started(why: &str) -> String {
     t!("cannot start the program: {why}", why)
 }
 
-/// Formats the progress of a Maelstrom run.
+/// Formats the progress of a test with the Maelstrom protocol, in seconds.
 pub fn seconds_of(done: u64, all: u64) -> String {
     t!("{done} of {all} seconds", done, all)
 }
 
-/// Returns the success message of a Maelstrom run.
+/// Returns the success message of a test with the Maelstrom protocol, in which `commands` commands were
+/// answered.
 pub fn answered(commands: usize) -> String {
     t!("{commands} commands were answered, and the history is linearizable", commands)
 }
 
-/// Explains why a Maelstrom run failed, or returns `None` if it passed.
+/// Explains why a test with the Maelstrom protocol failed, or returns `None` if it passed.
 pub fn node_run(outcome: &maelstrom::Outcome) -> Option<String> {
     let nodes = |failure: &NodeFailure| match failure {
         NodeFailure::NotThere(node) => t!("{node} did not answer init within 15 seconds", node = name(*node)),
@@ -374,7 +377,8 @@ pub fn node_run(outcome: &maelstrom::Outcome) -> Option<String> {
     why.or_else(|| no_progress.map(str::to_owned))
 }
 
-/// Formats the last ten answered commands on the key that is not linearizable.
+/// Formats the last ten answered commands on the key whose history is not linearizable, one per line. Empty
+/// if there is no such key.
 pub fn evidence(outcome: &maelstrom::Outcome) -> Vec<String> {
     const MAX_LINES: usize = 10;
     let Some(evidence) = &outcome.evidence else { return Vec::new() };

@@ -14,7 +14,7 @@ pub struct Label {
 }
 
 impl Label {
-    /// Called by `label!`. A missing translation is a compile error.
+    /// Creates a label from its English text; called by `label!`. A missing translation is a compile error.
     pub(super) const fn new(english: &'static str) -> Label {
         Label { english, index: catalogue::index_of(english) }
     }
@@ -45,7 +45,7 @@ impl fmt::Display for Label {
     }
 }
 
-/// Creates a [`Label`]; see the [crate documentation](crate).
+/// Creates a translatable [`Label`] from an English string literal. A missing translation is a compile error.
 macro_rules! label {
     ($english:literal) => {{
         // A `const` item forces evaluation at compile time.
@@ -54,7 +54,8 @@ macro_rules! label {
     }};
 }
 
-/// Formats a sentence in the current language; see the [crate documentation](crate).
+/// Translates an English sentence into the current language and fills in its `{name}` placeholders, like
+/// `format!`.
 macro_rules! t {
     ($english:literal) => {{
         static SENTENCE: $crate::Label = label!($english);

@@ -42,8 +42,8 @@ macro_rules! languages {
                 }
             }
 
-            /// Returns the catalogue for [`set_language`], or `None` for English. The page loads catalogues
-            /// lazily.
+            /// Returns the table of translations for [`set_language`], or `None` for English. The page loads
+            /// these tables lazily.
             pub fn catalogue(self) -> Option<Catalogue> {
                 match self {
                     Language::English => None,
@@ -56,8 +56,8 @@ macro_rules! languages {
 translations!(languages);
 
 impl Language {
-    /// Returns the language of a BCP 47 tag by its primary subtag: `zh-CN` is Chinese, and `en-GB` is
-    /// English.
+    /// Returns the language of a BCP 47 tag by its primary subtag (`zh-CN` is Chinese), or `None` if it is
+    /// not supported.
     pub fn of_tag(tag: &str) -> Option<Language> {
         let first = tag.split('-').next()?.to_ascii_lowercase();
         Language::ALL.into_iter().find(|language| language.tag().split('-').next() == Some(&*first))
@@ -69,7 +69,8 @@ thread_local! {
     static CURRENT: Cell<Option<Catalogue>> = const { Cell::new(None) };
 }
 
-/// Sets the current thread's language to that of `catalogue`; `None` selects English.
+/// Sets the current thread's language to that of `catalogue`, a table of translations. `None` selects
+/// English.
 pub fn set_language(catalogue: Option<Catalogue>) {
     CURRENT.set(catalogue);
 }
@@ -79,7 +80,7 @@ pub fn language() -> Language {
     CURRENT.get().map_or(Language::English, Catalogue::language)
 }
 
-/// Returns the translation at an index of the current catalogue, or `None` in English.
+/// Returns the translation of sentence number `index` in the current language, or `None` in English.
 pub(super) fn translated(index: u16) -> Option<&'static str> {
     CURRENT.get()?.sentence(index)
 }

@@ -4,14 +4,15 @@ pub use super::wrong_answers::why_wrong;
 use super::{Label, Language};
 use raftglass_practice::Kind;
 
-/// A part of the course, in the order of the paper. The first three match the parts of the MIT 6.5840 lab.
+/// A chapter of the lessons and challenges, in the order of the paper. The first three match the parts of the
+/// MIT 6.5840 lab.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
     Elections,
     Log,
     Persistence,
     Clients,
-    /// The most common bugs in implementations.
+    /// The chapter on the most common bugs in Raft implementations.
     Mistakes,
 }
 
@@ -28,7 +29,7 @@ impl Part {
         }
     }
 
-    /// Returns the matching part of the MIT 6.5840 lab, such as `3A`.
+    /// Returns the matching part of the MIT 6.5840 lab, such as `3A`, or `None` if there is none.
     pub fn lab(self) -> Option<&'static str> {
         match self {
             Part::Elections => Some("3A"),
@@ -281,7 +282,7 @@ impl Lesson {
         localized_path(FOLDER, self.name)
     }
 
-    /// Returns the following lesson in `LESSONS`.
+    /// Returns the following lesson in `LESSONS`, or `None` after the last one.
     pub fn next(&self) -> Option<&'static Lesson> {
         let index = LESSONS.iter().position(|lesson| lesson == self)?;
         LESSONS.get(index + 1)
@@ -313,17 +314,18 @@ pub fn packed(path: &str) -> String {
     }
 }
 
-/// Returns whether a script's path has the form that [`packed`] returns.
+/// Returns whether a path is that of a lesson's or challenge's script in a SCORM package, such as
+/// `lessons/figure-8.txt`.
 pub fn is_packed(path: &str) -> bool {
     path.ends_with(SCORM_EXTENSION) && (name_at(path).is_some() || super::challenges::name_at(path).is_some())
 }
 
-/// Returns the path of a lesson's English script.
+/// Returns the path of a lesson's English script: `lessons/NAME.raft`.
 pub fn address_of(name: &str) -> String {
     format!("{FOLDER}{name}{EXTENSION}")
 }
 
-/// Returns the lesson name in a script's path; the inverse of [`address_of`].
+/// Returns the `NAME` in a script path `lessons/NAME.raft`, or `None` for any other path.
 pub fn name_at(path: &str) -> Option<&str> {
     name_in(FOLDER, path)
 }
@@ -346,7 +348,7 @@ pub const BACK: Label = super::first_minute::BACK;
 pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
 pub const RETURN: Label = label!("Return to this step");
 pub const LEAVE: Label = label!("Leave");
-/// Shown after a lesson's last step.
+/// Message after a lesson's last step, which invites the learner to experiment.
 pub const END: Label =
     label!("All servers are running again, with the usual timers. You can change anything.");
 pub const ALL_LESSONS: Label = label!("All lessons");
@@ -382,7 +384,7 @@ pub fn done_of(done: usize, all: usize) -> String {
     t!("{done} of {all} done", done, all)
 }
 
-/// Repeats the learner's answer while the run plays on to the correct one.
+/// Repeats the learner's answer to a lesson's question, while the run plays on to reveal the correct one.
 pub fn guessed(answer: &str) -> String {
     t!("Your answer: {answer}", answer)
 }

@@ -1,29 +1,30 @@
 //! Every text that a user reads, in English and in each translation (i18n).
 //!
-//! No other crate makes or contains sentences: a decision, an error or a state is
-//! data until it comes here.
+//! No other crate contains text for users: decisions, errors and states remain data until this crate formats
+//! them.
 //!
 //! This crate must never change a run or decide a verdict: it only turns data into sentences. It is not public API: new
 //! items may change in any release. Released paths remain in `raftglass::text`.
 //!
-//! # A new sentence
+//! # Adding a sentence
 //!
-//! The English is written where the sentence is made, and is its key in the catalogue of every other language:
+//! The English text is written in the code, and is its key in the catalogue (table of translations) of every
+//! other language:
 //!
-//! * `pub const CLUSTER: Label = label!("Cluster");` for what never varies;
-//! * `t!("{server} stops", server)` for what does: a `String`. The names after the sentence are those in its braces, in
-//!   the order in which they first stand there; a value is a name that is in scope, or `name = expression`. Nothing but
-//!   `{name}` stands in braces: numbers are formatted before.
-//! * `t!("nobody")`, without names, is a `&'static str`.
+//! * `pub const CLUSTER: Label = label!("Cluster");` for a constant text;
+//! * `t!("{server} stops", server)` for a text with values, which is a `String`. The arguments name the
+//!   placeholders in order of first appearance. Each is a variable in scope, or `name = expression`.
+//!   Placeholders take no format specifiers, so format numbers first.
+//! * `t!("nobody")`, without arguments, is a `&'static str`.
 //!
 //! The translations are gettext PO files, such as `locales/zh-Hans.po`: `msgid "{server} stops"`, `msgstr "{server} 停止"`.
 //! A translation may put the placeholders in any order. The build fails if a sentence is missing, empty, fuzzy or
 //! translated twice, has other placeholders, or equals the English without the comment `# Same as English.` A test checks
 //! that no translation is unused, and that every sentence goes through these macros.
 //!
-//! Whole sentences translate, pieces do not: `if one { t!("1 line") } else { t!("{count} lines", count) }`.
+//! Translate whole sentences, not fragments: `if one { t!("1 line") } else { t!("{count} lines", count) }`.
 //!
-//! # Which language
+//! # Selecting the language
 //!
 //! [`set_language`] selects the current language. [`Label`]s are translated when they are read, and sentences
 //! when they are formatted. A sentence's index in the catalogue is computed at compile time, so a translation
@@ -44,37 +45,36 @@ mod label;
 pub mod actions;
 pub mod announcements;
 mod answer_explanations;
-mod assumptions;
 mod catalogue;
 pub mod challenges;
 pub mod cli;
 pub mod clients;
 mod command_status;
-mod commands;
-pub mod debugging;
+pub mod debug_dialog;
 mod decisions;
 pub mod diagram;
 mod disk_errors;
 pub mod embedding;
 mod entries;
+mod entry_commands;
 mod errors;
 pub mod events;
-mod exam_helpers;
+mod exam_assumptions;
+mod exam_formatting;
+pub mod exam_solver;
 pub mod exams;
 pub mod faq;
 pub mod first_minute;
-pub mod hints;
-#[cfg(all(feature = "yew", target_arch = "wasm32"))]
-mod html;
+pub mod html_escaping;
 mod inspector;
 pub mod lab;
 mod language;
 mod legend;
 pub mod lessons;
 mod log_comparisons;
-pub mod markup;
 mod messages;
 mod misconceptions;
+pub mod navigation_labels;
 mod network;
 mod notices;
 mod option_feedback;
@@ -87,7 +87,7 @@ mod placeholders;
 #[cfg(test)]
 mod po;
 pub mod practice;
-pub mod practising;
+pub mod practice_ui;
 pub mod rules;
 pub mod safety;
 pub mod scripts;
@@ -95,18 +95,19 @@ mod servers;
 mod share;
 mod shortcuts;
 mod sim_events;
-pub mod solving;
-pub mod study;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod timeline;
 pub mod traces;
 mod units;
+pub mod user_study_quiz;
 mod violations;
 mod votes;
 mod why_card;
 pub mod write_raft;
 mod wrong_answers;
+#[cfg(all(feature = "yew", target_arch = "wasm32"))]
+mod yew_conversions;
 
 macro_rules! catalogues {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
@@ -129,10 +130,10 @@ crate::translations!(catalogues);
 
 pub use catalogue::Catalogue;
 pub use command_status::{CommandState, no_command, no_leader, not_taken, request};
-pub use commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
 pub use decisions::{Sentence, decision};
 pub use disk_errors::corruption;
 pub use entries::*;
+pub use entry_commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
 pub use errors::refused;
 pub use inspector::*;
 pub use label::Label;
@@ -154,6 +155,11 @@ pub use why_card::*;
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    announcements as spoken, display_width as letters, faq as questions, hints as finding,
+    announcements as spoken, display_width as letters, faq as questions, navigation_labels as finding,
     safety as promises, set_language as speak,
+};
+#[doc(hidden)]
+pub use self::{
+    debug_dialog as debugging, exam_solver as solving, html_escaping as markup, practice_ui as practising,
+    user_study_quiz as study,
 };

@@ -1,6 +1,6 @@
 //! Explanations that compare two logs: for votes, appended entries and impossible logs.
 
-use super::exam_helpers::terms;
+use super::exam_formatting::terms;
 use super::votes::vote;
 use raftglass_practice::{Flaw, ServerInScene};
 use raftglass_raft::{Entry, EntryId, Index, Term};
@@ -10,7 +10,7 @@ pub(super) fn explain_vote(voter: &ServerInScene, candidate: &ServerInScene) -> 
     vote((voter.id, voter.last()), (candidate.id, candidate.last()))
 }
 
-/// Explains why a log is impossible.
+/// Explains why Raft cannot produce `log`, given as the terms of its entries, in an exam question.
 pub(super) fn explain_flaw(log: &[Term], flaw: &Flaw) -> String {
     let term = |index: Index| log.get(index.previous().0 as usize).copied().unwrap_or_default();
     match flaw {
@@ -62,7 +62,7 @@ fn without_breaks(log: &[Term]) -> String {
     terms(log).replace(' ', "\u{a0}")
 }
 
-/// Formats a log with a dash at each index that has no entry.
+/// Formats a log as the terms of its entries, with a dash for term 0, which stands for a missing entry.
 pub(super) fn log_with_gaps(log: &[Term]) -> String {
     let sign = |term: &Term| if *term == Term(0) { "–".to_owned() } else { term.to_string() };
     log.iter().map(sign).collect::<Vec<_>>().join(" ")

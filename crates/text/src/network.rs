@@ -7,7 +7,7 @@ use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::chaos::Dose;
 use raftglass_sim::{Micros, Span};
 
-/// The label and tooltip of each setting.
+/// The label and tooltip of each network, timer and disk setting, such as latency.
 pub mod knobs {
     use crate::Label;
 
@@ -41,7 +41,7 @@ pub mod knobs {
 
 pub const HINT_NOTHING_ARRIVES: Label = label!("No leader is possible: every message is lost.");
 
-/// Returns the warning that collecting votes can take longer than the longest election timeout.
+/// Returns the warning that collecting votes can take `duration`, more than the longest election `timeout`.
 pub fn hint_no_election(duration: Micros, timeout: Micros) -> String {
     t!(
         "No election can succeed: collecting votes takes up to {takes}, but a candidate starts over after \
@@ -51,7 +51,7 @@ pub fn hint_no_election(duration: Micros, timeout: Micros) -> String {
     )
 }
 
-/// Returns the warning that collecting votes can take longer than the shortest election timeout.
+/// Returns the warning that collecting votes can take `duration`, more than the shortest election `timeout`.
 pub fn hint_elections_repeat(duration: Micros, timeout: Micros) -> String {
     t!(
         "Some elections may fail: collecting votes takes up to {takes}, but a candidate may start over \
@@ -61,7 +61,7 @@ pub fn hint_elections_repeat(duration: Micros, timeout: Micros) -> String {
     )
 }
 
-/// Returns the warning that heartbeats can be further apart than the longest election timeout.
+/// Returns the warning that heartbeats can be `duration` apart, more than the longest election `timeout`.
 pub fn hint_no_leader_lasts(duration: Micros, timeout: Micros) -> String {
     t!(
         "No leader can last: heartbeats arrive up to {takes} apart, but every follower starts an election \
@@ -71,7 +71,7 @@ pub fn hint_no_leader_lasts(duration: Micros, timeout: Micros) -> String {
     )
 }
 
-/// Returns the warning that heartbeats can be further apart than the shortest election timeout.
+/// Returns the warning that heartbeats can be `duration` apart, more than the shortest election `timeout`.
 pub fn hint_leaders_deposed(duration: Micros, timeout: Micros) -> String {
     t!(
         "A healthy leader may be replaced: heartbeats arrive up to {takes} apart, but a follower may start \
@@ -81,7 +81,8 @@ pub fn hint_leaders_deposed(duration: Micros, timeout: Micros) -> String {
     )
 }
 
-/// Returns the warning that the range of election timeouts is too narrow to avoid split votes.
+/// Returns the warning that the `range` of election timeouts is too narrow to avoid split votes, since a vote
+/// request takes up to `request`.
 pub fn hint_votes_split(range: Micros, request: Micros) -> String {
     t!(
         "Votes will be split: election timeouts differ by at most {range}, but a candidate's request takes \
@@ -91,7 +92,8 @@ pub fn hint_votes_split(range: Micros, request: Micros) -> String {
     )
 }
 
-/// Returns the warning that lost heartbeats will cause an election about once per `every`.
+/// Returns the warning that, at the loss rate `loss`, a follower misses `in_a_row` heartbeats and starts an
+/// election about once per `every`.
 pub fn hint_heartbeats_lost(loss: &str, in_a_row: u32, every: Micros) -> String {
     let missed = if in_a_row == 1 {
         t!("a heartbeat").to_string()
@@ -112,7 +114,8 @@ fn approximate_duration(length: Micros) -> String {
     if tenths < 10 { format!("{} ms", (length.0 / 10_000).max(1) * 10) } else { format!("{} s", tenths / 10) }
 }
 
-/// Returns the note that the timing settings allow a stable leader.
+/// Returns the note that the timing settings allow a stable leader, given the longest heartbeat gap, the
+/// longest time to collect votes, and the shortest election timeout.
 pub fn settings_are_good(heartbeats: Micros, votes: Micros, timeout: Micros) -> String {
     t!(
         "A leader can last with these settings: heartbeats arrive at most {heartbeats} apart, collecting \
@@ -132,7 +135,8 @@ pub fn groups_in_short(groups: impl Iterator<Item = ServerSet>) -> String {
     groups.map(named).collect::<Vec<_>>().join(" | ")
 }
 
-/// Describes a partition for screen readers.
+/// Describes a network partition for screen readers: its groups of servers, followed by the sentence
+/// `explained`.
 pub fn parted(groups: impl Iterator<Item = ServerSet>, explained: &str) -> String {
     t!("The network is partitioned: {groups}. {explained}", groups = groups_in_short(groups), explained)
 }
@@ -166,7 +170,7 @@ pub fn groups_explained(groups: &[ServerSet], members: ServerSet) -> String {
     }
 }
 
-/// Returns the letter of the partition group at `index`, starting with `A`.
+/// Returns the letter of the network partition's group at `index`, starting with `A`.
 pub fn group_letter(index: usize) -> &'static str {
     ["A", "B", "C", "D", "E", "F", "G", "H", "I"].get(index).copied().unwrap_or("…")
 }
@@ -178,7 +182,7 @@ pub fn way(from: ServerId, to: ServerId) -> String {
     format!("{from} → {to}")
 }
 
-/// Describes a slowed direction of a link. The other states are `WHOLE`, `CUT` and `CUT_OFF`.
+/// Describes one direction of a network link that is slowed by an extra delay from `min` to `max`.
 pub fn slow_direction(Span { min, max }: Span) -> String {
     t!("slow, {min} to {max} ms longer", min = thousandths(min.0), max = thousandths(max.0))
 }
@@ -201,7 +205,7 @@ pub fn link_name(one: ServerId, other: ServerId, directions: &str) -> String {
     t!("{link}. {ways}", link = link_title(one, other), ways = directions)
 }
 
-/// Labels of the buttons for a link.
+/// Labels of the buttons that cut, heal or slow a network link.
 pub mod ways {
     use crate::Label;
 
@@ -248,7 +252,7 @@ pub const HEAL_EVERYTHING: Label = label!("Heal everything");
 pub const HEAL_EVERYTHING_ABOUT: Label =
     label!("Restore all links, servers and disks, and release held messages. Settings stay as they are.");
 
-/// Returns the name of a chaos level.
+/// Returns the name of a level of random fault injection (chaos), or “off” for `None`.
 pub fn dose(dose: Option<Dose>) -> &'static str {
     match dose {
         None => t!("off"),
@@ -258,7 +262,7 @@ pub fn dose(dose: Option<Dose>) -> &'static str {
     }
 }
 
-/// Describes the faults of a chaos level.
+/// Describes the faults that a level of random fault injection (chaos) causes. `None` is off.
 pub fn chaos_level_faults(dose: Option<Dose>) -> &'static str {
     match dose {
         None => t!("No random faults."),
@@ -270,7 +274,7 @@ pub fn chaos_level_faults(dose: Option<Dose>) -> &'static str {
     }
 }
 
-/// Returns the accessible name of a setting's field.
+/// Returns the accessible name of a setting's input field: `Latency in ms`.
 pub fn knob_field(name: Label, unit: &str) -> String {
     t!("{name} in {unit}", name, unit)
 }
@@ -279,7 +283,8 @@ pub fn not_a_number(typed: &str, unit: &str) -> String {
     t!("“{typed}” is not a number in {unit}. The setting has not changed.", typed, unit)
 }
 
-/// Returns the error for a number whose separator could be a thousands separator or a decimal point.
+/// Returns the error for a `typed` number whose separator is ambiguous. `thousands` and `decimal` are its two
+/// readings.
 pub fn two_numbers(typed: &str, thousands: &str, decimal: &str) -> String {
     t!(
         "“{typed}” could mean {thousands} or {decimal}: type one of these. The setting has not changed.",
@@ -300,12 +305,12 @@ pub fn out_of_range(typed: &str, min: &str, max: &str) -> String {
 
 // The cluster view.
 
-/// Label of the button that starts drawing a partition line.
+/// Label of the button that lets the user partition the network by drawing a line between servers.
 pub const PARTITION: Label = label!("Partition");
 pub const PARTITION_ABOUT: Label = label!(
     "Draw a line between servers, or drag a server into another group. Hold Shift to draw a line at any \
      time"
 );
 pub const DRAW: Label = label!("Draw a line");
-/// The rest of the sentence that begins with [`DRAW`].
+/// The end of the instruction for partitioning the network, which begins with “Draw a line”.
 pub const DRAW_NOW: Label = label!("between servers, or drag a server into another group.");

@@ -24,17 +24,18 @@ pub fn bad_parameter(name: &str, value: &str, expected: &str) -> String {
     t!("{name}={value} in the URL was ignored: {fits}.", name, value, fits = expected)
 }
 
-/// Returns the equivalent of [`bad_parameter`] for a call from a host page.
+/// Returns the error for an invalid value in a call from the page that embeds this one. `expected` describes
+/// the valid values.
 pub fn bad_value(name: &str, value: &str, expected: &str) -> String {
     t!("{name}={value} was ignored: {fits}.", name, value, fits = expected)
 }
 
-/// Returns the notice for a URL parameter that is ignored because `with` overrides it.
+/// Returns the notice that the URL parameter `name` is ignored, because the parameter `with` overrides it.
 pub fn beside_parameter(name: &str, with: &str) -> String {
     t!("“{name}” in the URL was ignored, because “{with}” already sets it.", name, with)
 }
 
-/// Returns the notice for a `persist` parameter without the required `id`.
+/// Returns the notice for a URL parameter `persist` without the parameter `id` that it requires.
 pub fn needs_id(persist: &str) -> String {
     t!("The run is not saved: persist={persist} in the URL also needs an id=….", persist)
 }
@@ -49,10 +50,10 @@ pub fn fits_seed(max: u64) -> String {
     t!("a seed is a whole number from 0 to {max}", max)
 }
 
-/// The valid values of the URL parameters `script` and `script-url`.
+/// Description of the valid values of the URL parameters `script` and `script-url`.
 pub const FITS_SCRIPT: Label = label!("it must be a script, or the URL of a script");
 
-/// Describes the valid values of the URL parameter `at`.
+/// Describes the valid values of the URL parameter `at`, the virtual time at which a run opens.
 pub fn fits_at(max: Micros) -> String {
     t!(
         "a time is in milliseconds from 0 to {max}, such as 1500 or 1500.25, or “end” for the end of a \
@@ -61,7 +62,7 @@ pub fn fits_at(max: Micros) -> String {
     )
 }
 
-/// Describes the valid values of the URL parameter `hide`.
+/// Describes the valid values of the URL parameter `hide`, given the `known` parts of the page.
 pub fn fits_hide(known: &[&str]) -> String {
     t!(
         "it must be a comma-separated list of parts of the page: {known}",
@@ -69,19 +70,19 @@ pub fn fits_hide(known: &[&str]) -> String {
     )
 }
 
-/// The valid values of the URL parameter `persist`.
+/// Description of the valid values of the URL parameter `persist`.
 pub const FITS_PERSIST: Label = label!("it must be none, session or named");
 
-/// The valid values of the URL parameter `id`.
+/// Description of the valid values of the URL parameter `id`.
 pub const FITS_ID: Label = label!("a name has 1 to 40 characters: a–z, 0–9 and -");
 
-/// The valid values of the URL parameter `speed`.
+/// Description of the valid values of the URL parameter `speed`.
 pub const FITS_SPEED: Label = label!("a speed is a number from 0.001 to 10, or a fraction such as 1/50");
 
-/// The valid values of the URL parameters `paused` and `embed`.
+/// Description of the valid values of the URL parameters `paused` and `embed`.
 pub const FITS_SWITCH: Label = label!("it must be 1, 0 or empty");
 
-/// The valid values of the URL parameter `lang`.
+/// Description of the valid values of the URL parameter `lang`.
 pub const FITS_LANGUAGE: Label = label!("a language is a tag like en or zh");
 
 pub const LANGUAGE_NOT_FETCHED: Label =
@@ -100,12 +101,13 @@ pub fn fits_panels(known: &[&str]) -> String {
 
 pub const OPENING: Label = label!("Replaying the run…");
 
-/// Notice shown after a page reload.
+/// Notice after a page reload that all running servers have restarted from their saved disks.
 pub const RESUMED: Label = label!(
     "Welcome back. All running servers restarted from their disks, as saved in this browser. They lost their memory, including commitIndex, and have to learn again what is committed."
 );
 
-/// Returns the notice for a resumed run whose disks were changed in the browser's storage.
+/// Returns the notice for a resumed run whose disks were edited in the browser's storage. `cells` has the
+/// server and storage key of each change.
 pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
     let named: Vec<String> = cells.iter().take(4).map(|(server, cell)| format!("{server}/{cell}")).collect();
     let more = if cells.len() > named.len() { t!(" and more") } else { "" };
@@ -174,7 +176,7 @@ pub const RELOAD: Label = label!("Reload");
 pub const TRY_AGAIN: Label = label!("Try again");
 pub const OPEN_DISKS: Label = label!("Start from its disks");
 
-/// Explains why a saved run cannot be read.
+/// Explains why a run that is saved in the browser cannot be read.
 pub fn unreadable(why: &Unreadable) -> String {
     match why {
         Unreadable::NoHeader => t!("Its header is missing.").to_string(),
@@ -213,7 +215,7 @@ pub fn unreadable(why: &Unreadable) -> String {
     }
 }
 
-/// Describes the expected contents of a header line.
+/// Describes the expected contents of a line in a saved run's header, for an error message.
 fn header_line(line: &HeaderLine) -> String {
     let example = match line {
         HeaderLine::Exactly(line) => return format!("“{line}”"),

@@ -1,7 +1,7 @@
 //! Explains why each option of an exam question is right or wrong.
 
 use super::answer_explanations::{entry_in_sentence, explain_statement, reason};
-use super::exam_helpers::{sentences, terms};
+use super::exam_formatting::{sentences, terms};
 use super::log_comparisons::{explain_append, explain_flaw, explain_follower_commit, explain_vote};
 use super::servers::server_list;
 use raftglass_practice::{
@@ -10,7 +10,7 @@ use raftglass_practice::{
 };
 use raftglass_raft::{Body, EntryId, ServerId, ServerSet, Term};
 
-/// Returns an explanation for each option of a question, in order. Empty if the answer is a number.
+/// Explains why each option of an exam question is right or wrong, in order. Empty if the answer is a number.
 pub fn reasons(question: &Question) -> Vec<String> {
     let scenes = question.story_scenes();
     let why = |claim: &Claim, right: bool| {
@@ -58,7 +58,8 @@ pub fn reasons(question: &Question) -> Vec<String> {
     question.options().iter().map(|option| why(&option.claim, option.right)).collect()
 }
 
-/// Explains whether a server votes for the candidate or, without a candidate, whether it can win.
+/// Explains whether `server` votes for the question's candidate or, if the question has none, whether it can
+/// win.
 fn explain_votes(Elected { candidate, votes }: &Elected, scene: &Scene, server: ServerId) -> String {
     let votes_for =
         |candidate| votes.iter().find(|(server, _)| *server == candidate).map(|(_, votes)| *votes);
@@ -125,7 +126,8 @@ fn explain_entry_loss(committed: &Committed, scene: &Scene, entry: EntryId) -> S
     )
 }
 
-/// Explains why a log is impossible, or how it is consistent with the logs shown.
+/// Explains why a log in an exam option is impossible, or how it is consistent with the logs that the
+/// question shows.
 fn explain_log(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
     if let Some((log, found)) = possible.flaws.iter().find(|(flawed, _)| flawed == log) {
         return explain_flaw(log, found);
@@ -160,8 +162,8 @@ fn explain_log(possible: &Possible, scene: &Scene, log: &[Term]) -> String {
     }
 }
 
-/// Explains why the server's resulting state differs from `outcome`. Returns `None` if the replies differ,
-/// too.
+/// Explains why a server's state after a message is not `outcome`, a wrong exam option. Returns `None` if the
+/// option's reply is wrong, too.
 fn explain_wrong_outcome(
     IncomingMessage { message, .. }: &IncomingMessage,
     scene: &Scene,
@@ -206,7 +208,8 @@ fn explain_wrong_outcome(
     }
 }
 
-/// Explains why a command was kept or lost, by how many servers had it.
+/// Explains why a command was kept or lost, by how many servers had it. `scenes` are the servers' states
+/// after each event of `story`.
 fn explain_command_outcome(
     story: &[StoryEvent],
     scenes: &[Scene],
@@ -248,7 +251,8 @@ fn explain_command_outcome(
     ))
 }
 
-/// Explains why `servers` are not the possible next leaders in the term `claimed`.
+/// Explains why an exam option is wrong that names `servers` as the possible next leaders in the term
+/// `claimed`, after a server rejoins with a higher `term`.
 fn explain_next_leader(
     scene: &Scene,
     (rejoining, term): (ServerId, Term),

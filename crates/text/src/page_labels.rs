@@ -8,7 +8,8 @@ use raftglass_sim::Micros;
 pub const NAME: Label = label!("Raftglass");
 pub const TAGLINE: Label = label!("see inside Raft");
 
-/// Returns the line that identifies a run for reproduction: servers, seed, version and engine.
+/// Returns the line that identifies a run for reproduction: servers, seed, release `version`, and the
+/// simulator's version `engine`.
 pub fn about(seed: u64, servers: usize, version: &str, engine: u32) -> String {
     t!(
         "{run} · {name} version {version}, engine {engine}",
@@ -33,14 +34,14 @@ pub const LOGS: Label = label!("Logs");
 /// The accessible name of the logs' scroll area.
 pub const LOGS_SCROLL: Label =
     label!("Entries of all logs by index: move with the arrow keys, select with Enter");
-/// Label of the button that scrolls back to the newest entries.
+/// Label of the button that scrolls the logs back to their newest entries.
 pub const FOLLOW: Label = label!("Newest entries");
 /// Heading of the key-value state beside the logs.
 pub const DATA: Label = label!("Data");
 pub const STATE: Label = label!("State");
 pub const INSPECTOR: Label = label!("Inspector");
 pub const FEED: Label = label!("What happened");
-/// The accessible name of the line with the last decision.
+/// The accessible name of the narration line, which describes the latest decision of a server.
 pub const NARRATION: Label = label!("What is happening");
 pub const NOTHING_YET: Label = label!("The servers have just started. There is no leader yet.");
 pub const NOTHING_LATELY: Label = label!("Nothing has changed recently.");
@@ -78,18 +79,18 @@ pub const RUNS: Label = label!("Runs");
 pub const SAVED_RUNS: Label = label!("Saved in this browser");
 pub const OPEN: Label = label!("Open");
 pub const DELETE: Label = label!("Delete");
-/// Marks the saved run that is open.
+/// Marks the run that is currently open, in the list of saved runs.
 pub const IS_OPEN: Label = label!("open");
 
 pub const SELECT_ALL: Label = label!("Select all");
 pub const DELETE_SELECTED: Label = label!("Delete selected");
 
-/// Formats a saved run's virtual time and size.
+/// Formats a saved run's virtual time and its size in kB, counting each of `characters` as a byte.
 pub fn stored_run(at: Micros, characters: usize) -> String {
     t!("{at}, {characters} kB", at = seconds(at.0), characters = characters.div_ceil(1000))
 }
 
-/// Formats the size of a saved run that cannot be read.
+/// Describes a saved run that cannot be read, with its size in kB, counting each of `characters` as a byte.
 pub fn unreadable_run(characters: usize) -> String {
     t!("cannot be read, {characters} kB", characters = characters.div_ceil(1000))
 }
@@ -129,14 +130,15 @@ pub const COMMAND_TARGET: Label = label!("Send to");
 pub const THE_LEADER: Label = label!("the leader");
 pub const PROPOSE: Label = label!("Send");
 
-/// Returns the accessible name of the button that sends the command.
+/// Returns the accessible name of the button that sends a client's command to `server`, or to the leader if
+/// `None`.
 pub fn propose_to(server: Option<ServerId>) -> String {
     server.map_or_else(|| t!("Send to the leader").to_string(), |server| t!("Send to {server}", server))
 }
 
 // The logs.
 
-/// Summarizes a server's log for screen readers.
+/// Summarizes a server's log for screen readers. `newest` is the command of its last entry.
 pub fn log_summary(server: ServerId, last: Index, commit: Index, newest: &str) -> String {
     if last == Index::ZERO {
         return t!("{server}: no entries", server);

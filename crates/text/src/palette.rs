@@ -7,16 +7,16 @@ use raftglass_script::script::Verb;
 pub const PALETTE: Label = label!("Search");
 pub const KEY_PALETTE: Label = label!("search: answers to questions, and everything that can be done");
 pub const PALETTE_ABOUT: Label = label!("Search for answers and commands (Ctrl K)");
-/// The accessible name of the input field.
+/// The accessible name of the command palette's input field.
 pub const PALETTE_LINE: Label = label!("Question or command");
-/// The placeholder of the input field.
+/// The placeholder of the command palette's input field.
 pub const PALETTE_HINT: Label = label!("Ask about Raft, or type a command");
 pub const PALETTE_LIST: Label = label!("Suggestions");
 pub const PALETTE_WHOLE: Label = label!("Press Enter to run this line.");
 pub const PALETTE_MORE: Label = label!("Press Enter for the selected line.");
 pub const PALETTE_EMPTY: Label =
     label!("For example “why an odd number of servers” or “crash S1”. Arrow up shows earlier commands.");
-/// The result of an `expect` line that is met.
+/// The command palette's response to an `expect` line whose condition holds.
 pub const LINE_HOLDS: Label = label!("Yes, this is true.");
 pub const LINE_SAYS_NOTHING: Label = label!("This line only works in a script.");
 
@@ -33,7 +33,7 @@ pub fn nothing_found(line: &str) -> String {
     t!("Nothing found for “{line}”. Learn has lessons and short answers.", line)
 }
 
-/// Returns the description of a script command, or an empty string for any other word.
+/// Returns the description of a script command such as `crash`, or an empty string for any other word.
 pub fn command_explained(word: &str) -> &'static str {
     match word {
         "elect" => t!("let a server start elections until it leads"),
@@ -79,7 +79,8 @@ fn verb_explained(verb: Verb) -> &'static str {
 
 const RULE: Label = label!("a rule of the paper");
 
-/// Returns the description of a setting in a script's first line.
+/// Returns the description of a cluster setting such as `seed`. Any other name is described as a rule of the
+/// paper.
 pub fn setting_explained(name: &str) -> &'static str {
     match name {
         "engine" => t!("engine version"),
@@ -108,7 +109,7 @@ pub fn setting_explained(name: &str) -> &'static str {
     }
 }
 
-/// Returns the description of a keyword within a line, or an empty string if it needs none.
+/// Returns the description of a script keyword such as `within`, or an empty string if it needs none.
 pub fn word_explained(word: &str) -> &'static str {
     match word {
         "within" => t!("time limit"),
@@ -147,17 +148,18 @@ pub fn word_explained(word: &str) -> &'static str {
     }
 }
 
-/// Description of a suggestion, like `ON_ITS_WAY` and `FOR_EXAMPLE`.
+/// Description of a suggestion in the command palette that is a server's name.
 pub const A_SERVER: Label = label!("server");
 pub const ON_ITS_WAY: Label = label!("in flight");
 pub const FOR_EXAMPLE: Label = label!("for example");
 
-/// Returns the name of the command that switches to `language`.
+/// Returns the name of the command palette's entry that switches to `language`.
 pub fn speak_in(language: Language) -> String {
     t!("Language: {name}", name = language.own_name())
 }
 
-/// The names of the page's own commands.
+/// Names of the command palette's entries that control the page rather than the cluster, such as Play and
+/// Undo.
 pub mod page_commands {
     use crate::Label;
 
@@ -209,7 +211,7 @@ pub const LOOK_INTO: Label = label!("Show the server's details");
 pub const PROPOSE_AGAIN: Label = label!("Send the command again");
 pub const KEY_MENU: Label = label!("menu of the focused server or message; also right-click or long press");
 
-/// The valid values of the URL parameter `theme`.
+/// Description of the valid values of the URL parameter `theme`.
 pub const FITS_THEME: Label = label!("light, dark or auto");
 
 pub const FIRST_THINGS: Label = label!("First things to try");
@@ -251,7 +253,7 @@ pub fn seed(seed: u64) -> String {
     t!("seed {seed}", seed)
 }
 
-/// The key hints in the palette's footer.
+/// The keys listed in the command palette's footer, each with its effect.
 pub const PALETTE_KEYS: [(&str, Label); 4] = [
     ("↑↓", label!("choose")),
     ("Tab", label!("complete")),

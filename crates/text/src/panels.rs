@@ -24,10 +24,10 @@ pub const PANEL_DIAGRAM_ABOUT: Label = label!("Space-time diagram of servers and
 pub const PANEL_RULES: Label = label!("Rules");
 pub const PANEL_RULES_ABOUT: Label =
     label!("Write the rules of Figure 2, and find a run that breaks your Raft");
-/// The accessible name of the side dock.
+/// The accessible name of the area of panels beside the cluster.
 pub const DOCK_SIDE: Label = label!("Panels beside the cluster");
 pub const DOCK_BOTTOM: Label = label!("Panels below the cluster");
-/// The accessible name of the side dock's resize handle.
+/// The accessible name of the handle that resizes the panels beside the cluster.
 pub const DOCK_WIDTH: Label = label!("Width of the panels beside the cluster");
 pub const DOCK_HEIGHT: Label = label!("Height of the panels below the cluster");
 pub const DOCK_SIZE_ABOUT: Label =

@@ -5,7 +5,7 @@ use super::errors::replay_error;
 use super::units::{decimals, milliseconds, seconds};
 use raftglass_sim::{Micros, ReplayError};
 
-/// Returns the default title of the picture.
+/// Returns the default title of an animated SVG of a run, with its range of virtual time.
 pub fn title(servers: usize, from: Micros, to: Micros) -> String {
     t!(
         "Raft with {servers} servers, from {from} to {to}",
@@ -26,12 +26,12 @@ pub fn too_long(length: u64, limit: u64) -> String {
     )
 }
 
-/// Returns the error for a run that cannot be replayed.
+/// Returns the error for a run that cannot be replayed to draw its animated SVG.
 pub fn not_replayed(error: &ReplayError) -> String {
     replay_error(error)
 }
 
-/// Formats a picture's size and duration: `38 kB, plays for 12 s`.
+/// Formats an animated SVG's file size and playing time: `38 kB, plays for 12 s`.
 pub fn size(bytes: usize, millis: u64) -> String {
     t!("{size} kB, plays for {length} s", size = bytes.div_ceil(1_000), length = decimals(millis, 3, 1))
 }
@@ -41,18 +41,19 @@ pub const ABOUT: Label =
     label!("An animated SVG of a part of this run. It plays in READMEs, wikis and slides, without scripts.");
 pub const MAKE: Label = label!("Make a moving picture");
 pub const PART: Label = label!("Part of the run");
-/// Label of the field for the start time.
+/// Label of the field for the virtual time at which an animated SVG starts.
 pub const FROM: Label = label!("From");
-/// Label of the field for the end time.
+/// Label of the field for the virtual time at which an animated SVG ends.
 pub const TO: Label = label!("to");
 pub const SAVE: Label = label!("Save as SVG");
 
-/// Returns the option of [`PART`] for the last `millis` milliseconds before the position on the timeline.
+/// Returns the label of the option to export the last `millis` milliseconds before the current position as an
+/// animated SVG.
 pub fn last(millis: u64) -> String {
     t!("The last {time}", time = milliseconds(millis * 1_000))
 }
 
-/// Error for `picture` without a file.
+/// Error for `raftglass picture` without a file.
 pub const NO_SCRIPT: Label = label!("No script or saved run given. Usage: raftglass picture FILE.");
 pub const ONE_SCRIPT: Label = label!("raftglass picture accepts only one file.");
 /// Returns the error for `--title` or `-o` without a value.
@@ -63,7 +64,7 @@ pub fn no_value(option: &str) -> String {
 pub fn no_time(option: &str) -> String {
     t!("{option} needs a time with a unit, such as 200ms or 1.5s.", option)
 }
-/// Error for `--speed` without a speed.
+/// Error for `raftglass picture --speed` without a valid speed.
 pub const NO_SPEED: Label = label!("--speed needs a value from 1/1000 to 10, such as 1/50.");
 
 /// Returns the message that a picture was written, with its Markdown snippet.

@@ -108,7 +108,7 @@ fn placeholders(sentence: &str) -> BTreeSet<&str> {
     from_braces.map(|rest| rest.split_inclusive('}').next().unwrap_or(rest)).collect()
 }
 
-/// Returns the English sentences of all files, each once, in the order of their first appearance.
+/// Returns the English sentences of all PO files, each once, in the order of their first appearance.
 pub fn sentences<'a>(files: impl Iterator<Item = &'a [Entry]>) -> Vec<&'a str> {
     let mut seen = BTreeSet::new();
     files.flatten().map(|(english, _)| english.as_str()).filter(|english| seen.insert(*english)).collect()

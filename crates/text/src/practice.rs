@@ -1,13 +1,13 @@
 //! The wording of exam questions and of their options.
 
 pub use super::answer_explanations::{reason, why};
-pub use super::assumptions::assumed;
-use super::exam_helpers::join_list;
-pub use super::exam_helpers::{cluster_size, sentences, terms};
+pub use super::exam_assumptions::assumed;
+use super::exam_formatting::join_list;
+pub use super::exam_formatting::{cluster_size, sentences, terms};
 use super::log_comparisons::log_with_gaps;
 pub use super::misconceptions::misconception;
 pub use super::option_feedback::reasons;
-use super::{Label, study};
+use super::{Label, user_study_quiz};
 use raftglass_practice::{
     AfterStory, Answer, Applied, Claim, Committed, Elected, Forgotten, IncomingMessage, Kind, Level, Outcome,
     Possible, Prompt, Question, Refusals, Statement, StoryEvent, Timing,
@@ -16,7 +16,7 @@ use raftglass_raft::{Body, EntryId, Message, ServerSet, Term};
 use raftglass_script::script::{Condition, Fact, Line, LogEntry, ServerSelector, Step, Wait};
 use raftglass_sim::Action;
 
-/// Returns the title of a kind of question.
+/// Returns the title of a kind of exam question, such as “Who can be elected?”.
 pub fn kind(kind: Kind) -> Label {
     match kind {
         Kind::Elected => label!("Who can be elected?"),
@@ -29,7 +29,7 @@ pub fn kind(kind: Kind) -> Label {
         Kind::Applied => label!("How often is it applied?"),
         Kind::Timing => label!("Who wins this election?"),
         Kind::Statements => label!("Which statements are true?"),
-        Kind::Study => study::TITLE,
+        Kind::Study => user_study_quiz::TITLE,
     }
 }
 
@@ -42,10 +42,10 @@ pub fn level(level: Level) -> Label {
     }
 }
 
-/// Returns the prompt of a question.
+/// Returns the text that an exam question asks.
 pub fn asked(question: &Question) -> String {
     if let Some(number) = question.name.study() {
-        return study::asked(number).to_owned();
+        return user_study_quiz::asked(number).to_owned();
     }
     match &question.asked {
         Prompt::Elected(Elected { candidate: Some(candidate), .. }) => t!(
@@ -111,7 +111,7 @@ pub fn asked(question: &Question) -> String {
     }
 }
 
-/// Returns one sentence for each step of a question's story.
+/// Returns the events that an exam question narrates, such as elections and crashes, as one sentence each.
 pub fn story(question: &Question) -> Vec<String> {
     question.story.iter().map(story_step).collect()
 }
@@ -189,7 +189,7 @@ pub fn claim(claim: &Claim) -> String {
         Claim::Entry(entry) => self::entry(*entry),
         Claim::Nobody => t!("No server").to_owned(),
         Claim::That(statement) => statement_text(*statement),
-        Claim::Study { number, place } => study::answer(*number, *place).to_owned(),
+        Claim::Study { number, place } => user_study_quiz::answer(*number, *place).to_owned(),
         Claim::Log(log) => log_with_gaps(log),
         Claim::Outcome(outcome) => self::outcome(outcome),
         Claim::Command(command) => command.clone(),
@@ -201,7 +201,8 @@ pub fn claim(claim: &Claim) -> String {
     }
 }
 
-/// Describes the end of the run that demonstrates an answer, for questions whose options do not state it.
+/// Describes the end of the simulated run that demonstrates an exam answer. Returns `None` if the options
+/// already state it.
 pub fn shown(question: &Question, answer: &Answer) -> Option<String> {
     let lines = question.watch(answer).lines;
     let last_proposer = lines.iter().rev().find_map(|line| match line {

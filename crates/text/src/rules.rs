@@ -11,7 +11,7 @@ use raftglass_script::script::{Line, Script};
 use raftglass_script::search::{Answer, Breach, Question, Sample};
 pub use variants::{RULES, Rule, WrongLine};
 
-/// Describes the failure that a search found: a safety violation, or no leader.
+/// Describes the failure that a search over random runs found: a safety violation, or no leader.
 pub fn breach(breach: Breach) -> String {
     match breach {
         Breach::Violated(invariant) => {
@@ -52,7 +52,7 @@ pub fn no_number(option: &str) -> String {
     t!("{option} needs a whole number.", option)
 }
 
-/// Error for `search --runs 0`.
+/// Error for `raftglass search --runs 0`.
 pub const NO_RUNS: Label = label!("--runs must be at least 1.");
 
 fn rule_names() -> String {
@@ -62,17 +62,18 @@ fn rule_names() -> String {
 pub const ABOUT: Label = label!(
     "Write Figure 2: choose a line for each rule. The page then searches thousands of short runs with random faults for one that breaks your Raft."
 );
-/// The panel's name in *Learn*.
+/// The name of the panel for changing Raft's rules, as listed in the dialog “Learn”.
 pub const WRITE: Label = label!("Write the rules");
 pub const WRITE_ABOUT: Label =
     label!("Fill the gaps in Figure 2, and see whether your Raft holds in 20,000 runs");
-/// The placeholder of a line that is still to be chosen.
+/// The placeholder of a Raft rule whose variant the user has not chosen yet.
 pub const GAP: Label = label!("Choose a line…");
 pub const CLEAR: Label = label!("Start with gaps");
 pub const FILL: Label = label!("Use the paper's lines");
-/// Shown below a rule variant without which the found run does not fail.
+/// Shown below an incorrect rule variant that causes the failure that a search found.
 pub const CAUSE: Label = label!("This line breaks it.");
-/// Replaces [`CAUSE`] if another variant may be the cause.
+/// Shown below an incorrect rule variant that may cause the failure that a search found, if another one may,
+/// too.
 pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
 pub const SEARCH: Label = label!("Find a run that breaks");
 pub const STOP: Label = label!("Stop the search");
@@ -85,20 +86,20 @@ pub const QUESTIONS_ABOUT: Label = label!(
 pub const EXAMPLES: Label = label!("Choose a question");
 pub const QUESTION: Label = label!("Question");
 pub const TIMEOUTS_FROM: Label = label!("Election timeouts from");
-/// Text between the fields for the shortest and the longest timeout.
+/// Text between the fields for the shortest and the longest election timeout.
 pub const TIMEOUTS_TO: Label = label!("to");
 pub const ASK: Label = label!("Run 1000 clusters");
-/// The chart's caption.
+/// Caption of the histogram of the times at which many random runs answered a yes-or-no question.
 pub const TIMES: Label =
     label!("Runs by the time of their answer, in milliseconds: filled for yes, outlined for no");
 pub const NO_QUESTION: Label = label!("--ask needs a question, such as \"wait until leader within 300ms\".");
 
-/// Error for `--csv` without a question.
+/// Error for `raftglass search --csv` without `--ask`.
 pub const NO_ANSWERS: Label = label!("--csv can only be used with --ask.");
 pub const SAVE_CSV: Label = label!("Save as CSV");
 pub const SAVE_CHART: Label = label!("Save the chart");
 
-/// Descriptions of [`Question::EXAMPLES`], in the same order.
+/// Plain-language forms of the example questions about random runs, in the order of [`Question::EXAMPLES`].
 pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
     label!("Is a vote split before the first leader is elected?"),
     label!("Is there still no leader after 1 second?"),
@@ -107,7 +108,7 @@ pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
     label!("Is x = 5 on all servers within 60 ms?"),
 ];
 
-/// States how many rules still have to be chosen.
+/// States for how many Raft rules the user still has to choose a variant.
 pub fn gaps_left(gaps: usize) -> String {
     if gaps == 1 {
         t!("1 line is still to be chosen.").to_owned()
@@ -116,17 +117,18 @@ pub fn gaps_left(gaps: usize) -> String {
     }
 }
 
-/// Formats the progress of a search.
+/// Formats the progress of a search for a failing run, after `runs` runs.
 pub fn searched(runs: u64) -> String {
     t!("{runs} runs searched…", runs = grouped(runs))
 }
 
-/// Formats the progress of sampling runs for a question.
+/// Formats the progress of evaluating a yes-or-no question in `all` random runs.
 pub fn asked(runs: usize, all: u64) -> String {
     t!("{runs} of {all} runs…", runs = grouped(runs as u64), all = grouped(all))
 }
 
-/// States in how many of the sampled runs the answer is yes.
+/// States in how many random runs the answer to a yes-or-no question is yes, and in how many its script could
+/// not be executed.
 pub fn answered(samples: &[Sample]) -> String {
     let count = |answer| samples.iter().filter(|sample| sample.answer == answer).count() as u64;
     let (yes, runs, impossible) = (count(Answer::Yes), samples.len() as u64, count(Answer::Impossible));
@@ -141,7 +143,7 @@ pub fn answered(samples: &[Sample]) -> String {
     format!("{answered} {impossible_note}")
 }
 
-/// Describes one sampled run: its answer, seed and time.
+/// Describes one random run as an example of its answer to a yes-or-no question, with its seed and time.
 pub fn example(sample: &Sample) -> String {
     let answer = match sample.answer {
         Answer::Yes => t!("Yes"),
@@ -152,7 +154,7 @@ pub fn example(sample: &Sample) -> String {
     t!("{answer}: for example seed {seed}, after {time}", answer, seed, time)
 }
 
-/// Returns the label of the button that plays a run with this answer.
+/// Returns the label of the button that plays a random run that gave this answer to a yes-or-no question.
 pub fn watch(answer: Answer) -> Label {
     match answer {
         Answer::Yes => label!("Watch a “yes”"),
@@ -168,8 +170,8 @@ pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
     bars.map(bar).collect::<Vec<_>>().join("; ")
 }
 
-/// Describes a question's cluster settings: the election timeouts, a warning if their range is narrow, and
-/// the rules that are off.
+/// Describes the cluster in which a yes-or-no question is evaluated: the election timeouts, a warning if
+/// their range is narrow, and the rules that are off.
 pub fn asked_of(question: &Question) -> String {
     let timeouts = question.setup.dials.election_timeout;
     let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
@@ -189,13 +191,15 @@ pub fn asked_of(question: &Question) -> String {
 /// Range of election timeouts, in milliseconds, below which votes split repeatedly.
 const NARROW_RANGE_MS: u64 = 30;
 
-/// Returns the description of an example question, or `text` itself for any other question.
+/// Returns the plain-language form of an example question that is given in script syntax, or `text` itself
+/// for any other question.
 pub fn in_words(text: &str) -> &str {
     let index = Question::EXAMPLES.iter().position(|example| *example == text);
     index.map_or(text, |index| EXAMPLES_ASK[index].say())
 }
 
-/// Describes the previous question and its result, for comparison.
+/// Describes the previous yes-or-no question about random runs, with its settings and result, for comparison
+/// with the current one.
 pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> String {
     t!(
         "Before: {text} {clusters} {answered}",
@@ -205,7 +209,7 @@ pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> S
     )
 }
 
-/// Describes the incorrect rule variants that these script settings select.
+/// Describes the incorrect rule variants that settings such as `up-to-date=length-only` select.
 pub fn changed(settings: &[String]) -> String {
     let sentence = |setting: &String| {
         let (name, value) = setting.split_once('=')?;
@@ -221,7 +225,8 @@ pub fn changed(settings: &[String]) -> String {
     }
 }
 
-/// Returns the script of a found run with an introductory note on the changed rules and the failure.
+/// Returns the script of a failing run with an introductory note on the failure and on `off`, the settings of
+/// the changed rules.
 pub fn introduced(script: &Script, off: &[String]) -> Script {
     let breach = breach(Breach::expected_by(script));
     let note = if off.is_empty() { breach } else { format!("{} {breach}", changed(off)) };

@@ -193,7 +193,7 @@ pub fn promise(invariant: Invariant) -> (&'static str, &'static str) {
     }
 }
 
-/// Summarizes how many of the safety properties hold.
+/// Summarizes how many of `all` safety properties are violated, or that all hold.
 pub fn properties_hold(broken: usize, all: usize) -> String {
     match broken {
         0 => t!("All {all} hold.", all),
@@ -202,25 +202,26 @@ pub fn properties_hold(broken: usize, all: usize) -> String {
     }
 }
 
-/// States when a property was first violated, and how often.
+/// States when a safety property was first violated, and how often.
 pub fn broken_at(first: &Violation, times: usize) -> String {
     let more = if times > 1 { t!(", {times} times in all", times) } else { String::new() };
     t!("violated at event {event}, {at}{more}", event = first.event, at = seconds(first.at.0), more)
 }
 
-/// Returns the title of the banner for a violation.
+/// Returns the title of the banner that appears when a safety violation stops the run.
 pub fn stopped_by(violation: &Violation) -> String {
     t!("Stopped at event {event}, {at}", event = violation.event, at = seconds(violation.at.0))
 }
 
-/// The accessible name of the banner.
+/// The accessible name of the banner that appears when a safety violation stops the run.
 pub const STOPPED: Label = label!("The run is stopped");
 pub const WHY: Label = label!("Why");
 pub const GO_ON_ANYWAY: Label = label!("Continue anyway");
 pub const TO_THE_EVENT: Label = label!("Go to the event");
 pub const SHARE_IT: Label = label!("Share it");
 
-/// Returns the rules of the paper that are off, as settings of a script's first line.
+/// Returns the rules of the paper that are changed in `setup`, as script settings such as
+/// `up-to-date=length-only`.
 pub fn rules_off(setup: &Setup) -> Vec<String> {
     let raft = script::print_setup(&Setup { rules: Rules::default(), ..setup.clone() });
     let known: Vec<&str> = raft.split(' ').collect();

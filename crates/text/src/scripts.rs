@@ -9,7 +9,7 @@ use raftglass_script::script::{
 use raftglass_sim::Micros;
 use std::fmt::Display;
 
-/// Label of the tab with the actions of this run.
+/// Label of the tab that lists the actions performed in this run.
 pub const RECORD: Label = label!("Record");
 pub const SCRIPT: Label = label!("Script");
 pub const PROGRESS: Label = label!("Progress of the script");
@@ -22,7 +22,7 @@ pub const RECORD_LINES: Label = label!("The record’s lines");
 pub const SCRIPT_LINES: Label = label!("The script’s lines");
 pub const SCRIPT_TEXT: Label = label!("Script");
 pub const EXAMPLES: Label = label!("Examples");
-/// Label of the button that restores the text that the last example replaced.
+/// Label of the button that restores the script editor's text after an example has replaced it.
 pub const TEXT_BEFORE: Label = label!("Previous text");
 pub const WATCH: Label = label!("Watch");
 pub const WATCH_EXPLAINED: Label =
@@ -51,9 +51,9 @@ pub const FROM_THE_BEGINNING: Label = label!("Watch from the beginning");
 pub const ANSWERS: Label = label!("Answers");
 pub const RIGHT: Label = label!("Right.");
 pub const WRONG: Label = label!("Not quite.");
-/// Maximum number of messages in flight that a failure lists.
+/// Maximum number of messages in flight that the error message for a failed script line lists.
 const MAX_LISTED_MESSAGES: usize = 6;
-/// The separator of a list.
+/// The separator (“; ”) between items that may contain commas, such as conditions or answers.
 pub const JOINED: Label = label!("; ");
 
 pub fn right_answer(answer: &str) -> String {
@@ -92,7 +92,7 @@ pub fn mistake(mistake: &ScriptError) -> String {
     }
 }
 
-/// Returns the warning for a duration without a unit.
+/// Returns the warning for a duration without a unit in a script, which is read as microseconds.
 pub fn unitless(length: &ScriptError) -> String {
     let found = match &length.error.found {
         FoundText::End => "",
@@ -101,7 +101,7 @@ pub fn unitless(length: &ScriptError) -> String {
     t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
 }
 
-/// Returns the list of expected words, if [`mistake`] omits it.
+/// Returns all words that are valid at a syntax error, or `None` if [`mistake`] already lists them.
 pub fn all_that_fits(mistake: &ScriptError) -> Option<String> {
     let fits = mistake.error.expected;
     (mistake.error.nearest().is_some() || is_long(fits)).then(|| errors::expected_text(fits))
@@ -122,7 +122,7 @@ pub fn mistake_in_short(mistake: &ScriptError) -> String {
     }
 }
 
-/// Formats a script's progress. `line` is zero-based.
+/// Formats a script's progress, as line `line` of `all`. `line` is zero-based.
 pub fn script_progress(line: usize, all: usize) -> String {
     t!("Line {line} of {all}", line = (line + 1).min(all), all)
 }
@@ -136,7 +136,7 @@ pub fn met((met, all): (usize, usize)) -> String {
     }
 }
 
-/// Returns the message at the end of a script.
+/// Returns the message at the end of a script, with the number of `expectations` met and the virtual time.
 pub fn script_done((_, expectations): (usize, usize), at: Micros) -> String {
     let at = super::units::seconds(at.0);
     match expectations {
@@ -165,7 +165,7 @@ pub fn failure(failure: &Failure) -> String {
     describe_failure(why) + &likely_cause(failure) + unit
 }
 
-/// Hint for a failed `elect`: a leader that crashes right away leaves entries that only some servers have.
+/// Hint for an `elect` line that timed out: the server's log may be out of date.
 const ELECT_HINT: Label = label!(
     " A server is elected only if its log is as up-to-date as those of a majority. Elect another server, or let the leader \
      replicate its entries before it crashes."

@@ -3,13 +3,14 @@
 use crate::Label;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
 
-/// A role as the paper names it (§5.1), like `CANDIDATE` and `LEADER`.
+/// The name of the follower role (§5.1).
 pub const FOLLOWER: Label = label!("follower");
 pub const CANDIDATE: Label = label!("candidate");
 pub const LEADER: Label = label!("leader");
-/// Shown instead of a role, like [`UNKNOWN`].
+/// Shown in place of the role of a server that is not running, as after a crash.
 pub const STOPPED: Label = label!("stopped");
 
+/// Shown in place of a server's role if a trace has not revealed it yet.
 pub const UNKNOWN: Label = label!("unknown");
 
 /// Formats a set of servers as `S1, S2 and S4`, or `nobody` if it is empty.
@@ -36,7 +37,7 @@ pub fn server_name(server: ServerId, role: Label, term: Term, commit_index: Inde
     t!("{server}: {role}, term {term}, commit index {commit_index}", server, role, term, commit_index)
 }
 
-/// Appends the status words shown beside a server to its [`server_name`].
+/// Appends status words such as “paused” to a server's accessible name.
 pub fn server_name_and(name: &str, more: &str) -> String {
     t!("{name}, {more}", name, more)
 }
@@ -54,7 +55,7 @@ pub fn voted(voted_for: ServerId) -> String {
     t!("vote: {voted_for}", voted_for)
 }
 
-/// Formats a candidate's vote count for the cluster view.
+/// Formats a candidate's votes and the majority that it needs, for the cluster view: `2/3 votes`.
 pub fn votes_of(votes: usize, majority: usize) -> String {
     t!("{votes}/{majority} votes", votes, majority)
 }
@@ -66,10 +67,10 @@ pub const FROZEN: Label = label!("timers frozen");
 /// Status of a server whose disk reports writes as saved but loses them in a crash.
 pub const DISK_LIES: Label = label!("loses writes");
 
-/// Formats a role, followed by `more` unless that is empty.
+/// Formats a server's role, followed by the status words `more` unless they are empty.
 pub fn role_and(role: Label, more: &str) -> String {
     if more.is_empty() { role.to_string() } else { format!("{role} · {more}") }
 }
 
-/// The separator of a list.
+/// The separator (“, ”) between the items of a list.
 pub(super) const LIST_SEPARATOR: Label = label!(", ");

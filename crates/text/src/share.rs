@@ -10,7 +10,7 @@ use raftglass_run::share::{Agreement, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, 
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
 
-/// Explains why a result code cannot be checked.
+/// Explains why a student's result code (proof of a score) cannot be verified.
 pub fn result_error(why: &Uncheckable) -> String {
     match why {
         Uncheckable::Other => cli::OTHER_SCRIPT.to_string(),
@@ -149,7 +149,7 @@ pub const GATHERING: Label = label!("Preparing the link…");
 pub const LINK: Label = label!("Link");
 pub const COPY_LINK: Label = label!("Copy link");
 pub const COPIED_LINK: Label = label!("Copied");
-/// Confirmation for screen readers.
+/// Confirmation for screen readers that the link to the run was copied.
 pub const LINK_IS_COPIED: Label = label!("Link copied.");
 pub const COPY_BY_HAND: Label =
     label!("This browser blocks clipboard access. The link is selected: press Ctrl+C, or ⌘C.");
@@ -174,7 +174,7 @@ pub const STOP: Label = label!("Stop");
 pub const KEEP: Label = label!("Save it");
 pub const KEEP_ABOUT: Label = label!("Save this run in this browser");
 
-/// States how much of a run a link shares. `end` is in microseconds.
+/// States up to which virtual time, `end` in microseconds, a link shares the run.
 pub fn shares(end: u64) -> String {
     t!("Anyone with the link sees this run up to {end}.", end = seconds(end))
 }
@@ -209,7 +209,8 @@ pub fn file_name(seed: u64) -> String {
     format!("raftglass-seed-{seed}.raft")
 }
 
-/// Returns the notice for a shared run that is not saved yet.
+/// Returns the notice for a run that was opened from a shared link or file, with a warning if its replay
+/// differs from the original.
 pub fn arrived(agreement: &Agreement) -> String {
     match agreement {
         Agreement::Same | Agreement::NotStated => {

@@ -13,19 +13,19 @@ use super::units::{milliseconds, seconds};
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 
-/// The accessible name of the slider.
+/// The accessible name of the timeline's slider.
 pub const PLACE: Label = label!("Position in the run");
 pub const STEP_BACK: Label = label!("Step back to the previous event");
 pub const UNDO: Label = label!("Undo");
 pub const REDO: Label = label!("Redo");
 pub const BACK_TO_NOW: Label = label!("Back to now");
-/// Short form of [`BACK_TO_NOW`] for a small button.
+/// Short label of the button that returns from the past to the end of the run.
 pub const NOW: Label = label!("Now");
 pub const LOOKING_AT_THE_PAST: Label = label!("Viewing the past");
-/// The status while the present is shown.
+/// The timeline's status while the end of the run is shown, rather than its past.
 pub const LIVE: Label = label!("Now");
 pub const LIVE_HINT: Label = label!("drag to go back");
-/// The accessible name of the buttons at the left.
+/// The accessible name of the timeline's group of buttons for stepping back, undo and redo.
 pub const BACK_GROUP: Label = label!("Back in time");
 pub const COMPARING: Label = label!("Looking for the first difference…");
 pub const MAKING_PAST: Label = label!("Replaying the run…");
@@ -39,7 +39,7 @@ pub const ZOOM_ALL: Label = label!("Whole run");
 pub const BRANCH_TREE: Label = label!("Branches of this run");
 pub const BRANCHES_ABOUT: Label =
     label!("If you change something in the past, a new branch starts, and the old one is kept.");
-/// The state of a branch, like `ACTIVE_UNSAVED`, `SAVED_BRANCH` and `IN_MEMORY_BRANCH`.
+/// Status of the branch (alternative history of the run) that is open, if it is saved in the browser.
 pub const ACTIVE: Label = label!("current, saved");
 pub const ACTIVE_UNSAVED: Label = label!("current");
 pub const SAVED_BRANCH: Label = label!("saved");
@@ -52,14 +52,14 @@ pub const OPEN_BRANCH: Label = label!("Open");
 pub const RENAME: Label = label!("Rename");
 pub const SAVE_NAME: Label = label!("Save");
 pub const DELETE: Label = label!("Delete");
-/// Label of the button that cancels the deletion of a branch.
+/// Label of the button that cancels the deletion of a branch of the run.
 pub const KEEP: Label = label!("Keep");
 pub const BRANCH_NAME: Label = label!("Name of the branch");
 pub const COMPARE: Label = label!("Side by side");
 pub const ONE_SIDE: Label = label!("On the left");
 pub const OTHER_SIDE: Label = label!("On the right");
 pub const LATER: Label = label!("Later by");
-/// The option of [`LATER`] for an offset of zero.
+/// The option to compare two branches of a run at their first difference, rather than some time after it.
 pub const AT_DIFFERENCE: Label = label!("first difference");
 pub const SERVER: Label = label!("Server");
 pub const NO_DIFFERENCE: Label = label!("Both branches have the same actions.");
@@ -77,12 +77,12 @@ pub fn scale(at: Micros) -> String {
     if hours > 0 { format!("{hours}:{minutes:02}:{seconds:02}") } else { format!("{minutes}:{seconds:02}") }
 }
 
-/// Formats the distance to the end of the current branch: `1.2 s before now`.
+/// Formats how far the position shown is before the end of the run: `1.2 s before now`.
 pub fn before_now(time: Micros) -> String {
     t!("{time} before now", time = duration(time))
 }
 
-/// Formats the distance to the end of another branch, like [`before_now`].
+/// Formats how far the position shown is before the end of another branch of the run: `1.2 s before its end`.
 pub fn before_its_end(time: Micros) -> String {
     if time == Micros::ZERO {
         t!("at its end").to_string()
@@ -99,13 +99,14 @@ fn duration(time: Micros) -> String {
     }
 }
 
-/// Returns the slider's value for screen readers.
+/// Returns the timeline slider's value for screen readers: position, end of the run, term, and whether the
+/// past is shown.
 pub fn place(at: Micros, end: Micros, term: Term, past: bool) -> String {
     let past = if past { t!(", viewing the past") } else { "" };
     t!("{at} of {end}, term {term}{past}", at = seconds(at.0), end = seconds(end.0), term, past)
 }
 
-/// Announces to screen readers that the past is shown; see also [`PAST_ENDS`].
+/// Announces to screen readers that the timeline now shows the past, at the virtual time `at`.
 pub fn past_begins(at: Micros) -> String {
     t!("Viewing the past: {at}. A change here starts a new branch.", at = seconds(at.0))
 }

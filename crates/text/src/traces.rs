@@ -22,7 +22,8 @@ use raftglass_trace::{
     Source, Trace, Unreadable,
 };
 
-/// Returns the verdict on a test without errors, with the number of replies that cannot be judged.
+/// Returns the verdict on a trace's test without errors. `unsure` is the number of replies that cannot be
+/// judged.
 pub fn nothing_wrong(events: usize, unsure: usize) -> String {
     let events = grouped(events as u64);
     match unsure {
@@ -48,7 +49,7 @@ pub fn torn(lines: usize) -> String {
     }
 }
 
-/// Returns the note on calls whose lines are missing from the trace.
+/// Returns the note on the number of RPCs whose lines are missing from the trace.
 pub fn missing(calls: u64) -> String {
     if calls == 1 {
         t!("1 call is missing from the trace").to_owned()
@@ -82,7 +83,8 @@ pub fn unreadable(why: Unreadable) -> String {
     }
 }
 
-/// Describes the contents of a file that is not a trace but accompanies one, such as a debug log.
+/// Describes the contents of a file that is not a trace but accompanies one, such as a debug log: its format
+/// and number of lines.
 pub fn found(notes: &Notes) -> String {
     let lines = grouped(notes.notes.len() as u64);
     match notes.source {
@@ -93,7 +95,8 @@ pub fn found(notes: &Notes) -> String {
     }
 }
 
-/// Returns the error for a file that has only notes and no messages.
+/// Returns the error for a file that has only printed lines or the lab tester's annotations, and no Raft
+/// messages.
 pub fn no_messages(notes: &Notes) -> String {
     t!(
         "the file has {found}, but no messages between servers; see docs/debug.md to record them",
@@ -114,7 +117,7 @@ pub fn tester_notes(notes: &str) -> String {
     t!("The tester: {notes}", notes)
 }
 
-/// Formats the range of visible notes, such as `1 to 50 of 900`.
+/// Formats which lines of a debug log are visible: `1 to 50 of 900`.
 pub fn notes_in_sight(first: usize, last: usize, all: usize) -> String {
     t!(
         "{first} to {last} of {all}",
@@ -140,25 +143,26 @@ pub fn not_written_yet(file: &str) -> String {
 pub const READING: Label = label!("Reading the trace…");
 pub const TESTS: Label = label!("Tests");
 pub const BACK: Label = label!("Back to the cluster");
-/// The verdict on a test, like `NOT_WRONG` and `NOT_JUDGED`.
+/// The verdict on a test or event of a trace that breaks Figure 2.
 pub const WRONG: Label = label!("wrong");
 pub const NOT_WRONG: Label = label!("nothing wrong");
 pub const NOT_JUDGED: Label = label!("not judged");
-/// A note shown at a server, like `STEPS_DOWN`.
+/// Label of the event in a trace at which a server is reconnected.
 pub const CONNECTED_AGAIN: Label = label!("connected again");
 pub const STEPS_DOWN: Label = label!("steps down");
 pub const FIRST_WRONG: Label = label!("First step that breaks Figure 2");
 pub const STEP_MISSING: Label = label!("No step breaks Figure 2, but one is missing");
-/// Heading of the correct reply, shown beside [`said_by`].
+/// Heading of the reply that a correct server would have sent, shown beside the one in the trace.
 pub const FIGURE_2_SAYS: Label = label!("Figure 2 says");
 pub const CORRECT_FIRST: Label = label!("Fix this first: later errors are often a consequence of it.");
 
-/// Returns the display name of a test that has no name.
+/// Returns the display name of a trace's test that has no name: `Run 2`.
 pub fn unnamed(number: usize) -> String {
     t!("Run {number}", number)
 }
 
-/// Returns the label for the result that the lab's tester reported.
+/// Returns the label for the result that the lab's tester reported. `None` means that the test did not
+/// finish.
 pub fn result(failed: Option<bool>) -> Label {
     match failed {
         Some(true) => label!("test failed"),
@@ -176,7 +180,8 @@ pub fn line_of(line: usize, file: &str) -> String {
     t!("line {line} of {file}", line, file)
 }
 
-/// Summarizes the verdicts on all tests of a trace.
+/// Summarizes the verdicts on the `tests` tests of a trace, of which `wrong` have an error and `not_judged`
+/// are inconclusive.
 pub fn summary(tests: usize, wrong: usize, not_judged: usize) -> String {
     match (tests, wrong) {
         (1, 0) if not_judged > 0 => t!("1 test, which cannot be judged").to_owned(),
@@ -190,7 +195,7 @@ pub fn summary(tests: usize, wrong: usize, not_judged: usize) -> String {
     }
 }
 
-/// States how many replies cannot be judged.
+/// States how many replies in a trace cannot be judged right or wrong.
 pub fn unsure(replies: usize) -> String {
     if replies == 1 {
         t!("1 reply cannot be judged from this trace.").to_owned()
@@ -213,7 +218,8 @@ fn outcome(call: &Call) -> Label {
     }
 }
 
-/// Describes a trace event and, for a call, its outcome. Uses the trace's server names.
+/// Describes a trace event with the trace's server names and, for an RPC, returns its outcome, such as
+/// “granted”.
 pub fn event(trace: &Trace, event: &Event) -> (String, Option<Label>) {
     let (sentence, outcome) = match &event.what {
         EventKind::Call(call) => (request(&call.request), Some(outcome(call))),
@@ -269,7 +275,8 @@ pub const TRY_RIGHT_EXPLAINED: Label = label!(
 );
 pub const FIRST_DIFFERENCE: Label = label!("First difference from a correct Raft");
 pub const ALIKE: Label = label!("The terms, votes, logs and commit indexes of both runs are the same.");
-/// Returns the note shown in the run on a correct Raft at the point where the trace goes wrong.
+/// Returns the note for the point at which a trace goes wrong, shown while its test is replayed on a correct
+/// Raft.
 pub fn wrong_here(sentence: &str) -> String {
     t!("Here the trace differs from this run. In the trace: {sentence}", sentence)
 }
@@ -279,7 +286,8 @@ pub fn right_and_wrong(right: &str, wrong: &str) -> String {
     t!("{right} In the trace: {wrong}", right, wrong)
 }
 
-/// Describes what a correct server does instead of `fault`, if there is a short description.
+/// Describes what a correct server does instead of a trace's error `fault`. Returns `None` if there is no
+/// short description.
 pub fn right_here(trace: &Trace, fault: &Fault) -> Option<String> {
     let description = match fault {
         Fault::Answer { said, right, .. } if said.term != right.term => return None,
@@ -314,12 +322,13 @@ pub const ASK_ABOUT: Label = label!("Quiz me on this run");
 pub const ASK_ABOUT_EXPLAINED: Label =
     label!("Five questions at moments of this trace, such as who could be elected then");
 
-/// States a server's name in the trace.
+/// States which `name` a server of the page has in the trace.
 pub fn called(server: ServerId, name: &str) -> String {
     t!("{server} is {name} in the trace.", server, name)
 }
 
-/// Introduces the run on a correct Raft. `other` is a server that has a different name in the trace.
+/// Introduces the replay of a trace's test on a correct Raft. `other` is a server with a different name in
+/// the trace, and that name.
 pub fn retried(other: Option<(ServerId, &str)>) -> String {
     match other {
         Some((server, name)) => t!(
@@ -388,7 +397,7 @@ pub fn differs_in_commit(server: ServerId, one: Index, other: Index) -> String {
     )
 }
 
-/// The heading and accessible name of the slider.
+/// The heading and accessible name of the slider that seeks within a trace's test.
 pub const WHOLE_TEST: Label = label!("The whole test");
 pub const MESSAGES: Label = label!("Messages around this moment, in order");
 pub const WHAT_HAPPENED: Label = label!("Around this moment");
@@ -403,7 +412,7 @@ pub fn servers_before(line: usize) -> String {
     t!("The servers just before line {line}", line)
 }
 
-/// Returns the note that the trace may omit entries of `servers`.
+/// Returns the note that the logs of `servers` may have entries that the trace does not show.
 pub fn may_have_more(trace: &Trace, servers: ServerSet) -> String {
     trace.rename(&t!("The trace may not show all entries of {servers}.", servers = server_list(servers)))
 }

@@ -29,12 +29,12 @@ pub fn milliseconds(micros: u64) -> String {
     format!("{} ms", decimals(micros, 3, 1))
 }
 
-/// Formats a number of thousandths as a decimal number: `12.5`.
+/// Divides `number` by 1,000 and formats it as a decimal: 12,500 is `12.5`.
 pub fn thousandths(number: u64) -> String {
     decimals(number, 3, 3)
 }
 
-/// Formats parts per million as a percentage, without the sign: `0.1`.
+/// Formats parts per million as a percentage, without the percent sign: 1,000 is `0.1`.
 pub fn percentage(parts_per_million: u64) -> String {
     decimals(parts_per_million, 4, 4)
 }

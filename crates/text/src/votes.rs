@@ -4,7 +4,8 @@ use super::servers::entry_id;
 use raftglass_raft::{EntryId, Index, ServerId, VoteRefusal};
 use std::cmp::Ordering;
 
-/// Explains the vote of a server that has not voted yet, which the last entries of both logs decide.
+/// Explains whether a server that has not voted yet grants its vote. Each pair is a server and its last log
+/// entry.
 pub(super) fn vote((voter, mine): (ServerId, EntryId), (candidate, theirs): (ServerId, EntryId)) -> String {
     if theirs < mine {
         return refusal(voter, candidate, VoteRefusal::NewerLog { mine, theirs });
@@ -36,7 +37,8 @@ pub(super) fn refusal_reason(server: ServerId, candidate: ServerId, because: Vot
     }
 }
 
-/// Describes how the log of a candidate that gets a vote compares with the voter's.
+/// Describes how the log of a candidate that gets a vote compares with the voter's, by their last entries
+/// `theirs` and `mine`.
 pub(super) fn log_comparison(candidate: ServerId, theirs: EntryId, voter: ServerId, mine: EntryId) -> String {
     let order = theirs.cmp(&mine);
     let (theirs, mine) = (log_end(theirs), log_end(mine));

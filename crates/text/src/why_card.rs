@@ -3,7 +3,7 @@
 pub use super::servers::{server_list as why_servers, vote as why_vote};
 use raftglass_raft::{Decision, EntryId, Ignored, Index, Term, VoteRefusal};
 
-/// A rule of the paper, as the card “Why” shows it.
+/// A rule of the paper, as shown in the card that explains a server's decision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Rule {
     pub name: &'static str,
@@ -201,7 +201,8 @@ fn ignored(because: Ignored) -> &'static str {
     }
 }
 
-/// Returns the two column headings for the values that a decision compares.
+/// Returns the two column headings of the table of values that a server's decision compares, such as “leader”
+/// and “own”.
 pub fn why_sides(decision: &Decision) -> (String, String) {
     let pair = |one: &str, other: &str| (one.to_string(), other.to_string());
     match decision {
@@ -222,12 +223,12 @@ pub fn why_sides(decision: &Decision) -> (String, String) {
     }
 }
 
-/// Returns the column headings for a count of votes or servers.
+/// Returns the column headings “has” and “needs”, for comparing a count of votes or servers with a majority.
 pub fn why_sides_of_a_count() -> (String, String) {
     (t!("has").to_owned(), t!("needs").to_owned())
 }
 
-/// Returns the rule for a candidate that does not get a vote.
+/// Returns the rule of the paper that applies when a candidate's vote request is refused.
 pub fn why_no_vote() -> Rule {
     rule(
         t!("Vote not granted"),
@@ -239,7 +240,7 @@ pub fn why_no_vote() -> Rule {
     )
 }
 
-/// Row headings of the card “Why”, for values that the paper does not name.
+/// Row headings in the card that explains a server's decision, for values that the paper does not name.
 pub mod why_name {
     use crate::Label;
 
@@ -259,17 +260,18 @@ pub fn why_term_at(index: Index) -> String {
     t!("term at {index}", index)
 }
 
-/// Returns the marker of the majority's position in a descending list: `majority: 3 of 5`.
+/// Returns the label for the position in a sorted list of servers at which a majority is reached:
+/// `majority: 3 of 5`.
 pub fn why_majority(majority: usize, all: usize) -> String {
     t!("majority: {majority} of {all}", majority, all)
 }
 
-/// Formats an optional term.
+/// Formats a term, or “none” for `None`.
 pub fn why_term(term: Option<Term>) -> String {
     term.map_or_else(|| t!("none").to_owned(), |term| term.to_string())
 }
 
-/// Returns the text shown instead of a term if the log ends before the entry.
+/// Returns the text shown instead of an entry's term if the log is too short. `last` is the log's last entry.
 pub fn why_ends(last: EntryId) -> String {
     t!("none: ends at {index}", index = last.index)
 }

@@ -3,7 +3,7 @@
 use super::Label;
 
 pub const WRITE_RAFT: Label = label!("Write Raft");
-/// Heading of *Write Raft* and *Debug your own Raft* in *Learn*.
+/// Heading in the dialog “Learn” for the items on writing and debugging one's own Raft.
 pub const OWN_RAFT: Label = label!("Your own Raft");
 pub const IN_SHORT: Label = label!("In JavaScript, here on the page. The 21 tests of the Raft lab check it.");
 pub const ABOUT: Label = label!(
@@ -35,7 +35,7 @@ pub const ELECTIONS: Label = label!("Elections");
 pub const AGREEMENT: Label = label!("Agreement");
 pub const PERSISTENCE: Label = label!("Persistence");
 
-/// Shown after all tests have passed.
+/// Suggestion to rerun the tests of the user's Raft with other seeds, shown after all have passed.
 pub const AGAIN: Label = label!("Run them again: each run has other random numbers.");
 pub const NOT_RUN_YET: Label = label!("not run yet");
 pub const RUNNING: Label = label!("running");
@@ -53,7 +53,8 @@ pub fn in_line(line: u32, why: &str) -> String {
     t!("Line {line}: {why}", line, why)
 }
 
-/// Returns the labels of the editor's own controls, one per line, in the order of `www/write/editor.js`.
+/// Returns the labels of the code editor's find-and-replace controls, one per line, in the order of
+/// `www/write/editor.js`.
 pub fn editor_words() -> String {
     let words = [
         t!("Find"),

@@ -23,7 +23,8 @@ pub fn why_wrong(answer: &JudgedAnswer) -> String {
     })
 }
 
-/// Returns the reason for a decision, or `None` if the resulting state explains more.
+/// Explains the server's decision that refuted a wrong answer, or returns `None` if the resulting state
+/// explains more.
 fn reason(event: &HappeningKind) -> Option<String> {
     let (server, decision) = match event {
         HappeningKind::Decided { server, decision } => (*server, decision),
@@ -95,7 +96,8 @@ fn reason(event: &HappeningKind) -> Option<String> {
     }
 }
 
-/// Describes what the run shows instead. Servers with the same state are listed together.
+/// Describes the state of the run that contradicts a learner's wrong answer. Servers with the same state are
+/// listed together.
 fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
     if let Some(Obstacle::TooFewCopies { index, stored_on, majority }) = answer.obstacle {
         return t!(
@@ -226,7 +228,8 @@ fn entry(entry: &LogEntry) -> String {
     t!("{command} from term {term}", command, term = entry.term)
 }
 
-/// Describes the first difference between a log and the one in the answer.
+/// Describes the first difference between the actual log, `found`, and the one in a learner's answer,
+/// `wanted`.
 fn describe_log_difference(servers: &str, wanted: &[LogEntry], found: &[LogEntry]) -> String {
     let same = wanted.iter().zip(found).take_while(|(wanted, found)| wanted == found).count();
     let index = same + 1;

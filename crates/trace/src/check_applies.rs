@@ -6,7 +6,8 @@ use super::verdict::Fault;
 use raftglass_raft::{Body, Command, Message, ServerId};
 use std::collections::BTreeMap;
 
-/// Finds applies whose command differs from the first one applied at that index, by any server.
+/// Finds applies whose command differs from the first one applied at that index, by any server. Returns each
+/// fault with its index in `test.events`.
 ///
 /// "If a server has applied a log entry at a given index to its state machine, no other server will ever
 /// apply a different log entry for the same index" (Figure 3, State Machine Safety).
@@ -24,7 +25,8 @@ pub(super) fn conflicting_commands(test: &Test) -> Vec<(usize, Fault)> {
     faults
 }
 
-/// Finds followers that apply an index above the highest commit index that they can have learned.
+/// Finds followers that apply an index above the highest commit index that they can have learned. Returns
+/// each fault with its index in `test.events`.
 ///
 /// A server counts as a follower from when it accepts an AppendEntries until it sends one. A leader that
 /// applies too early is detected through `leaderCommit` in its next request. Valid only if no call is missing

@@ -1,11 +1,11 @@
-//! Detects double votes. This is the fallback for tests in which some RPC is not understood.
+//! Detects double votes. This is the fallback for tests in which some RPC cannot be parsed.
 
 use super::event::{EventKind, Reply, Request, Test};
 use super::verdict::Fault;
 use raftglass_raft::{Body, Decision, Message, ServerId, ServerSet, Term, VoteRefusal};
 use std::collections::BTreeMap;
 
-/// Finds votes granted to a second candidate in one term, which no intervening event can justify.
+/// Finds votes granted to a second candidate in one term. Returns each fault with its index in `test.events`.
 ///
 /// Reports nothing if the test has no start events, because the votes may then come from different clusters.
 pub(super) fn check(test: &Test) -> Vec<(usize, Fault)> {

@@ -7,7 +7,8 @@ use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 
-/// Returns the `Misplaced` and `ChangedTerm` faults, each with its event index.
+/// Finds AppendEntries whose entries do not follow `prevLogIndex`, or that change the term of an entry.
+/// Returns each fault with its index in `test.events`.
 pub(super) fn check(test: &Test) -> Vec<(usize, Fault)> {
     let mut faults = misplaced_entries(test);
     // In traces with recorded start states (etcd), the terms of entries are inferred and so prove nothing.
@@ -30,7 +31,7 @@ fn messages(test: &Test) -> impl Iterator<Item = (usize, &Call, &Message)> {
 /// first index is 1. A negative `prevLogIndex` is a fault only if it is not the implementation's convention,
 /// and the request either carries the placeholder entry or is rejected in its own term.
 fn misplaced_entries(test: &Test) -> Vec<(usize, Fault)> {
-    let wrong = || {
+    let misplaced_requests = || {
         messages(test)
             .filter_map(|(event_index, call, message)| Some((event_index, call, message, call.misplaced?)))
     };
@@ -41,7 +42,7 @@ fn misplaced_entries(test: &Test) -> Vec<(usize, Fault)> {
         let fault = Fault::Misplaced { server: message.from, follower: message.to, prev, first };
         is_wrong.then_some((event_index, fault))
     };
-    wrong().filter_map(fault).collect()
+    misplaced_requests().filter_map(fault).collect()
 }
 
 /// Returns whether a negative `prevLogIndex` is a convention of the implementation: some replicate the

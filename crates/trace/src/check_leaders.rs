@@ -1,9 +1,9 @@
 //! Checks that leaders were elected and commit only what they may, and that terms have one leader and entries
 //! one command.
 //!
-//! For each leader and term, a reference server receives the same votes and acknowledgements at their
-//! earliest possible arrival times. Each AppendEntries is compared with that server's role and commit index
-//! at the time of sending.
+//! For each leader and term, a reference server (this project's Raft) receives the same votes and
+//! acknowledgements at their earliest possible arrival times. Each AppendEntries is compared with that
+//! server's role and commit index at the time of sending.
 
 use super::event::{Call, EventKind, Reply, Request, Test};
 use super::facts::{Facts, reply_arrival_times};
@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 pub(super) struct KnownCommit(BTreeMap<u64, Index>);
 
 impl KnownCommit {
-    /// Raises the bound to at least `index` from `time` on.
+    /// Raises the bound on the commit index to at least `index` from `time` on, in microseconds.
     pub(super) fn add(&mut self, time: u64, index: Index) {
         if index > self.known_at(time) {
             while let Some((later, _)) = self.0.range(time..).next().filter(|(_, known)| **known <= index) {
@@ -30,7 +30,7 @@ impl KnownCommit {
         }
     }
 
-    /// Returns the bound at `time`.
+    /// Returns the highest commit index that the server can know at `time`, in microseconds.
     pub(super) fn known_at(&self, time: u64) -> Index {
         self.0.range(..=time).next_back().map_or(Index::ZERO, |(_, index)| *index)
     }
@@ -93,7 +93,8 @@ fn call(test: &Test, event_index: usize) -> Option<&Call> {
     }
 }
 
-/// Returns, for each term and leader, the arrivals of replies and the sends of AppendEntries, unsorted.
+/// Returns, for each term and leader, the arrivals of replies and the sends of AppendEntries, unsorted and
+/// each with its time in microseconds.
 fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, LeaderEvent)>> {
     let arrivals = reply_arrival_times(facts.test);
     let mut leader_events: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -114,7 +115,8 @@ fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, Lead
     leader_events
 }
 
-/// A reference server that stands in for one leader in one term.
+/// An instance of this project's Raft that stands in for one traced leader in one term, to show whether that
+/// leader was elected and what it may commit.
 struct ReferenceLeader<'a> {
     facts: &'a Facts<'a>,
     raft: Raft,
@@ -154,8 +156,8 @@ impl<'a> ReferenceLeader<'a> {
         self.commit_blocker = blockers.next_back().or(self.commit_blocker);
     }
 
-    /// Delivers the reply to `call` if it is positive and not of a later term. An acknowledgement covers the
-    /// entries sent, or up to `matched` if that is higher.
+    /// Delivers the reply to `call` to the reference server, if it is positive and not of a later term. An
+    /// acknowledgement covers the entries sent, or up to `matched` if that is higher.
     fn receive_reply(&mut self, call: &Call, matched: Index) {
         let Request::Message(Message { from, to, term, body }) = &call.request else { return };
         let Some((_, Reply { agreed: true, term: reply_term })) = call.handled() else { return };
@@ -190,8 +192,9 @@ impl<'a> ReferenceLeader<'a> {
         }
     }
 
-    /// Checks an AppendEntries that is sent now. Returns `NotElected` if the reference server is still a
-    /// candidate, or `NotCommitted` if `leaderCommit` exceeds both `known` and its commit index.
+    /// Checks the AppendEntries in `call` against the reference server's current state. Returns `NotElected`
+    /// if that server is still a candidate, `NotCommitted` if `leaderCommit` exceeds both its commit index
+    /// and `known` (the highest that the leader can have learned), and otherwise `None`.
     fn fault(&self, call: &Call, known: Index) -> Option<Fault> {
         let Request::Message(Message { from, term, body: Body::AppendEntries { leader_commit, .. }, .. }) =
             &call.request

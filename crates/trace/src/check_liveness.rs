@@ -27,7 +27,7 @@ struct LeaderlessPeriod {
 struct Refusals {
     /// Terms of the counted refusals.
     terms: BTreeSet<Term>,
-    /// End time of the last counted refusal.
+    /// End of the handler of the last counted refusal, in microseconds.
     until: u64,
 }
 
@@ -57,8 +57,8 @@ pub(super) fn check(test: &Test) -> Option<(usize, Fault)> {
 }
 
 impl LeaderlessPeriod {
-    /// Records a call whose handler starts at `start`. Returns a fault once a voter has refused one candidate
-    /// in `MAX_REFUSED_ELECTIONS` terms. Only refusals in the request's own term count.
+    /// Records a call whose handler starts at `start`, in microseconds. Returns a fault once a voter has
+    /// refused one candidate in `MAX_REFUSED_ELECTIONS` terms. Only refusals in the request's own term count.
     fn observe(&mut self, event_index: usize, start: u64, call: &Call) -> Option<Fault> {
         let Request::Message(Message { from, to, term, body }) = &call.request else { return None };
         let (end, reply) = call.handled().unzip();

@@ -9,26 +9,27 @@
 use super::check_leaders::KnownCommit;
 use super::event::{Call, EventKind, Reply, Request, last_entry_id};
 use super::facts::{Facts, common_prefix};
+use super::infer_sender_state::{request_fault, state_after_sending};
 use super::possible_state::{ExpectedReply, PossibleState, StateKey};
-use super::sent_requests::{request_fault, state_after_sending};
-use super::server_events::{ServerEvent, server_events};
 use super::server_states::Condition;
+use super::server_timeline::{ServerEvent, server_events};
 use super::transitions::{next_states, next_states_without_reply};
 use super::verdict::{Fault, Verdict};
 use raftglass_raft::{Body, Decision, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
-/// Maximum number of hypotheses kept per server. Dropping any beyond it sets `lost_track`.
+/// Maximum number of hypotheses (possible states) kept per server. Dropping any beyond it sets `lost_track`,
+/// which suppresses faults.
 const MAX_HYPOTHESES: usize = 64;
-/// Maximum number of hypotheses expanded with other running handlers for one reply. Exceeding it sets
-/// `lost_track`.
+/// Maximum number of hypotheses (possible states) that are tried with other orders of concurrent handlers to
+/// explain one reply. Exceeding it sets `lost_track`, which suppresses faults.
 const MAX_ORDERINGS: usize = 2_000;
-/// Search budget per event: each server gets `ORDERINGS_PER_EVENT * (events + MAX_ORDERINGS)` expansions per
-/// test.
+/// Budget for the search over handler orders: each server may try
+/// `ORDERINGS_PER_EVENT * (events + MAX_ORDERINGS)` states in a test with that many events.
 const ORDERINGS_PER_EVENT: usize = 8;
-/// Maximum number of running handlers (those with the lowest event indexes) that may be ordered before
-/// another step.
+/// Maximum number of concurrent RPC handlers (those with the lowest event indexes) that the search tries as
+/// having taken effect early.
 const MAX_RUNNING_HANDLERS: usize = 16;
 
 /// A possible state of the server, with the running handlers that have already taken effect in it.
@@ -52,11 +53,12 @@ impl Hypothesis {
 pub(super) struct ReplyChecker<'a> {
     facts: &'a Facts<'a>,
     pub(super) server: ServerId,
-    /// Hypotheses consistent with the events so far. Empty while the server's state is unknown.
+    /// Possible states of the server that are consistent with the events so far. Empty while its state is
+    /// unknown.
     hypotheses: Vec<Hypothesis>,
     /// Event indexes of the handlers that have started but not ended.
     running: BTreeSet<usize>,
-    /// Remaining search budget for this server; see `ORDERINGS_PER_EVENT`.
+    /// Number of states that the search over handler orders may still try for this server.
     orderings_left: usize,
     /// Event indexes of the handlers that were running at a crash. Their replies are assumed undelivered and
     /// get no verdict.
@@ -85,7 +87,8 @@ pub(super) struct ReplyChecker<'a> {
 }
 
 impl<'a> ReplyChecker<'a> {
-    /// Replays all events of `server` and returns the finished checker. Awaits `pause` before each event.
+    /// Replays all events of `server` and returns the finished checker. Awaits `pause` before each event, to
+    /// let other tasks run.
     pub(super) async fn run(
         facts: &'a Facts<'a>,
         server: ServerId,
@@ -123,7 +126,8 @@ impl<'a> ReplyChecker<'a> {
         checker
     }
 
-    /// Advances the checker by one event. Events must come in the order of `server_events`.
+    /// Advances the checker by one event at `time`, in microseconds. Events must come in the order of
+    /// `server_events`.
     pub(super) fn step(&mut self, time: u64, server_event: ServerEvent) {
         match server_event {
             ServerEvent::HandlerStart(event) => _ = self.running.insert(event),
@@ -141,8 +145,8 @@ impl<'a> ReplyChecker<'a> {
         }
     }
 
-    /// Replaces all hypotheses with the state that `Test::told` records for a start at `time`, if there is
-    /// one.
+    /// Replaces all hypotheses (possible states) with the state that the trace records for a start at `time`,
+    /// in microseconds. Does nothing if `Test::told` has no such state.
     fn load_recorded_state(&mut self, time: u64) {
         let recorded_start =
             self.facts.test.told.iter().find(|(at, recorded)| *at == time && recorded.server == self.server);
@@ -161,7 +165,7 @@ impl<'a> ReplyChecker<'a> {
         self.known_commit.add(time, recorded.commit_index);
     }
 
-    /// Returns the server's state under each current hypothesis.
+    /// Returns the states that the server may be in after the events so far.
     pub(super) fn possible_states(&self) -> impl Iterator<Item = &PossibleState> {
         self.hypotheses.iter().map(|hypothesis| &hypothesis.state)
     }
@@ -181,7 +185,7 @@ impl<'a> ReplyChecker<'a> {
         !self.is_down && (self.has_started || !self.facts.has_starts)
     }
 
-    /// Replaces all hypotheses with a single state.
+    /// Makes `state` the only possible state of the server.
     fn reset_to(&mut self, state: PossibleState) {
         self.hypotheses = vec![Hypothesis { state, applied_early: Vec::new() }];
     }
@@ -217,7 +221,7 @@ impl<'a> ReplyChecker<'a> {
         self.dedup();
     }
 
-    /// Reduces each hypothesis to its persistent state.
+    /// Reduces each possible state of the server to its persistent part: term, vote and log.
     fn on_restart(&mut self) {
         // A leader may send entries before they are durable on its own disk, and lose them in a crash.
         let leads = |hypothesis: &Hypothesis| self.facts.leads(self.server, hypothesis.state.server.term());
@@ -227,7 +231,7 @@ impl<'a> ReplyChecker<'a> {
         }
     }
 
-    /// Removes duplicate hypotheses and enforces `MAX_HYPOTHESES`.
+    /// Removes duplicate hypotheses (possible states), and drops those beyond `MAX_HYPOTHESES`.
     fn dedup(&mut self) {
         let mut seen = BTreeSet::new();
         self.hypotheses.retain(|hypothesis| seen.insert(hypothesis.key()));
@@ -237,7 +241,8 @@ impl<'a> ReplyChecker<'a> {
         }
     }
 
-    /// Checks the reply of a handler that ends at `time`, and keeps only the hypotheses that explain it.
+    /// Checks the reply of the handler with event index `event`, which ends at `time` in microseconds, and
+    /// keeps only the hypotheses (possible states) that explain it.
     ///
     /// The reply is `Right` if some hypothesis explains it without an unrecorded event, and the log is not
     /// awaiting a snapshot in every remaining one. Hypotheses that need an unrecorded event survive only if
@@ -303,13 +308,19 @@ impl<'a> ReplyChecker<'a> {
     fn stale_term_fault(&self, call: &Call, observed: Reply) -> Option<Fault> {
         let Request::Message(message) = &call.request else { return None };
         let Message { from, to, term, .. } = message;
-        let is_empty = observed.term == Term::ZERO && self.facts.has_starts && observed.term < *term;
-        let is_old = (is_empty || self.facts.term_filled_in_early(message, observed)) && from != to;
-        is_old.then_some(Fault::OldTerm { server: *to, asked_by: *from, term: *term, said: observed.term })
+        let is_term_unset = observed.term == Term::ZERO && self.facts.has_starts && observed.term < *term;
+        let has_stale_term =
+            (is_term_unset || self.facts.term_filled_in_early(message, observed)) && from != to;
+        has_stale_term.then_some(Fault::OldTerm {
+            server: *to,
+            asked_by: *from,
+            term: *term,
+            said: observed.term,
+        })
     }
 
-    /// Returns every hypothesis in which `call` has produced its observed reply, after any sequence of other
-    /// running handlers.
+    /// Returns every hypothesis (possible state) in which `call`, at event index `event`, has produced its
+    /// observed reply, after any sequence of other running handlers.
     ///
     /// Each comes with whether that reply needs an unrecorded event. An empty result means that no explored
     /// order explains the reply.
@@ -319,8 +330,8 @@ impl<'a> ReplyChecker<'a> {
         let mut seen = BTreeSet::new();
         let mut tried = 0;
         while let Some(mut hypothesis) = before.pop() {
-            if let Some(place) = hypothesis.applied_early.iter().position(|(early, _)| *early == event) {
-                let (_, assumed) = hypothesis.applied_early.remove(place);
+            if let Some(position) = hypothesis.applied_early.iter().position(|(early, _)| *early == event) {
+                let (_, assumed) = hypothesis.applied_early.remove(position);
                 after.push((hypothesis, assumed));
                 continue;
             }
@@ -343,8 +354,8 @@ impl<'a> ReplyChecker<'a> {
         after
     }
 
-    /// Returns the hypotheses in which the handler `running` has also taken effect. Empty if it already has,
-    /// or if its reply does not fit.
+    /// Returns the successors of `hypothesis` in which the handler with event index `running` has also taken
+    /// effect. Empty if it already has, or if its reply does not fit.
     fn apply_early(&self, hypothesis: &Hypothesis, running: usize) -> Vec<Hypothesis> {
         let is_new = hypothesis.applied_early.iter().all(|(early, _)| *early != running);
         let Some(call) = self.call(running).filter(|_| is_new) else { return Vec::new() };
@@ -360,8 +371,8 @@ impl<'a> ReplyChecker<'a> {
             .collect()
     }
 
-    /// Adds the hypotheses in which running handlers took effect, in a term below `term`, before the server
-    /// sent a request of `term`.
+    /// Adds the hypotheses (possible states) in which running handlers took effect, in a term below `term`,
+    /// before the server sent a request of `term`.
     fn branch_before_term(&mut self, term: Term) {
         let is_before = |hypothesis: &Hypothesis| hypothesis.state.server.term() < term;
         let mut seen: BTreeSet<_> = self.hypotheses.iter().map(Hypothesis::key).collect();
@@ -375,7 +386,8 @@ impl<'a> ReplyChecker<'a> {
         }
     }
 
-    /// Returns the verdict on a reply that no hypothesis explains, and resynchronizes with that reply.
+    /// Returns the verdict on a reply that no hypothesis (possible state) explains, and continues from a
+    /// state inferred from that reply.
     ///
     /// The expected reply is computed from the first hypothesis only. The verdict is `Unsure` if `lost_track`
     /// is set, or if the reference server gives no reply or the observed one. `hypotheses` must not be empty.
@@ -385,9 +397,11 @@ impl<'a> ReplyChecker<'a> {
         // Correct a term that was filled in early, so that the fault is about the decision itself.
         let is_early = self.facts.term_filled_in_early(message, observed);
         let observed = if is_early { Reply { term: message.term, ..observed } } else { observed };
-        let answer = hypothesis.state.expected_reply(self.facts, message);
+        let expected_reply = hypothesis.state.expected_reply(self.facts, message);
         self.resync(&hypothesis.state, message, observed);
-        let Some(ExpectedReply { reply: expected, decisions, .. }) = answer else { return Verdict::Unsure };
+        let Some(ExpectedReply { reply: expected, decisions, .. }) = expected_reply else {
+            return Verdict::Unsure;
+        };
         if self.lost_track || expected == observed {
             return Verdict::Unsure;
         }
@@ -403,7 +417,7 @@ impl<'a> ReplyChecker<'a> {
     }
 
     /// Infers a first state from a reply when nothing is known about the server, as in a trace that starts
-    /// mid-run. Sets `lost_track`.
+    /// mid-run. Marks the state as uncertain (`lost_track`).
     fn init_from_reply(&mut self, call: &Call, observed: Reply) {
         let Request::Message(message) = &call.request else { return };
         self.lost_track = true;
@@ -411,7 +425,8 @@ impl<'a> ReplyChecker<'a> {
         self.resync(&state, message, observed);
     }
 
-    /// Replaces all hypotheses with one state that takes the observed reply at face value.
+    /// Replaces all hypotheses (possible states) with one that is derived from `before` and assumes that the
+    /// observed reply is correct.
     ///
     /// The term is that of the reply. A granted vote sets `votedFor`, an accepted AppendEntries replaces the
     /// log with the leader's up to the last entry sent, and a rejected one truncates it from `prevLogIndex`.
@@ -443,8 +458,8 @@ impl<'a> ReplyChecker<'a> {
         self.known_commit.known_at(u64::MAX).max(self.max_sent_commit)
     }
 
-    /// Returns the last index of the longest prefix that any hypothesis shares with the log of the sender of
-    /// an AppendEntries.
+    /// Returns the last index up to which the server's log may match that of the sender of `call`. Returns
+    /// `None` if `call` is not an AppendEntries or either log is unknown.
     fn match_index(&self, call: &Call) -> Option<Index> {
         let Request::Message(Message { from, term, body: Body::AppendEntries { .. }, .. }) = &call.request
         else {
@@ -489,8 +504,8 @@ impl<'a> ReplyChecker<'a> {
         self.known_commit.add(call.sent, committed);
     }
 
-    /// Checks a request that the server sent, then updates each hypothesis to a state in which it could have
-    /// sent it.
+    /// Checks the request that the server sent at event index `event`, then updates each hypothesis (possible
+    /// state) to a state in which it could have sent it.
     ///
     /// A fault is reported only if the request is faulty under every hypothesis.
     fn on_send(&mut self, event: usize) {
@@ -531,8 +546,9 @@ fn has_entries(request: &Request) -> bool {
     matches!(request, Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) if !entries.is_empty())
 }
 
-/// Returns the reference server's decision that explains the difference between the two replies: the term
-/// adoption if their terms differ, and otherwise the last decision other than a commit update.
+/// Returns the one of the reference server's `decisions` that explains the difference between the two
+/// replies: the term adoption if their terms differ, and otherwise the last decision other than a commit
+/// update.
 fn deciding_reason(decisions: &[Decision], observed: Reply, expected: Reply) -> Option<Decision> {
     let adopts = |decision: &&Decision| matches!(decision, Decision::AdoptTerm { .. });
     let about_term = decisions.iter().find(adopts).filter(|_| observed.term != expected.term);

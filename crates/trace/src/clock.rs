@@ -24,7 +24,7 @@ pub(super) struct CallTimes {
 pub(super) struct Clock {
     /// Microseconds per unit of a relative timestamp.
     unit: f64,
-    /// Tick length in microseconds if the clock is coarse, and otherwise 0.
+    /// Resolution of the timestamps in microseconds if they are too coarse to order events, and otherwise 0.
     tick: u64,
     /// Timestamp of the previous line, and the number of consecutive lines with that timestamp.
     last: (u64, u64),
@@ -37,7 +37,8 @@ impl Default for Clock {
 }
 
 impl Clock {
-    /// Parses a number or an RFC 3339 date into microseconds.
+    /// Parses a number or an RFC 3339 date into microseconds. Returns `None` if it is neither, or out of
+    /// range.
     pub(super) fn parse(&self, value: &Json<'_>) -> Option<u64> {
         let digits = match value {
             Json::Number(digits) => digits,
@@ -48,8 +49,9 @@ impl Clock {
         (0.0..1e20).contains(&number).then_some((number * unit).round() as u64)
     }
 
-    /// Returns the time of the next line. With a coarse clock, consecutive lines in one tick are spaced 1 µs
-    /// apart to preserve their order.
+    /// Returns the timestamp of `object`, the next line of the trace, in microseconds; `None` if it has none.
+    /// With a coarse clock, consecutive lines with equal timestamps are spaced 1 µs apart to preserve their
+    /// order.
     pub(super) fn line_time(&mut self, object: &Json<'_>) -> Option<u64> {
         let time = self.parse(time_of(object)?)?;
         if self.tick == 0 {
@@ -60,8 +62,8 @@ impl Clock {
         Some(time + (before + 1).min(self.tick - 1))
     }
 
-    /// Returns the times of a call whose handler starts at `line_time`. With a coarse clock, durations are
-    /// rounded down to whole ticks.
+    /// Returns the times of the call in `object`, whose handler starts at `line_time` in microseconds. With a
+    /// coarse clock, durations are rounded down to a multiple of its resolution.
     pub(super) fn call_times(&self, object: &Json<'_>, line_time: u64) -> CallTimes {
         let count = |name| object.get(name).and_then(Json::as_u64);
         let sent = object.get("sent").and_then(|sent| self.parse(sent));
@@ -83,7 +85,7 @@ impl Clock {
     }
 }
 
-/// Returns the timestamp of a line: `t` or, for a call, the logger's own time field.
+/// Returns the timestamp of a trace line: its field `t` or, for a call, the logger's own time field.
 pub(super) fn time_of<'o, 'a>(object: &'o Json<'a>) -> Option<&'o Json<'a>> {
     object.get("t").or_else(|| object.get("rpc").and_then(|_| logger_time(object)))
 }
@@ -137,7 +139,8 @@ impl TimestampStats {
         (self.previous, self.count) = (Some(parts), self.count + 1);
     }
 
-    /// Infers the clock. Returns `None` if the default clock fits: no scaling is needed and ticks are fine.
+    /// Infers the unit and resolution of the timestamps. Returns `None` if the default clock fits: they need
+    /// no scaling and are fine enough to order events.
     ///
     /// The unit of relative times is the first of µs, ms, s and ns that gives a rate in
     /// `PLAUSIBLE_CALLS_PER_SECOND`. The clock is coarse if a timestamp repeats and its tick, capped at one
@@ -179,7 +182,8 @@ pub(super) fn parse_rfc3339(text: &str) -> Option<u64> {
     Some(days * 86_400_000_000 + parse_time_of_day(time.split(['Z', '+', '-']).next()?)?)
 }
 
-/// Returns the time field of a JSON logger such as `slog` or `zap`.
+/// Returns the timestamp in a line of a JSON logger such as `slog` or `zap`: the field `time`, `ts`,
+/// `timestamp` or `@timestamp`.
 pub(super) fn logger_time<'o, 'a>(line: &'o Json<'a>) -> Option<&'o Json<'a>> {
     let is_time_field =
         |field: &&Field<'_>| ["time", "ts", "timestamp", "@timestamp"].contains(&&*field.name);
@@ -199,8 +203,9 @@ pub(super) fn parse_time_of_day(word: &str) -> Option<u64> {
     is_time.then(|| (hours * 60 + minutes) * 60_000_000 + (seconds * 1e6).round() as u64)
 }
 
-/// Parses an all-digit timestamp into microseconds. Six to nine digits count units of 100 µs, as in `dslogs`.
-/// Ten or more are a Unix time or microseconds.
+/// Parses an all-digit timestamp into microseconds; `None` if it has fewer than six digits or other
+/// characters. Six to nine digits count units of 100 µs, as in the `dslogs` format of the MIT lab. Ten or
+/// more are a Unix time or microseconds.
 pub(super) fn parse_digit_timestamp(word: &str) -> Option<u64> {
     let is_time = word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
     let number = word.parse::<u64>().ok().filter(|_| is_time)?;

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// Assumed maximum time between two servers receiving the same message or applying the same entry, in
 /// microseconds. Smaller offsets are ignored.
 const SKEW_THRESHOLD: i64 = 50_000;
-/// Minimum number of shared events from which an offset is estimated.
+/// Minimum number of events that two servers must both observe for the offset between their clocks to be
+/// estimated.
 const MIN_SAMPLES: usize = 8;
 
 /// An event that several servers are assumed to observe at about the same time.
@@ -18,7 +19,7 @@ const MIN_SAMPLES: usize = 8;
 enum SharedEvent {
     /// A request: sender, term, last or previous log entry, and number of entries (0 for RequestVote).
     Message(ServerId, Term, EntryId, usize),
-    /// An apply at this index.
+    /// The application of the log entry at this index.
     Applied(u64),
 }
 
@@ -26,7 +27,7 @@ enum SharedEvent {
 type Offsets = BTreeMap<(ServerId, ServerId), i64>;
 
 /// Returns a copy of `test` with all times converted to the clock that is furthest ahead. Returns `None` if
-/// calls are numbered or no offset is detected.
+/// no offset is detected, or if calls have sequence numbers, which implies a single machine.
 pub(super) fn remove_clock_skew(test: &Test) -> Option<Test> {
     // Call numbers imply a shared counter, and so a single machine.
     if test.calls().any(|(_, call)| call.number.is_some()) {
@@ -74,8 +75,8 @@ fn clock_owner(event: &Event) -> Option<ServerId> {
     }
 }
 
-/// Returns the shared event for a RequestVote or a non-empty AppendEntries. Heartbeats are excluded because
-/// they cannot be told apart.
+/// Returns a key that identifies a RequestVote or a non-empty AppendEntries at all of its receivers; `None`
+/// for other events. Heartbeats are excluded because they cannot be told apart.
 fn shared_message(kind: &EventKind) -> Option<SharedEvent> {
     let EventKind::Call(call) = kind else { return None };
     let Request::Message(Message { from, term, body, .. }) = &call.request else { return None };
@@ -92,7 +93,8 @@ fn shared_apply(kind: &EventKind) -> Option<SharedEvent> {
     if let EventKind::Apply { index, .. } = kind { Some(SharedEvent::Applied(*index)) } else { None }
 }
 
-/// Estimates the offsets between pairs of servers from the first time that each observed a shared event.
+/// Estimates the clock offsets between pairs of servers, in microseconds, from the first time that each
+/// observed the same event. `classify` selects and identifies those events.
 ///
 /// For each event, only observers that are adjacent in ID order are paired. A pair needs `MIN_SAMPLES`
 /// differences. Its offset is their median if about 90% of them exceed `SKEW_THRESHOLD` in the same
@@ -122,7 +124,8 @@ fn estimate_offsets(test: &Test, classify: fn(&EventKind) -> Option<SharedEvent>
     all.into_iter().map(estimate).collect()
 }
 
-/// Extends `ahead` transitively to every server that `offsets` connects to one already in it.
+/// Extends `ahead`, which holds each server's clock offset from a common reference in microseconds, to every
+/// server that the pairwise `offsets` connect to one already in it.
 fn propagate(ahead: &mut BTreeMap<ServerId, i64>, offsets: &Offsets) {
     let mut known = 0;
     while known < ahead.len() {

@@ -14,11 +14,11 @@ use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerI
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 
-/// Maximum length of a leader's log that is tracked. Longer logs become unknown.
+/// Maximum number of entries in a reconstructed log. Longer logs become unknown.
 const MAX_LOG_LEN: u64 = 100_000;
-/// Placeholder for every command.
+/// Placeholder for every command, since etcd's traces omit commands.
 const PLACEHOLDER_COMMAND: [u8; 1] = *b"?";
-/// Maximum total number of entries in reconstructed requests. Further requests with `MsgApp` become
+/// Maximum total number of entries in reconstructed requests. Further AppendEntries (etcd's `MsgApp`) become
 /// `Request::Other`.
 const MAX_TOTAL_ENTRIES: usize = 5_000_000;
 
@@ -36,8 +36,8 @@ pub(super) struct EtcdReader {
     total_entries: usize,
     torn: usize,
     other_lines: usize,
-    /// Time of the previous line. Times are forced to increase strictly, because the lines of all servers are
-    /// in order.
+    /// Time of the previous line, in microseconds. Times are forced to increase strictly, because the lines
+    /// of all servers are in order.
     time: u64,
 }
 
@@ -48,7 +48,7 @@ struct Server {
     log: Option<Log>,
     /// Index of the server's start state in [`Test::told`], while the server is still initializing.
     starting: Option<usize>,
-    /// Arrival time and request last received, until the server replies.
+    /// The request last received, with its arrival time in microseconds, until the server replies.
     pending: Option<(u64, SentRequest)>,
 }
 
@@ -69,24 +69,25 @@ struct Step {
 }
 
 impl EtcdReader {
-    pub(super) fn read_line(&mut self, read_line: &str, number: usize) {
-        let mut read = 0;
-        let has_step = read_line.contains("\"nid\"");
+    pub(super) fn read_line(&mut self, line: &str, number: usize) {
+        let mut steps_read = 0;
+        let has_step = line.contains("\"nid\"");
         if has_step
             && scan_objects(
-                read_line,
+                line,
                 "event",
                 |object| object.get("event").is_some(),
-                |object| read += usize::from(self.read_step(object, number).is_some()),
+                |object| steps_read += usize::from(self.read_step(object, number).is_some()),
             )
         {
             self.torn += 1;
-        } else if read == 0 && !read_line.trim().is_empty() {
+        } else if steps_read == 0 && !line.trim().is_empty() {
             self.other_lines += 1;
         }
     }
 
-    /// Processes one trace object. Returns `None` if it is not a usable step.
+    /// Processes the JSON object in line number `line`, which records one action of a server. Returns `None`
+    /// if it lacks a required field.
     fn read_step(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
         let event = object.get("event")?;
         let name = event.get("name")?.as_str()?;
@@ -171,8 +172,8 @@ impl EtcdReader {
         ));
     }
 
-    /// Updates a server's term and log from a step. `is_init_step` is set for steps that may belong to
-    /// initialization.
+    /// Updates a server's term and log from `step`, its state in one line. `is_init_step` is whether that
+    /// line may belong to the server's initialization.
     ///
     /// Growth is attributed to the step's term if the server is leader, or is initializing and so receives
     /// the cluster's bootstrap entries. Any other change of length makes the log unknown, unless a follower
@@ -247,8 +248,8 @@ impl EtcdReader {
         Some(Request::Message(Message { from, to, term, body }))
     }
 
-    /// Pairs a response with the request that the server is handling, emits the call, and updates the
-    /// server's log.
+    /// Pairs a response with the request that the server is handling, adds the call to the test, and updates
+    /// the server's log. Returns `None` if the response is malformed or answers no pending request.
     fn on_response(&mut self, step: &Step, message: &Json<'_>, line: usize) -> Option<()> {
         let to = self.parser.server_id(message.get("to")?)?;
         let (reply_term, rejects) = (Term(message.get("term")?.as_u64()?), message.get("reject")?.as_bool()?);
@@ -256,12 +257,12 @@ impl EtcdReader {
         let leader = self.servers.get(&to).and_then(|server| server.log.clone());
         let server = self.servers.get_mut(&step.at)?;
         // Leaders and candidates also send responses to themselves.
-        let asked_by = |request: &Request| match request {
+        let sender_of = |request: &Request| match request {
             Request::Message(message) => Some(message.from),
             Request::Snapshot { from, .. } => Some(*from),
             Request::Other { from, .. } => *from,
         };
-        if server.pending.as_ref().is_none_or(|(_, sent)| asked_by(&sent.request) != Some(to)) {
+        if server.pending.as_ref().is_none_or(|(_, sent)| sender_of(&sent.request) != Some(to)) {
             return None;
         }
         let (time, SentRequest { time: sent, mut request, .. }) = server.pending.take()?;

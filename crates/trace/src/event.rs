@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 pub struct Trace {
     /// The tests, in file order. A trace without test boundaries has one unnamed test.
     pub tests: Vec<Test>,
-    /// Names of the servers that the trace does not identify by a small number.
+    /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
     pub(super) names: BTreeMap<ServerId, String>,
-    /// The RPCs that are not understood, each with the names of its fields.
+    /// The RPCs that cannot be mapped to those of Figure 2, each with the names of its fields.
     pub unknown: BTreeMap<String, Vec<String>>,
     /// Number of lines with a truncated or malformed trace object.
     pub torn: usize,
@@ -22,22 +22,24 @@ pub struct Trace {
     pub lacks_commands: bool,
 }
 
-/// One run of a cluster, from its first start.
+/// One test in a trace: the events of one cluster, from its first start.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Test {
     /// Name of the test; empty if the trace gives none.
     pub name: String,
-    /// Whether the tester reported a failure; `None` if it reported no result, for example after a panic.
+    /// Whether the test harness reported a failure; `None` if it reported no result, for example after a
+    /// panic.
     pub failed: Option<bool>,
-    /// Time at which the tester began to stop the servers, in microseconds.
+    /// Time at which the test harness began to stop the servers, in microseconds; `None` if it is not
+    /// recorded.
     pub end: Option<u64>,
     /// The events, in line order. Verdicts and faults refer to an event by its index in this list.
     pub events: Vec<Event>,
-    /// The reason why the test cannot be judged, if any.
+    /// The reason why the test cannot be checked against Figure 2, if any.
     pub unread: Option<Unread>,
     /// Number of truncated or malformed trace lines written during the test.
     pub torn: usize,
-    /// Number of calls that have no line, according to gaps in the call numbers.
+    /// Number of calls that have no line, according to gaps in the calls' sequence numbers.
     pub missing: u64,
     /// Sorted approximate times, in microseconds, of the lines that may describe a call but are missing,
     /// truncated or not understood.
@@ -81,12 +83,12 @@ pub struct Waiting {
     pub holds_since: Option<String>,
 }
 
-/// The reason why a test cannot be judged.
+/// The reason why a test cannot be checked against Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Unread {
-    /// The test contains no handled call.
+    /// The test contains no RPC that a server handled.
     NoAnswer,
-    /// An RPC that is essential for judging is not understood.
+    /// An RPC that the checks need cannot be mapped to the fields of Figure 2.
     Rpc {
         /// The name of the procedure.
         name: String,
@@ -115,19 +117,19 @@ pub struct Event {
 pub enum EventKind {
     /// A server called another.
     Call(Box<Call>),
-    /// A server started; from its disk, if it has run before.
+    /// A server started. If it has run before, it recovered its persistent state.
     Start(ServerId),
     /// A server was stopped.
     Crash(ServerId),
-    /// The links of a server were restored.
+    /// A server was reconnected to the network.
     Connect(ServerId),
-    /// The links of a server were cut.
+    /// A server was disconnected from the network.
     Disconnect(ServerId),
     /// A server wrote its persistent state.
     Save(ServerId),
     /// A server applied a command to its state machine.
     Apply {
-        /// The server.
+        /// The server that applied the command.
         server: ServerId,
         /// The index as written in the trace. It may count from 0 or 1, and may skip no-ops.
         index: u64,
@@ -136,7 +138,7 @@ pub enum EventKind {
     },
     /// A reply reached the caller after a delay.
     Late {
-        /// The [`Call::number`] of the call.
+        /// The sequence number of the call, as in [`Call::number`].
         number: u64,
         /// The delay after the end of the handler, in microseconds.
         after: u64,
@@ -146,7 +148,7 @@ pub enum EventKind {
 /// A remote procedure call.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Call {
-    /// The call number, if the trace has them. Calls are numbered from 1 in the order of sending.
+    /// The call's sequence number, if the trace has them. Calls are numbered from 1 in the order of sending.
     pub number: Option<u64>,
     /// Send time in microseconds, or the start of the handler if the send time is unknown.
     pub sent: u64,
@@ -263,7 +265,8 @@ impl Test {
 }
 
 impl Test {
-    /// Returns the servers that start, or that send or receive a call that is understood.
+    /// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or
+    /// InstallSnapshot.
     #[must_use]
     pub fn members(&self) -> ServerSet {
         facts::members(self)

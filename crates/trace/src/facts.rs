@@ -28,31 +28,32 @@ pub(super) struct Facts<'a> {
     elected: BTreeSet<(ServerId, Term)>,
     /// Each leader's log, reconstructed up to the last entry that it sent in its term. See `leader_logs`.
     leader_logs: BTreeMap<(Term, ServerId), Log>,
-    /// Earliest send time of a request of each term. The leader of the term is assumed to have done nothing
-    /// before.
+    /// Earliest send time of a request of each term, in microseconds. The leader of the term is assumed to
+    /// have done nothing before.
     term_starts: BTreeMap<Term, u64>,
-    /// Time at which each server started to handle its first request of each term.
+    /// Time, in microseconds, at which each server started to handle its first request of each term.
     first_requests: BTreeMap<(ServerId, Term), u64>,
     /// Whether all servers begin with empty state, as opposed to a trace that starts mid-run.
     pub(super) starts_fresh: bool,
-    /// Send time of the last call before the first known gap, or `u64::MAX` if there is no known gap.
+    /// Send time, in microseconds, of the last call before the first known gap (missing line), or `u64::MAX`
+    /// if there is no known gap.
     ///
     /// Zero if the test starts mid-run or, except under `assuming_complete`, if a handled call is not
     /// understood. This proves completeness only if `knows_gaps` is set.
     pub(super) complete_until: u64,
-    /// Whether any handled call has a call number, in which case missing calls are detectable.
+    /// Whether any handled call has a sequence number, in which case missing calls are detectable.
     pub(super) is_numbered: bool,
-    /// Whether `gaps` lists every gap: calls are numbered, or completeness is assumed.
+    /// Whether `gaps` lists every missing line: calls have sequence numbers, or completeness is assumed.
     pub(super) knows_gaps: bool,
-    /// Sorted times of the lines that are missing or unreadable and may describe a call.
+    /// Sorted times, in microseconds, of the lines that are missing or unreadable and may describe a call.
     gaps: Vec<u64>,
-    /// Servers that may have started an unrecorded election. All members, unless the trace is numbered and
-    /// has no gap.
+    /// Servers that may have started an unrecorded election. All members, unless the calls' sequence numbers
+    /// prove that no line is missing.
     hidden_candidates: ServerSet,
     /// Whether logs may be compacted, which Figure 2 does not model: a non-empty snapshot is sent, or the
     /// test's name contains "snapshot".
     pub(super) has_snapshots: bool,
-    /// Whether the test has any start event.
+    /// Whether the test records the start of any server.
     pub(super) has_starts: bool,
     /// Maximum time by which a handler may have started before its recorded time, in microseconds.
     pub(super) blur: u64,
@@ -61,9 +62,9 @@ pub(super) struct Facts<'a> {
     stale_term_in_vote_refusals: bool,
     /// Whether an AppendEntries rejection carries the term from before the server adopted the request's term.
     stale_term_in_append_refusals: bool,
-    /// Whether followers may ignore candidates while there is a leader (§6). See `may_ignore_candidates`.
+    /// Whether the traced implementation's followers may ignore a RequestVote while they have a leader (§6).
     followers_ignore_candidates: bool,
-    /// Whether leaders may ignore candidates (§6).
+    /// Whether the traced implementation's leaders may ignore a RequestVote of a later term (§6).
     leaders_ignore_candidates: bool,
 }
 
@@ -73,9 +74,9 @@ impl<'a> Facts<'a> {
         Facts::new(test, false)
     }
 
-    /// Computes the facts under three optimistic assumptions: only the known gaps exist, calls that are not
-    /// understood have no effect, and recorded start times are exact. A fault found only this way becomes
-    /// `Judgement::doubt`.
+    /// Computes the facts under three optimistic assumptions: only the lines known to be missing are missing,
+    /// unparsed calls have no effect, and recorded start times are exact. A fault found only this way is
+    /// reported as suspected (`Judgement::doubt`).
     pub(super) fn assuming_complete(test: &'a Test) -> Facts<'a> {
         Facts::new(test, true)
     }
@@ -88,9 +89,9 @@ impl<'a> Facts<'a> {
         let members = members(test);
         let starts_fresh = starts_fresh(test, members);
         let is_readable = starts_fresh && (assume_complete || !calls().filter(handled).any(is_unknown));
-        let unclear = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
-        let unclear: BTreeSet<u64> = unclear.map(|event| event.time).collect();
-        let gaps: Vec<u64> = test.gaps.iter().copied().filter(|gap| !unclear.contains(gap)).collect();
+        let unparsed_times = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
+        let unparsed_times: BTreeSet<u64> = unparsed_times.map(|event| event.time).collect();
+        let gaps: Vec<u64> = test.gaps.iter().copied().filter(|gap| !unparsed_times.contains(gap)).collect();
         // A missing call is assumed to have been sent after the last recorded call before the gap.
         let before = |gap: &u64| calls().map(|call| call.sent).filter(|sent| sent < gap).max().unwrap_or(0);
         let complete_until = if is_readable { gaps.first().map_or(u64::MAX, before) } else { 0 };
@@ -148,7 +149,7 @@ impl<'a> Facts<'a> {
     /// adopted the request's term.
     ///
     /// This always holds for a positive reply with a lower term. For a refusal it holds only if the
-    /// implementation is known to fill in refusals early.
+    /// implementation is known to set a refusal's term before it adopts the request's.
     pub(super) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
         let refuses_early = match message.body {
             Body::RequestVote { .. } => self.stale_term_in_vote_refusals,
@@ -178,13 +179,14 @@ impl<'a> Facts<'a> {
         self.leads(server, term) || self.elected.contains(&(server, term))
     }
 
-    /// Returns the reconstructed log of `leader` in `term`.
+    /// Returns the log of `leader` in `term`, as reconstructed from its requests; `None` if it sent no usable
+    /// AppendEntries in that term.
     pub(super) fn log_of(&self, leader: ServerId, term: Term) -> Option<&Log> {
         self.leader_logs.get(&(term, leader))
     }
 
-    /// Returns the latest time, up to the end of `call`, at which a line may be missing; `None` if none can
-    /// be.
+    /// Returns the latest time in microseconds, up to the end of `call`, at which a line of the trace may be
+    /// missing; `None` if none can be.
     ///
     /// This is `u64::MAX` if the test starts mid-run. It is the end of the call if gaps are undetectable,
     /// unless the trace records start states (etcd), which implies that it has all messages.
@@ -200,8 +202,8 @@ impl<'a> Facts<'a> {
         self.gaps.get(before.checked_sub(1)?).copied()
     }
 
-    /// Returns the logs of the leaders of terms `entry.term..=term` whose term had started by `time`: latest
-    /// first, at most `MAX_LEADERS_SEARCHED`.
+    /// Returns the logs of the leaders of terms `entry.term..=term` whose term had started by `time`, in
+    /// microseconds: latest first, at most `MAX_LEADERS_SEARCHED`.
     fn leader_logs_since(&self, entry: EntryId, term: Term, time: u64) -> impl Iterator<Item = &Log> {
         let leaders = self
             .leader_logs
@@ -214,20 +216,21 @@ impl<'a> Facts<'a> {
         known.map(|(_, log)| log).take(MAX_LEADERS_SEARCHED)
     }
 
-    /// Returns whether a leader of a term up to `term` may have overwritten `entry` by `time`, because its
-    /// log has a different entry at that index.
+    /// Returns whether a leader of a term up to `term` may have overwritten `entry` by `time`, in
+    /// microseconds, because its log has a different entry at that index.
     pub(super) fn may_have_overwritten(&self, entry: EntryId, term: Term, time: u64) -> bool {
         let replaces = |log: &Log| log.last_index() >= entry.index && !log.contains(entry);
         self.leader_logs_since(entry, term, time).any(replaces)
     }
 
-    /// Returns whether `entry` may have been sent by `time`, because a request of its term had been sent by
-    /// then.
+    /// Returns whether `entry` may have been sent by `time`, in microseconds, because a request of its term
+    /// had been sent by then.
     pub(super) fn may_have_been_sent(&self, entry: EntryId, time: u64) -> bool {
         self.term_starts.get(&entry.term).is_some_and(|start| *start <= time)
     }
 
-    /// Returns the log that ends with `last`, which is unique by Log Matching. See `reconstruct_log`.
+    /// Returns the log that ends with `last`, which is unique by Log Matching; `None` if it cannot be
+    /// reconstructed from the leaders' requests.
     pub(super) fn log_up_to(&self, last: EntryId) -> Option<Log> {
         reconstruct_log(&self.leader_logs, last)
     }
@@ -239,8 +242,8 @@ pub(super) fn is_stateless_rpc(name: &str) -> bool {
     rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
 }
 
-/// Returns whether `event` is a handled call that is not understood and may have changed the state of Figure
-/// 2.
+/// Returns whether `event` is a handled call that could not be parsed and may have changed the receiver's
+/// Raft state (Figure 2).
 pub(super) fn is_unparsed_call(event: &Event) -> bool {
     let EventKind::Call(call) = &event.what else { return false };
     matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
@@ -288,7 +291,7 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
         && (*term <= Term(1) || has_starts && has_no_earlier_gap())
 }
 
-/// Returns the servers that start, or that send or receive a call that is understood.
+/// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or InstallSnapshot.
 pub(super) fn members(test: &Test) -> ServerSet {
     let mut members = ServerSet::EMPTY;
     for event in &test.events {
@@ -306,8 +309,9 @@ pub(super) fn members(test: &Test) -> ServerSet {
     members
 }
 
-/// Returns the senders of calls that are not understood and so may be RequestVotes, or all members if such a
-/// sender is unknown. The hook cannot decode the arguments of a kind of call that was never delivered.
+/// Returns the senders of unparsed calls, which may be RequestVotes, or all members if such a sender is
+/// unknown. The code that writes the trace cannot decode the arguments of a kind of call that was never
+/// delivered.
 fn hidden_candidates(test: &Test, members: ServerSet) -> ServerSet {
     let mut senders = ServerSet::EMPTY;
     for (_, call) in test.calls() {
@@ -387,7 +391,7 @@ pub(super) fn common_prefix(one: &Log, other: &Log) -> Index {
     index
 }
 
-/// Returns the earliest send time of a request of each term.
+/// Returns the earliest send time of a request of each term, in microseconds.
 fn term_starts(test: &Test) -> BTreeMap<Term, u64> {
     let mut starts: BTreeMap<Term, u64> = BTreeMap::new();
     for (_, call) in test.calls() {
@@ -399,7 +403,7 @@ fn term_starts(test: &Test) -> BTreeMap<Term, u64> {
     starts
 }
 
-/// Returns the time at which each server started to handle its first request of each term.
+/// Returns the time, in microseconds, at which each server started to handle its first request of each term.
 fn first_requests(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
     let mut first: BTreeMap<(ServerId, Term), u64> = BTreeMap::new();
     for event in &test.events {
@@ -445,8 +449,8 @@ fn reconstruct_log(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Opt
     Some(log)
 }
 
-/// Returns the earliest time at which each reply can have reached the caller, by event index: the handler's
-/// end plus any recorded delay. Replies recorded as lost are omitted.
+/// Returns the earliest time, in microseconds, at which each reply can have reached the caller, by event
+/// index: the handler's end plus any recorded delay. Replies recorded as lost are omitted.
 pub(super) fn reply_arrival_times(test: &Test) -> BTreeMap<usize, u64> {
     let mut late = BTreeMap::new();
     let mut lost = BTreeSet::new();

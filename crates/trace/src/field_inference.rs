@@ -1,20 +1,21 @@
 //! Infers which field of an RPC corresponds to which field of Figure 2: by name if that is unambiguous, and
 //! otherwise by values.
 //!
-//! An assignment of fields to roles is scored by the number of calls that would violate invariants of Raft
-//! under it. If several differing assignments fit, the RPC counts as not understood, so that a wrong guess
-//! never causes a fault.
+//! A *role* is a field of Figure 2. An assignment of the traced fields to roles is scored by the number of
+//! calls that would violate invariants of Raft under it. If several differing assignments fit, the RPC counts
+//! as not understood, so that a wrong guess never causes a fault.
 
 use super::field_samples::{Cell, RpcSamples, Table};
 use super::name_heuristics::{FieldMeaning, RpcKind, field_meaning, name_matches};
 use std::collections::BTreeMap;
 
-/// Maximum number of assignments tried for one struct. With more, inference by values fails.
+/// Maximum number of assignments of traced fields to those of Figure 2 that are tried for one struct. With
+/// more, inference by values fails.
 const MAX_ASSIGNMENTS: usize = 4_000;
-/// Percentage of calls that may contradict an assignment inferred from values, since the implementation may
-/// have bugs.
+/// Percentage of calls that may contradict a mapping of fields to Figure 2 that is inferred from values,
+/// since the implementation may have bugs.
 const MAX_VIOLATION_PERCENT: usize = 2;
-/// Percentage of calls that may contradict an assignment that all field names support.
+/// Percentage of calls that may contradict a mapping of fields to Figure 2 that all field names support.
 const MAX_VIOLATION_PERCENT_NAMED: usize = 25;
 
 /// A field that Figure 2 defines for a request, a reply or an entry.
@@ -22,7 +23,7 @@ pub(super) struct Role {
     /// Name in Figure 2, in lowercase.
     pub(super) name: &'static str,
     meaning: FieldMeaning,
-    /// Returns whether a value has the right type for this role.
+    /// Returns whether a value has the right type for this field.
     accepts: fn(Cell) -> bool,
 }
 
@@ -70,7 +71,7 @@ fn is_boolean(cell: Cell) -> bool {
     cell.as_bool().is_some()
 }
 
-/// Returns the roles that Figure 2 defines for the arguments and for the reply of an RPC.
+/// Returns the fields that Figure 2 defines for the arguments and for the reply of an RPC.
 pub(super) fn roles(kind: RpcKind) -> (&'static [Role], &'static [Role]) {
     match kind {
         RpcKind::Vote => (&VOTE_ARGS, &VOTE_REPLY),
@@ -80,8 +81,8 @@ pub(super) fn roles(kind: RpcKind) -> (&'static [Role], &'static [Role]) {
     }
 }
 
-/// An implementation's field names for one RPC, in the order of Figure 2; `None` for a role that has no
-/// field.
+/// The traced implementation's names for the fields of one RPC, in the order of Figure 2; `None` for a field
+/// that it lacks.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct FieldNames {
     pub(super) kind: Option<RpcKind>,
@@ -92,14 +93,14 @@ pub(super) struct FieldNames {
     pub(super) command: Vec<String>,
 }
 
-/// The column assigned to each role, if any.
+/// For each field of Figure 2, the column (traced field) of the sample table that holds it, if any.
 type Assignment = Vec<Option<usize>>;
 
-/// Infers the field names of an RPC from its sampled calls. Returns `None` if they are ambiguous or an
-/// essential field is missing.
+/// Infers from the sampled `calls` of an RPC which of its fields correspond to those of Figure 2. Returns
+/// `None` if that is ambiguous or an essential field is missing.
 pub(super) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<FieldNames> {
     let (args, reply) = roles(kind);
-    let (receivers, senders) = calls.parties();
+    let (receivers, senders) = calls.receiver_and_sender_columns();
     let is_named =
         |column: usize| calls.args.names.get(column).is_some_and(|name| field_meaning(name).is_some());
     let may_be = |column: usize, role: &Role| match role.meaning {
@@ -157,8 +158,9 @@ fn column_names(table: &Table, fields: &[Option<usize>]) -> Vec<Option<String>> 
     fields.iter().map(|field| table.names.get((*field)?).cloned()).collect()
 }
 
-/// Returns whether the RPC has a `prevLogIndex` but no entries field, while an unassigned field could hold
-/// entries in an unsupported form.
+/// Returns whether an AppendEntries has a `prevLogIndex` but no entries field, while an unassigned field
+/// could hold entries in an unsupported form. `args` gives the column of `table` for each argument of Figure
+/// 2.
 fn hides_entries(table: &Table, args: &[Option<usize>]) -> bool {
     let may_hold = |column: &usize| {
         let name = table.names.get(*column).and_then(|name| field_meaning(name));
@@ -170,15 +172,16 @@ fn hides_entries(table: &Table, args: &[Option<usize>]) -> bool {
     has_log && args.get(4) == Some(&None) && (0..table.columns()).any(|column| may_hold(&column))
 }
 
-/// Assigns a column of `table` to each role. Returns `None` if no assignment is unambiguous.
+/// Assigns a column (traced field) of `table` to each role (field of Figure 2). Returns `None` if no
+/// assignment is unambiguous.
 ///
 /// The exact names of Figure 2 win outright if all are present. Otherwise the remaining roles are searched by
 /// value, first with and then without the columns that names suggest, for a unique assignment within
 /// `MAX_VIOLATION_PERCENT`. Failing that, suggestive names alone are accepted within
 /// `MAX_VIOLATION_PERCENT_NAMED`.
 ///
-/// `includes` restricts the columns for a role. `violations` counts the calls that contradict an assignment,
-/// or returns `None` if it is impossible. If `has_sender` is set, the sender's role needs no column.
+/// `may_be` restricts the columns for a role. `violations` counts the calls that contradict an assignment, or
+/// returns `None` if it is impossible. If `has_sender` is set, the sender's role needs no column.
 fn assign_roles(
     table: &Table,
     roles: &[Role],
@@ -237,14 +240,14 @@ fn assign_roles(
     let by_values = [&suggested, &exact].into_iter().find_map(|known| {
         let mut assignments = vec![known.clone()];
         let missing = roles.iter().enumerate().filter(|(_, role)| is_wanted(role));
-        for (place, role) in missing.filter(|(place, _)| known.get(*place) == Some(&None)) {
+        for (position, role) in missing.filter(|(position, _)| known.get(*position) == Some(&None)) {
             let more = assignments.iter().flat_map(|assignment| {
                 let candidates = free
                     .iter()
                     .filter(|column| !assignment.contains(&Some(**column)) && can_fill(**column, role));
                 candidates.map(|column| {
                     let mut assignment = assignment.clone();
-                    assignment[place] = Some(*column);
+                    assignment[position] = Some(*column);
                     assignment
                 })
             });
@@ -260,18 +263,19 @@ fn assign_roles(
         let is_contested = roles
             .iter()
             .enumerate()
-            .filter(|(place, role)| exact[*place].is_none() && is_wanted(role))
-            .any(|(place, role)| {
+            .filter(|(position, role)| exact[*position].is_none() && is_wanted(role))
+            .any(|(position, role)| {
                 let others = free
                     .iter()
                     .filter(|column| meaning_of(**column).is_none() && !assignment.contains(&Some(**column)));
                 // A constant field is no rival to one that varies.
-                let changes = assignment[place].is_some_and(|column| !table.is_constant(column));
+                let changes = assignment[position].is_some_and(|column| !table.is_constant(column));
                 let others = others.filter(|column| !changes || !table.is_constant(**column));
                 others.filter(|column| can_fill(**column, role)).any(|column| {
                     let mut other = assignment.clone();
-                    other[place] = Some(*column);
-                    !table.are_equal(assignment[place], Some(*column)) && fits(&other, MAX_VIOLATION_PERCENT)
+                    other[position] = Some(*column);
+                    !table.are_equal(assignment[position], Some(*column))
+                        && fits(&other, MAX_VIOLATION_PERCENT)
                 })
             });
         // An unassigned role may be in any remaining field of the right type.
@@ -286,8 +290,8 @@ fn assign_roles(
     })
 }
 
-/// Returns the assignment that fills the most roles, provided that all such assignments yield the same
-/// values.
+/// Returns the assignment that finds a column for the most fields of Figure 2. Returns `None` if there is
+/// none, or if equally complete ones yield different values.
 fn unique_best(table: &Table, mut assignments: Vec<Assignment>) -> Option<Assignment> {
     let named = |assignment: &Assignment| assignment.iter().flatten().count();
     let max_filled = assignments.iter().map(named).max()?;
@@ -315,7 +319,8 @@ impl Dependency {
     }
 }
 
-/// Counts the RequestVotes that no correct candidate could send if `fields` is the right assignment.
+/// Counts the sampled RequestVotes that no correct candidate could send if `fields` gives the right column
+/// for each argument of Figure 2.
 fn vote_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
     let [term, candidate, index, last_term] = *fields else { return 0 };
     let candidate = candidate.filter(|_| calls.lacks_sender);
@@ -336,25 +341,25 @@ fn vote_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
     violations.count()
 }
 
-/// Counts the AppendEntries that no correct leader could send if `fields` is the right assignment. Returns
-/// `None` if the column with the list of entries is not assigned to `entries`.
+/// Counts the sampled AppendEntries that no correct leader could send if `fields` gives the right column for
+/// each argument of Figure 2. Returns `None` if it assigns the wrong column to the list of entries.
 fn append_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> Option<usize> {
     let [term, leader, index, prev_term, entries, commit] = *fields else { return None };
     let leader = leader.filter(|_| calls.lacks_sender);
     let number = |row: usize, column| calls.args.cell(row, column).number().unwrap_or(0);
-    let sent = calls.entry_positions.iter().map(|(row, place)| number(*row, index) + place);
+    let sent = calls.entry_positions.iter().map(|(row, position)| number(*row, index) + position);
     let longest = sent.chain((0..calls.receivers.len()).map(|row| number(row, index))).max().unwrap_or(0);
     let (mut leaders, mut terms) = (Dependency::default(), Dependency::default());
     // Unless its name identifies it, the commit index must never decrease within a term.
-    let named_meaning =
+    let is_named_commit =
         commit.and_then(|column| calls.args.names.get(column)).map(|name| field_meaning(name));
-    let named_meaning = named_meaning == Some(Some(FieldMeaning::Commit));
+    let is_named_commit = is_named_commit == Some(Some(FieldMeaning::Commit));
     let mut committed: BTreeMap<(usize, Cell), i64> = BTreeMap::new();
     let violations = calls.receivers.iter().enumerate().filter(|(row, (at, test))| {
         let cell = |column| calls.args.cell(*row, column);
         let number = |column| number(*row, column);
         let before = committed.entry((*test, cell(term))).or_insert(i64::MIN);
-        let decreases = !named_meaning && number(commit) < *before;
+        let decreases = !is_named_commit && number(commit) < *before;
         *before = number(commit).max(*before);
         let leader_key = (*test, cell(term), Cell::Missing, Cell::Missing);
         term.is_some() && number(term) < 1
@@ -371,7 +376,8 @@ fn append_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> Option<usi
     (calls.entries_column.is_none() || entries == calls.entries_column).then(|| violations.count())
 }
 
-/// Counts the InstallSnapshots that no correct leader could send if `fields` is the right assignment.
+/// Counts the sampled InstallSnapshots that no correct leader could send if `fields` gives the right column
+/// for each argument.
 fn snapshot_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
     let [term, leader, index, last_term] = *fields else { return 0 };
     let leader = leader.filter(|_| calls.lacks_sender);
@@ -390,9 +396,11 @@ fn snapshot_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
     violations.count()
 }
 
-/// Counts the replies that are implausible if `fields` is the right assignment: positive in a term other than
-/// the request's, or a rejection at the start of the log in the same term. All replies count if fewer than
-/// half have the request's term.
+/// Counts the sampled replies that are implausible if `fields` gives the right columns for their term and
+/// result: positive in a term other than the request's, or a rejection at the start of the log in the same
+/// term. All replies count if fewer than half have the request's term.
+///
+/// `term_column` and `prev_log` are the columns of the request's term and `prevLogIndex`.
 fn reply_violations(
     calls: &RpcSamples,
     term_column: Option<usize>,
@@ -408,20 +416,21 @@ fn reply_violations(
         replies += 1;
         let request_term = calls.args.cell(row, term_column).number().unwrap_or(0);
         let reply_term = calls.replies.cell(row, term).number().unwrap_or(0);
-        let yes = calls.replies.agrees(row, agreed);
+        let is_positive = calls.replies.agrees(row, agreed);
         same += usize::from(reply_term == request_term);
         // The consistency check cannot fail before the first entry.
         let is_first = prev_log.is_some() && calls.args.cell(row, prev_log).number().unwrap_or(0) <= 0;
         violations += usize::from(
-            term.is_some() && yes == Some(true) && reply_term != request_term
-                || term.is_some() && is_first && reply_term == request_term && yes == Some(false),
+            term.is_some() && is_positive == Some(true) && reply_term != request_term
+                || term.is_some() && is_first && reply_term == request_term && is_positive == Some(false),
         );
     }
     if term.is_none() || same * 2 >= replies { violations } else { replies }
 }
 
-/// Returns whether the supposed result field holds the sender's ID or a negative number, as in
-/// implementations that reply with `votedFor`.
+/// Returns whether the supposed result of a reply (the second column in `fields`) always holds the sender's
+/// ID or a negative number, as in implementations that reply with `votedFor`. `sender` is the request's
+/// column with that ID.
 fn result_is_sender_id(calls: &RpcSamples, sender: Option<usize>, fields: &[Option<usize>]) -> bool {
     let agreed = fields.get(1).copied().flatten();
     let named_meaning =
@@ -435,14 +444,15 @@ fn result_is_sender_id(calls: &RpcSamples, sender: Option<usize>, fields: &[Opti
             .all(|(row, value)| value < 0 || calls.args.cell(row, sender).number().unwrap_or(0) == value)
 }
 
-/// Counts the entries whose supposed term is outside 1 to the request's term, or differs from the term that
-/// the same leader reports for that index elsewhere. Returns `None` if no column is assigned.
+/// Counts the sampled entries whose supposed term (the column in `fields`) is outside 1 to the request's
+/// term, or differs from the term that the same leader reports for that index elsewhere. `args` holds the
+/// columns of the request's arguments. Returns `None` if `fields` has no column.
 fn entry_term_violations(
     calls: &RpcSamples,
     args: &[Option<usize>],
     fields: &[Option<usize>],
 ) -> Option<usize> {
-    let (&[term, _, index, prev_term, ..], &[Some(own)]) = (args, fields) else { return None };
+    let (&[term, _, index, prev_term, ..], &[Some(entry_term)]) = (args, fields) else { return None };
     let mut terms = Dependency::default();
     for (row, (_, test)) in calls.receivers.iter().enumerate() {
         let cell = |column| calls.args.cell(row, column);
@@ -450,19 +460,20 @@ fn entry_term_violations(
             terms.conflicts((*test, cell(term), cell(index), Cell::Missing), cell(prev_term));
         }
     }
-    let violations = calls.entry_positions.iter().enumerate().filter(|(entry, (row, place))| {
+    let violations = calls.entry_positions.iter().enumerate().filter(|(entry, (row, position))| {
         let cell = |column| calls.args.cell(*row, column);
-        let own = calls.entries.cell(*entry, Some(own));
+        let entry_term = calls.entries.cell(*entry, Some(entry_term));
         let test = calls.receivers.get(*row).map_or(0, |(_, test)| *test);
-        let at = Cell::Number(cell(index).number().unwrap_or(0) + place);
-        !(1..=cell(term).number().unwrap_or(i64::MAX)).contains(&own.number().unwrap_or(0))
-            || terms.conflicts((test, cell(term), at, Cell::Missing), own)
+        let at = Cell::Number(cell(index).number().unwrap_or(0) + position);
+        !(1..=cell(term).number().unwrap_or(i64::MAX)).contains(&entry_term.number().unwrap_or(0))
+            || terms.conflicts((test, cell(term), at, Cell::Missing), entry_term)
     });
     Some(violations.count())
 }
 
-/// Returns the columns that hold an entry's command: the one named so, or else all that are neither a term
-/// nor an index. Returns `None` if that is ambiguous.
+/// Returns the columns (fields) of the sampled entries that hold the command: the one named so, or else all
+/// that are neither a term nor an index. Returns `None` if that is ambiguous. `term` is the column of the
+/// entry's term, and `args` holds those of the request's arguments.
 fn command_columns(calls: &RpcSamples, args: &[Option<usize>], term: usize) -> Option<Assignment> {
     let (entries, index) = (&calls.entries, args.get(2).copied().flatten());
     let names =
@@ -473,14 +484,14 @@ fn command_columns(calls: &RpcSamples, args: &[Option<usize>], term: usize) -> O
     if let Some((column, _)) = exact.or(suggested) {
         return Some(vec![Some(column)]);
     }
-    let place = |entry: usize| {
-        let (row, place) = calls.entry_positions.get(entry)?;
-        Some(calls.args.cell(*row, index).number().unwrap_or(0) + place)
+    let position = |entry: usize| {
+        let (row, position) = calls.entry_positions.get(entry)?;
+        Some(calls.args.cell(*row, index).number().unwrap_or(0) + position)
     };
     // An entry's own index may count from 0 or from 1.
     let is_index = |column: usize| {
-        let mut offsets =
-            (0..entries.len()).map(|entry| Some(entries.cell(entry, Some(column)).number()? - place(entry)?));
+        let mut offsets = (0..entries.len())
+            .map(|entry| Some(entries.cell(entry, Some(column)).number()? - position(entry)?));
         let first = offsets.next().flatten();
         first.is_some_and(|first| first.abs() <= 1) && offsets.all(|offsets| offsets == first)
     };
@@ -498,7 +509,7 @@ fn command_columns(calls: &RpcSamples, args: &[Option<usize>], term: usize) -> O
         let mut known = Dependency::default();
         calls.entry_positions.iter().enumerate().any(|(entry, (row, _))| {
             let test = calls.receivers.get(*row).map_or(0, |(_, test)| *test);
-            let at = place(entry).map_or(Cell::Missing, Cell::Number);
+            let at = position(entry).map_or(Cell::Missing, Cell::Number);
             known.conflicts(
                 (test, entries.cell(entry, Some(term)), at, Cell::Missing),
                 entries.cell(entry, Some(*column)),

@@ -11,7 +11,7 @@ const MAX_ROWS: usize = 50_000;
 /// Maximum number of fields sampled per struct.
 const MAX_FIELDS: usize = 64;
 
-/// A field value, reduced to what field inference needs.
+/// The value of one field in a sampled RPC, reduced to what is needed to infer the field's meaning.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) enum Cell {
     /// The field is absent or null.
@@ -30,7 +30,7 @@ impl Cell {
         let hash = || xxh64(raw.as_bytes(), 0);
         match value {
             Json::Null => Cell::Missing,
-            Json::Bool(yes) => Cell::Bool(*yes),
+            Json::Bool(value) => Cell::Bool(*value),
             Json::List(_) => Cell::List,
             Json::Object(_) => Cell::Object(hash()),
             Json::Number(_) | Json::Text(_) => {
@@ -46,7 +46,7 @@ impl Cell {
     /// Returns the value as a boolean. Also accepts 1 as true, and 0 and −1 as false.
     pub(super) fn as_bool(self) -> Option<bool> {
         match self {
-            Cell::Bool(yes) => Some(yes),
+            Cell::Bool(value) => Some(value),
             Cell::Number(number @ -1..=1) => Some(number == 1),
             _ => None,
         }
@@ -93,14 +93,15 @@ impl Table {
         cell().unwrap_or_default()
     }
 
-    /// Returns whether the result in a cell is positive, allowing for negated names such as `reject`; `None`
-    /// if it is not a boolean.
+    /// Returns whether the reply field at `row` and `column` means success, allowing for negated names such
+    /// as `reject`; `None` if it is not a boolean.
     pub(super) fn agrees(&self, row: usize, column: Option<usize>) -> Option<bool> {
-        let yes = self.cell(row, column).as_bool()?;
+        let value = self.cell(row, column).as_bool()?;
         Some(
-            yes != column
-                .and_then(|column| self.names.get(column))
-                .is_some_and(|name| is_negated_result(name)),
+            value
+                != column
+                    .and_then(|column| self.names.get(column))
+                    .is_some_and(|name| is_negated_result(name)),
         )
     }
 
@@ -132,7 +133,8 @@ pub(super) struct RpcSamples {
     pub(super) args: Table,
     /// The reply to each call; an empty row if it was lost.
     pub(super) replies: Table,
-    /// Whether some handled call has no field `from`, so that the sender must come from the arguments.
+    /// Whether some handled call has no top-level field `from`, so that the sender must come from the
+    /// arguments.
     pub(super) lacks_sender: bool,
     /// Receiver of each call, and an identifier of its test.
     pub(super) receivers: Vec<(Cell, usize)>,
@@ -144,11 +146,12 @@ pub(super) struct RpcSamples {
 }
 
 impl RpcSamples {
-    /// Returns the columns that always equal the receiver, and those that may hold the sender.
+    /// Returns the columns of `args` (fields of the RPC's arguments) that always equal the receiver's ID, and
+    /// those that may hold the sender's ID.
     ///
     /// A sender normally also appears as a receiver at some point. If no column has such a value, as with a
     /// single leader, all other columns qualify.
-    pub(super) fn parties(&self) -> (BTreeSet<usize>, BTreeSet<usize>) {
+    pub(super) fn receiver_and_sender_columns(&self) -> (BTreeSet<usize>, BTreeSet<usize>) {
         let receiver_ids: BTreeSet<Cell> =
             self.receivers.iter().map(|(at, _)| *at).filter(|at| *at != Cell::Missing).collect();
         let is_receiver = |column: &usize| {

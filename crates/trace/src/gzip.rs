@@ -5,7 +5,7 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 
 /// First bytes of a gzip member: the magic number and the deflate method.
 const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
-/// Maximum number of bytes decompressed between two pauses.
+/// Maximum number of bytes decompressed before yielding to other tasks.
 const CHUNK_BYTES: usize = 1 << 20;
 /// Size of the checksum and length at the end of a member, in bytes.
 const TRAILER_BYTES: usize = 8;

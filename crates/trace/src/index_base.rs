@@ -11,7 +11,7 @@ use raftglass_raft::{EntryId, Index, Term};
 use std::collections::BTreeSet;
 use xxhash_rust::xxh64::xxh64;
 
-/// The numbering conventions inferred so far in one test.
+/// The traced implementation's numbering of log entries and commit indexes, as inferred so far in one test.
 #[derive(Default)]
 pub(super) struct IndexBase {
     /// Value of the `index` field in the first log entry, if entries have such a field.
@@ -19,15 +19,15 @@ pub(super) struct IndexBase {
     /// Offset added to the trace's indexes: 1 if the first entry is at index 0, −1 if an empty log ends at
     /// index 1, and otherwise 0.
     offset: i64,
-    /// Whether index 0 holds a placeholder, in which case −1 only means that the consistency check is
-    /// skipped.
+    /// Whether index 0 holds a dummy entry, in which case a `prevLogIndex` of −1 only means that the
+    /// consistency check is skipped.
     has_placeholder: bool,
     /// Whether a real entry was sent with `prevLogIndex` −1, so that index 0 may hold the first entry.
     sent_entry_after_minus_1: bool,
-    /// Own index and fingerprint of each entry sent so far, if entries have an `index` field.
+    /// Index and hash of each entry sent so far, if entries have an `index` field of their own.
     sent: BTreeSet<(i64, u64)>,
     /// The `leaderCommit` that means "nothing committed". It is 1 if leaders send a count that includes a
-    /// placeholder at index 0.
+    /// dummy entry at index 0.
     initial_commit: Option<i64>,
     /// Whether a candidate with an empty log has requested votes, so that the next leader's first request
     /// reveals `initial_commit`.
@@ -82,8 +82,8 @@ impl IndexBase {
     /// Returns the entries of a request that follow `prev`, and a `Misplaced` if it also carries earlier ones
     /// or has an impossible `prevLogIndex`.
     ///
-    /// `raw_prev` is `prevLogIndex` as written in the trace, and `prev` its converted value. Returns `None`
-    /// if the entries' own indexes leave their position ambiguous.
+    /// `raw_prev` is `prevLogIndex` as written in the trace, `prev` its converted value, and `first_term` the
+    /// term of the first entry. Returns `None` if the entries' own indexes leave their position ambiguous.
     pub(super) fn new_entries<'e, 'a>(
         &mut self,
         raw_prev: i64,
@@ -124,7 +124,8 @@ impl IndexBase {
         Some((new, misplaced))
     }
 
-    /// Converts `leaderCommit` to a commit index.
+    /// Converts `leaderCommit` to a commit index in the numbering of Figure 2; `None` if it is not a number.
+    /// `last` is the request's previous entry (`prevLogIndex`, `prevLogTerm`).
     ///
     /// The first leader's first request at the start of the log defines the value for "nothing committed":
     /// −1, 0 or 1. The value 1 is accepted only in a heartbeat, since with entries it may be a premature
@@ -152,7 +153,8 @@ impl IndexBase {
         Some(Index(u64::try_from(leader_commit.saturating_sub(base)).unwrap_or(0)))
     }
 
-    /// Records the last log entry of a RequestVote.
+    /// Records the last log entry of a RequestVote. If that log is empty, the next leader's first request
+    /// reveals which `leaderCommit` means "nothing committed".
     pub(super) fn observe_candidate(&mut self, last: EntryId) {
         self.awaits_first_leader |= last == EntryId::default() && self.initial_commit.is_none();
     }

@@ -73,7 +73,8 @@ pub(super) fn join_multiline_objects(text: &[u8]) -> Option<Vec<u8>> {
 const MAX_DEPTH: usize = 64;
 
 impl<'a> Json<'a> {
-    /// Parses the value at the start of `text`. Returns it with the number of bytes consumed.
+    /// Parses the value at the start of `text`. Returns it with the number of bytes consumed, or `None` if it
+    /// is invalid.
     pub fn read(text: &'a str) -> Option<(Json<'a>, usize)> {
         let mut parser = Parser { text, at: 0 };
         let value = parser.value(0)?;

@@ -23,8 +23,8 @@ use super::facts::{Facts, is_unparsed_call};
 use super::pause::{Pause, block_on};
 use super::verdict::{Fault, FaultPlace, Judgement, Verdict};
 use super::{
-    check_applies, check_double_votes, check_leader_logs, check_leaders, check_liveness, check_persistence,
-    clock_skew,
+    check_applies, check_double_votes, check_leader_logs, check_leaders, check_liveness,
+    check_save_before_reply, clock_skew,
 };
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
@@ -42,7 +42,8 @@ impl Test {
         block_on(self.judge_in_pieces(&mut async |_, _| ()))
     }
 
-    /// Judges the test like [`Test::judge`], but awaits `pause` before each event of each server.
+    /// Checks each event against Figure 2, as [`Test::judge`] does, but awaits `pause` before each event of
+    /// each server so that other tasks can run.
     pub async fn judge_in_pieces(&self, pause: &mut impl Pause) -> Judgement {
         if self.unread.is_some() {
             // Applies can be compared even if the RPCs are not understood.
@@ -61,8 +62,9 @@ impl Test {
         }
     }
 
-    /// Judges with the times as recorded. If there is no fault but calls may be hidden or times are coarse,
-    /// judges again with `Facts::assuming_complete` and stores any fault as `doubt`.
+    /// Checks the test without correcting clock skew. If there is no fault but calls may be missing or times
+    /// are coarse, checks again assuming a complete trace, and stores any fault as suspected
+    /// (`Judgement::doubt`).
     async fn judge_with_recorded_times(&self, pause: &mut impl Pause) -> Judgement {
         let mut judgement = self.run_checks(&Facts::of(self), pause).await;
         if judgement.first.is_none() && (self.may_hide_calls() || self.blur > 0) {
@@ -72,8 +74,8 @@ impl Test {
         judgement
     }
 
-    /// Returns the verdicts before any check: `Unsure` for handled calls that are not understood (all of them
-    /// if `unread` is set), and `None` for other events.
+    /// Returns the verdicts before any check: `Unsure` for handled calls that could not be parsed (for all
+    /// handled calls if the test cannot be judged), and `None` for other events.
     fn initial_judgement(&self) -> Judgement {
         let verdict = |event: &Event| match is_unparsed_call(event)
             || self.unread.is_some() && is_handled_call(event)
@@ -84,8 +86,8 @@ impl Test {
         Judgement { verdicts: self.events.iter().map(verdict).collect(), ..Judgement::default() }
     }
 
-    /// Returns whether a call with unknown effects may have occurred: calls are unnumbered in a trace without
-    /// recorded start states, or a handled call is not understood.
+    /// Returns whether a call with unknown effects may have occurred: a handled call could not be parsed, or
+    /// calls have no sequence numbers in a trace that does not record start states.
     fn may_hide_calls(&self) -> bool {
         let is_numbered = self.calls().any(|(_, call)| call.number.is_some());
         !is_numbered && self.told.is_empty() || self.events.iter().any(is_unparsed_call)
@@ -114,7 +116,7 @@ impl Test {
         if facts.complete_until == u64::MAX && facts.is_numbered && !facts.has_snapshots {
             judgement.add_faults(check_applies::premature_applies(self, &known_commit));
         }
-        judgement.add_faults(check_persistence::check(facts));
+        judgement.add_faults(check_save_before_reply::check(facts));
         judgement.clear_faults_after_end(self);
         judgement.select_first_fault(self);
         if judgement.fault().is_none_or(|(_, fault)| is_old_term(fault)) {
@@ -143,8 +145,8 @@ impl Judgement {
         }
     }
 
-    /// Clears the faults at or after the end of the test, when the tester is stopping the servers one by one.
-    /// Faults in applies are kept.
+    /// Clears the faults at or after the end of the test, when the test harness is stopping the servers one
+    /// by one. Faults in applied commands are kept.
     fn clear_faults_after_end(&mut self, test: &Test) {
         let Some(end) = test.end else { return };
         for (verdict, event) in self.verdicts.iter_mut().zip(&test.events) {
@@ -162,7 +164,8 @@ impl Judgement {
         }
     }
 
-    /// Selects `first` and `old_term`, downgrades every other `Wrong` to `Follows`, and updates the counts.
+    /// Selects the faults to report (`first` and `old_term`), marks all other faults as possible consequences
+    /// (`Verdict::Follows`), and updates the counts.
     ///
     /// A later fault may be a consequence of the first one. `Fault::OldTerm` is assumed to have no
     /// consequences, so it becomes `first` only if there is no other fault.

@@ -11,8 +11,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy)]
 struct LastContact {
     term: Term,
-    /// Time at which the server last replied to the leader of `term` or, as that leader, sent an
-    /// AppendEntries.
+    /// Time, in microseconds, at which the server last replied to the leader of `term` or, as that leader,
+    /// sent an AppendEntries.
     contact_time: Option<u64>,
     /// Whether the server is itself the leader of `term`.
     is_leader: bool,
@@ -78,7 +78,7 @@ pub(super) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
     longest_ignored.is_none_or(|longest_ignored| longest_ignored < shortest_adopted)
 }
 
-/// An event that affects a server's `LastContact`.
+/// An event that affects a server's known term or the time of its last contact with a leader.
 enum Observation<'a> {
     /// The server starts or crashes.
     Reset(ServerId),
@@ -86,7 +86,8 @@ enum Observation<'a> {
     Replied(&'a Message, Reply),
 }
 
-/// Returns the starts, crashes, sends and replies of a test, sorted by time.
+/// Returns the starts, crashes, sends and replies of a test, each with its time in microseconds, sorted by
+/// time.
 fn observations(test: &Test) -> Vec<(u64, Observation<'_>)> {
     let mut all = Vec::new();
     for event in &test.events {

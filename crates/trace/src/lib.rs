@@ -20,28 +20,28 @@
 //! | splitting a trace into tests | `split_tests.rs`, `unjudgeable.rs` |
 //! | etcd's TLA+ traces | `etcd.rs` |
 //! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs` |
-//! | program output, tester pages | `notes.rs`, `line_attribution.rs`, `prefix_columns.rs`, `align_notes.rs` |
+//! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `align_tester_page.rs` |
 //! | the judge and its assumptions | `judge.rs` |
 //! | inferences from a whole test | `facts.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
-//! | tracking a server's state | `possible_state.rs`, `server_events.rs`, `transitions.rs`, `sent_requests.rs` |
-//! | checking replies | `check_replies.rs`, `check_double_votes.rs`, `check_persistence.rs` |
+//! | tracking a server's state | `possible_state.rs`, `server_timeline.rs`, `transitions.rs`, `infer_sender_state.rs` |
+//! | checking replies | `check_replies.rs`, `check_double_votes.rs`, `check_save_before_reply.rs` |
 //! | checking leaders | `check_leaders.rs`, `check_leader_logs.rs` |
 //! | checking applies and liveness | `check_applies.rs`, `check_liveness.rs` |
 //! | server states at a given time | `server_states.rs` |
-//! | hints at why a test failed | `old_votes.rs`, `missing_entries.rs`, `heartbeat_pace.rs` |
+//! | hints at why a test failed | `stale_vote_counting.rs`, `no_entries_replicated.rs`, `slow_replication.rs` |
 //! | yielding during long work | `pause.rs` |
 //! | writing a trace | `write.rs` |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod align_notes;
+mod align_tester_page;
 mod check_applies;
 mod check_double_votes;
 mod check_leader_logs;
 mod check_leaders;
 mod check_liveness;
-mod check_persistence;
 mod check_replies;
+mod check_save_before_reply;
 mod clock;
 mod clock_skew;
 mod etcd;
@@ -50,8 +50,8 @@ mod facts;
 mod field_inference;
 mod field_samples;
 mod gzip;
-mod heartbeat_pace;
 mod index_base;
+mod infer_sender_state;
 #[allow(missing_docs, reason = "its items are hidden from the documentation")]
 mod json;
 mod json_scan;
@@ -59,21 +59,21 @@ mod judge;
 mod leader_stickiness;
 mod line_attribution;
 mod log_envelopes;
-mod missing_entries;
 mod name_heuristics;
-mod notes;
-mod old_votes;
+mod no_entries_replicated;
 mod parse_calls;
 mod parse_hangs;
 mod pause;
 mod possible_state;
-mod prefix_columns;
 mod read;
-mod sent_requests;
-mod server_events;
+mod server_id_column;
 mod server_states;
+mod server_timeline;
+mod slow_replication;
 mod split_tests;
 mod stale_reply_terms;
+mod stale_vote_counting;
+mod test_output;
 mod transitions;
 mod unjudgeable;
 mod verdict;
@@ -82,14 +82,14 @@ pub mod write;
 pub use event::{
     Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Test, Trace, Unread, Waiting,
 };
-pub use heartbeat_pace::Pace;
 #[doc(hidden)]
 pub use json::{Field, Json, quoted};
-pub use notes::{Note, Notes, Source};
-pub use old_votes::{OldVote, old_vote};
 pub use pause::Pause;
 pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
 pub use server_states::{Condition, ServerState};
+pub use slow_replication::Pace;
+pub use stale_vote_counting::{OldVote, old_vote};
+pub use test_output::{Note, Notes, Source};
 pub use verdict::{Fault, FaultPlace, Judgement, Verdict};
 
 // Names from earlier releases.

@@ -3,13 +3,13 @@
 use super::clock::Clock;
 use super::clock::{logger_time, parse_digit_timestamp, parse_time_of_day};
 use super::json::Json;
-use super::prefix_columns::MAX_SERVERS;
-use super::prefix_columns::{self, Columns};
+use super::server_id_column::MAX_SERVERS;
+use super::server_id_column::{self, Columns};
 use raftglass_raft::ServerId;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Number of leading characters of a line that are searched for a server.
+/// Number of leading characters of a printed line that are searched for a server's number.
 const MAX_SCAN_CHARS: usize = 200;
 /// Words that commonly precede a server's number.
 const SERVER_WORDS: [&str; 22] = [
@@ -74,7 +74,8 @@ fn json_log_time(line: &Json<'_>) -> Option<u64> {
 /// Attributes printed lines to servers, using statistics over all lines of a file.
 #[derive(Default)]
 pub(super) struct LineAttributor {
-    /// Distinct numbers seen after each server word. The empty word holds the numbers that start a line.
+    /// Distinct numbers seen after each of the `SERVER_WORDS`, such as "node". The empty word holds the
+    /// numbers that start a line.
     numbers: BTreeMap<&'static str, BTreeSet<u64>>,
     /// Number of lines that start with a number.
     leading_number_lines: usize,
@@ -86,10 +87,10 @@ pub(super) struct LineAttributor {
 
 /// A number in a line that may identify a server.
 struct Mention {
-    /// The server word before the number; empty if the number starts the line.
+    /// The word before the number, such as "node"; empty if the number starts the line.
     word: &'static str,
     number: u64,
-    /// Whether no other word precedes the mention.
+    /// Whether no other word precedes this number and its `word` in the line.
     is_first: bool,
     /// Whether the mention is a role field, such as `candidate=2`, which probably refers to another server.
     is_role: bool,
@@ -112,8 +113,9 @@ impl LineAttributor {
         }
     }
 
-    /// Returns the server that printed a line: the one in the inferred bracketed column, or else the first
-    /// plausible mention. Role fields are the last resort.
+    /// Returns the server that printed a line, or `None` if it names none. This is the bracketed number
+    /// inferred to be the server's ID, or else the first plausible number, as in `node 2`. Fields such as
+    /// `leader=2` are the last resort.
     pub(super) fn server_of(&self, text: &str) -> Option<ServerId> {
         let names_servers = |mention: &&Mention| {
             let numbers = self.numbers.get(mention.word);
@@ -132,16 +134,16 @@ impl LineAttributor {
 }
 
 /// Returns whether a line starts with a number in brackets or before a colon, which is common in program
-/// output and never occurs in scripts.
+/// output and never occurs in Raftglass scripts.
 pub(super) fn has_numeric_prefix(text: &str) -> bool {
     let text = strip_source_location(text).trim_start();
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    prefix_columns::bracketed_numbers(text).iter().any(Option::is_some)
+    server_id_column::bracketed_numbers(text).iter().any(Option::is_some)
         || text.split_once(": ").is_some_and(|(number, _)| is_number(number))
 }
 
-/// Returns whether a line starts with a possible server number, and whether it has a server word followed by
-/// a number.
+/// Returns whether a line starts with a possible server number, and whether it has a word such as "node"
+/// followed by a number.
 pub(super) fn names_server(text: &str) -> (bool, bool) {
     let mentions = mentions(text);
     let begins = mentions.first().is_some_and(|first| first.word.is_empty());

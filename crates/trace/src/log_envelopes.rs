@@ -6,11 +6,11 @@ use super::json::Json;
 const ESCAPED_RPC_KEY: &str = "\\\"rpc\\\"";
 /// Marker of an output record of `go test -json`.
 const GO_TEST_OUTPUT: &str = "\"Action\":\"output\"";
-/// Number of leading bytes searched for these markers.
+/// Number of leading bytes of a file that are searched for signs of JSON envelopes around its lines.
 const SNIFF_BYTES: usize = 1 << 20;
 
-/// Returns the original lines, each at the line number of its first envelope; `None` if no envelopes are
-/// detected.
+/// Extracts the original lines from their envelopes (JSON records of `go test -json` or a log collector),
+/// each at the line number of its first envelope. Returns `None` if no envelopes are detected.
 pub(super) fn strip_envelopes(bytes: &[u8]) -> Option<Vec<u8>> {
     let beginning = String::from_utf8_lossy(bytes.get(..SNIFF_BYTES).unwrap_or(bytes));
     if !beginning.contains(ESCAPED_RPC_KEY) && !beginning.contains(GO_TEST_OUTPUT) {
@@ -32,8 +32,8 @@ pub(super) fn strip_envelopes(bytes: &[u8]) -> Option<Vec<u8>> {
     Some(lines)
 }
 
-/// Returns the text in an envelope and whether it completes a line, or `None` if `line` is not an envelope. A
-/// `go test` record without output yields an empty line.
+/// Returns the text in an envelope (a JSON record that wraps printed output) and whether it completes a line,
+/// or `None` if `line` is not an envelope. A `go test` record without output yields an empty line.
 fn envelope_text(line: &str) -> Option<(Option<String>, bool)> {
     let (object, length) = Json::read(line).filter(|_| line.starts_with('{'))?;
     if length < line.len() || object.get("t").is_some() {

@@ -1,7 +1,7 @@
 //! Guesses the meaning of field and RPC names, since implementations abbreviate, combine and misspell those
 //! of Figure 2.
 
-/// The meaning of a field.
+/// The meaning of a field in an RPC's arguments, reply or log entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum FieldMeaning {
     /// The sender's current term.

@@ -42,23 +42,23 @@ impl Survey {
 /// Parser for calls, with the conventions inferred so far for the traced implementation.
 #[derive(Default)]
 pub(super) struct CallParser {
-    /// Inferred field names of each RPC that is understood. `None` before inference, when only the names of
-    /// Figure 2 are recognized.
+    /// Inferred field names of each RPC that could be mapped to Figure 2. `None` before inference, when only
+    /// the names of Figure 2 are recognized.
     rpcs: Option<BTreeMap<String, Rc<FieldNames>>>,
     /// Whether a call cannot be parsed by the names of Figure 2 alone, so that the trace must be read again
     /// after field inference.
     pub(super) needs_inference: bool,
-    /// Names of the servers that are not identified by a small number.
+    /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
     pub(super) names: BTreeMap<ServerId, String>,
-    /// Field names of each RPC that is not understood.
+    /// Field names of each RPC that cannot be mapped to those of Figure 2, by RPC name.
     pub(super) unknown: BTreeMap<String, Vec<String>>,
     /// Whether the first entry has index 0 and `null` denotes an empty log.
     from_zero: bool,
     /// Index numbering inferred for the current test.
     index_base: IndexBase,
-    /// Styles of the server names in the field `at`.
+    /// Styles (number or kind of text) of the receivers' names, from the field `at` of the trace's lines.
     receiver_styles: BTreeSet<NameStyle>,
-    /// Styles of the server names in `candidateId` and `leaderId`.
+    /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
     sender_styles: BTreeSet<NameStyle>,
 }
 
@@ -83,7 +83,7 @@ impl NameStyle {
 }
 
 impl CallParser {
-    /// Creates a parser with the field names inferred from `survey`.
+    /// Creates a parser with the field names inferred from `survey`, the sampled values of all RPCs.
     pub(super) fn from_survey(survey: &Survey) -> CallParser {
         let understood = survey.rpcs.iter().filter_map(|(rpc, calls)| {
             let fields = calls.args.names.iter().chain(&calls.replies.names).map(String::as_str);
@@ -169,8 +169,8 @@ impl CallParser {
         Some(Call { number, sent: times.sent, request, misplaced: misplaced.flatten(), outcome })
     }
 
-    /// Returns the field for each role, by the inferred `names` or else by the names of Figure 2. In the
-    /// latter case, a missing field sets `needs_inference`.
+    /// Returns the one of `fields` for each role (field of Figure 2), by the inferred `names` or else by the
+    /// names of Figure 2. In the latter case, a missing field sets `needs_inference`.
     ///
     /// Callers treat a missing field as zero, because some serializers omit zeros.
     fn select_fields<'f, 'a>(
@@ -204,8 +204,9 @@ impl CallParser {
         kind == Some(RpcKind::Append) && self.field_names(rpc).flatten().is_some_and(|names| lacks(&names))
     }
 
-    /// Parses a request. `sender`, from the line's field `from`, overrides the sender in the arguments, which
-    /// some implementations omit or fill in wrongly.
+    /// Parses a request, with its indexes as `Misplaced` if its entries do not follow `prevLogIndex`. Returns
+    /// `None` if it cannot be mapped to Figure 2 or §7. `sender`, from the line's field `from`, overrides the
+    /// sender in the arguments, which some implementations omit or fill in wrongly.
     fn parse_request(
         &mut self,
         rpc: &str,
@@ -264,10 +265,10 @@ impl CallParser {
         Some((Request::Message(Message { from, to, term, body }), misplaced))
     }
 
-    /// Parses a log entry. A missing or null command is a no-op, and several command fields are joined with
-    /// spaces.
-    fn parse_entry(&mut self, parse_entry: &Json<'_>, names: Option<&FieldNames>) -> Option<Entry> {
-        let fields = parse_entry.fields();
+    /// Parses a log entry; `None` if its term is invalid. A missing or null command is a no-op, and several
+    /// command fields are joined with spaces.
+    fn parse_entry(&mut self, entry: &Json<'_>, names: Option<&FieldNames>) -> Option<Entry> {
+        let fields = entry.fields();
         let (term, commands): (_, Vec<&Field<'_>>) = match names {
             Some(names) => {
                 let find_field = |name: &String| fields.iter().find(|field| field.name == *name);
@@ -316,13 +317,14 @@ impl CallParser {
             return self.is_bare_heartbeat(rpc, Some(kind)).then_some(Reply { term, agreed: true });
         }
         let field = found.get(1).copied().flatten();
-        let yes = field.map_or(Some(false), |agreed| agreed.value.as_bool())?;
+        let result = field.map_or(Some(false), |agreed| agreed.value.as_bool())?;
         let name = names.as_ref().and_then(|names| names.reply.get(1)?.as_deref());
-        Some(Reply { term, agreed: yes != name.is_some_and(is_negated_result) })
+        Some(Reply { term, agreed: result != name.is_some_and(is_negated_result) })
     }
 
-    /// Returns the ID for a server name. A small number `n` becomes ID `n + 1`. Other names get IDs from
-    /// `ServerId::MAX` downward, in order of appearance.
+    /// Returns the ID for a server's name in the trace. A small number `n` becomes ID `n + 1`. Other names
+    /// get IDs from `ServerId::MAX` downward, in order of appearance. Returns `None` if `name` is neither
+    /// text nor a number, or no ID is left.
     pub(super) fn server_id(&mut self, name: &Json<'_>) -> Option<ServerId> {
         let digits = name.as_i64().map(|number| number.to_string());
         let text = match name {

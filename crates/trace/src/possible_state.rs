@@ -1,5 +1,5 @@
-//! A possible state of a traced server, held in a reference server that computes the replies required by
-//! Figure 2.
+//! A possible state of a traced server, held in a reference server (this project's Raft) that computes the
+//! replies required by Figure 2.
 
 use super::event::{Reply, last_entry_id};
 use super::facts::Facts;
@@ -14,7 +14,8 @@ use raftglass_raft::{
 /// resets its role, its known leader and its commit index.
 #[derive(Clone, Debug)]
 pub(super) struct PossibleState {
-    /// Reference server with the inferred term, vote and log.
+    /// An instance of this project's Raft with the inferred term, vote and log, which computes the expected
+    /// replies.
     pub(super) server: Raft,
     /// Highest term of the unrecorded entries that may follow the known log; `None` if the log is known in
     /// full.
@@ -32,7 +33,7 @@ pub(super) struct PossibleState {
 /// `pending_snapshot`.
 pub(super) type StateKey = (Term, Option<ServerId>, EntryId, Index, Option<Term>, bool, Option<Index>);
 
-/// The reply that Figure 2 requires for a request, as computed by the reference server.
+/// The reply that Figure 2 requires for a request, as computed by this project's Raft.
 #[derive(Clone, Debug)]
 pub(super) struct ExpectedReply {
     /// State after the request.
@@ -80,7 +81,8 @@ impl PossibleState {
         self.server.log().clone()
     }
 
-    /// Returns this state with `log` and `hidden_entries_term` replaced.
+    /// Returns this state with another log. `hidden_entries_term` is the highest term of the unrecorded
+    /// entries that may follow that log, if any may.
     pub(super) fn with_log(
         &self,
         facts: &Facts<'_>,
@@ -126,8 +128,8 @@ impl PossibleState {
     /// Returns this state with its log padded with no-ops until it is more up-to-date than a log that ends at
     /// `than`.
     ///
-    /// Returns `None` if `hidden_entries_term` is unset or below the last term of either log, or if the known
-    /// log is more than 10,000 entries shorter.
+    /// Returns `None` unless the server may hold unrecorded entries of at least the last term of both logs,
+    /// or if the known log is more than 10,000 entries shorter.
     pub(super) fn with_longer_log(&self, facts: &Facts<'_>, than: EntryId) -> Option<PossibleState> {
         let term = self
             .hidden_entries_term
@@ -151,8 +153,9 @@ impl PossibleState {
         })
     }
 
-    /// Delivers `message` to a copy of the reference server, and drops the uncertainties that the message
-    /// resolves.
+    /// Delivers `message` to a copy of this state, and returns the reply with the next state; `None` if there
+    /// is no reply. The next state drops the unrecorded entries, vote and snapshot that the message rules
+    /// out.
     fn deliver(&self, message: &Message) -> Option<ExpectedReply> {
         let mut after = self.clone();
         let mut output = Output::explained();

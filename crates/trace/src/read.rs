@@ -7,11 +7,11 @@ use super::gzip;
 use super::json::{self, Json};
 use super::json_scan::scan_objects;
 use super::log_envelopes::strip_envelopes;
-use super::notes::Notes;
 use super::parse_calls::{CallParser, Survey, command};
 use super::parse_hangs::parse_hang;
 use super::pause::{Pause, block_on};
 use super::split_tests::TestSplitter;
+use super::test_output::Notes;
 use super::unjudgeable::unjudgeable_reason;
 use raftglass_input as typed;
 use std::borrow::Cow;
@@ -20,7 +20,8 @@ use std::borrow::Cow;
 pub const MAX_TRACE_BYTES: usize = 128 << 20;
 /// Maximum number of lines in a trace.
 pub const MAX_TRACE_LINES: usize = 1_000_000;
-/// Number of bytes scanned between two pauses, and for detecting UTF-16.
+/// Number of bytes scanned before yielding to other tasks, and number of leading bytes examined to detect
+/// UTF-16.
 const CHUNK_BYTES: usize = 1 << 20;
 
 /// The reason why a file cannot be read as a trace.
@@ -113,17 +114,18 @@ async fn read_lines(bytes: &[u8], lines: usize, pause: &mut impl Pause) -> Optio
     Some(etcd_reader.finish()).filter(has_events)
 }
 
-/// The parsed contents of a file: a trace or notes.
+/// The parsed contents of a file: a trace, or test output without one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum File {
     /// A trace.
     Trace(Trace),
-    /// Program output or a tester's page, without trace events.
+    /// Program output or the test harness's HTML report, without trace events.
     Notes(Notes),
 }
 
 impl File {
-    /// Parses a file like [`Trace::read`], and falls back to [`Notes`] if it contains no trace.
+    /// Parses a file as a trace (see [`Trace::read`]) or, if it contains none, as [`Notes`]: program output
+    /// or an HTML test report.
     ///
     /// # Errors
     /// Returns [`Unreadable`] if the file exceeds a limit, or is neither a trace nor notes.
@@ -131,7 +133,8 @@ impl File {
         block_on(File::read_in_pieces(bytes, &mut async |_, _| ()))
     }
 
-    /// Parses a file like [`File::read`], but awaits `pause` after each line or chunk.
+    /// Parses a file as a trace or as test output, as [`File::read`] does, but awaits `pause` after each line
+    /// or chunk so that other tasks can run.
     ///
     /// # Errors
     /// Returns [`Unreadable`] if the file exceeds a limit, or is neither a trace nor notes.
@@ -146,8 +149,8 @@ impl File {
     }
 }
 
-/// Returns the text as the program wrote it: decompressed, converted from UTF-16, and extracted from log
-/// envelopes.
+/// Returns the text as the program wrote it: decompressed, converted from UTF-16, and extracted from the JSON
+/// records of log collectors. Fails if it exceeds `MAX_TRACE_BYTES`.
 async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> Result<Cow<'a, [u8]>, Unreadable> {
     let mut bytes = Cow::Borrowed(bytes);
     if gzip::is_gzip(&bytes) {
@@ -176,49 +179,51 @@ struct Reader {
 }
 
 impl Reader {
-    /// Reads all lines, stopping after the first that needs field inference.
-    async fn read_all(&mut self, bytes: &[u8], read_all: usize, pause: &mut impl Pause) {
+    /// Reads all lines, stopping after the first whose field names differ from those of Figure 2.
+    /// `line_count` is the total for progress reports to `pause`.
+    async fn read_all(&mut self, bytes: &[u8], line_count: usize, pause: &mut impl Pause) {
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
             self.read_line(&typed::uncoloured(&String::from_utf8_lossy(line)), number);
-            pause(number, read_all).await;
+            pause(number, line_count).await;
             if self.parser.needs_inference {
                 break;
             }
         }
     }
 
-    fn read_line(&mut self, read_line: &str, number: usize) {
-        let mut read = 0;
-        let torn = scan_objects(read_line, "t", has_time, |object| {
-            read += usize::from(self.read_object(object, number).is_some());
+    fn read_line(&mut self, line: &str, number: usize) {
+        let mut objects_read = 0;
+        let torn = scan_objects(line, "t", has_time, |object| {
+            objects_read += usize::from(self.read_object(object, number).is_some());
         });
         if torn {
             self.trace.torn += 1;
             self.splitter.add_torn_line();
-        } else if read == 0 && !read_line.trim().is_empty() {
+        } else if objects_read == 0 && !line.trim().is_empty() {
             self.trace.other_lines += 1;
-            self.splitter.add_printed_line(read_line);
+            self.splitter.add_printed_line(line);
         }
     }
 
-    fn read_object(&mut self, read_object: &Json<'_>, line: usize) -> Option<()> {
-        let time = self.clock.line_time(read_object)?;
-        self.times.add(read_object);
-        if let Some(event) = read_object.get("event") {
-            return self.read_tester_event(event.as_str()?, read_object, line, time);
+    fn read_object(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
+        let time = self.clock.line_time(object)?;
+        self.times.add(object);
+        if let Some(event) = object.get("event") {
+            return self.read_tester_event(event.as_str()?, object, line, time);
         }
-        let count = |name| read_object.get(name).and_then(Json::as_u64);
+        let count = |name| object.get(name).and_then(Json::as_u64);
         if let (Some(number), Some(after)) = (count("n"), count("late")) {
             self.splitter.add(Event { line, time, what: EventKind::Late { number, after } });
             return Some(());
         }
-        let call_times = self.clock.call_times(read_object, time);
-        let call = self.parser.parse_call(read_object, call_times)?;
+        let call_times = self.clock.call_times(object, time);
+        let call = self.parser.parse_call(object, call_times)?;
         self.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
 
-    /// Processes an object with an `event` field. Returns `None` if the event is unknown or malformed.
+    /// Processes a trace line whose `event` field is `event`, such as `start` or `apply`. `line` is its line
+    /// number, and `time` is in microseconds. Returns `None` if the event is unknown or malformed.
     fn read_tester_event(&mut self, event: &str, object: &Json<'_>, line: usize, time: u64) -> Option<()> {
         match event {
             "test" => {

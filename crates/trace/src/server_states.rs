@@ -3,7 +3,7 @@
 use super::check_replies::ReplyChecker;
 use super::event::{Call, Event, EventKind, Request, Test, last_entry_id};
 use super::facts::Facts;
-use super::server_events::{ServerEvent, server_events};
+use super::server_timeline::{ServerEvent, server_events};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 
@@ -67,8 +67,8 @@ impl Test {
         self.states(times.iter().map(|time| (*time, ServerEvent::Crash)))
     }
 
-    /// Replays each server once, and returns the states of all servers just before each cut, in the order of
-    /// `cuts`.
+    /// Replays each server once, and returns the states of all servers just before each cut (a time in
+    /// microseconds, with an event that breaks ties), in the order of `cuts`.
     fn states(&self, cuts: impl Iterator<Item = (u64, ServerEvent)>) -> Vec<Vec<ServerState>> {
         let facts = Facts::of(self);
         let mut cuts: Vec<((u64, ServerEvent), usize)> = cuts.zip(0..).collect();
@@ -102,9 +102,9 @@ impl Test {
     }
 }
 
-/// Returns, for the position before each event and after the last, the log end that the server's next request
-/// reveals. An element is `None` if there is no such request, or if received entries or a snapshot may change
-/// the log first.
+/// Returns, for the position before each of one server's `events` and after the last, its last log entry as
+/// revealed by the next request that it sends. An element is `None` if there is no such request, or if
+/// received entries or a snapshot may change the log first.
 fn revealed_log_ends(test: &Test, events: &[(u64, ServerEvent)]) -> Vec<Option<EntryId>> {
     let heartbeats_reveal_log_end = heartbeats_reveal_log_end(test);
     let mut next = None;
@@ -159,8 +159,9 @@ fn heartbeats_reveal_log_end(test: &Test) -> bool {
     })
 }
 
-/// Returns the cut just before `event` takes effect: before all handler ends at its end time for a handled
-/// call, and otherwise before everything at its time.
+/// Returns the point in a server's sorted events, as time in microseconds and tie-breaker, just before
+/// `event` takes effect: before all handler ends at its end time for a handled call, and otherwise before
+/// everything at its time.
 fn cut_before(event: &Event) -> (u64, ServerEvent) {
     let handled = match &event.what {
         EventKind::Call(call) => call.handled(),
@@ -169,8 +170,8 @@ fn cut_before(event: &Event) -> (u64, ServerEvent) {
     handled.map_or((event.time, ServerEvent::Crash), |(end, _)| (end, ServerEvent::HandlerEnd(0)))
 }
 
-/// Merges the checker's hypotheses into one state, using the log of the first. The state is unknown if there
-/// are none, or if the term is uncertain.
+/// Merges the checker's possible states of a server at `time`, in microseconds, into one, using the log of
+/// the first. The state is unknown if there are none, or if the term is uncertain.
 fn merged_state(
     facts: &Facts<'_>,
     checker: &ReplyChecker<'_>,
@@ -215,8 +216,8 @@ fn merged_state(
     }
 }
 
-/// Returns the servers that granted `candidate` their vote in `term` before `time`, including the candidate.
-/// The replies need not have arrived.
+/// Returns the servers that granted `candidate` their vote in `term` before `time`, in microseconds,
+/// including the candidate. The replies need not have arrived.
 fn votes(test: &Test, candidate: ServerId, term: Term, time: u64) -> ServerSet {
     let grants = |call: &Call| {
         let (from, to, request_term) = call.parties()?;

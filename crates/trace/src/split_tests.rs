@@ -21,19 +21,20 @@ pub(super) struct TestSplitter {
     /// Whether a `test`, `end`, `connect` or `disconnect` event has been seen, in which case boundaries are
     /// not guessed from calls.
     has_tester_events: bool,
-    /// Start time of the current test, if the previous one had an `end` event.
+    /// Start time of the current test in microseconds, if the previous one had an `end` event.
     start_time: Option<u64>,
     /// Servers that have started in the current test.
     started: ServerSet,
-    /// Call number and send time of the previous test's calls that were recorded after the current one began.
+    /// Sequence number and send time, in microseconds, of the previous test's calls that were recorded after
+    /// the current one began.
     late: Vec<(u64, u64)>,
     /// Number of events in the current test at its `end` event, if there was one.
     len_at_end: Option<usize>,
     /// Highest term observed for each server in the current test.
     max_terms: BTreeMap<ServerId, Term>,
-    /// Latest end time of a handled call, tracked from the first AppendEntries on.
+    /// Latest end time of a handled call in microseconds, tracked from the first AppendEntries on.
     last_call_end: Option<u64>,
-    /// Highest call number in the finished tests.
+    /// Highest sequence number of a call in the finished tests.
     last_number: u64,
 }
 
@@ -80,21 +81,22 @@ impl TestSplitter {
         }
     }
 
-    /// Adds a hang to the current test, unless it occurs before its start or after its end.
+    /// Adds the report of a hung server to the current test, unless `time`, in microseconds, is before its
+    /// start or the test has ended.
     pub(super) fn hang(&mut self, hang: Hang, time: u64) {
         if self.len_at_end.is_none() && self.start_time.is_none_or(|start_time| time >= start_time) {
             self.current.hangs.push(hang);
         }
     }
 
-    /// Records a torn line as a gap at the time of the last event.
+    /// Records a truncated or malformed line as a possibly missing call at the time of the last event.
     pub(super) fn add_torn_line(&mut self) {
         self.current.torn += 1;
         let time = self.current.events.last().map_or(0, |event| event.time);
         self.current.gaps.push(time);
     }
 
-    /// Handles a `test` event.
+    /// Handles a `test` event, which names the test that begins at `time`, in microseconds.
     pub(super) fn begin(&mut self, name: &str, time: u64) {
         (self.has_test_events, self.has_tester_events) = (true, true);
         self.name(name, Some(time));
@@ -143,7 +145,8 @@ impl TestSplitter {
     }
 
     /// Finishes the current test after its first `length` events. The remaining events go to the next test,
-    /// which starts at `start_time` or else with its first server start; those that predate it are dropped.
+    /// which starts at `start_time`, in microseconds, or else with its first server start; those that predate
+    /// it are dropped.
     fn finish_test(&mut self, length: usize, start_time: Option<u64>) {
         let mut next: Vec<Event> = self.current.events.split_off(length.min(self.current.events.len()));
         // Calls of the old servers may end after the new servers have started.
@@ -181,7 +184,7 @@ impl TestSplitter {
         };
     }
 
-    /// Updates `max_terms` and `last_call_end` from a handled call.
+    /// Updates each server's highest term and the end time of the last call from a handled call.
     fn observe_call(&mut self, call: &Call) {
         let Some((from, to, term)) = call.parties() else { return };
         let Some((end, reply)) = call.handled() else { return };
@@ -224,8 +227,9 @@ impl TestSplitter {
     }
 }
 
-/// Returns a copy of a RequestVote sent before `next_test`, with its reply marked as lost. The request proves
-/// that its sender voted for itself; the reply belongs to no test.
+/// Returns a copy of `event` with its reply marked as lost, if it is a RequestVote sent before `next_test`,
+/// the next test's start in microseconds. The request proves that its sender voted for itself; the reply
+/// belongs to no test.
 fn late_vote_request(event: &Event, next_test: u64) -> Option<Event> {
     let call = event.call().filter(|call| call.sent < next_test)?;
     let Request::Message(Message { body: Body::RequestVote { .. }, .. }) = call.request else { return None };
@@ -233,11 +237,11 @@ fn late_vote_request(event: &Event, next_test: u64) -> Option<Event> {
     Some(Event { what: EventKind::Call(call), ..event.clone() })
 }
 
-/// Sets `missing` and `gaps` from the call numbers absent between `before` and the test's highest number, and
-/// returns that number.
+/// Sets `test.missing` and `test.gaps` from the calls' sequence numbers that are absent between `before` (the
+/// previous test's highest) and this test's highest, and returns the latter.
 ///
-/// Higher numbers may still have been in flight, and those in `late` are not missing. Does nothing and
-/// returns `before` unless a handled call is numbered.
+/// Higher numbers may still have been in flight, and those in `late` (number, send time) are not missing.
+/// Does nothing and returns `before` unless a handled call is numbered.
 fn find_gaps(test: &mut Test, before: u64, late: &[(u64, u64)]) -> u64 {
     let mut sent: BTreeMap<u64, u64> = late.iter().copied().collect();
     let mut handled = false;

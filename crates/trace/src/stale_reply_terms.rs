@@ -7,7 +7,8 @@ use super::event::{EventKind, Reply, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
-/// An observation that may reveal a server's term after such a refusal.
+/// An observation that may reveal whether a server adopted a request's term after refusing the request with
+/// an older term.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum TermEvidence {
     /// The server crashed or started.

@@ -33,9 +33,9 @@ pub(super) fn next_states(
     };
     let is_empty = observed == Reply::default();
     // If the term is 0 or was filled in early, check the rest of the reply as if the term were correct.
-    let is_old = observed.term == Term::ZERO || facts.term_filled_in_early(message, observed);
+    let has_stale_term = observed.term == Term::ZERO || facts.term_filled_in_early(message, observed);
     let current = message.term.max(state.server.term());
-    let observed = if is_old { Reply { term: current, ..observed } } else { observed };
+    let observed = if has_stale_term { Reply { term: current, ..observed } } else { observed };
     // A follower may reject a malformed request.
     if call.misplaced.is_some() && observed == (Reply { term: current, agreed: false }) {
         let is_new = message.term > state.server.term();
@@ -45,8 +45,8 @@ pub(super) fn next_states(
     let if_reply_matches = |state: &PossibleState| {
         state
             .expected_reply(facts, message)
-            .filter(|answer| answer.reply == observed)
-            .map(|answer| answer.after)
+            .filter(|expected| expected.reply == observed)
+            .map(|expected| expected.after)
     };
     let (server, current) = (state.server.id(), state.server.term());
     states.extend(if_reply_matches(state).map(|after| (after, false)));
@@ -65,7 +65,7 @@ pub(super) fn next_states(
     }
     if let Body::AppendEntries { prev_log, .. } = &message.body
         && prev_log.index > state.server.log().last_index()
-        && state.hidden_entries_term.is_some_and(|unseen| unseen >= prev_log.term)
+        && state.hidden_entries_term.is_some_and(|hidden_term| hidden_term >= prev_log.term)
         && let Some(log) = facts.log_up_to(*prev_log).filter(|log| log.contains(state.server.log().last()))
     {
         states.extend(
@@ -123,18 +123,19 @@ fn truncate_conflict(
 }
 
 /// Returns the state after a request that was interrupted by a crash and has no recorded reply, assuming that
-/// it took full effect.
+/// it took full effect. The list has at most one element, and its `bool` (the state is assumed, not verified)
+/// is always `true`.
 pub(super) fn next_states_without_reply(
     facts: &Facts<'_>,
     state: &PossibleState,
     call: &Call,
 ) -> Vec<(PossibleState, bool)> {
     let Request::Message(message) = &call.request else { return Vec::new() };
-    state.expected_reply(facts, message).map(|answer| (answer.after, true)).into_iter().collect()
+    state.expected_reply(facts, message).map(|expected| (expected.after, true)).into_iter().collect()
 }
 
-/// Returns the state after a refusal in the request's own term that only hidden state can explain; `None` if
-/// none can.
+/// Returns the state after a refusal in the request's own term that only unrecorded state can explain; `None`
+/// if none can. `covered` is the highest index that a snapshot may have replaced.
 ///
 /// A vote may be refused because of unrecorded entries, or an unrecorded vote for the server itself. An
 /// AppendEntries may be rejected because a snapshot covers `prevLogIndex`.
@@ -156,7 +157,7 @@ fn explain_refusal(
         Body::RequestVote { last_log } => {
             let longer = state.with_longer_log(facts, *last_log);
             let refuses = |longer: PossibleState| {
-                longer.expected_reply(facts, message).is_some_and(|answer| answer.reply == observed)
+                longer.expected_reply(facts, message).is_some_and(|expected| expected.reply == observed)
             };
             if longer.is_some_and(refuses) {
                 return Some(refused());
@@ -177,8 +178,8 @@ fn explain_refusal(
     }
 }
 
-/// Returns the state after a reply that an unrecorded AppendEntries, sent no later than `gap`, can explain;
-/// `None` if none can.
+/// Returns the state after a reply that an unrecorded AppendEntries, sent no later than `gap` in
+/// microseconds, can explain; `None` if none can.
 ///
 /// The missing request either added the entry at `prevLogIndex` (explains an acceptance), deleted it (a
 /// rejection), or deleted the voter's last entry (a granted vote).
@@ -211,10 +212,14 @@ fn explain_by_missing_append(
         _ => return None,
     };
     let other = state.with_log(facts, other_log, Some(observed.term));
-    other.expected_reply(facts, message).filter(|answer| answer.reply == observed).map(|answer| answer.after)
+    other
+        .expected_reply(facts, message)
+        .filter(|expected| expected.reply == observed)
+        .map(|expected| expected.after)
 }
 
-/// Returns the states after an InstallSnapshot (§7), whose reply is not checked.
+/// Returns the states after an InstallSnapshot (§7) of `term` that ends at `last`. Its reply is not checked,
+/// and each `bool` (the state is assumed, not verified) is `false`.
 ///
 /// The log is unchanged if the request's term is stale or the log contains `last`. Otherwise there are two
 /// states: the snapshot has replaced the log (if that log can be reconstructed), or it is pending until the

@@ -6,8 +6,8 @@ use super::name_heuristics::{RpcKind, rpc_kind};
 use raftglass_raft::{Body, EntryId, Index, Message, Term};
 use std::collections::BTreeMap;
 
-/// Returns the reason why `test` cannot be judged, if any. `unknown` maps each RPC that is not understood to
-/// its field names.
+/// Returns the reason why `test` cannot be checked against Figure 2, if any. `unknown` maps each RPC that
+/// could not be parsed to its field names.
 pub(super) fn unjudgeable_reason(test: &Test, unknown: &BTreeMap<String, Vec<String>>) -> Option<Unread> {
     let (mut votes, mut appends, mut entries) = (0, 0, 0);
     let mut unparsed_calls: BTreeMap<&String, usize> = BTreeMap::new();

@@ -12,7 +12,8 @@ pub enum Verdict {
     Right,
     /// The trace has too little information to judge the event.
     Unsure,
-    /// The event violates Figure 2, and is [`Judgement::first`] or [`Judgement::old_term`].
+    /// The event violates Figure 2, and is a fault to report: the test's first one, or its first reply with a
+    /// stale term ([`Judgement::first`], [`Judgement::old_term`]).
     Wrong(Box<Fault>),
     /// The event violates Figure 2, possibly as a consequence of another fault.
     Follows(Box<Fault>),
@@ -27,7 +28,7 @@ pub enum FaultPlace {
     Request,
     /// An applied command.
     Apply,
-    /// The absence of an election.
+    /// The absence of an election that a server should have started.
     Liveness,
 }
 
@@ -48,7 +49,7 @@ pub enum Fault {
         said: Reply,
         /// The reply that Figure 2 requires.
         right: Reply,
-        /// The reference server's decision that led to `right`.
+        /// The decision by which this project's Raft arrives at the required reply.
         why: Option<Decision>,
     },
     /// A reply whose term is below the request's because it was left at 0, or filled in before the server
@@ -118,7 +119,7 @@ pub enum Fault {
         server: ServerId,
         /// The `leaderCommit` that it sent.
         says: Index,
-        /// The highest index that it can know to be committed.
+        /// The highest index that the leader can know to be committed.
         known: Index,
         /// The reason why entries stored on a majority were not committed (§5.4.2), if that occurred in this
         /// term.
@@ -173,7 +174,7 @@ pub enum Fault {
         server: ServerId,
         /// The applied index, as written in the trace.
         index: u64,
-        /// The highest index that it can know to be committed.
+        /// The highest index that the follower can know to be committed.
         known: Index,
     },
     /// While the cluster has no leader, a server repeatedly refuses a candidate without starting an election
@@ -242,34 +243,37 @@ impl Fault {
     }
 }
 
-/// The result of judging a test.
+/// The result of checking a test against Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Judgement {
-    /// The verdict on each event, in the order of [`Test::events`].
+    /// The verdict on each event, in the order of [`Test::events`](crate::Test::events).
     pub verdicts: Vec<Verdict>,
     /// Index of the first event that violates Figure 2. A [`Fault::OldTerm`] is chosen only if there is no
     /// other fault.
     pub first: Option<usize>,
-    /// Index of the first event with a [`Fault::OldTerm`], if `first` is a fault of another kind.
+    /// Index of the first reply with a stale term ([`Fault::OldTerm`]), if `first` is a fault of another
+    /// kind.
     pub old_term: Option<usize>,
     /// A suspected fault with its event index, set only if `first` is `None`. It is a real fault unless an
     /// earlier call is missing or not understood, or calls with the same timestamp ran in another order.
     pub doubt: Option<(usize, Box<Fault>)>,
-    /// The number of replies with a verdict other than [`Verdict::None`] and [`Verdict::Unsure`].
+    /// The number of replies that were found to be correct or faulty, that is, have a verdict other than
+    /// [`Verdict::None`] and [`Verdict::Unsure`].
     pub judged: usize,
-    /// The number of events with [`Verdict::Unsure`].
+    /// The number of events that the trace has too little information to judge ([`Verdict::Unsure`]).
     pub unsure: usize,
 }
 
 impl Judgement {
-    /// Returns the event index and the fault of [`Judgement::first`].
+    /// Returns the first violation of Figure 2 ([`Judgement::first`]) with its event index; `None` if there
+    /// is none.
     #[must_use]
     pub fn fault(&self) -> Option<(usize, &Fault)> {
         self.fault_at(self.first?)
     }
 
-    /// Returns the faults to fix, [`Judgement::first`] and [`Judgement::old_term`], with their event indexes
-    /// and in event order.
+    /// Returns the faults to fix, with their event indexes and in event order: the first violation and the
+    /// first reply with a stale term ([`Judgement::first`], [`Judgement::old_term`]).
     pub fn faults(&self) -> impl Iterator<Item = (usize, &Fault)> {
         let (old_term, first) = (self.old_term, self.first);
         let before = old_term.filter(|event| first.is_none_or(|first| *event < first));

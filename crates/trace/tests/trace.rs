@@ -1,6 +1,6 @@
 //! Tests of reading and judging traces of other Raft implementations.
 
-mod align_notes;
+mod align_tester_page;
 mod builder;
 mod clock_skew;
 mod clocks;
@@ -13,8 +13,8 @@ mod formats;
 mod hangs;
 mod inconclusive;
 mod leader_requests;
-mod persistence;
 mod recorded;
+mod save_before_reply;
 mod server_states;
 mod simulated;
 mod test_boundaries;

@@ -3,14 +3,14 @@
 pub mod actions;
 pub mod bookmark;
 pub mod embedding;
-pub mod first_things;
 pub mod geometry;
 pub mod glyph;
 pub mod keys;
 pub mod knobs;
 pub mod leadership;
-pub mod menu;
+pub mod menu_placement;
 pub mod names;
+pub mod onboarding;
 pub mod paper;
 pub mod presenter_keys;
 pub mod quorum;
@@ -20,3 +20,7 @@ pub mod shape;
 pub mod test_fixture;
 pub mod views;
 pub mod why;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{menu_placement as menu, onboarding as first_things};

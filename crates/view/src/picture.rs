@@ -30,12 +30,12 @@ pub struct Picture {
     pub svg: String,
     /// The title, for screen readers.
     pub title: String,
-    /// The length of one loop, in milliseconds.
+    /// The length of one loop of the animation, in milliseconds of real time.
     pub millis: u64,
 }
 
-/// Renders a part of a run as an animated SVG. `world` is any state of the recorded run from before that
-/// part, such as the initial one.
+/// Renders a part of a run as an animated SVG, by replaying `record` (the run's list of actions). `world` is
+/// any state of the run from before that part, such as the initial one.
 ///
 /// # Errors
 /// Returns a [`Refusal`] if the clip is empty or too long, or if the record cannot be replayed.

@@ -12,10 +12,10 @@ use raftglass_text as text;
 
 fn run_script(lines: &str) -> World {
     let script = Script::parse(lines).expect("a script");
-    script::run(&script).expect("it can be played")
+    script::run(&script).expect("the script runs")
 }
 
-/// Returns the sentences for all recent happenings.
+/// Returns the sentences that describe the cluster's recent happenings (simulator notifications).
 fn sentences(world: &World) -> Vec<String> {
     world.recent().iter().map(|happening| text::happening(&happening.what).sentence).collect()
 }

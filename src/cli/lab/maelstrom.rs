@@ -4,8 +4,8 @@ use super::TestArgs;
 use super::report::{TRACE_FILE, describe_faults, judge_trace};
 use super::stderr_tail::StderrTail;
 use super::watchdog::{WatchedProcess, spawn_watched};
+use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
-use crate::cli::messages::escape_control;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::maelstrom::{END, Maelstrom, NodeFailure, Outcome as Found};
 use raftglass_raft::ServerId;
@@ -21,9 +21,9 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Number of nodes, as in Maelstrom's examples.
+/// Number of nodes in a test with the Maelstrom protocol, as in Maelstrom's examples.
 const NODES: u8 = 3;
-/// Maximum time to wait for output before checking for due messages again.
+/// Maximum time to wait for the nodes' output before checking again for messages to deliver.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// A node's process, and the channel to its standard input.
@@ -33,10 +33,10 @@ struct Node {
     stderr: StderrTail,
 }
 
-/// A line of output from a node, or `None` at the end of its output.
+/// A node and a line of its standard output, or `None` at the end of its output.
 type NodeLine = (ServerId, Option<String>);
 
-/// Runs the program with each seed, and stops at the first failure.
+/// Tests a Maelstrom program with each seed, and stops at the first failure.
 pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     let (first, runs) = args.seeds;
     let program: Vec<OsString> = args.program.iter().map(OsString::from).collect();
@@ -70,7 +70,8 @@ fn save_trace(args: &TestArgs, trace: &str, host: &mut dyn Host) -> Outcome {
     })
 }
 
-/// Performs one run. Returns its result and, if a node failed, the end of that node's standard error.
+/// Tests a Maelstrom program with one seed. Returns the result and, if a node failed, the end of that node's
+/// standard error.
 #[expect(clippy::disallowed_methods, reason = "these programs read the clock themselves")]
 fn run_once(program: &[OsString], seed: u64, host: &mut dyn Host) -> io::Result<(Found, String)> {
     let (sender, receiver) = mpsc::channel();

@@ -10,8 +10,8 @@ use std::process::{ChildStdin, ChildStdout};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-/// Maximum size of a response, in bytes. Even a response that saves the whole log repeatedly is under a
-/// megabyte.
+/// Maximum size of a response line from the program under test, in bytes. Even a response that saves the
+/// whole log repeatedly is under a megabyte.
 const MAX_RESPONSE_BYTES: u64 = 64 << 20;
 /// Maximum real time for one test.
 const TEST_TIMEOUT: Duration = Duration::from_secs(300);

@@ -4,8 +4,8 @@
 use super::TestArgs;
 pub(super) use super::runs::judge_trace;
 use super::runs::{self, FailedRun, JudgedTrace, TestResults};
+use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
-use crate::cli::messages::escape_control;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::{ALL, Failure, NoAnswer, ProgramFailure, ProgramFault, Test};
 use raftglass_text::cli::{NO_PAGE, not_written};
@@ -13,7 +13,7 @@ use raftglass_text::{Sentence, lab as words, seconds, traces};
 use raftglass_trace::{Judgement, quoted};
 use std::collections::BTreeSet;
 
-/// File for the trace of the first failed test, or of the only run.
+/// Name of the file to which `raftglass lab` writes the trace of the first failed test, or of the only run.
 pub(super) const TRACE_FILE: &str = "lab.trace";
 /// Maximum number of characters shown of a line sent to or received from the program.
 const MAX_LINE_CHARS: usize = 500;

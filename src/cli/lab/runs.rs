@@ -22,10 +22,11 @@ pub(super) struct TestResults {
     pub(super) passed_trace: Option<String>,
 }
 
-/// A parsed trace, and the judgement of its first test.
+/// A parsed trace, and the result of checking its first test against Figure 2.
 pub(super) type JudgedTrace = (Trace, Judgement);
 
-/// Parses the trace of one test and checks it against Figure 2.
+/// Parses the trace of one test and checks it against Figure 2. Returns `None` if it cannot be parsed or has
+/// no test.
 pub(super) fn judge_trace(text: &str) -> Option<JudgedTrace> {
     let trace = Trace::read(text.as_bytes()).ok()?;
     let judgement = trace.tests.first()?.judge();
@@ -44,7 +45,7 @@ pub(super) struct FailedRun {
 /// Result of one run: test index, seed, report, details of a failure, and trace of a passed run.
 type RunResult = (usize, u64, Report, Option<Box<FailedRun>>, Option<String>);
 
-/// Starts the program once to check that it responds. Returns whether it supports persistence.
+/// Starts the program under test once to check that it responds. Returns whether it supports persistence.
 pub(super) fn handshake(program: &[String]) -> Result<bool, Failure> {
     Programs::new(Processes::new(&to_os_strings(program)), 1, 3).probe()
 }

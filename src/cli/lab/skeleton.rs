@@ -4,11 +4,11 @@ use crate::cli::host::{Host, ReadError};
 use crate::cli::outcome::Outcome;
 use raftglass_text::{cli, lab as words};
 
-/// A skeleton program in one language.
+/// A starter program for a user's own Raft, in one programming language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::cli) struct Skeleton {
     file: &'static str,
-    /// Command that runs the program.
+    /// The interpreter that runs the program, such as `python3`.
     interpreter: &'static str,
     text: &'static str,
 }
@@ -27,7 +27,7 @@ impl Skeleton {
         }
     }
 
-    /// Writes the skeleton to the current directory, unless its file already exists.
+    /// Writes the starter program to the current directory. Reports an error if its file already exists.
     pub(super) fn write(self, host: &mut dyn Host) -> Outcome {
         if host.read(self.file) != Err(ReadError::Missing) {
             host.complain(&words::exists(self.file));

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
-/// Number of bytes retained.
+/// Number of bytes retained from the end of a process's standard error.
 const TAIL_BYTES: usize = 4096;
 
 /// The last bytes that a process wrote to standard error, collected by a background thread.

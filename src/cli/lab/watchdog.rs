@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 /// Time allowed for a program's first response, which includes compiling or loading it.
 const FIRST_RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);
-/// Time allowed for each later response.
+/// Time allowed for each response of a program under test after its first.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Maximum resident memory of a program, in megabytes.
 const MAX_MEMORY_MB: u64 = 1024;
@@ -19,9 +19,10 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A child process that is killed if it exceeds a limit, or if the CLI is interrupted.
 pub(super) struct WatchedProcess {
-    /// `None` once the process has been reaped, because its ID may then be reused.
+    /// The child process, or `None` once it has been reaped, because its ID may then be reused.
     child: Mutex<Option<Child>>,
-    /// Value of `Watchdog::now` when the pending request was sent, or 0 if none is pending.
+    /// Time at which the pending request was sent, in milliseconds of the watchdog's clock, or 0 if none is
+    /// pending.
     pending_since: AtomicU64,
     responses: AtomicU64,
     kill_reason: OnceLock<KillReason>,

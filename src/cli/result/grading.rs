@@ -10,10 +10,10 @@ use raftglass_script::script::Script;
 use raftglass_text::lessons::questions_right;
 use raftglass_text::{self as text, cli as words};
 
-/// Argument that selects practice questions instead of a lesson or file.
+/// Argument of `raftglass result` that selects practice questions instead of a lesson or file.
 const PRACTICE: &str = "practice";
 
-/// The exercise against which result codes are verified.
+/// The exercise against which students' result codes are verified.
 pub(super) enum Assignment {
     Practice,
     /// A built-in lesson or challenge, by name.
@@ -25,7 +25,7 @@ pub(super) enum Assignment {
     },
 }
 
-/// The score that a result code certifies.
+/// The score that a student's result code certifies.
 pub(super) struct Grade {
     pub(super) points: usize,
     pub(super) total: usize,
@@ -91,7 +91,7 @@ impl Assignment {
     }
 }
 
-/// Grades a code for practice questions. The remark lists the questions.
+/// Grades a result code for practice questions. The grade's remark lists the questions.
 fn grade_practice(code: &str) -> Result<Grade, Uncheckable> {
     let series = result_code::series(code).unwrap_or(Err(Uncheckable::Other))?;
     let (points, total) = series.marks();

@@ -19,7 +19,7 @@ pub(super) struct Table {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Encoding {
     Utf8,
-    /// Excel's “Unicode text”.
+    /// UTF-16, which Excel calls “Unicode text”.
     Utf16,
     /// An unknown pre-Unicode encoding. Each byte is kept unchanged, as one character.
     Legacy,
@@ -33,7 +33,7 @@ pub(super) struct Tally {
     pub(super) worst: Outcome,
 }
 
-/// Candidate separators, in order of preference.
+/// Candidate CSV separators, in order of preference.
 const SEPARATORS: [u8; 3] = *b"\t;,";
 /// Characters that start a formula in a spreadsheet, including their full-width forms.
 const FORMULA_PREFIXES: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
@@ -64,7 +64,8 @@ impl Table {
         self.encoding == Encoding::Legacy
     }
 
-    /// Appends three columns: points, total and remark. Returns `None` if the table contains no code.
+    /// Grades each student's result code with `check`, and appends three columns: points, total and remark.
+    /// Returns `None` if the table contains no code.
     pub(super) fn add_grades(&mut self, check: impl Fn(&str) -> Result<Grade, Uncheckable>) -> Option<Tally> {
         let code_columns: BTreeSet<usize> =
             self.rows.iter().flat_map(|row| columns_where(row, is_code)).collect();
@@ -176,7 +177,7 @@ fn grade_headers() -> [String; 3] {
     [words::POINTS, words::OF, words::REMARK].map(|name| name.to_string())
 }
 
-/// Returns the added cells and the outcome for the best of a student's codes.
+/// Returns the points, total and remark to add for the best of a student's result codes, and its outcome.
 fn best_grade(checked: impl Iterator<Item = Result<Grade, Uncheckable>>) -> ([String; 3], Outcome) {
     let best = checked.reduce(|best, next| match (&best, &next) {
         (Ok(one), Ok(other)) if other.points > one.points => next,

@@ -19,7 +19,8 @@ impl App {
         self.notices = others.chain([message.clone()]).collect();
     }
 
-    /// Shows a notice about a failed fetch, or about the newer version of the page that caused it.
+    /// Shows `message` as a notice about a failed fetch. If the page is outdated, reports the newer version
+    /// instead.
     pub(super) fn report_fetch_failure(&mut self, message: Label) {
         self.show_notice(if self.outdated { text::OUTDATED } else { message }.say());
     }

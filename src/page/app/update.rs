@@ -1,7 +1,7 @@
 //! The root component's message handler. Messages that are not for the page are forwarded to the open run.
 
 use super::{App, AppMsg, spawn};
-use crate::page::dom::type_ahead;
+use crate::page::dom::key_buffer;
 use crate::page::loading::Loading;
 use crate::page::message::{Dialog, Msg};
 use crate::page::tools::RunEvent;
@@ -14,7 +14,7 @@ use yew::Context;
 
 impl App {
     /// Handles a message. Returns whether the page has to be rendered again.
-    pub(super) fn react(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+    pub(super) fn handle_message(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let msg = match &mut self.run {
             Some(run) => run.map_introduction_msg(msg),
             None => msg,
@@ -22,7 +22,7 @@ impl App {
         match msg {
             Msg::Outdated => self.outdated = true,
             Msg::Reload => self.reload(),
-            Msg::Open(order) => self.submit_order(ctx, *order),
+            Msg::Open(request) => self.submit_request(ctx, *request),
             Msg::Progress(ticket, label, done) => return self.update_progress(&ticket, label, done),
             Msg::DeleteRuns(runs) => {
                 let delete = async move {
@@ -40,8 +40,8 @@ impl App {
                 }
                 self.refresh_saved_runs();
             }
-            Msg::Import(msg) => return self.inbox.react(&msg),
-            Msg::Trace(msg) => return self.inbox.react_to_trace(msg),
+            Msg::Import(msg) => return self.inbox.handle_message(&msg),
+            Msg::Trace(msg) => return self.inbox.handle_trace_message(msg),
             Msg::LoadViews => self.load_views(ctx),
             Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
             Msg::DialogClosed if dialog::is_dismissed() => self.show_dialog(ctx, None),
@@ -50,7 +50,7 @@ impl App {
                 self.show_dialog(ctx, Some(Dialog::Help))
             }
             Msg::Key(Command::Palette) if self.run.is_some() => self.show_dialog(ctx, Some(Dialog::Palette)),
-            Msg::Key(Command::Palette) => drop(type_ahead::take()),
+            Msg::Key(Command::Palette) => drop(key_buffer::take()),
             Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
             Msg::EnableShortcuts(on) => self.shortcuts_enabled.set(on),
             Msg::Language(language) => {
@@ -72,7 +72,7 @@ impl App {
                 let Some(run) = &mut self.run else { return matches!(run_msg, Msg::Tool(_)) };
                 let (layout, speed) = (run.layout, run.playback.speed);
                 let needs_views = matches!(run_msg, Msg::Select(_) | Msg::ShowPanel(_) | Msg::Tool(_));
-                let changed = run.react(run_msg);
+                let changed = run.handle_message(run_msg);
                 if run.layout != layout {
                     preferences::save_layout(&run.layout, &self.options);
                 }
@@ -89,7 +89,8 @@ impl App {
         true
     }
 
-    /// Switches to a language and stores the choice, or shows a notice if its catalogue could not be fetched.
+    /// Switches to a language and stores the choice. `catalogue` has its translated texts: `Some(None)` for
+    /// English, and `None` after a failed fetch, which only shows a notice.
     pub(super) fn set_language(&mut self, language: Language, catalogue: Option<Option<Catalogue>>) {
         let Some(catalogue) = catalogue else { return self.report_fetch_failure(text::LANGUAGE_NOT_FETCHED) };
         languages::activate(catalogue);
@@ -105,7 +106,7 @@ impl App {
     /// Reloads the page. A saved run reopens by itself; an unsaved one is put into the URL as a link.
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
-            run.react(Msg::Unload);
+            run.handle_message(Msg::Unload);
             run.id().is_none() && run.notify(RunEvent::Reload)
         });
         if !with_link {

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Document, IntersectionObserver, IntersectionObserverEntry, Window};
 
-/// Whether the loop requests another frame.
+/// The result of a frame callback: whether the animation loop requests another frame.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NextFrame {
     /// Requests another frame.

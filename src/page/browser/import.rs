@@ -74,7 +74,8 @@ pub async fn import(
     }
 }
 
-/// Decodes a link or file. Also returns the script that produced the run, if that has notes for readers.
+/// Decodes the run or script in a link or file. Also returns the script that produced the run, if that has
+/// explanatory text for readers.
 async fn decode(source: ImportSource) -> Result<(FromFile, Option<Script>), ShareError> {
     match source {
         ImportSource::Fragment(fragment) => {
@@ -117,8 +118,8 @@ impl RunSlot {
         }
     }
 
-    /// Saves the run and makes it the one that the next visit opens. Returns the storage error if the run
-    /// does not fit.
+    /// Saves the run and makes it the one that the next visit opens. Returns `None` on success, and the
+    /// storage error if the run does not fit.
     pub fn keep(self, session: &mut PageSession) -> Option<StorageError> {
         let RunSlot { mut storage, run, permit } = self;
         let error = session.keep(storage.clone(), run, Box::new(permit));

@@ -1,5 +1,5 @@
-//! The lock that lets only one tab write a run: a Web Lock, or else a lease in storage. Between the iframes
-//! of one tab, it is a window property.
+//! The lock that lets only one tab write a run: a Web Lock, or else a lease (an expiring claim) in storage.
+//! Between the iframes of one tab, it is a window property.
 
 use super::web_storage::{Area, WebStorage};
 use super::{random, wait};
@@ -37,7 +37,8 @@ pub struct TabLock {
 enum LockKind {
     /// A lock of the Web Locks API.
     Web { _lock: WebLock },
-    /// A lease in storage, used if Web Locks are unavailable (as on plain HTTP) or denied.
+    /// A lease (an expiring claim) in storage, used if Web Locks are unavailable (as on plain HTTP) or
+    /// denied.
     Lease(LeaseGuard),
     /// A lock between the iframes of one tab, for runs in sessionStorage.
     Frame { _lock: FrameLock },
@@ -173,7 +174,8 @@ impl Drop for WebLock {
     }
 }
 
-/// Tries to claim the run's lease in storage. Returns `None` if another tab has it.
+/// Tries to lock the run with a lease (an expiring claim) in storage. Returns `None` if another tab has the
+/// lease.
 async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
     // Without randomness all tabs would have the same ID and mistake each other's lease for their own, so
     // fail instead.

@@ -72,17 +72,18 @@ struct Target {
 #[derive(Clone, Debug)]
 pub struct RunInOtherTab(Target);
 
-/// A stored run whose header or record cannot be read. It is left unchanged.
+/// A stored run whose header or record (its list of actions) cannot be read. It is left unchanged.
 #[derive(Clone, Debug)]
 pub struct UnreadableRun {
     target: Target,
     why: Unreadable,
 }
 
-/// A callback that periodically receives `(done, total)`, and returns `false` to cancel the operation.
+/// A progress callback that periodically receives the work done and the total work. It returns `false` to
+/// cancel the operation.
 pub type ProgressCallback = Rc<dyn Fn(u64, u64) -> bool>;
 
-/// Number of events replayed in one slice, which takes about 10 ms.
+/// Number of events replayed before yielding to the browser, which takes about 10 ms.
 pub(super) const EVENTS_PER_SLICE: u64 = 10_000;
 
 /// Opens or creates the requested run. Falls back to a run in memory if the storage is unavailable.
@@ -113,8 +114,8 @@ pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
     }
 }
 
-/// Returns the run of this history entry. Otherwise returns the last run of any tab if it matches, or if it
-/// is unreadable, which the user has to see.
+/// Returns the run of the tab's current browser history entry. Otherwise returns the last run of any tab if
+/// it matches `servers` and `seed`, or if it is unreadable, which the user has to see.
 fn find_last_run(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -> Option<RunId> {
     let header = |run: &RunId| storage.get(&run.header_key()).map(|header| Header::parse(&header));
     let is_match = |run: &RunId| match header(run) {
@@ -174,7 +175,7 @@ impl Target {
         self.replay(Opening::begin(storage, run, setup, Box::new(permit)), on_progress).await
     }
 
-    /// Replays the rest of the run in slices.
+    /// Replays the rest of the stored run, yielding to the browser periodically, and opens it.
     async fn replay(
         self,
         mut state: Result<Progress<WebStorage>, OpenError>,
@@ -206,10 +207,11 @@ impl Target {
     }
 }
 
-/// The virtual time between two progress reports.
+/// The virtual time by which fast-forwarding advances between two progress reports.
 const TIME_SLICE: Micros = Micros::from_millis(2_000);
 
-/// Fast-forwards a new run to a virtual time, in slices. A reopened run is left unchanged.
+/// Fast-forwards a new run to the virtual time `at`, yielding to the browser periodically. Stops early at a
+/// safety violation or when cancelled. A reopened run is left unchanged.
 pub async fn fast_forward(session: &mut PageSession, at: Micros, on_progress: ProgressCallback) {
     let mut keep_going = true;
     while keep_going

@@ -1,5 +1,4 @@
-//! Random numbers from the browser, for seeds and run IDs. This is the only randomness that a record does not
-//! determine.
+//! Random numbers from the browser, for seeds and run IDs. All other randomness derives from a run's seed.
 
 /// Returns a random seed below 2^53, which JavaScript and a link can represent exactly. Returns `None` if the
 /// browser has no source of randomness.

@@ -1,4 +1,5 @@
-//! The panic hook, which passes the open run's record to JavaScript.
+//! The panic hook, which passes the open run's record (its setup and actions) to JavaScript so that the user
+//! can save it.
 
 use js_sys::{Object, Reflect};
 use raftglass_run::RecordText;
@@ -7,7 +8,8 @@ use wasm_bindgen::JsValue;
 use web_sys::{CustomEvent, CustomEventInit};
 
 /// The name of the event that is dispatched on the window when the page panics. Its `detail` has `message`,
-/// the panic message with its location, and `record`, the open run's record as text (null without a run).
+/// the panic message with its location, and `record`, the open run's setup and actions as a script (null
+/// without a run).
 pub const PANIC_EVENT: &str = "raftglass-panic";
 
 thread_local! {
@@ -21,13 +23,13 @@ pub fn install() {
     yew::set_custom_panic_hook(Box::new(|info| report_panic(&info.to_string())));
 }
 
-/// Registers `text` as the record to include in [`PANIC_EVENT`].
+/// Registers `text`, the open run's setup and actions as a script, to be included in [`PANIC_EVENT`].
 pub fn watch(text: &RecordText) {
     CURRENT_RECORD.with(|current| current.replace(Some(text.clone())));
 }
 
-/// Logs an error message to the console, and dispatches [`PANIC_EVENT`] with the message and the open run's
-/// record.
+/// Logs an error message to the console, and dispatches [`PANIC_EVENT`] with the message and the open run as
+/// a script.
 pub fn report_panic(message: &str) {
     web_sys::console::error_1(&message.into());
     let record = CURRENT_RECORD.with(|current| current.try_borrow().ok()?.as_ref()?.read());

@@ -1,4 +1,4 @@
-//! Metadata of stored runs: when each was last open, and its learning task.
+//! Metadata of stored runs: when each was last open, and its lesson, challenge or exam question.
 
 use super::wait;
 use super::web_storage::{Area, WebStorage};
@@ -39,7 +39,8 @@ pub fn last_used(run: &RunId) -> Option<f64> {
     run_note(run, LAST_USED_KEY)?.parse().ok()
 }
 
-/// Formats a time in milliseconds since the Unix epoch as a date and time for a locale.
+/// Formats a time in milliseconds since the Unix epoch as a date and time. `language` is a language tag such
+/// as `en`.
 #[must_use]
 pub fn format_date_time(milliseconds: f64, language: &str) -> String {
     let style = Object::new();

@@ -13,7 +13,7 @@ pub struct WebStorage {
     storage: web_sys::Storage,
 }
 
-/// One of the two Web Storage areas.
+/// A Web Storage area: localStorage or sessionStorage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Area {
     /// localStorage, which persists and is shared by all tabs of the page's origin.
@@ -28,7 +28,7 @@ impl WebStorage {
     /// Opens localStorage.
     ///
     /// # Errors
-    /// As [`WebStorage::open`].
+    /// Returns a [`StorageError`] if access is denied, or if the storage is empty and still rejects writes.
     pub fn local() -> Result<WebStorage, StorageError> {
         WebStorage::open(Area::Local)
     }

@@ -29,8 +29,9 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Starts a worker that runs `script` with a job. `on_error` is called later if the script cannot be
-    /// loaded. Returns `None` if the page may not create workers, as in a frame with an opaque origin.
+    /// Starts a worker from the JavaScript file `script`. The worker reads the text `job` with [`job`].
+    /// `on_error` is called later if the script cannot be loaded. Returns `None` if the page may not create
+    /// workers, as in a frame with an opaque origin.
     pub fn start(
         script: &str,
         job: &str,
@@ -66,7 +67,7 @@ impl Drop for Worker {
     }
 }
 
-/// Returns the job that was passed to [`Worker::start`]. Call this inside the worker.
+/// Returns the job description that was passed to [`Worker::start`], or `None` outside such a worker.
 #[must_use]
 pub fn job() -> Option<String> {
     let name = Reflect::get(&global(), &"name".into()).ok()?.as_string()?;

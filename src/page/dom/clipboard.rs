@@ -35,7 +35,8 @@ async fn to_clipboard(text: &str) -> Option<()> {
     JsFuture::from(navigator.clipboard().write_text(text)).await.ok().map(drop)
 }
 
-/// Selects a field's text and copies it with `execCommand`. The text stays selected.
+/// Selects a field's text and copies it with `execCommand`. The text stays selected. Returns `None` if
+/// copying fails.
 fn copy_selected(field: &NodeRef) -> Option<()> {
     field.cast::<HtmlElement>()?.focus().ok()?;
     match field.cast::<HtmlInputElement>() {

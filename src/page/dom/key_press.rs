@@ -55,8 +55,8 @@ impl KeyPress {
         Some(KeyPress { key, typed, control, shift, repeat: event.repeat() })
     }
 
-    /// Parses a `keydown` event like [`KeyPress::from_event`], but also returns `None` if Control or Command
-    /// is held.
+    /// Parses a `keydown` event. Returns `None` if Control or Command is held, and for all events that
+    /// [`KeyPress::from_event`] rejects.
     pub fn without_control(event: &Event) -> Option<KeyPress> {
         KeyPress::from_event(event).filter(|press| !press.control)
     }
@@ -89,7 +89,8 @@ thread_local! {
     static POINTER_TARGETS: RefCell<[Option<Element>; 2]> = const { RefCell::new([None, None]) };
 }
 
-/// Records the element under a `pointerdown`. `None` clears the record when the keyboard is used instead.
+/// Remembers the element under a `pointerdown`, to distinguish focus by pointer from focus by keyboard.
+/// `None` forgets it when the keyboard is used instead.
 pub fn set_pointer_target(target: Option<Element>) {
     let focused = target.as_ref().and_then(|element| element.owner_document()?.active_element());
     let pressed = target.and_then(|element| element.closest("button, summary, [tabindex]").ok()?);

@@ -34,7 +34,7 @@ impl Drop for SizeObserver {
     }
 }
 
-/// Renders a spacer for the rows of a virtual list that are not rendered.
+/// Renders a spacer of `height` CSS pixels for the rows of a virtually scrolled list that are not rendered.
 pub fn spacer(height: f64) -> Html {
     html! { <svg class="room" width="1" height={height.to_string()} aria-hidden="true" /> }
 }

@@ -14,7 +14,7 @@ use web_sys::{File, Response, window};
 use yew::Callback;
 
 const OK: u16 = 200;
-/// The HTTP status for a trace whose length is still `known` bytes.
+/// The HTTP status with which the CLI's server reports that the trace has not grown since the last poll.
 const UNCHANGED: u16 = 204;
 /// Interval between two polls, in milliseconds.
 const POLL_INTERVAL_MS: u32 = 1_000;
@@ -22,7 +22,8 @@ const POLL_INTERVAL_MS: u32 = 1_000;
 /// A handle to a polling task, which stops when the handle is dropped.
 pub type Watch = Rc<()>;
 
-/// Returns the name of the served trace in the URL's fragment, and whether a test is still writing it.
+/// Returns the name of the trace that the CLI serves, from the URL's fragment, and whether a test is still
+/// writing it. Returns `None` if the fragment names no trace.
 pub fn requested_trace() -> Option<(String, bool)> {
     let fragment = window()?.location().hash().ok()?;
     let parse =

@@ -1,12 +1,12 @@
 //! Receives dropped files, pasted traces and links in the URL, and owns the trace viewer. `browser/import.rs`
 //! decodes imported runs.
 
-use super::history::HistoryEntry;
+use super::browser_history::HistoryEntry;
 use super::{http_traces, run_fragment, trace_view, traces};
 use crate::page::browser::{self, ImportSource, Opened, import};
 use crate::page::lazy;
 use crate::page::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
-use crate::page::message::order::{Fetch, Fetching, Order, OrderResult, RunSource, Ticket};
+use crate::page::message::open_request::{Fetch, Fetching, OpenRequest, OpenStepResult, RunSource, Ticket};
 use crate::page::message::take_once::TakeOnce;
 use crate::page::message::{Msg, ScriptProblem};
 use crate::page::tools::report_url_error;
@@ -42,7 +42,7 @@ pub struct Inbox {
     /// Whether the file from before a reload may still be reopened. Cleared when another file or link
     /// arrives.
     may_restore: bool,
-    /// The notices about the last file or link.
+    /// The notices about the last file or link, which are dismissed when the next one arrives.
     notices: Vec<String>,
     on: Callback<Msg>,
     _listeners: Vec<EventListener>,
@@ -71,17 +71,17 @@ impl Inbox {
     }
 
     /// Forwards a message to the trace viewer. Returns whether to render again.
-    pub fn react_to_trace(&mut self, msg: TraceMsg) -> bool {
-        self.trace.as_mut().is_some_and(|trace| trace.react(msg))
+    pub fn handle_trace_message(&mut self, msg: TraceMsg) -> bool {
+        self.trace.as_mut().is_some_and(|trace| trace.handle_message(msg))
     }
 
     /// Handles a message about a file or link. Returns whether to render again.
-    pub fn react(&mut self, msg: &ImportMsg) -> bool {
+    pub fn handle_message(&mut self, msg: &ImportMsg) -> bool {
         match msg {
             ImportMsg::HashChange => {
                 if run_fragment().is_some() {
                     self.begin_import();
-                    self.on.emit(Order::new(RunSource::Link).into());
+                    self.on.emit(OpenRequest::new(RunSource::Link).into());
                 }
                 return false;
             }
@@ -90,12 +90,12 @@ impl Inbox {
                 (self.dragging, self.watch) = (false, None);
                 self.begin_import();
                 let file = file.clone();
-                self.on.emit(fetch_order(&self.on, move |ticket, on| {
+                self.on.emit(fetch_request(&self.on, move |ticket, on| {
                     lazy::open(ImportSource::File(file.clone()), ticket, on)
                 }));
             }
             ImportMsg::Restored(_) if !self.may_restore => return false,
-            ImportMsg::Restored(Some(file)) => return self.react(&ImportMsg::File(file.clone())),
+            ImportMsg::Restored(Some(file)) => return self.handle_message(&ImportMsg::File(file.clone())),
             ImportMsg::Restored(None) => {
                 browser::forget_file();
                 return false;
@@ -108,7 +108,7 @@ impl Inbox {
             ImportMsg::OpenExample => {
                 self.begin_import();
                 self.on.emit(Msg::Dialog(None));
-                self.on.emit(fetch_order(&self.on, open_example));
+                self.on.emit(fetch_request(&self.on, open_example));
                 return false;
             }
             ImportMsg::Parsed(file, contents) => return self.show_viewer(file, contents.take()),
@@ -118,7 +118,7 @@ impl Inbox {
                     // The file only grows, so it will stay unreadable.
                     Some(ParsedFile::Unreadable(reason)) => {
                         self.watch = None;
-                        return self.react(&ImportMsg::Notice(reason));
+                        return self.handle_message(&ImportMsg::Notice(reason));
                     }
                     _ => return false,
                 };
@@ -143,7 +143,8 @@ impl Inbox {
         true
     }
 
-    /// Opens the viewer for a file, or attaches its notes to the open trace.
+    /// Opens the viewer for a parsed file. A tester's annotations are attached to the open trace instead, if
+    /// they belong to it. Returns whether to render again.
     fn show_viewer(&mut self, file: &File, contents: Option<ParsedFile>) -> bool {
         self.trace = Some(match contents {
             Some(ParsedFile::Trace(viewer)) => viewer,
@@ -174,7 +175,7 @@ impl Inbox {
     pub fn open_early_file(&self, ticket: Ticket) -> Fetching {
         match &self.early_file {
             Some(file) => lazy::open(ImportSource::File(file.clone()), ticket, self.on.clone()),
-            None => Box::pin(async { OrderResult::Aborted(Vec::new()) }),
+            None => Box::pin(async { OpenStepResult::Aborted(Vec::new()) }),
         }
     }
 
@@ -208,9 +209,9 @@ impl Inbox {
 }
 
 /// Returns the message that opens a run whose source has to be fetched or read first.
-fn fetch_order(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching + 'static) -> Msg {
+fn fetch_request(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fetching + 'static) -> Msg {
     let on = on.clone();
-    Order::new(RunSource::Fetched(Fetch::new(move |ticket| begin(ticket, on.clone())))).into()
+    OpenRequest::new(RunSource::Fetched(Fetch::new(move |ticket| begin(ticket, on.clone())))).into()
 }
 
 /// Opens the run in a link or file, or shows the file if it is a trace.
@@ -232,15 +233,15 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
                     if ticket.is_current() {
                         on.emit(ImportMsg::Parsed(file.clone(), TakeOnce::new(contents)).into());
                     }
-                    return OrderResult::Aborted(Vec::new());
+                    return OpenStepResult::Aborted(Vec::new());
                 }
             }
         }
         match import(source, ticket.progress_callback(label, &on)).await {
-            Ok(None) => OrderResult::Aborted(Vec::new()),
+            Ok(None) => OpenStepResult::Aborted(Vec::new()),
             Ok(Some(session)) => {
                 on.emit(ImportMsg::Navigated.into());
-                OrderResult::Opened(Opened::Ready(session))
+                OpenStepResult::Opened(Opened::Ready(session))
             }
             Err(_) if parser_missing => reject(text::LATER_NOT_FETCHED.to_string(), &ticket, &on),
             Err(error) => reject(text::share_error(&error), &ticket, &on),
@@ -254,20 +255,20 @@ fn open_example(ticket: Ticket, on: Callback<Msg>) -> Fetching {
         on.emit(Msg::Progress(ticket.clone(), text::ARRIVING_FILE, (0, 0)));
         match http_traces::fetch_example().await {
             Some(file) => lazy::open(ImportSource::File(file), ticket, on).await,
-            None => OrderResult::NotFetched,
+            None => OpenStepResult::NotFetched,
         }
     })
 }
 
 /// Shows `reason` as a notice, and returns a result that opens nothing.
-fn reject(reason: String, ticket: &Ticket, on: &Callback<Msg>) -> OrderResult {
+fn reject(reason: String, ticket: &Ticket, on: &Callback<Msg>) -> OpenStepResult {
     if ticket.is_current() {
         on.emit(ImportMsg::Notice(reason.clone()).into());
         if run_fragment().is_some() {
             report_url_error(on, &reason);
         }
     }
-    OrderResult::Aborted(vec![ScriptProblem { position: None, message: reason }])
+    OpenStepResult::Aborted(vec![ScriptProblem { position: None, message: reason }])
 }
 
 /// Registers the window's listeners for navigation, drag and drop, and paste.
@@ -321,7 +322,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     ]
 }
 
-/// Creates an event handler that emits the message that `msg` returns, if any.
+/// Creates a DOM event handler that sends the message that `msg` returns, if any.
 fn handler(
     on: &Callback<Msg>,
     msg: impl Fn(&Event) -> Option<ImportMsg> + 'static,

@@ -11,7 +11,7 @@ use crate::page::message::Msg;
 use crate::page::message::imports::{AttachResult, ImportMsg, TraceMode, TraceMsg, TraceViewer, ViewerState};
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::dialog::on_close;
-use crate::page::widgets::part::{on_click, on_event};
+use crate::page::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
 use raftglass_text::traces as words;
 use raftglass_trace::{Judgement, Note, Notes, Source, Test, Trace};
@@ -34,11 +34,12 @@ pub struct TraceView {
     quiz_started: bool,
     /// The servers' names in the trace, for the ring and the logs.
     names: Names,
-    /// The trace with the server names of the page's own cluster, for [`TraceMode::SideBySide`].
+    /// The trace and its name mapping with the servers renamed as on the page's own cluster, for
+    /// [`TraceMode::SideBySide`].
     page_names: (Rc<Trace>, Names),
     /// The script that replays the selected test on the page's own cluster, if there is one.
     replay: Option<ReplayScript>,
-    /// The tester's notes, by test index.
+    /// The lab tester's annotations, each list with the index of its test.
     notes: Vec<(usize, Vec<Note>)>,
 }
 
@@ -55,7 +56,7 @@ pub fn scroll_to_top() {
 }
 
 impl TraceViewer for TraceView {
-    fn react(&mut self, msg: TraceMsg) -> bool {
+    fn handle_message(&mut self, msg: TraceMsg) -> bool {
         match msg {
             TraceMsg::SelectTest(test) => {
                 self.select_test(test);
@@ -203,7 +204,7 @@ impl TraceView {
         self.judgements.iter().filter(|judgement| judgement.first.is_some()).count()
     }
 
-    /// Selects a test and its first faulty event, or else its first call.
+    /// Selects the test with this index and its first faulty event, or else its first RPC.
     fn select_test(&mut self, test: usize) {
         self.test = test;
         if let Some((test, judgement)) = self.trace.tests.get(test).zip(self.judgements.get(test)) {

@@ -1,6 +1,6 @@
 //! Parses and checks a file that may be a trace, without blocking the page. The parser is loaded lazily.
 
-use super::notes_view::NotesView;
+use super::log_output_view::NotesView;
 use super::trace_view::TraceView;
 use crate::page::browser::{ProgressCallback, yield_now};
 use crate::page::lazy;
@@ -23,7 +23,8 @@ const SLICE_MS: f64 = 12.0;
 /// The progress bar's maximum. The first half is for parsing, the second for checking.
 const PROGRESS_MAX: usize = 1_000;
 
-/// Loads the parser and parses a file. `on_progress` receives the progress, and cancels by returning `false`.
+/// Loads the trace parser and parses a file. `on_progress` receives the progress, and cancels by returning
+/// `false`.
 pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> ParsedFile {
     if file.size() > MAX_TRACE_BYTES as f64 {
         return ParsedFile::Unreadable(words::not_read(Unreadable::TooLarge));
@@ -33,8 +34,8 @@ pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> Parse
     read(Uint8Array::new(&bytes).to_vec(), file.name(), on_progress).await
 }
 
-/// Parses and checks a trace or a file of notes, and creates its viewer. This is the entry point of the
-/// lazily loaded `trace` chunk.
+/// Parses and checks a trace, or a file of log output or tester annotations, and creates its viewer. This is
+/// the entry point of the lazily loaded `trace` chunk.
 pub fn read(
     bytes: Vec<u8>,
     name: String,
@@ -64,7 +65,8 @@ pub fn read(
     })
 }
 
-/// Parses and checks a file in slices shorter than a frame, and writes the progress to `done`.
+/// Parses and checks a file, yielding to the browser within each frame. Writes the progress to `done`, from 0
+/// to `PROGRESS_MAX`. Returns the file and the verdict on each of its tests.
 async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
     let mut last_yield = Date::now();
     let mut yield_if_due = async || {

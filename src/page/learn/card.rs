@@ -10,7 +10,7 @@ use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
 use raftglass_text::challenges::{self, ChallengeCard};
 use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{self as text, hints};
+use raftglass_text::{self as text, navigation_labels};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, HtmlElement, window};
 use yew::{AttrValue, Callback, Classes, Html, KeyboardEvent, classes, html};
@@ -24,7 +24,8 @@ pub struct Card {
     pub subtitle: String,
     pub body: Html,
     pub buttons: Html,
-    /// Whether the task is finished. The corner button is then labelled "Close" instead of "Leave".
+    /// Whether the lesson, challenge or question is finished. The corner button is then labelled "Close"
+    /// instead of "Leave".
     pub finished: bool,
     /// The action of the Enter key while the focus is inside the card.
     pub enter: Option<EnterKey>,
@@ -101,7 +102,7 @@ impl CardFocus {
     }
 
     /// Applies a pending focus request after rendering. If the focused button was removed, focuses the text
-    /// of the next step.
+    /// of the next step. Returns `None` if the focus was not moved.
     pub fn apply(&mut self) -> Option<()> {
         let document = window()?.document()?;
         let find = |selector: &str| document.query_selector(&format!(".lesson-card {selector}")).ok()?;
@@ -153,7 +154,7 @@ pub fn shows_links() -> bool {
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(hints::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
+    Button::new(navigation_labels::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
 }
 
 pub fn next_challenge_button(card: &'static ChallengeCard) -> Button {

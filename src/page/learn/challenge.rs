@@ -2,7 +2,7 @@
 //! result.
 
 use super::card::{Card, checklist_item, next_challenge_button, shows_links};
-use super::{Score, orders, progress_storage};
+use super::{Score, progress_storage, script_loading};
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
@@ -20,7 +20,7 @@ use raftglass_view::kit::views;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// Number of events evaluated in one slice, so that the page stays responsive.
+/// Number of events evaluated before yielding to the browser, so that the page stays responsive.
 const EVENTS_PER_SLICE: u64 = 5_000;
 
 /// The learner's attempt at a challenge in the open run.
@@ -102,7 +102,7 @@ impl ChallengeTask {
         Some(Box::new(ChallengeTask { attempt, view }))
     }
 
-    pub fn react(&mut self, run: &RunState, msg: &TaskMsg) {
+    pub fn handle_message(&mut self, run: &RunState, msg: &TaskMsg) {
         let loaded = || self.view.loaded.clone();
         let previous_run = || run.session.run().cloned();
         match msg {
@@ -112,9 +112,11 @@ impl ChallengeTask {
                 let task = Some(Task::Solution(loaded()));
                 let start =
                     ScriptStart { task, shows_panel: false, ..ScriptStart::new(script, previous_run()) };
-                run.on.emit(start.order().into());
+                run.on.emit(start.into_request().into());
             }
-            TaskMsg::Restart => run.on.emit(orders::challenge_start(loaded(), previous_run()).order().into()),
+            TaskMsg::Restart => {
+                run.on.emit(script_loading::challenge_start(loaded(), previous_run()).into_request().into())
+            }
             _ => {}
         }
     }
@@ -128,7 +130,8 @@ impl ChallengeTask {
         }
     }
 
-    /// Evaluates the next slice of the run. Returns `false` if more remains.
+    /// Evaluates the run's next batch of events against the challenge's goals. Returns `false` if more
+    /// remain.
     fn judge(&mut self, world: &World) -> bool {
         // An open run can always be replayed.
         if !self.attempt.follow(world.record(), world.events(), EVENTS_PER_SLICE).unwrap_or(true) {
@@ -202,7 +205,7 @@ impl ChallengeView {
         }
     }
 
-    /// Renders the button that resolves a blocker or ends an idle period.
+    /// Renders the button that removes the obstacle to the next goal or ends an idle period, if there is one.
     fn remedy_button(&self, on: &Callback<Msg>) -> Html {
         let button = |text: ActionText, server, action| {
             Button { name: text.name(server).into(), ..Button::new(text.label, Msg::Act(action)) }.view(on)

@@ -3,7 +3,7 @@
 mod exam_printing;
 
 use super::card::{lesson_button, practice_msg};
-use super::{orders, page_url, progress_storage, question_orders};
+use super::{page_url, progress_storage, question_generation, script_loading};
 use crate::page::message::learning::{LearnMsg, LearnTab};
 use crate::page::message::panels::RulesMsg;
 use crate::page::message::{Dialog, Msg};
@@ -11,7 +11,7 @@ use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::{Button, close_button};
 use crate::page::widgets::citation::citation;
 use crate::page::widgets::copy_field::CopyField;
-use crate::page::widgets::part::on_click;
+use crate::page::widgets::memoized_component::on_click;
 use exam_printing::PrintableExam;
 use gloo_events::EventListener;
 use raftglass_embed::Panel;
@@ -19,7 +19,9 @@ use raftglass_practice::{Kind, Learner, QuestionFilter, Series, Skill};
 use raftglass_text::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass_text::faq::{QUESTIONS, Question, SHORT_ANSWERS};
 use raftglass_text::lessons::{self as words, LESSONS, Lesson, Part};
-use raftglass_text::{self as text, Label, debugging, practice, practising, rules, study, write_raft};
+use raftglass_text::{
+    self as text, Label, debug_dialog, practice, practice_ui, rules, user_study_quiz, write_raft,
+};
 use raftglass_view::kit::bookmark::Bookmark;
 use raftglass_view::learn::progress::{Progress, ProgressLink, link_fragment};
 use wasm_bindgen::JsValue;
@@ -35,7 +37,7 @@ pub struct LearnDialog {
     /// The frequently asked question whose answer is shown first.
     answer: Option<&'static Question>,
     learner: Learner,
-    /// Whether the progress link in the URL was truncated.
+    /// Whether the link in the URL that transfers a learner's progress was truncated.
     link_truncated: bool,
     printable_exam: PrintableExam,
     /// The path of the script that is being fetched.
@@ -43,7 +45,8 @@ pub struct LearnDialog {
     _popstate: Option<EventListener>,
 }
 
-/// Reads a progress link from the URL's fragment, and removes it there.
+/// Reads a learner's transferred progress from the URL's fragment, and removes it there. Returns `None` if
+/// there is none.
 fn take_progress_link() -> Option<ProgressLink> {
     let window = window()?;
     let fragment = window.location().hash().ok()?;
@@ -58,7 +61,7 @@ impl LearnDialog {
         LearnDialog { _popstate: page_url::listen(run), ..LearnDialog::default() }
     }
 
-    pub fn react(&mut self, run: &RunState, msg: &LearnMsg) {
+    pub fn handle_message(&mut self, run: &RunState, msg: &LearnMsg) {
         let (on, previous_run) = (run.on.clone(), run.session.run().cloned());
         match *msg {
             LearnMsg::OpenLesson(lesson, step) => {
@@ -66,7 +69,7 @@ impl LearnDialog {
                 let saved_mark =
                     progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
                 let mark = saved_mark.unwrap_or_else(|| Bookmark::at(lesson, step));
-                on.emit(orders::open_lesson(mark, previous_run, None).into());
+                on.emit(script_loading::open_lesson(mark, previous_run, None).into());
             }
             LearnMsg::ShowAnswer(question) => {
                 (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
@@ -79,13 +82,13 @@ impl LearnDialog {
             }
             LearnMsg::OpenChallenge(card) => {
                 self.loading = Some(card.path());
-                on.emit(orders::open_challenge(card, previous_run).into());
+                on.emit(script_loading::open_challenge(card, previous_run).into());
             }
             LearnMsg::Practise(filter) => on.emit(
-                question_orders::next_question(filter, Series::default(), filter.length(), previous_run)
+                question_generation::next_question(filter, Series::default(), filter.length(), previous_run)
                     .into(),
             ),
-            LearnMsg::Print(msg) => self.printable_exam.react(msg, &on),
+            LearnMsg::Print(msg) => self.printable_exam.handle_message(msg, &on),
             LearnMsg::ShowTab(tab) => {
                 self.tab = tab;
                 if !self.is_open {
@@ -125,7 +128,7 @@ impl LearnDialog {
             LearnTab::Challenges => {
                 (challenges::ABOUT, words::done_of(self.progress.solved(), CHALLENGES.len()))
             }
-            LearnTab::Practice => (practising::ABOUT, String::new()),
+            LearnTab::Practice => (practice_ui::ABOUT, String::new()),
         };
         html! {
             <>
@@ -134,7 +137,7 @@ impl LearnDialog {
                     <div class="views" role="group" aria-label={words::LEARN}>
                         { self.tab_button(words::LESSONS_TITLE, LearnTab::Lessons, on) }
                         { self.tab_button(challenges::TITLE, LearnTab::Challenges, on) }
-                        { self.tab_button(practising::TITLE, LearnTab::Practice, on) }
+                        { self.tab_button(practice_ui::TITLE, LearnTab::Practice, on) }
                     </div>
                     <span class="hint">{ count }</span>
                     { close_button(on, Msg::Dialog(None)) }
@@ -217,7 +220,7 @@ impl LearnDialog {
 fn own_raft_entries() -> Vec<Entry> {
     let rules = (rules::WRITE, rules::WRITE_ABOUT, LearnMsg::OpenRules.into());
     let write = (write_raft::WRITE_RAFT, write_raft::IN_SHORT, Msg::Dialog(Some(Dialog::WriteRaft)));
-    let debug = (debugging::DEBUG, debugging::DEBUG_IN_SHORT, Msg::Dialog(Some(Dialog::Debug)));
+    let debug = (debug_dialog::DEBUG, debug_dialog::DEBUG_IN_SHORT, Msg::Dialog(Some(Dialog::Debug)));
     [rules, write, debug].map(|(title, about, msg)| Entry::new(title, about.say(), msg)).into()
 }
 
@@ -297,13 +300,13 @@ fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
 }
 
 fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
-    let any = Button::new(practising::START, LearnMsg::Practise(QuestionFilter::default()).into());
+    let any = Button::new(practice_ui::START, LearnMsg::Practise(QuestionFilter::default()).into());
     html! {
         <>
             <p class="practice-start">{ any.primary().view(on) }</p>
             <ul class="lessons">
                 { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
-                { Entry::new(study::TITLE, study::ABOUT.say(), practice_msg(Kind::Study)).view(on) }
+                { Entry::new(user_study_quiz::TITLE, user_study_quiz::ABOUT.say(), practice_msg(Kind::Study)).view(on) }
             </ul>
         </>
     }
@@ -312,10 +315,10 @@ fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
 fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
     let skill = learner.skill(kind);
     let so_far =
-        |skill: &Skill| practising::so_far(practice::level(skill.level), skill.right(), skill.last.len());
-    let lesson = (learner.weakest() == Some(kind)).then(|| practising::lesson(kind)).flatten();
+        |skill: &Skill| practice_ui::so_far(practice::level(skill.level), skill.right(), skill.last.len());
+    let lesson = (learner.weakest() == Some(kind)).then(|| practice_ui::lesson(kind)).flatten();
     Entry {
-        status: skill.map_or_else(|| practising::NOT_YET.to_string(), so_far),
+        status: skill.map_or_else(|| practice_ui::NOT_YET.to_string(), so_far),
         done: skill.is_some_and(|skill| skill.right() == Skill::MAX_ANSWERS),
         extra_button: lesson.map(lesson_button),
         ..Entry::new(practice::kind(kind), "", practice_msg(kind))

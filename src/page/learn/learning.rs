@@ -1,4 +1,5 @@
-//! The learning state of the open run: the script that plays, its task, and the task's card.
+//! The learning state of the open run: the script that plays, its task (a lesson, challenge or exam
+//! question), and the task's card.
 
 mod messages;
 mod resume;
@@ -7,21 +8,21 @@ use super::card::CardFocus;
 use super::challenge::{ChallengeTask, ChallengeView};
 use super::lesson_card::StepView;
 use super::question::{QuestionTask, QuestionView};
-use super::{Player, Score, orders, progress_storage};
+use super::{Player, Score, progress_storage, script_loading};
 use crate::page::browser::PageSession;
 use crate::page::message::Msg;
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::{ScriptStart, Task};
 use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
-use crate::page::widgets::part::{Part, part};
+use crate::page::widgets::memoized_component::{Part, part};
 use raftglass_embed::{Panel, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_run::travel::Travel;
 use raftglass_script::script::Script;
 use raftglass_sim::Micros;
 use raftglass_text::challenges::{self, ChallengeCard};
-use raftglass_text::{lessons, practising, scripts};
+use raftglass_text::{lessons, practice_ui, scripts};
 use raftglass_view::kit::keys::Command;
 use raftglass_view::learn::progress::TaskNote;
 use resume::{reload_challenge, resume_task};
@@ -36,25 +37,27 @@ pub struct Learning {
     task: Option<OpenTask>,
     /// The script that produced this run, if the run came from a shared link or file.
     source_script: Option<Script>,
-    /// Whether the card offers to play that script from its beginning.
+    /// Whether the card offers to play the script of a shared run from its beginning.
     offers_replay: bool,
     step: Option<StepView>,
     /// The lesson's last stored position: the step, and whether the lesson has ended.
     saved_step: Option<(usize, bool)>,
     focus: CardFocus,
-    /// Whether a task has changed the cluster (slow timers, crashes), so that it has to be restored afterwards.
+    /// Whether a lesson, challenge or question has changed the cluster (slow timers, crashes), so that it has
+    /// to be restored afterwards.
     needs_recovery: bool,
 }
 
-/// A task that has state beyond its script. A lesson's state is all in the [`Player`].
+/// The state of an open challenge or exam question. A lesson's state is all in the [`Player`].
 enum OpenTask {
     Challenge(Box<ChallengeTask>),
     Question(QuestionTask),
 }
 
 impl Learning {
-    /// Creates the state for a run that has just opened: resumes its shared script, starts the `requested`
-    /// script, or resumes its stored task.
+    /// Creates the state for a run that has just opened: resumes `source_script` (the script of a shared
+    /// run), starts the `requested` script, or resumes the lesson, challenge or question that is stored with
+    /// the run.
     pub fn new(
         run: &mut RunState,
         source_script: Option<Script>,
@@ -81,7 +84,7 @@ impl Learning {
             run.on.emit(Msg::ShowPanel(Panel::Script));
         }
         let task = player.start.task.as_ref();
-        if let Some((id, note)) = run.session.run().zip(task.and_then(note_of)) {
+        if let Some((id, note)) = run.session.run().zip(task.and_then(resume_info)) {
             progress_storage::save_task(id, &note);
         }
         self.task = match task {
@@ -101,7 +104,8 @@ impl Learning {
         self.player.as_ref().map(Player::script).or_else(|| self.source_script.clone())
     }
 
-    /// Returns the script for an embed code: a built-in one as a URL, any other as text.
+    /// Returns the run's script for the HTML that embeds the page: a built-in one as a URL, any other as
+    /// text. Returns `None` if there is no script.
     pub fn script_source(&self) -> Option<ScriptSource> {
         let lesson = self.player.as_ref().and_then(Player::lesson);
         let built_in_url = lesson.map(|lesson| lessons::address_of(lesson.name));
@@ -110,8 +114,8 @@ impl Learning {
         built_in_url.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
     }
 
-    /// Returns the task's result for the host page, once there is one: the kind of task, its name, and the
-    /// score.
+    /// Returns the result for the host page: the kind (`lesson`, `challenge` or `practice`), the name if
+    /// known, and the score. Returns `None` until there is a score.
     pub fn result(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Score)> {
         Some(match &self.task {
             Some(OpenTask::Challenge(challenge)) => {
@@ -184,7 +188,8 @@ impl Learning {
         played
     }
 
-    /// Returns the task's message for a keyboard shortcut, if it has one.
+    /// Returns the message for a keyboard shortcut in the open lesson or exam question, or `None` if it has
+    /// no meaning there.
     pub fn handle_key(&self, command: Command) -> Option<TaskMsg> {
         match &self.task {
             Some(OpenTask::Question(question)) => question.handle_key(command),
@@ -213,7 +218,7 @@ impl Learning {
             Some(OpenTask::Challenge(challenge)) if !fast_forwarding => challenge.refresh(run),
             Some(OpenTask::Question(question)) => {
                 question.refresh(
-                    self.player.as_ref().map(|player| &player.performance),
+                    self.player.as_ref().map(|player| &player.script_player),
                     run.session.has_new_violations(),
                 );
             }
@@ -241,9 +246,12 @@ impl Learning {
         if let Some(player) = self.running_player()
             && let Some(mark) = player.bookmark()
         {
-            let order =
-                orders::open_lesson(mark, player.start.previous_run.clone(), run.session.run().cloned());
-            run.on.emit(order.into());
+            let request = script_loading::open_lesson(
+                mark,
+                player.start.previous_run.clone(),
+                run.session.run().cloned(),
+            );
+            run.on.emit(request.into());
         }
     }
 
@@ -277,7 +285,7 @@ impl Learning {
         self.task.is_some() || self.player.as_ref().is_some_and(Player::is_teaching)
     }
 
-    /// Restores the cluster to normal operation once the task is over.
+    /// Restores the cluster to normal operation once the lesson, challenge or question is over.
     fn recover_if_finished(&mut self, run: &mut RunState) {
         let ended = |player: &Player| player.has_ended() && !player.is_fast_forwarding();
         let finished = self.task.is_none() && self.player.as_ref().is_none_or(ended);
@@ -326,7 +334,7 @@ impl Part for TaskCard {
             TaskView::Lesson(step) => (scripts::LESSON, true, step.as_ref().map(|step| step.card(on))),
             TaskView::Challenge(view) => (challenges::TITLE, true, Some(view.card(on))),
             // No live region is needed, because the focus moves to the new content.
-            TaskView::Question(view) => (practising::TITLE, false, Some(view.card(on))),
+            TaskView::Question(view) => (practice_ui::TITLE, false, Some(view.card(on))),
         };
         html! {
             <section class="lesson" aria-label={name} aria-live={live.then_some("polite")}>
@@ -336,8 +344,9 @@ impl Part for TaskCard {
     }
 }
 
-/// Returns the metadata from which a task can be resumed, if it is resumable.
-fn note_of(task: &Task) -> Option<TaskNote> {
+/// Returns the metadata from which a lesson, challenge or question is resumed after a reload, or `None` if it
+/// is not resumable.
+fn resume_info(task: &Task) -> Option<TaskNote> {
     match task {
         Task::Lesson(mark) => Some(TaskNote::Lesson(mark.clone())),
         Task::CustomLesson(custom) => {

@@ -1,4 +1,5 @@
-//! The state of a lesson, or of any script with notes and questions: answers, verdicts, and the history of its steps.
+//! The state of a lesson, or of any script with notes (text for the reader) and questions: answers, verdicts,
+//! and the history of its steps.
 
 use super::lesson_card::{StepContent, StepView, Verdict};
 use super::{Player, Score};
@@ -29,8 +30,8 @@ pub struct Answer {
     correct: bool,
 }
 
-/// The state of a script's notes and questions: the open question, the reader's answers, and the latest
-/// verdict.
+/// The state of a script's explanatory text and questions: the open question, the reader's answers, and the
+/// latest verdict.
 #[derive(Debug, Default)]
 pub struct LessonState {
     /// The open question's line, and the lines of its answers. It stays open if the run continues without an
@@ -40,7 +41,8 @@ pub struct LessonState {
     paragraph: String,
     /// The line of the chosen answer, until the run shows whether it is right.
     guess: Option<usize>,
-    /// The first line of the answers that were evaluated last.
+    /// The line of the first answer to the question that was evaluated last, so that it is evaluated only
+    /// once.
     judged: Option<usize>,
     /// The verdict on the last answer. It is shown above the script's next text.
     verdict: Option<Rc<Verdict>>,
@@ -54,29 +56,29 @@ pub struct LessonState {
 
 impl LessonState {
     /// Creates an empty state that ignores the answers that the script has already evaluated.
-    pub fn starting_at(performance: &ScriptPlayer) -> LessonState {
-        let judged = performance.judged().first().map(|answer| answer.line);
+    pub fn starting_at(script_player: &ScriptPlayer) -> LessonState {
+        let judged = script_player.judged().first().map(|answer| answer.line);
         LessonState { judged, ..LessonState::default() }
     }
 
-    /// Updates the state with the note or question at which the script has paused.
-    pub fn update(&mut self, performance: &ScriptPlayer) {
-        let state = performance.state();
+    /// Updates the state with the paragraph or question at which the script has paused.
+    pub fn update(&mut self, script_player: &ScriptPlayer) {
+        let state = script_player.state();
         if *state != PlayerState::Going {
-            self.judge(performance);
+            self.judge(script_player);
         }
         match state {
             PlayerState::Asks { question, answers } => self.unanswered = Some((*question, answers.clone())),
             PlayerState::Speaks(range) => {
-                (self.unanswered, self.paragraph) = (None, prose(performance.lines(), range))
+                (self.unanswered, self.paragraph) = (None, prose(script_player.lines(), range))
             }
             _ => {}
         }
     }
 
     /// Sets the verdict on a guess, once the run has shown which answers are right.
-    fn judge(&mut self, performance: &ScriptPlayer) {
-        let (judged, lines) = (performance.judged(), performance.lines());
+    fn judge(&mut self, script_player: &ScriptPlayer) {
+        let (judged, lines) = (script_player.judged(), script_player.lines());
         let first = judged.first().map(|answer| answer.line);
         if first.is_none() || mem::replace(&mut self.judged, first) == first {
             return;
@@ -97,7 +99,7 @@ impl LessonState {
         }
     }
 
-    /// Clears the verdict when the reader continues from a note or question.
+    /// Clears the verdict on the last answer when the reader continues from a paragraph or question.
     pub fn clear_verdict(&mut self, state: &PlayerState) {
         if matches!(state, PlayerState::Speaks(_) | PlayerState::Asks { .. }) {
             self.verdict = None;
@@ -147,19 +149,19 @@ impl LessonState {
 impl Player {
     /// Chooses the answer on this line. Returns `true` if the script was waiting for it.
     pub fn answer(&mut self, line: usize) -> bool {
-        let chosen = self.lesson_state.choose(self.performance.lines(), line);
-        let was_waiting = chosen && matches!(self.performance.state(), PlayerState::Asks { .. });
+        let chosen = self.lesson_state.choose(self.script_player.lines(), line);
+        let was_waiting = chosen && matches!(self.script_player.state(), PlayerState::Asks { .. });
         if was_waiting {
-            self.performance.resume();
+            self.script_player.resume();
         }
         was_waiting
     }
 
-    /// Repeats the reader's stored answer, while a lesson is fast-forwarded to its bookmark.
+    /// Repeats the reader's stored answer, while a lesson is fast-forwarded to the step at which it was left.
     pub fn repeat_answer(&mut self) {
-        let PlayerState::Asks { question, .. } = self.performance.state() else { return };
+        let PlayerState::Asks { question, .. } = self.script_player.state() else { return };
         let answers = resume_point(&self.start).map(|(_, answers)| answers);
-        let lines = self.performance.lines();
+        let lines = self.script_player.lines();
         let number = question_lines(lines).position(|line| line == question + 1);
         let choice = answers.zip(number).and_then(|(answers, number)| answers.get(number));
         if let Some(choice) = choice.filter(|choice| **choice > 0) {
@@ -167,10 +169,10 @@ impl Player {
         }
     }
 
-    /// Returns the number of the chosen answer for each question, or 0 if it is unanswered.
+    /// Returns the number of the chosen answer for each question, starting at 1, or 0 if it is unanswered.
     pub fn choices(&self) -> Vec<usize> {
         let choice = |line| self.lesson_state.answers_given.get(&line).map_or(0, |(choice, _)| *choice);
-        question_lines(self.performance.lines()).map(choice).collect()
+        question_lines(self.script_player.lines()).map(choice).collect()
     }
 
     /// Returns the score once the last question is answered or the script is done. Returns `None` if no
@@ -178,7 +180,7 @@ impl Player {
     pub fn score(&self) -> Option<Score> {
         let answers_given = &self.lesson_state.answers_given;
         let has_last = || {
-            question_lines(self.performance.lines())
+            question_lines(self.script_player.lines())
                 .last()
                 .is_some_and(|line| answers_given.contains_key(&line))
         };
@@ -202,13 +204,13 @@ impl Player {
 
     /// Returns the number of the current step (a paragraph or a question) and the total number of steps.
     pub fn step(&self) -> (usize, usize) {
-        let lines = self.performance.lines();
+        let lines = self.script_player.lines();
         let starts_step = |index: usize| match lines.get(index) {
             Some(Line::Prose(_)) => index == 0 || !matches!(lines.get(index - 1), Some(Line::Prose(_))),
             line => matches!(line, Some(Line::Question(_))),
         };
         let steps = |lines: usize| (0..lines).filter(|index| starts_step(*index)).count();
-        (steps(self.performance.line() + 1), steps(lines.len()))
+        (steps(self.script_player.line() + 1), steps(lines.len()))
     }
 
     /// Clears the card, but keeps the answers.
@@ -222,8 +224,8 @@ impl Player {
     /// Returns the view model of the current step, or `None` if there is nothing to show.
     pub fn step_view(&self) -> Option<StepView> {
         let LessonState { unanswered, paragraph, guess, verdict, closed, .. } = &self.lesson_state;
-        let (lines, is_lesson) = (self.performance.lines(), self.is_lesson());
-        let content = match self.performance.state() {
+        let (lines, is_lesson) = (self.script_player.lines(), self.is_lesson());
+        let content = match self.script_player.state() {
             _ if self.stopped => StepContent::Stopped,
             PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
             PlayerState::Failed(failure) => StepContent::Failed(failure.clone()),
@@ -265,11 +267,11 @@ impl Player {
 
     /// Returns the actions of a challenge's solution, and whether each has been executed.
     fn solution(&self) -> Vec<(String, bool)> {
-        let lines = self.performance.lines();
+        let lines = self.script_player.lines();
         let Some(goal) = lines.iter().rposition(|line| matches!(line, Line::Goal { .. })) else {
             return Vec::new();
         };
-        let done = if self.performance.is_over() { lines.len() } else { self.performance.line() };
+        let done = if self.script_player.is_over() { lines.len() } else { self.script_player.line() };
         let to_action = |(index, line): (usize, &Line)| match line {
             Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
             Line::Step { step, .. } => Some((step.to_string(), index < done)),
@@ -279,7 +281,7 @@ impl Player {
     }
 }
 
-/// The steps shown so far, for the card's *Back* button, which also moves the timeline back.
+/// The lesson steps shown so far, for the card's *Back* button, which also moves the timeline back.
 #[derive(Default)]
 pub struct StepHistory {
     /// Each step with its position in the run.

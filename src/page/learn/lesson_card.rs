@@ -31,12 +31,12 @@ pub struct Verdict {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StepView {
     pub title: Option<AttrValue>,
-    /// The step's number and the total; `None` for a text that is not a numbered step.
+    /// The step's number and the total number of steps; `None` for a text that is not a numbered step.
     pub step: Option<(usize, usize)>,
     pub has_previous: bool,
     /// Whether the reader has gone back to this step, which disables its answers.
     pub revisited: bool,
-    /// Whether the reader has changed the run.
+    /// Whether the reader has changed the run, so that it has left the script's path.
     pub diverged: bool,
     pub between_steps: bool,
     pub verdict: Option<Rc<Verdict>>,
@@ -48,7 +48,7 @@ pub struct StepView {
     /// The actions of a challenge's solution, and whether each is done; otherwise empty.
     pub solution: Vec<(String, bool)>,
     pub next_challenge: Option<&'static ChallengeCard>,
-    /// Whether the cluster is restored at the end.
+    /// Whether the cluster is restored to normal operation when the lesson ends.
     pub recovers: bool,
 }
 

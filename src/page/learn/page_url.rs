@@ -2,7 +2,7 @@
 //! returns to the previous run.
 
 use crate::page::browser;
-use crate::page::message::order::{Order, RunSource};
+use crate::page::message::open_request::{OpenRequest, RunSource};
 use crate::page::run_state::RunState;
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
@@ -33,8 +33,8 @@ pub fn clear_task() {
     _ = update_query(&CONTENT_PARAMETERS[..3], None, false);
 }
 
-/// Removes the query parameters `remove` and adds the pair `add`. Does nothing in an iframe, whose history
-/// belongs to the host page.
+/// Removes the query parameters `remove` from the URL and adds the pair `add`, as a new history entry if
+/// `push` is set. Returns `None` on failure, and in an iframe, whose history belongs to the host page.
 fn update_query(remove: &[&str], add: Option<String>, push: bool) -> Option<()> {
     let window = window().filter(|window| window.parent().ok().flatten().as_ref() == Some(window))?;
     let (location, history) = (window.location(), window.history().ok()?);
@@ -57,7 +57,7 @@ pub fn listen(run: &RunState) -> Option<EventListener> {
     let (window, run, on) = (window()?, run.session.run().cloned(), run.on.clone());
     Some(EventListener::new(&window, "popstate", move |_| match browser::last_run_of_tab() {
         Some(entry_run) if Some(&entry_run) != run.as_ref() => {
-            on.emit(Order::new(RunSource::Saved(entry_run)).into())
+            on.emit(OpenRequest::new(RunSource::Saved(entry_run)).into())
         }
         _ => {}
     }))

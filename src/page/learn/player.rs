@@ -23,7 +23,7 @@ const HIGHLIGHT_MS: f64 = 350.0;
 /// The time budget of fast-forwarding per frame, in milliseconds, so that the page stays responsive.
 const SLICE_MS: f64 = 12.0;
 
-/// The number of steps between two reads of the clock.
+/// The number of script steps between two checks of the frame's real-time budget.
 const STEPS_PER_CLOCK_CHECK: u64 = 200;
 
 /// Maximum virtual time between two flushes to storage.
@@ -31,7 +31,7 @@ const FLUSH_INTERVAL: Micros = Micros::from_millis(1_000);
 
 /// Plays a script in the open run, frame by frame.
 pub struct Player {
-    pub performance: ScriptPlayer,
+    pub script_player: ScriptPlayer,
     pub start: ScriptStart,
     pace: Pace,
     /// The remaining highlight time of the next line, in milliseconds.
@@ -39,7 +39,8 @@ pub struct Player {
     pub lesson_state: LessonState,
     /// Whether the user has stopped the script before its end.
     pub stopped: bool,
-    /// The position at which the script left the run, and the number of actions up to there.
+    /// The position at which the script left the run (virtual time and event count), and the number of
+    /// actions up to there.
     position: (Place, usize),
     /// The branch in which the script plays; `None` until the timeline has loaded the history.
     branch: Option<BranchId>,
@@ -76,9 +77,9 @@ impl PlayerView {
 }
 
 impl Player {
-    fn new(performance: ScriptPlayer, start: ScriptStart) -> Player {
+    fn new(script_player: ScriptPlayer, start: ScriptStart) -> Player {
         Player {
-            performance,
+            script_player,
             seeking_start: start.at > Micros::ZERO,
             target_step: resume_point(&start).map_or(0, |(step, _)| step),
             start,
@@ -100,7 +101,8 @@ impl Player {
         Player::new(ScriptPlayer::new(&start.script), start)
     }
 
-    /// Creates a player for the script of a shared run, at the line that the run has reached.
+    /// Creates a player for the script of a shared run, at the line that the run has reached. Returns `None`
+    /// if the run has diverged from the script or is too long to replay.
     pub fn resume(script: &Script, session: &PageSession) -> Option<Player> {
         let custom = CustomLesson { file: None, resume_at: None, recovers: true };
         let start = ScriptStart {
@@ -114,7 +116,7 @@ impl Player {
     }
 
     pub fn script(&self) -> Script {
-        Script { lines: self.performance.lines().to_vec() }
+        Script { lines: self.script_player.lines().to_vec() }
     }
 
     /// Returns whether the run is at the position where the script left it, so that the script can continue.
@@ -126,7 +128,7 @@ impl Player {
             && if self.is_built_in() { actions == expected_actions } else { actions >= expected_actions }
     }
 
-    /// Records the branch in which the script plays.
+    /// Remembers `active` as the branch in which the script plays, if the run is where the script left it.
     pub fn refresh(&mut self, session: &PageSession, active: Option<BranchId>) {
         if !session.is_past() && self.is_in_sync(session) {
             self.branch = active;
@@ -134,7 +136,7 @@ impl Player {
     }
 
     /// Returns the point to return to if the reader has changed the run: the branch, the position, and the
-    /// number of actions there.
+    /// number of actions there. Returns `None` if the run still follows the script.
     pub fn diverged_at(&self, session: &PageSession) -> Option<(BranchId, Place, usize)> {
         let (place, actions) = self.position;
         let diverged = !self.is_over() && !session.is_past() && !self.is_in_sync(session);
@@ -146,7 +148,8 @@ impl Player {
         self.position = position(session);
     }
 
-    /// Returns whether the script belongs to a task, after which the cluster is restored.
+    /// Returns whether the script belongs to a lesson, challenge or exam question, after which the cluster is
+    /// restored to normal operation.
     pub fn is_teaching(&self) -> bool {
         match &self.start.task {
             None => false,
@@ -165,7 +168,7 @@ impl Player {
 
     /// Returns whether the script was stopped, has failed, or is done.
     pub fn is_over(&self) -> bool {
-        self.stopped || self.performance.is_over()
+        self.stopped || self.script_player.is_over()
     }
 
     /// Returns the options for restarting the script.
@@ -186,20 +189,20 @@ impl Player {
 
     /// Returns whether the script has reached its end without a failure.
     pub fn is_done(&self) -> bool {
-        *self.performance.state() == PlayerState::Done
+        *self.script_player.state() == PlayerState::Done
     }
 
-    /// Returns whether the script is paused: at a note, a question, a violation, or its end.
+    /// Returns whether the script is paused: at explanatory text, a question, a safety violation, or its end.
     pub fn is_paused(&self) -> bool {
-        *self.performance.state() != PlayerState::Going
+        *self.script_player.state() != PlayerState::Going
     }
 
     pub fn view(&self, now: Micros) -> PlayerView {
         PlayerView {
-            lines: self.performance.lines().clone(),
-            line: self.performance.line(),
-            state: self.performance.state().clone(),
-            expectations: self.performance.expectations(),
+            lines: self.script_player.lines().clone(),
+            line: self.script_player.line(),
+            state: self.script_player.state().clone(),
+            expectations: self.script_player.expectations(),
             stopped: self.stopped,
             has_previous_run: self.start.previous_run.is_some(),
             end: if self.is_done() { now } else { Micros::ZERO },
@@ -222,7 +225,7 @@ impl Player {
 
     /// Returns whether the script is built in or has questions with answers. A lesson ends with a score.
     pub fn is_lesson(&self) -> bool {
-        self.is_built_in() || question_lines(self.performance.lines()).next().is_some()
+        self.is_built_in() || question_lines(self.script_player.lines()).next().is_some()
     }
 
     /// Returns the built-in lesson that is being played, if any.
@@ -243,16 +246,16 @@ impl Player {
         skips
     }
 
-    /// Continues after a note, a question or a violation.
+    /// Continues after a pause at explanatory text, a question or a safety violation.
     pub fn proceed(&mut self) {
-        self.lesson_state.clear_verdict(self.performance.state());
-        self.performance.resume();
+        self.lesson_state.clear_verdict(self.script_player.state());
+        self.script_player.resume();
     }
 
-    /// Records the run's position, and the script's note or question there.
+    /// Remembers the run's position, and the paragraph or question that the script shows there.
     fn record_state(&mut self, session: &PageSession) {
         self.mark_position(session);
-        self.lesson_state.update(&self.performance);
+        self.lesson_state.update(&self.script_player);
         self.history.record(self.step_view(), session.world());
     }
 
@@ -273,8 +276,8 @@ impl Player {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script
             // detects in the next frame.
             run.session.ignore_past_violations();
-            if *self.performance.state() == PlayerState::Broken {
-                self.performance.resume();
+            if *self.script_player.state() == PlayerState::Broken {
+                self.script_player.resume();
             }
         }
         self.skip_last_pause(run.session);
@@ -286,31 +289,32 @@ impl Player {
         }
     }
 
-    /// Fast-forwards to the start time, past all notes and questions.
+    /// Fast-forwards towards the script's start time within the frame's time budget, past all text and
+    /// questions.
     fn fast_forward(&mut self, run: &mut RunState) {
         let ScriptStart { at, until, autoplay, .. } = self.start;
-        let is_at_line = |performance: &ScriptPlayer, line| {
-            performance.line() >= line && *performance.state() == PlayerState::Going
+        let is_at_line = |script_player: &ScriptPlayer, line| {
+            script_player.line() >= line && *script_player.state() == PlayerState::Going
         };
-        let is_at_target = |performance: &ScriptPlayer| {
-            performance.is_over() || until.is_some_and(|line| is_at_line(performance, line))
+        let is_at_target = |script_player: &ScriptPlayer| {
+            script_player.is_over() || until.is_some_and(|line| is_at_line(script_player, line))
         };
         let end = now_ms() + SLICE_MS;
         let session = &mut *run.session;
-        while session.now() < at && !is_at_target(&self.performance) && now_ms() < end {
-            self.performance.resume();
-            self.performance.watch(at.min(session.now().plus(FLUSH_INTERVAL)), session);
+        while session.now() < at && !is_at_target(&self.script_player) && now_ms() < end {
+            self.script_player.resume();
+            self.script_player.watch(at.min(session.now().plus(FLUSH_INTERVAL)), session);
             session.flush();
         }
         if self.is_done() && at != SCRIPT_END {
             session.pass(at.since(session.now()));
         }
-        if session.now() >= at || is_at_target(&self.performance) {
+        if session.now() >= at || is_at_target(&self.script_player) {
             self.seeking_start = false;
             // The reader saw none of this, so views treat it as a jump, and skipped notes and questions are
             // dropped.
             run.jumped |= at > Micros::ZERO;
-            self.lesson_state = LessonState::starting_at(&self.performance);
+            self.lesson_state = LessonState::starting_at(&self.script_player);
             run.playback.playing = autoplay;
         }
     }
@@ -322,7 +326,7 @@ impl Player {
             session.ignore_past_violations();
             self.repeat_answer();
             self.proceed();
-            self.performance.watch(session.now().plus(FLUSH_INTERVAL), session);
+            self.script_player.watch(session.now().plus(FLUSH_INTERVAL), session);
             self.skip_last_pause(session);
             self.record_state(session);
             session.flush();
@@ -339,7 +343,7 @@ impl Player {
             return;
         }
         let time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.playback.speed.millionths());
-        if self.performance.watch(run.session.now().plus(time), run.session) {
+        if self.script_player.watch(run.session.now().plus(time), run.session) {
             self.highlight_left_ms = HIGHLIGHT_MS;
         }
     }
@@ -348,7 +352,7 @@ impl Player {
     fn play_fast(&mut self, session: &mut PageSession) {
         let end = now_ms() + SLICE_MS;
         let mut flushed = session.now();
-        while self.performance.run(STEPS_PER_CLOCK_CHECK, session) && now_ms() < end {
+        while self.script_player.run(STEPS_PER_CLOCK_CHECK, session) && now_ms() < end {
             if session.now().since(flushed) >= FLUSH_INTERVAL {
                 session.flush();
                 flushed = session.now();
@@ -360,10 +364,10 @@ impl Player {
     pub fn step_once(&mut self, session: &mut PageSession) {
         self.proceed();
         self.highlight_left_ms = 0.0;
-        let line = self.performance.line();
+        let line = self.script_player.line();
         // The start of a line alone shows nothing, so it takes a second step.
-        if self.performance.step(session) && self.performance.line() != line {
-            self.performance.step(session);
+        if self.script_player.step(session) && self.script_player.line() != line {
+            self.script_player.step(session);
         }
         self.record_state(session);
     }
@@ -373,19 +377,19 @@ impl Player {
         self.proceed();
         self.highlight_left_ms = 0.0;
         // A line that is already highlighted runs first.
-        self.performance.watch(Micros(u64::MAX), session);
+        self.script_player.watch(Micros(u64::MAX), session);
         self.record_state(session);
     }
 
-    /// Skips the pause at a lesson's last note, which is shown on the end card instead.
+    /// Skips the pause at a lesson's last paragraph, which is shown on the end card instead.
     fn skip_last_pause(&mut self, session: &mut PageSession) {
-        let lines = self.performance.lines().len();
+        let lines = self.script_player.lines().len();
         if self.is_lesson()
-            && matches!(self.performance.state(), PlayerState::Speaks(range) if range.end == lines)
+            && matches!(self.script_player.state(), PlayerState::Speaks(range) if range.end == lines)
         {
-            self.lesson_state.update(&self.performance);
-            self.performance.resume();
-            self.performance.watch(session.now(), session);
+            self.lesson_state.update(&self.script_player);
+            self.script_player.resume();
+            self.script_player.watch(session.now(), session);
         }
     }
 }

@@ -1,22 +1,24 @@
-//! Stores the learner's progress in localStorage, and the open task with each saved run.
+//! Stores the learner's progress in localStorage, and with each saved run its task (lesson, challenge or exam
+//! question).
 
 use crate::page::browser;
 use raftglass_practice::{Learner, Series};
 use raftglass_run::RunId;
 use raftglass_view::learn::progress::{Progress, TaskNote};
 
-/// The preference key of [`Progress`]. Links and tabs with older versions expect it to be separate from that
-/// of exam questions.
+/// The preference key of [`Progress`], the progress in lessons and challenges. Links and tabs with older
+/// versions expect it to be separate from that of exam questions.
 const PROGRESS_KEY: &str = "lessons";
 /// The preference key of [`Learner`], the results of exam questions.
 const LEARNER_KEY: &str = "practice";
 
-/// The metadata key of a run's [`TaskNote`].
+/// The metadata key under which a run's lesson, challenge or exam question is stored, as a [`TaskNote`].
 const TASK_KEY: &str = "task";
 /// The suffix that marks a stored task as finished. The task is kept for its title in the list of runs.
 const FINISHED_SUFFIX: &str = " over";
 
-/// The preference keys of earlier versions, with `RUN=TASK` for each run. They are read but never written.
+/// The preference keys under which earlier versions stored each run's lesson, question or challenge, as
+/// space-separated `RUN=TASK` pairs. They are read but never written.
 const LEGACY_KEYS: [&str; 3] = ["lesson-runs", "practice-runs", "challenge-runs"];
 
 /// Loads the learner's progress in lessons and challenges.
@@ -45,24 +47,25 @@ pub fn save_task(run: &RunId, task: &TaskNote) {
     browser::set_run_note(run, TASK_KEY, &task.to_string());
 }
 
-/// Marks the task that is stored with a run as finished.
+/// Marks the lesson, challenge or exam question that is stored with a run as finished.
 pub fn finish_task(run: &RunId) {
     if let Some(task) = unfinished_task(run) {
         browser::set_run_note(run, TASK_KEY, &format!("{task}{FINISHED_SUFFIX}"));
     }
 }
 
-/// Returns the task that is stored with a run, unless it is finished.
+/// Returns the lesson, challenge or exam question that is stored with a run, or `None` if there is none or it
+/// is finished.
 pub fn unfinished_task(run: &RunId) -> Option<TaskNote> {
-    TaskNote::read(&note_text(run).filter(|text| !text.ends_with(FINISHED_SUFFIX))?)
+    TaskNote::read(&stored_task_text(run).filter(|text| !text.ends_with(FINISHED_SUFFIX))?)
 }
 
 /// Returns the title of a run's lesson or challenge, finished or not.
 pub fn title_of(run: &RunId) -> Option<String> {
-    TaskNote::read(note_text(run)?.trim_end_matches(FINISHED_SUFFIX))?.title()
+    TaskNote::read(stored_task_text(run)?.trim_end_matches(FINISHED_SUFFIX))?.title()
 }
 
-fn note_text(run: &RunId) -> Option<String> {
+fn stored_task_text(run: &RunId) -> Option<String> {
     let legacy = || {
         LEGACY_KEYS.into_iter().filter_map(browser::preference).find_map(|list| {
             let mut notes = list.split(' ').filter_map(|note| note.split_once('='));
@@ -72,7 +75,8 @@ fn note_text(run: &RunId) -> Option<String> {
     browser::run_note(run, TASK_KEY).or_else(legacy)
 }
 
-/// Returns the unfinished series of exam questions in a run, and its length.
+/// Returns the unfinished series of exam questions that is stored with a run, and its planned number of
+/// questions.
 pub fn questions_in(run: &RunId) -> Option<(Series, usize)> {
     match unfinished_task(run)? {
         TaskNote::Questions(series, length) => Some((series, length)),

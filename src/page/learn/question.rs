@@ -1,7 +1,7 @@
 //! The state of the open exam question: the selection, the answer, and the question that comes next.
 
 use super::card::{CardFocus, Scroll};
-use super::question_orders::{self, QuestionGenerator};
+use super::question_generation::{self, QuestionGenerator};
 use super::{Score, progress_storage};
 use crate::page::message::learning::TaskMsg;
 use crate::page::message::script_start::PosedQuestion;
@@ -19,7 +19,7 @@ pub struct QuestionTask {
     series: Series,
     /// The next question. It depends on the answer, so it is generated only after this one is answered.
     next: Option<NextQuestion>,
-    /// The script lines at which the steps of the question's story begin.
+    /// The script lines at which the steps of the question's story (the events leading up to it) begin.
     steps: Vec<usize>,
 }
 
@@ -36,7 +36,7 @@ pub struct QuestionView {
     pub score: Option<Score>,
     /// The kinds of question with wrong answers; `Some` once the result is shown.
     pub weak_kinds: Option<Vec<WeakKind>>,
-    /// The index of the story's step that the run has reached.
+    /// The index of the step that the run has reached in the question's story (the events leading up to it).
     pub step: Option<usize>,
     /// Whether the run's script has stopped advancing.
     pub playback_ended: bool,
@@ -78,12 +78,12 @@ impl QuestionTask {
 
     /// Updates the view with the script's progress. `broken` is set if a safety violation has stopped the
     /// run.
-    pub fn refresh(&mut self, performance: Option<&ScriptPlayer>, broken: bool) {
-        let line = performance.map(ScriptPlayer::line);
+    pub fn refresh(&mut self, script_player: Option<&ScriptPlayer>, broken: bool) {
+        let line = script_player.map(ScriptPlayer::line);
         self.view.step =
             line.and_then(|line| self.steps.partition_point(|start| *start <= line).checked_sub(1));
         self.view.playback_ended =
-            broken || performance.is_none_or(|performance| *performance.state() != PlayerState::Going);
+            broken || script_player.is_none_or(|script_player| *script_player.state() != PlayerState::Going);
     }
 
     /// Requests the focus for the card's newest part: the result, the verdict, the number field or the
@@ -114,9 +114,9 @@ impl QuestionTask {
         emit_deferred(run.on, TaskMsg::RunSlice);
     }
 
-    pub fn react(&mut self, run: &RunState, focus: &mut CardFocus, msg: &TaskMsg) {
+    pub fn handle_message(&mut self, run: &RunState, focus: &mut CardFocus, msg: &TaskMsg) {
         let (id, speed) = (run.session.run(), run.playback.speed);
-        let open = |posed| run.on.emit(question_orders::open_question(posed, id, speed).into());
+        let open = |posed| run.on.emit(question_generation::open_question(posed, id, speed).into());
         match msg {
             TaskMsg::Choose(index) => self.view.choose(*index),
             TaskMsg::Type(typed) => self.view.typed.clone_from(typed),
@@ -136,7 +136,7 @@ impl QuestionTask {
             }
             TaskMsg::Continue if !self.view.posed.traced.is_empty() => {
                 let (traced, series) = (self.view.posed.traced.clone(), self.series.clone());
-                let next = question_orders::next_trace_question(traced, series, id, speed);
+                let next = question_generation::next_trace_question(traced, series, id, speed);
                 next.into_iter().for_each(|next| run.on.emit(next.into()));
             }
             TaskMsg::Continue => {
@@ -148,7 +148,7 @@ impl QuestionTask {
                     }
                     _ => run
                         .on
-                        .emit(question_orders::next_question(filter, series, length, id.cloned()).into()),
+                        .emit(question_generation::next_question(filter, series, length, id.cloned()).into()),
                 }
             }
             TaskMsg::RunSlice => self.generate(run),
@@ -169,7 +169,7 @@ impl QuestionTask {
         self.start_generating(run);
     }
 
-    /// Does one slice of generating the next question.
+    /// Works on generating the next question for one time slice, and schedules another if it is not ready.
     fn generate(&mut self, run: &RunState) {
         let Some(NextQuestion::Generating(generator)) = &mut self.next else { return };
         match generator.run_slice() {

@@ -7,14 +7,15 @@ use crate::page::message::learning::{LearnMsg, TaskMsg};
 use crate::page::message::script_start::PosedQuestion;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::citation::citation;
-use crate::page::widgets::part::{on_click, on_event};
+use crate::page::widgets::memoized_component::{on_click, on_event};
 use raftglass_exam::Table;
 use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt, QuestionFilter, WeakKind};
-use raftglass_text::{exams, practice as words, practising, scripts, study, traces};
+use raftglass_text::{exams, practice as words, practice_ui, scripts, traces, user_study_quiz};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
 
-/// Maximum number of weak question kinds in the result. A longer list would not show where to begin.
+/// Maximum number of question kinds with wrong answers that the result lists. A longer list would not show
+/// where to begin.
 const MAX_WEAK_KINDS: usize = 4;
 
 impl QuestionView {
@@ -43,7 +44,7 @@ impl QuestionView {
         let frame = Card { class, enter: Some(EnterKey { msg, on_answers: unanswered }), ..Card::default() };
         if let Some(weak) = weak {
             let (body, buttons) = (self.view_result(weak, on), self.result_button(on));
-            return Card { title: Some(practising::TITLE.into()), body, buttons, ..frame };
+            return Card { title: Some(practice_ui::TITLE.into()), body, buttons, ..frame };
         }
         let reasons = answer.as_ref().map(|_| words::reasons(question)).unwrap_or_default();
         let option_reasons =
@@ -51,7 +52,7 @@ impl QuestionView {
         let level = (question.name.kind != Kind::Study).then(|| words::level(question.name.level));
         Card {
             title: Some(words::kind(question.name.kind).into()),
-            subtitle: practising::place(number, level),
+            subtitle: practice_ui::place(number, level),
             body: self.view_question(&option_reasons, on),
             buttons: html! {
                 <>
@@ -82,7 +83,8 @@ impl QuestionView {
         }
     }
 
-    /// Renders the story and the table of servers, which scroll if space is short.
+    /// Renders the events leading up to the question and the table of servers, which scroll if space is
+    /// short.
     fn view_state(&self) -> Html {
         let QuestionView { posed, answer, .. } = self;
         let cells =
@@ -106,7 +108,7 @@ impl QuestionView {
                 if !story.is_empty() {
                     <ol>{ for story.into_iter().enumerate().map(event) }</ol>
                 }
-                { for current_step.map(|step| html! { <p class="hint">{ practising::stands_at(step + 1) }</p> }) }
+                { for current_step.map(|step| html! { <p class="hint">{ practice_ui::stands_at(step + 1) }</p> }) }
                 { for Table::of(&posed.question).map(table) }
             </div>
         }
@@ -122,7 +124,7 @@ impl QuestionView {
             });
             return html! {
                 <p class="number-answer">
-                    <label>{ practising::NUMBER }{" "}
+                    <label>{ practice_ui::NUMBER }{" "}
                         <input inputmode="numeric" autocomplete="off" maxlength="4" value={typed.clone()}
                             readonly={answer.is_some()} oninput={on_input} aria-describedby="question" />
                     </label>
@@ -172,11 +174,11 @@ impl QuestionView {
         let word = |word| html! { <b>{ word }</b> };
         let (outcome, badge) = match (answer, option.right, is_chosen) {
             (None, ..) => (None, Html::default()),
-            (Some(_), true, true) => (Some("right"), word(practising::RIGHT)),
-            (Some(_), true, false) => (Some("missed"), word(practising::MISSED)),
-            (Some(_), false, true) => (Some("wrong"), word(practising::WRONG)),
+            (Some(_), true, true) => (Some("right"), word(practice_ui::RIGHT)),
+            (Some(_), true, false) => (Some("missed"), word(practice_ui::MISSED)),
+            (Some(_), false, true) => (Some("wrong"), word(practice_ui::WRONG)),
             (Some(_), false, false) => {
-                (Some("left"), html! { <span class="unseen">{ practising::RIGHTLY_LEFT }</span> })
+                (Some("left"), html! { <span class="unseen">{ practice_ui::RIGHTLY_LEFT }</span> })
             }
         };
         let is_shown = posed.is_demonstration
@@ -226,7 +228,7 @@ impl QuestionView {
         }
     }
 
-    /// Renders the outcome of the demonstration, once it has stopped.
+    /// Renders the outcome of the demonstration (the run that plays out the answer), once it has stopped.
     fn observation(&self, reasons: &[String]) -> Html {
         let QuestionView { posed, answer, .. } = self;
         let Some(answer) = answer.as_ref().filter(|_| posed.is_demonstration && self.playback_ended) else {
@@ -234,24 +236,24 @@ impl QuestionView {
         };
         let of_option = || reasons.get(posed.question.shown_option(answer)?).cloned();
         let observed = words::shown(&posed.question, answer).or_else(of_option);
-        let show = |observed| html! { <p class="seen"><b>{ practising::WATCHED }</b>{" "}{ observed }</p> };
+        let show = |observed| html! { <p class="seen"><b>{ practice_ui::WATCHED }</b>{" "}{ observed }</p> };
         observed.map(show).unwrap_or_default()
     }
 
     fn buttons(&self, on: &Callback<Msg>) -> Html {
         let Some(answer) = &self.answer else {
-            let submit = Button::new(practising::ANSWER, TaskMsg::Submit.into()).primary();
+            let submit = Button::new(practice_ui::ANSWER, TaskMsg::Submit.into()).primary();
             return Button { enabled: self.draft().is_some(), ..submit }.view(on);
         };
         let posed = &self.posed;
         let show_line =
             posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show_msg().into()));
-        let watch = Button::new(practising::WATCH, TaskMsg::Solution.into());
-        let next = if self.result_is_next() { practising::TO_RESULT } else { practising::NEXT };
+        let watch = Button::new(practice_ui::WATCH, TaskMsg::Solution.into());
+        let next = if self.result_is_next() { practice_ui::TO_RESULT } else { practice_ui::NEXT };
         html! {
             <>
                 if posed.question.has_demonstration(answer) {
-                    { Button { tooltip: practising::WATCH_ABOUT.say(), ..watch }.view(on) }
+                    { Button { tooltip: practice_ui::WATCH_ABOUT.say(), ..watch }.view(on) }
                 }
                 { for show_line.map(|place| place.view(on)) }
                 if self.result_is_next() || posed.has_next() {
@@ -269,15 +271,15 @@ impl QuestionView {
         });
         html! {
             <div class="result" tabindex="-1">
-                <h2>{ practising::RESULT }</h2>
+                <h2>{ practice_ui::RESULT }</h2>
                 { for self.score.iter().map(|score| if traced { score.view_points() } else { score.view() }) }
                 if self.posed.filter.kind == Some(Kind::Study) {
-                    <p>{ study::study_results() }{" "}if named_right { { study::SO_DID_YOU } }</p>
+                    <p>{ user_study_quiz::study_results() }{" "}if named_right { { user_study_quiz::SO_DID_YOU } }</p>
                 }
                 if weak.is_empty() {
-                    <p>{ practising::ALL_RIGHT }</p>
+                    <p>{ practice_ui::ALL_RIGHT }</p>
                 } else {
-                    <h3>{ practising::WEAK }</h3>
+                    <h3>{ practice_ui::WEAK }</h3>
                     <ul>{ for weak.iter().take(MAX_WEAK_KINDS).map(|weak| weak_kind(weak, on)) }</ul>
                 }
             </div>
@@ -294,21 +296,21 @@ impl QuestionView {
             Some(Kind::Study) => LearnMsg::Practise(QuestionFilter::default()).into(),
             _ => TaskMsg::Continue.into(),
         };
-        Button::new(practising::AGAIN, more).primary().view(on)
+        Button::new(practice_ui::AGAIN, more).primary().view(on)
     }
 }
 
 fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
     let WeakKind { kind, right, of, why } = *weak;
-    let more = Button::new(practising::MORE, practice_msg(kind));
+    let more = Button::new(practice_ui::MORE, practice_msg(kind));
     html! {
         <li>
-            <p><b>{ words::kind(kind) }</b>{" "}{ practising::right_of(right, of) }</p>
+            <p><b>{ words::kind(kind) }</b>{" "}{ practice_ui::right_of(right, of) }</p>
             { for why.map(|why| html! { <p>{ words::misconception(why) }</p> }) }
             if shows_links() {
                 <div class="bar">
-                    { for practising::lesson(kind).map(|lesson| lesson_button(lesson).view(on)) }
-                    { Button { name: practising::more_of(words::kind(kind)).into(), ..more }.view(on) }
+                    { for practice_ui::lesson(kind).map(|lesson| lesson_button(lesson).view(on)) }
+                    { Button { name: practice_ui::more_of(words::kind(kind)).into(), ..more }.view(on) }
                 </div>
             }
         </li>

@@ -1,4 +1,5 @@
-//! The result of a task: its score, and the result code with which a teacher can check it.
+//! The result of a lesson, challenge or series of exam questions: its score, and the result code with which a
+//! teacher can check it.
 
 use raftglass_practice::Series;
 use raftglass_run::result_code::{code_of_lesson, code_of_run, code_of_series};
@@ -31,7 +32,7 @@ impl Score {
         Some(Score { points: goals, of: goals, actions: Some(judgement.actions), code })
     }
 
-    /// Returns the score of a series of exam questions, or `None` until all are answered.
+    /// Returns the score of a series of exam questions, or `None` until `length` questions are answered.
     pub fn of_series(series: &Series, length: usize) -> Option<Score> {
         if series.answered() < length {
             return None;

@@ -25,7 +25,7 @@ pub enum ImportMsg {
     OpenExample,
     /// A file was parsed as a trace.
     Parsed(File, TakeOnce<ParsedFile>),
-    /// A watched trace has grown and was parsed again.
+    /// A trace that is polled for changes has grown and was parsed again.
     Grown(TakeOnce<ParsedFile>),
     CloseTrace,
     /// The tab has moved to another history entry, or another run was opened. Closes the trace.
@@ -35,8 +35,8 @@ pub enum ImportMsg {
 /// The result of parsing a file as a trace.
 pub enum ParsedFile {
     Trace(Box<dyn TraceViewer>),
-    /// A program's log output or a tester's notes, and a viewer for them in case they belong to no open
-    /// trace.
+    /// A program's log output or the lab tester's annotations, and a viewer for them in case they belong to
+    /// no open trace.
     Notes(Notes, Box<dyn TraceViewer>),
     /// A trace that cannot be read, with the error message.
     Unreadable(String),
@@ -49,13 +49,13 @@ pub enum ParsedFile {
     Cancelled,
 }
 
-/// A viewer for a trace or for notes.
+/// A viewer for a trace, or for a program's log output or the lab tester's annotations.
 pub trait TraceViewer {
     /// Handles a message. Returns whether to render again.
-    fn react(&mut self, msg: TraceMsg) -> bool;
+    fn handle_message(&mut self, msg: TraceMsg) -> bool;
     /// Renders the viewer. `notices` are shown inside it while it covers the page.
     fn view(&self, notices: Html, on: &Callback<Msg>) -> Html;
-    /// Attaches a tester's notes to the test that they belong to.
+    /// Attaches the lab tester's annotations to the test that they belong to.
     fn attach_notes(&mut self, notes: &Notes) -> AttachResult;
     fn into_state(self: Box<Self>) -> ViewerState;
     /// Restores the state of the previous viewer, after the watched file has grown.
@@ -64,16 +64,16 @@ pub trait TraceViewer {
     fn covers_page(&self) -> bool;
 }
 
-/// The result of attaching notes to the open trace.
+/// The result of attaching log output or the lab tester's annotations to the open trace.
 pub enum AttachResult {
     Attached,
-    /// The notes are a tester's, but belong to another run.
+    /// The annotations are the tester's, but belong to another test run.
     OtherRun,
-    /// The notes are unrelated to the trace, and need their own viewer.
+    /// The file is unrelated to the trace, and needs its own viewer.
     Unrelated,
 }
 
-/// The state that carries over to the next viewer when a watched file grows.
+/// The viewer's selection and mode, which carry over to the next viewer when a polled file grows.
 pub enum ViewerState {
     Trace {
         event_count: usize,
@@ -121,7 +121,7 @@ pub enum TraceMsg {
         test: usize,
         event: usize,
     },
-    /// Shows the page of notes that starts at this index.
+    /// Shows the page of log lines or tester annotations that starts at this index.
     ShowNotes {
         from: usize,
     },

@@ -1,4 +1,4 @@
-//! The messages of the Learn dialog, and of a task's card.
+//! The messages of the Learn dialog, and of the card of a lesson, challenge or exam question.
 
 use super::script_start::LoadedChallenge;
 use raftglass_practice::QuestionFilter;
@@ -15,7 +15,7 @@ pub enum LearnMsg {
     OpenLesson(&'static Lesson, usize),
     /// Shows the short answer to a frequently asked question.
     ShowAnswer(&'static Question),
-    /// Opens the rules lab.
+    /// Opens the rules panel, in which the user fills in Figure 2.
     OpenRules,
     /// Opens a built-in challenge.
     OpenChallenge(&'static ChallengeCard),
@@ -47,7 +47,7 @@ pub enum PrintMsg {
     SaveKey,
 }
 
-/// A message from a task's card or from the script panel's buttons.
+/// A message from the card of a lesson, challenge or exam question, or from the script panel's buttons.
 #[derive(Clone, Debug)]
 pub enum TaskMsg {
     /// Continues to the next step of a lesson, or to the next exam question.
@@ -65,18 +65,19 @@ pub enum TaskMsg {
     Hint,
     /// Plays the solution of a challenge, or the demonstration of the right answer.
     Solution,
-    /// Restarts the task or the script.
+    /// Restarts the challenge or the script.
     Restart,
     /// Opens the previous run, or the challenge whose solution was shown.
     OpenPreviousRun,
-    /// Closes the card, and stops its task.
+    /// Closes the card, and stops its lesson, challenge or question.
     Close,
     /// Stops the script. Its card stays open and shows that it was stopped.
     Stop,
     NextLine,
     /// The file of this run's challenge has been fetched.
     ChallengeFetched(Rc<LoadedChallenge>),
-    /// This run belongs to a finished lesson or exam question, so its cluster is to be restored.
+    /// This run belongs to a finished lesson or exam question, so its cluster is to be restored to normal
+    /// operation.
     Recover(RunId),
     /// Does the next slice of background work: judging the run, or generating the next question.
     RunSlice,

@@ -22,9 +22,9 @@ pub enum DiagramMsg {
         /// visible, or else the middle.
         x: Option<f64>,
     },
-    /// Pans by this many pixels.
+    /// Pans by this many CSS pixels; positive is forward in time.
     Drag(f64),
-    /// Pans by this percentage of the visible time span.
+    /// Pans by this percentage of the visible time span; positive is forward in time.
     Pan(i64),
     /// Zooms out to show as much of the run as possible.
     Fit,
@@ -36,9 +36,9 @@ pub enum DiagramMsg {
     ToggleFollow,
     /// Toggles whether heartbeats are collapsed.
     ToggleHeartbeats,
-    /// The pointer has moved to this position, or has left the drawing (`None`).
+    /// The pointer has moved to this x and y in the drawing, in CSS pixels, or has left it (`None`).
     Hover(Option<(f64, f64)>),
-    /// The drawing was clicked at this position.
+    /// The drawing was clicked at this x and y, in CSS pixels from its top left corner.
     Click(f64, f64),
     /// Moves the keyboard selection to the next or previous item.
     MoveSelection {
@@ -49,7 +49,7 @@ pub enum DiagramMsg {
     GoToSelection,
     /// Clears the hovered item and the keyboard selection.
     ClearSelection,
-    /// The drawing has gained or lost the keyboard focus.
+    /// The drawing has gained (`true`) or lost the keyboard focus.
     Focus(bool),
     /// Downloads the diagram as an SVG file.
     SaveSvg,
@@ -100,7 +100,7 @@ pub enum InvariantsMsg {
 /// A message for the network panel.
 #[derive(Debug)]
 pub enum NetworkMsg {
-    /// Turns the drawing of partitions on the stage on or off.
+    /// Turns on or off the mode in which a drag across the cluster draws a partition.
     PartitionMode(bool),
     /// Moves a server to the other group of the planned partition.
     ToggleGroup(ServerId),
@@ -109,7 +109,7 @@ pub enum NetworkMsg {
     IsolateLeader,
     /// Cycles one direction of a link through its states: connected, cut, slow.
     CycleLink(ServerId, ServerId),
-    /// Previews a value while its slider is being dragged.
+    /// Previews the value of a simulation setting, such as latency, while its slider is being dragged.
     PreviewDial(Knob, u64),
     SetDial(Knob, u64),
     TypeDial(Knob, String),
@@ -129,21 +129,23 @@ pub enum RulesMsg {
         index: usize,
         choice: usize,
     },
-    /// Starts *Write Figure 2*: clears the paper's lines, but keeps a figure that the user has begun.
+    /// Starts the exercise *Write Figure 2*: clears the paper's rules, but keeps a figure that the user has
+    /// begun to fill in.
     Write,
     Clear,
-    /// Fills in the paper's lines.
+    /// Fills in all rules of Figure 2 as in the paper.
     Fill,
     Search,
     Stop,
-    /// A progress report of the search, with the search's generation and the worker's index.
+    /// A progress report of the search for a failing run: the search's sequence number, the worker's index,
+    /// and the report.
     Report(u32, usize, SearchProgress),
     /// Opens the run that the search found.
     Watch,
     Question(QuestionMsg),
 }
 
-/// A message for the form that evaluates a question over many runs.
+/// A message for the form that evaluates a question (a short script with a condition) over many random runs.
 #[derive(Debug)]
 pub enum QuestionMsg {
     Typed(String),
@@ -151,9 +153,10 @@ pub enum QuestionMsg {
     Timeouts(u64, u64),
     Ask,
     Stop,
-    /// A worker's progress report, with the generation of the workers.
+    /// A worker's progress report, with the sequence number of its evaluation, by which late reports are
+    /// ignored.
     Report(u32, SearchProgress),
-    /// Opens a run with this answer.
+    /// Opens the first of the evaluated runs that had this answer.
     Watch(Answer),
     Save(ExportFormat),
 }
@@ -164,14 +167,14 @@ pub enum ExportFormat {
     Svg,
 }
 
-/// A message for the script editor and the record. A playing script gets a
+/// A message for the script panel: its editor, and its listing of the run's actions. A playing script gets a
 /// [`TaskMsg`](super::learning::TaskMsg) instead.
 #[derive(Debug)]
 pub enum ScriptMsg {
     Show(ScriptTab),
-    /// Copies the record into the editor.
+    /// Copies the run's setup and actions into the editor, as a script.
     EditRecord,
-    /// Replaces the played script with the editor.
+    /// Shows the editor instead of the listing of the played script.
     Edit,
     /// Plays a script in a new run.
     Run {

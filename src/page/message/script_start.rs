@@ -1,7 +1,8 @@
-//! The options with which a script starts in a new run, and the learning task that it belongs to.
+//! The options with which a script starts in a new run, and the lesson, challenge or exam question that it
+//! belongs to.
 
 use super::imports::TraceMsg;
-use super::order::{Order, OrderOptions, RunSource};
+use super::open_request::{OpenOptions, OpenRequest, RunSource};
 use raftglass_practice::{Question, QuestionFilter, Series};
 use raftglass_run::RunId;
 use raftglass_script::script::{Challenge, Line, Script};
@@ -51,29 +52,32 @@ impl ScriptStart {
         }
     }
 
-    /// Returns the order that opens a new run with this script.
-    pub fn order(self) -> Order {
-        Order { source: RunSource::New(Rc::new(self.script.setup())), options: self.order_options() }
+    /// Returns the request that opens a new run with this script.
+    pub fn into_request(self) -> OpenRequest {
+        OpenRequest {
+            source: RunSource::New(Rc::new(self.script.setup())),
+            options: self.into_open_options(),
+        }
     }
 
-    pub fn order_options(self) -> OrderOptions {
-        OrderOptions { script: Some(Rc::new(self)), ..OrderOptions::default() }
+    pub fn into_open_options(self) -> OpenOptions {
+        OpenOptions { script: Some(Rc::new(self)), ..OpenOptions::default() }
     }
 }
 
 /// The pace at which a script is played.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayMode {
-    /// At the page's speed, pausing at notes and questions.
+    /// At the page's speed, pausing at explanatory text and questions.
     Watch,
     /// As fast as possible.
     ToTheEnd,
 }
 
-/// The learning task that a script belongs to.
+/// The lesson, challenge or exam question that a script belongs to.
 #[derive(Clone)]
 pub enum Task {
-    /// A built-in lesson, fast-forwarded to the bookmark.
+    /// A built-in lesson, fast-forwarded to the bookmarked step.
     Lesson(Bookmark),
     CustomLesson(CustomLesson),
     Challenge(Rc<LoadedChallenge>),
@@ -86,11 +90,13 @@ pub enum Task {
 /// A custom lesson: a script with questions from a user's file or a host page.
 #[derive(Clone)]
 pub struct CustomLesson {
-    /// The file's name, which is part of the result code.
+    /// The file's name, which is part of the code with which a teacher verifies the score.
     pub file: Option<Rc<str>>,
-    /// The point at which to resume: the step, and the answers as in a [`Bookmark`].
+    /// The point at which to resume: the step, and the number of the chosen answer for each question (0 if
+    /// unanswered).
     pub resume_at: Option<(usize, Vec<usize>)>,
-    /// Whether the cluster is restored at the end. Otherwise the host page continues with it as it is.
+    /// Whether the cluster is restored to normal operation at the end. Otherwise the host page continues with
+    /// it as it is.
     pub recovers: bool,
 }
 
@@ -154,6 +160,7 @@ pub fn has_questions(script: &Script) -> bool {
 }
 
 /// Returns the point at which a lesson resumes: the step, starting at 1, and the answers given before.
+/// Returns `None` if the script is not a lesson to resume.
 pub fn resume_point(start: &ScriptStart) -> Option<(usize, &[usize])> {
     match &start.task {
         Some(Task::Lesson(mark)) => Some((mark.step.max(1), &mark.answers)),

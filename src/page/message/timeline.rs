@@ -1,4 +1,4 @@
-//! The messages of the timeline, and pointer gestures on the stage.
+//! The messages of the timeline, and pointer gestures on the drawing of the cluster.
 
 use raftglass_run::travel::Stride;
 use raftglass_sim::{BranchId, Micros, ReplayEnd};
@@ -6,17 +6,17 @@ use raftglass_text::timeline::Kind;
 use raftglass_view::kit::geometry::{Point, Ring};
 use std::rc::Rc;
 
-/// A message for the timeline. Widths and `x` are in CSS pixels from the strip's left edge. Seeking stays in
-/// the viewed branch.
+/// A message for the timeline. Widths and `x` are in CSS pixels from the left edge of its strip (the seek
+/// bar). Seeking stays in the viewed branch.
 #[derive(Debug)]
 pub enum TimelineMsg {
     Resize(f64),
-    /// The pointer was pressed on the strip or, if `pressed` is false, dragged along it.
+    /// The pointer was pressed on the seek bar or, if `pressed` is false, dragged along it.
     Pointer {
         x: f64,
         pressed: bool,
     },
-    /// Seeks by this many notches of the wheel.
+    /// Seeks by this many notches of the mouse wheel, each a hundredth of the visible time span.
     Wheel(f64),
     /// Scales the visible window to `percent` of its length, around `x` or else the playhead.
     Zoom {
@@ -30,7 +30,7 @@ pub enum TimelineMsg {
         forward: bool,
         stride: Stride,
     },
-    /// Seeks by a tenth of the strip.
+    /// Seeks by a tenth of the visible time span.
     Page {
         forward: bool,
     },
@@ -38,9 +38,9 @@ pub enum TimelineMsg {
     SeekEvent(u64),
     /// Seeks to a position in the run.
     SeekPlace(ReplayEnd),
-    /// Seeks to a virtual time, at most to the branch's head.
+    /// Seeks to a virtual time, at most to the end of the viewed branch.
     SeekTime(Micros),
-    /// Returns to the head of the active branch.
+    /// Returns from the past to the latest state of the active branch.
     Now,
     /// Seeks to the next or previous marker of a kind. Without a kind, seeks to any marker except a commit.
     Jump {
@@ -71,7 +71,7 @@ pub enum TimelineMsg {
     CompareAfter(Micros),
 }
 
-/// A drag on the stage.
+/// A pointer drag on the drawing of the cluster, which draws a partition.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Gesture {
     /// A drag has started at a point. The flag is set if it may move servers, rather than only draw lines.

@@ -4,16 +4,16 @@ use super::Selection;
 use super::take_once::TakeOnce;
 use crate::page::browser::RunSlot;
 use crate::page::dom::clipboard::CopyResult;
-use crate::page::dom::file::File;
+use crate::page::dom::generated_file::File;
 use raftglass_node::store::StorageError;
 use raftglass_view::kit::embedding::Embedding;
-use raftglass_view::kit::first_things::FirstThing;
-use raftglass_view::kit::menu::Area;
+use raftglass_view::kit::menu_placement::Area;
+use raftglass_view::kit::onboarding::FirstThing;
 use raftglass_view::kit::presenter_keys::Press;
 use std::rc::Rc;
 use web_sys::Element;
 
-/// The new options of the embed dialog.
+/// The changed options of the dialog that generates the HTML for embedding the page.
 #[derive(Debug)]
 pub struct EmbedMsg(pub Rc<Embedding>);
 
@@ -21,9 +21,9 @@ pub struct EmbedMsg(pub Rc<Embedding>);
 #[derive(Debug)]
 pub struct FileMsg(pub Rc<File>);
 
-/// A message for the list of first things to try, which follows the introduction.
+/// A message for the onboarding checklist of first things to try, which follows the introduction.
 #[derive(Clone, Copy, Debug)]
-pub enum FirstThingsMsg {
+pub enum OnboardingMsg {
     Try(FirstThing),
     /// Hides the list, also for later visits.
     Dismiss,
@@ -49,7 +49,7 @@ pub enum MenuMsg {
     Close,
 }
 
-/// The subject of a context menu, and its position in the viewport.
+/// The subject of a context menu (a server, message, link or log entry), and its position in the viewport.
 #[derive(Clone, Debug)]
 pub struct MenuAnchor {
     pub subject: Selection,
@@ -64,7 +64,7 @@ pub enum PaletteMsg {
 }
 
 #[derive(Debug)]
-pub enum PictureMsg {
+pub enum SvgExportMsg {
     /// Sets the start and end of the exported image, in milliseconds of virtual time.
     Range(u64, u64),
     Save,
@@ -78,13 +78,13 @@ pub enum PresenterMsg {
 
 #[derive(Debug)]
 pub enum ShareMsg {
-    /// Prepares the next slice of the run.
-    GatherMore,
+    /// Continues exporting the run for one time slice.
+    ContinueExport,
     Copy,
     Copied(CopyResult),
     Save,
     /// Saves a run from a link or file in this browser's storage.
-    Keep,
-    /// The storage for `Keep` is ready, or has failed.
+    SaveInBrowser,
+    /// The new run ID and lock for `SaveInBrowser` are ready, or the storage is unavailable.
     RunSlot(TakeOnce<Result<RunSlot, StorageError>>),
 }

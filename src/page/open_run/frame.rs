@@ -3,7 +3,7 @@
 use super::OpenRun;
 use crate::page::dom::measure::SizeObserver;
 use crate::page::message::{Msg, Selection};
-use crate::page::stage::motion::{Painter, Scene};
+use crate::page::stage::motion::{PaintInput, Painter};
 use crate::page::tools::{self, RunEvent};
 use crate::page::{opening, resize_handle};
 use raftglass_run::Pace;
@@ -51,7 +51,8 @@ impl OpenRun {
         }
     }
 
-    /// Refreshes the view models. Returns `true` if one has changed.
+    /// Refreshes the view models after `elapsed_ms` of real time. Returns `true` if the page has to be
+    /// rendered again.
     pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
         let world = self.session.world();
         self.narrator.listen(elapsed_ms, self.playback.playing, world.notable());
@@ -90,7 +91,7 @@ impl OpenRun {
             _ => None,
         };
         if let Some(painter) = &mut self.painter {
-            painter.paint(&Scene {
+            painter.paint(&PaintInput {
                 world: self.session.world(),
                 ring: &self.ring,
                 scale: &self.scale,
@@ -123,7 +124,8 @@ impl OpenRun {
         }
     }
 
-    /// Lays out the ring for a stage of this size. Returns `true` if the ring has changed.
+    /// Lays out the ring of servers for an area of this size in CSS pixels. Returns `true` if the layout has
+    /// changed.
     pub(super) fn layout_ring(&mut self, width: f64, height: f64) -> bool {
         self.docks_changed = true;
         let ring = Ring::new(self.world().members().len(), width, height);

@@ -1,11 +1,11 @@
 //! The introduction (onboarding) of a first visit: how it drives the open run, and its card.
 
 use super::OpenRun;
-use crate::page::message::order::{Order, OrderOptions, RunSource};
-use crate::page::message::tools::FirstThingsMsg;
+use crate::page::message::open_request::{OpenOptions, OpenRequest, RunSource};
+use crate::page::message::tools::OnboardingMsg;
 use crate::page::message::{Msg, Selection};
 use crate::page::opening;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_embed::Layout;
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Action, Micros, RequestOutcome};
@@ -19,8 +19,8 @@ use yew::{Callback, Html, html};
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
-    minute: FirstMinute,
-    /// The earlier steps with their virtual times, for *Back*.
+    progress: FirstMinute,
+    /// The earlier steps with the virtual times at which they began, for *Back*.
     history: Vec<(Moment, Micros)>,
     /// The virtual time at which the current step began.
     step_start: Micros,
@@ -38,8 +38,8 @@ const MAX_FAST_FORWARD_MS: u32 = 3_000;
 /// Returns the message that restarts the introduction in a new run.
 pub fn restart_msg() -> Msg {
     let setup = opening::default_setup(opening::random_seed());
-    let options = OrderOptions { starts_introduction: true, ..OrderOptions::default() };
-    Order { source: RunSource::New(Rc::new(setup)), options }.into()
+    let options = OpenOptions { starts_introduction: true, ..OpenOptions::default() };
+    OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
 }
 
 impl OpenRun {
@@ -49,7 +49,7 @@ impl OpenRun {
         let reduced_motion = web_sys::window()
             .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
         self.introduction = Some(Introduction {
-            minute: FirstMinute::default(),
+            progress: FirstMinute::default(),
             history: Vec::new(),
             step_start: self.session.now(),
             guess: None,
@@ -67,7 +67,8 @@ impl OpenRun {
         self.introduction.is_some()
     }
 
-    /// Returns the page's CSS class during and after the introduction.
+    /// Returns the page's CSS class: `introducing` during the introduction, `introduced` after it, and `None`
+    /// if there was none.
     pub fn introduction_class(&self) -> Option<&'static str> {
         if self.is_introducing() { Some("introducing") } else { self.introduced.then_some("introduced") }
     }
@@ -99,47 +100,48 @@ impl OpenRun {
                 self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
             self.playback.playing = true;
-            self.on.emit(FirstThingsMsg::Show.into());
+            self.on.emit(OnboardingMsg::Show.into());
         }
     }
 
     /// Handles *Next*: shows the next step. If the run has not reached it, a repeated press fast-forwards to
     /// it.
     pub(super) fn introduction_next(&mut self) {
-        let Some(Introduction { minute, .. }) = &mut self.introduction else { return };
+        let Some(Introduction { progress, .. }) = &mut self.introduction else { return };
         self.playback.playing = true;
-        if minute.is_unseen() {
+        if progress.is_unseen() {
             return;
         }
-        let is_repeated = !minute.hurry();
+        let is_repeated = !progress.hurry();
         if !self.next_introduction_step(false) && is_repeated {
             self.skip_to_next_step();
         }
     }
 
-    /// Records the reader's answer to the introduction's question, and continues.
+    /// Records the reader's answer to the introduction's question, whether a command is `lost` when the
+    /// leader crashes, and continues.
     pub(super) fn answer_introduction(&mut self, lost: bool) {
         if let Some(introduction) =
-            self.introduction.as_mut().filter(|introduction| !introduction.minute.is_unseen())
+            self.introduction.as_mut().filter(|introduction| !introduction.progress.is_unseen())
         {
             introduction.guess = Some(lost);
             self.introduction_next();
         }
     }
 
-    /// Shows the next step, or applies the action that leads to it. Returns `false` if time has to pass
-    /// first.
+    /// Shows the next step, or applies the action that leads to it. `automatic` is set unless the reader
+    /// asked for it. Returns `false` if time has to pass first.
     fn next_introduction_step(&mut self, automatic: bool) -> bool {
         let (world, past) = (self.session.world(), self.session.is_past());
         let Some(introduction) = &mut self.introduction else { return false };
-        let from = introduction.minute.moment();
-        if introduction.minute.advance(automatic) {
+        let from = introduction.progress.moment();
+        if introduction.progress.advance(automatic) {
             introduction.history.push((from, introduction.step_start));
             introduction.step_start = world.now();
             return true;
         }
         // In the past, the recorded action is replayed instead.
-        match introduction.minute.action(world).filter(|_| !past) {
+        match introduction.progress.action(world).filter(|_| !past) {
             Some(Action::Propose { command, .. }) => self.propose(&command),
             Some(action) => self.act(action),
             None if matches!(from, Moment::Kept(_)) => self.end_introduction(),
@@ -163,7 +165,7 @@ impl OpenRun {
     pub(super) fn introduction_back(&mut self) {
         let Some(introduction) = &mut self.introduction else { return };
         let Some((moment, at)) = introduction.history.pop() else { return };
-        (introduction.minute, introduction.step_start) = (FirstMinute::at(moment, false), at);
+        (introduction.progress, introduction.step_start) = (FirstMinute::at(moment, false), at);
         self.with_context(|context, _| context.timeline.seek_to_time(context.run, at));
         self.playback.playing = true;
     }
@@ -171,17 +173,17 @@ impl OpenRun {
     /// Checks whether the run has reached the introduction's next step.
     pub(super) fn check_introduction(&mut self) {
         if let Some(introduction) = &mut self.introduction {
-            introduction.minute.refresh(self.session.world());
+            introduction.progress.refresh(self.session.world());
         }
     }
 
-    /// Scales a frame's elapsed time to the introduction's pace, and advances to the next step when that is
-    /// due.
+    /// Returns a frame's elapsed time scaled to the introduction's pace, and advances to the next step when
+    /// that is due. Outside the introduction, returns `elapsed_ms` unchanged.
     pub(super) fn pace_introduction(&mut self, elapsed_ms: f64) -> f64 {
-        let Some(Introduction { minute, reduced_motion, .. }) = &mut self.introduction else {
+        let Some(Introduction { progress, reduced_motion, .. }) = &mut self.introduction else {
             return elapsed_ms;
         };
-        let speed = match minute.pass(elapsed_ms, self.session.world(), *reduced_motion) {
+        let speed = match progress.pass(elapsed_ms, self.session.world(), *reduced_motion) {
             Pace::GoOn if self.next_introduction_step(true) => 0,
             Pace::GoOn => FOLLOWED_BY_EYE,
             Pace::Pass(speed) => speed,
@@ -196,10 +198,10 @@ impl OpenRun {
     }
 
     pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {
-        let Introduction { minute, history, guess, .. } = self.introduction.as_ref()?;
+        let Introduction { progress, history, guess, .. } = self.introduction.as_ref()?;
         let on = self.on.clone();
         Some(IntroductionCard {
-            moment: minute.moment(),
+            moment: progress.moment(),
             can_go_back: !history.is_empty(),
             guess: *guess,
             on,

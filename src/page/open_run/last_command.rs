@@ -1,12 +1,12 @@
-//! The status line below the command line: the last command and its result.
+//! The status line below the input field for client commands: the last command and its result.
 
-use crate::page::command_line::CommandStatus;
+use crate::page::command_input::CommandStatus;
 use raftglass_node::kv::ParseError;
 use raftglass_run::Refused;
 use raftglass_sim::{RequestId, World};
 use raftglass_text::{self as text, CommandState};
 
-/// The last command entered in the command line, and its result.
+/// The last client command that the user entered, and its result.
 pub enum LastCommand {
     Nothing,
     /// The command was not proposed. The error is formatted when it is shown, since the language may change.

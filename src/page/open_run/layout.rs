@@ -1,9 +1,9 @@
-//! The page's layout: header, notices, narration, stage, docks, timeline and controls.
+//! The page's layout: header, notices, narration, the drawing of the cluster, panels, timeline and controls.
 
 use super::OpenRun;
-use crate::page::command_line::CommandLine;
+use crate::page::command_input::CommandLine;
 use crate::page::controls::Controls;
-use crate::page::dock::Tabs;
+use crate::page::dock_tabs::Tabs;
 use crate::page::header::Header;
 use crate::page::loading::Loading;
 use crate::page::message::{Msg, Selection};
@@ -11,7 +11,7 @@ use crate::page::panels::logs::Logs;
 use crate::page::stage::narration_view::Narration;
 use crate::page::stage::ring::Stage;
 use crate::page::tools::Slot;
-use crate::page::widgets::part::{on_click, part};
+use crate::page::widgets::memoized_component::{on_click, part};
 use crate::page::{opening, resize_handle};
 use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Term;
@@ -106,7 +106,7 @@ impl OpenRun {
         }
     }
 
-    /// Renders the introduction's card or, after the introduction, the first things to try.
+    /// Renders the introduction's card or, after the introduction, the checklist of first things to try.
     fn welcome(&self, options: &Options) -> Html {
         // The inspector and Figure 2 need the space.
         let has_space =
@@ -149,7 +149,7 @@ impl OpenRun {
         format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }
 
-    /// Renders a dock, unless it is empty.
+    /// Renders a dock (the panel area beside or below the cluster), unless it has no panels.
     fn dock(&self, dock: Dock, loading: Loading) -> Html {
         let Some(front) = self.layout.front(dock) else { return Html::default() };
         let tabs = if self.is_introducing() {
@@ -168,7 +168,7 @@ impl OpenRun {
         }
     }
 
-    /// Renders a dock's front panel. Each panel has its own scroll position.
+    /// Renders the panel that is in front in a dock. Each panel has its own scroll position.
     fn panel(&self, panel: Panel, loading: Loading) -> Html {
         match panel {
             Panel::Logs => self.logs(),
@@ -177,7 +177,8 @@ impl OpenRun {
         }
     }
 
-    /// Returns the replicas of the hovered log entry, or else of the selected one.
+    /// Returns the replication status of the hovered log entry, or else of the selected one, or else of the
+    /// introduction's command.
     fn quorum(&self) -> Option<Rc<Quorum>> {
         let chosen = match self.selection {
             Selection::Entry(server, index) => Some((server, index)),

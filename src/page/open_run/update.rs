@@ -2,7 +2,7 @@
 
 use super::last_command::{CommandError, LastCommand, refusal_message};
 use super::{OpenRun, ShownReason};
-use crate::page::command_line;
+use crate::page::command_input;
 use crate::page::message::{Msg, Selection, ToolMsg};
 use crate::page::tools::{self, RunEvent};
 use raftglass_embed::{Layout, Panel};
@@ -17,13 +17,13 @@ use raftglass_view::kit::views;
 use raftglass_view::shell::speed_slider;
 use raftglass_view::stage::narration::is_worth_telling;
 
-/// Maximum virtual time that a step covers if no event is narrated. Equals the default maximum election
-/// timeout.
+/// Maximum virtual time that the step button advances if no notable event occurs. Equals the default maximum
+/// election timeout.
 const MAX_STEP_TIME: Micros = Micros::from_millis(300);
 
 impl OpenRun {
     /// Handles a message. Returns whether the page has to be rendered again.
-    pub fn react(&mut self, msg: Msg) -> bool {
+    pub fn handle_message(&mut self, msg: Msg) -> bool {
         match msg {
             Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),
             Msg::Unload => {
@@ -34,14 +34,16 @@ impl OpenRun {
                 return std::mem::replace(&mut self.hovered, hovered) != hovered;
             }
             Msg::StageSize(width, height) => return self.layout_ring(width, height),
-            Msg::Replay => self.with_context(|context, _| context.timeline.run_scheduled_work(context.run)),
+            Msg::TimelineWork => {
+                self.with_context(|context, _| context.timeline.run_scheduled_work(context.run))
+            }
             Msg::Act(action) => self.act(action),
             Msg::ActAll(actions) => actions.iter().for_each(|action| self.act(action.clone())),
             Msg::Propose(command) => self.propose(&command),
             Msg::SetTarget(target) => self.target = target,
             Msg::FocusCommandLine(server) => {
                 self.target = Some(server);
-                command_line::focus();
+                command_input::focus();
             }
             Msg::PlayPause => self.play_pause(),
             Msg::Step => drop(self.step()),
@@ -107,7 +109,7 @@ impl OpenRun {
         }
     }
 
-    /// Toggles the answer to *Why?*. The run pauses while it is open.
+    /// Shows or hides the rule behind the narrated decision (*Why?*). The run pauses while it is shown.
     fn toggle_why(&mut self) {
         if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.current())) {
             self.playback.playing |= shown.was_playing;
@@ -118,13 +120,15 @@ impl OpenRun {
         }
     }
 
-    /// Steps to the next event. Returns `false` if the run stops there.
+    /// Pauses and steps to the next event. Returns `false` if the run stops there, at a safety violation or
+    /// because a script waits for the user.
     fn step(&mut self) -> bool {
         self.playback.playing = false;
         self.with_context(|context, notify| tools::step(context, notify))
     }
 
-    /// Steps to the next narrated event, or by one election timeout if there is none.
+    /// Steps to the next event that is notable enough to be narrated, or by one election timeout if there is
+    /// none.
     fn step_to_narration(&mut self) {
         let end = self.world().now().plus(MAX_STEP_TIME);
         loop {
@@ -157,7 +161,7 @@ impl OpenRun {
         self.selection = selection;
     }
 
-    /// Parses a line from the command line, and proposes it to the target server or the leader.
+    /// Parses a client command that the user typed, and proposes it to the target server or the leader.
     pub(super) fn propose(&mut self, input: &str) {
         let command = &*script::command(input);
         let leader = || views::leader(self.world()).map(|(leader, _)| leader);
@@ -196,7 +200,7 @@ impl OpenRun {
                 self.select_server(views::leader(self.world()).map(|(leader, _)| leader))
             }
             Command::NextMessage => self.select_next_message(),
-            Command::CommandLine => command_line::focus(),
+            Command::CommandLine => command_input::focus(),
             Command::Deselect if self.reason().is_some() => self.toggle_why(),
             Command::Deselect if !self.notify(RunEvent::Escape) => {
                 self.selection = Selection::Nothing;

@@ -25,7 +25,7 @@ macro_rules! panels {
                 }
             }
 
-            /// Calls `act` for each panel except the logs.
+            /// Calls `act` with the ID and the state of each panel except the logs.
             pub fn each(&mut self, mut act: impl FnMut(Panel, &mut dyn PanelState)) {
                 $(act(Panel::$panel, &mut self.$field);)+
             }

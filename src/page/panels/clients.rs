@@ -5,7 +5,7 @@ mod command_row;
 use crate::page::message::Msg;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::widgets::buttons::server_button;
-use crate::page::widgets::part::{Part, keyed_part, part};
+use crate::page::widgets::memoized_component::{Part, keyed_part, part};
 use raftglass_raft::ServerId;
 use raftglass_sim::World;
 use raftglass_text::{self as words, Label, clients as text};
@@ -133,7 +133,8 @@ impl Part for RequestRow {
     }
 }
 
-/// Renders the clients' commands, their messages in flight, and each server's duplicate table.
+/// Renders the clients' commands, their messages in flight, and each server's duplicate table (every client's
+/// latest serial number and reply).
 fn commands_section(clients: &Clients, on: &Callback<Msg>) -> Html {
     let line = |line: &String| html! { <li>{ line }</li> };
     let table = |(server, rows): &(ServerId, Vec<(raftglass_node::kv::RequestTag, String)>)| {

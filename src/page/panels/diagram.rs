@@ -6,8 +6,8 @@
 mod canvas;
 mod controls;
 mod download;
-mod navigation;
 mod painting;
+mod selection;
 mod tooltip;
 
 use crate::page::message::Msg;
@@ -15,10 +15,10 @@ use crate::page::message::panels::DiagramMsg;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use canvas::Canvas;
 use controls::{LaneLabel, LaneLabels, Toolbar};
-use painting::{Painter, Scene};
+use painting::{PaintInput, Painter};
 use raftglass_embed::Panel;
 use raftglass_sim::{BranchId, Micros, World};
 use raftglass_view::panels::diagram::{ChartCache, DiagramView, DrawingArea, Key, Overview, Viewport};
@@ -29,7 +29,7 @@ use yew::{AttrValue, Callback, Html, html};
 #[derive(Default)]
 pub struct DiagramPanel {
     cache: ChartCache,
-    /// `None` until the size is known.
+    /// The visible time range; `None` until the drawing's size is known.
     view: Option<Viewport>,
     /// Width and height of the drawing, in CSS pixels.
     size: (f64, f64),
@@ -41,14 +41,15 @@ pub struct DiagramPanel {
     tooltip: Option<Tooltip>,
     screen_reader_lines: Rc<[AttrValue]>,
     labels: Rc<[LaneLabel]>,
-    /// Branch and last happening number that the overview was drawn for. A change triggers a redraw.
+    /// The branch and the number of its last happening (observer notification) that the zoomed-out overview
+    /// was drawn for. A change triggers a redraw.
     overview_version: Option<(BranchId, u64)>,
     /// Virtual time that the viewport last followed.
     followed_time: Option<Micros>,
 }
 
 impl DiagramPanel {
-    pub fn react(&mut self, context: &mut PanelContext, msg: &DiagramMsg) {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &DiagramMsg) {
         let PanelContext { run, timeline, .. } = context;
         let now = run.session.now();
         match *msg {
@@ -74,13 +75,13 @@ impl DiagramPanel {
         }
     }
 
-    /// Updates the pointer position (`None` if the pointer has left). Repaints only the highlight and the
-    /// tooltip.
+    /// Updates the pointer position, in CSS pixels within the drawing (`None` if the pointer has left).
+    /// Repaints only the highlight and the tooltip.
     pub fn point(&mut self, run: &RunState, timeline: &Timeline, point: Option<(f64, f64)>) {
         self.pointer = point;
         self.tooltip = self.find_tooltip(run, timeline);
-        let Some((painter, scene)) = self.scene(run, timeline) else { return };
-        painter.paint_tooltip(run, &scene);
+        let Some((painter, paint_input)) = self.paint_input(run, timeline) else { return };
+        painter.paint_tooltip(run, &paint_input);
     }
 
     /// Scrolls with the current time, adds new events to the chart, and asks the timeline to replay missing
@@ -93,7 +94,7 @@ impl DiagramPanel {
             view.follow(now);
         }
         if view.is_far() {
-            // The overview needs only the timeline's track.
+            // The overview needs only the timeline's summary of the branch.
             self.cache = ChartCache::default();
             let version =
                 timeline.track().map(|track| (timeline.past_access().viewed(), track.last_number()));
@@ -111,8 +112,8 @@ impl DiagramPanel {
         }
     }
 
-    /// Returns the chart or overview and the drawing area of the viewport, or `None` until both are
-    /// available.
+    /// Returns the detailed chart or the zoomed-out overview, and the drawing area of the viewport. Returns
+    /// `None` until both are available.
     fn visible_diagram<'a>(
         &'a self,
         run: &RunState,
@@ -123,16 +124,16 @@ impl DiagramPanel {
         Some((diagram, DrawingArea::new(view.window, self.size.0, self.size.1, diagram.lanes())))
     }
 
-    fn scene<'a>(
+    fn paint_input<'a>(
         &'a mut self,
         run: &RunState,
         timeline: &'a Timeline,
-    ) -> Option<(&'a mut Painter, Scene<'a>)> {
+    ) -> Option<(&'a mut Painter, PaintInput<'a>)> {
         let (view, tooltip) = (self.view.as_ref()?, self.tooltip.as_ref());
         let diagram = chart_or_overview(run, timeline, &self.cache, view)?;
         let loading =
             if view.is_far() { timeline.has_pending_work() } else { self.cache.missing().is_some() };
-        Some((&mut self.painter, Scene { diagram, view, size: self.size, tooltip, loading }))
+        Some((&mut self.painter, PaintInput { diagram, view, size: self.size, tooltip, loading }))
     }
 
     /// Returns whether heartbeats are collapsed.
@@ -189,8 +190,8 @@ impl PanelState for DiagramPanel {
             self.catch_up(run, timeline);
         }
         self.painter.attach(run.on);
-        let Some((painter, scene)) = self.scene(run, timeline) else { return };
-        painter.paint(run, &scene);
+        let Some((painter, paint_input)) = self.paint_input(run, timeline) else { return };
+        painter.paint(run, &paint_input);
     }
 
     fn retranslate(&mut self, _: &mut PanelContext) {
@@ -213,7 +214,8 @@ fn chart_or_overview<'a>(
     Some(DiagramView::Far(Overview { track: timeline.track()?, servers, now }))
 }
 
-/// Zooms or pans the viewport. It stops following the current time once that is out of view.
+/// Zooms or pans the viewport as `msg` asks. `end` is the run's latest virtual time, and `width` the
+/// drawing's width in CSS pixels. The viewport stops following the current time once that is out of view.
 fn move_viewport(view: &mut Viewport, msg: &DiagramMsg, now: Micros, end: Micros, width: f64) {
     match msg {
         DiagramMsg::Zoom { percent, x } => {

@@ -1,6 +1,7 @@
 //! The events panel: the event list, and above it the "Why" card that explains the current decision.
 //!
-//! Both come from windows of the viewed branch. Missing events are replayed when the user scrolls to them.
+//! Both show a loaded range (a window) of the viewed branch. Missing events are replayed when the user
+//! scrolls to them.
 
 mod card;
 mod filter_bar;
@@ -14,7 +15,7 @@ use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::run_state::RunState;
 use crate::page::timeline::{Past, Timeline};
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use card::WhyCard;
 use list::EventList;
 use raftglass_embed::Panel;
@@ -28,8 +29,8 @@ use rows::EventRows;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// Maximum number of happenings by which a window may lag. Beyond that it restarts at the current time
-/// instead of catching up.
+/// Maximum number of happenings (observer notifications) by which the loaded range of rows may lag behind the
+/// run. Beyond that it restarts at the current time instead of catching up.
 const MAX_LAG: u64 = 4_000;
 
 pub struct EventsPanel {
@@ -43,7 +44,7 @@ pub struct EventsPanel {
     selected_row: Option<Rc<EventLine>>,
     /// The decision that the user stepped to. Valid only while the run is at its event.
     selected_decision: Option<Rc<EventLine>>,
-    /// A step to the next (`true`) or previous decision that waits for loading.
+    /// A step to the next (`true`) or previous decision that waits for more events to be loaded.
     pending_step: Option<bool>,
     /// The end at which `list` has to load more rows.
     load_list: Option<Side>,
@@ -53,13 +54,13 @@ pub struct EventsPanel {
     model: EventRows,
     servers: u8,
     card: Option<Rc<Card>>,
-    /// The selected server, to which `decisions` is restricted.
+    /// The selected server, to which the decisions on the "Why" card are restricted.
     decider: Option<ServerId>,
     paused: bool,
 }
 
 impl EventsPanel {
-    pub fn react(&mut self, context: &mut PanelContext, msg: &EventsMsg) {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &EventsMsg) {
         let PanelContext { run, timeline, .. } = context;
         let mut change_filter = |change: &dyn Fn(&mut Filter)| {
             let mut filter = self.list.filter().clone();
@@ -87,11 +88,12 @@ impl EventsPanel {
             EventsMsg::StepDecision { forward } => seek = self.step_decision(run, *forward, timeline),
         }
         if let Some(seek) = seek {
-            timeline.react(run, &seek);
+            timeline.handle_message(run, &seek);
         }
     }
 
-    /// Handles the shortcuts for the previous and next decision. Returns the seek to perform, if any.
+    /// Handles the shortcuts for the previous and next decision of a server. Returns the timeline message
+    /// that seeks to it, if any.
     pub fn handle_key(
         &mut self,
         run: &mut RunState,
@@ -111,7 +113,8 @@ impl EventsPanel {
         self.step_decision(run, forward, timeline)
     }
 
-    /// Selects a row's server or message. Returns the seek to the row's event.
+    /// Selects the server or message of the row with this key. Returns the timeline message that seeks to the
+    /// row's event, or `None` if there is no such row.
     fn select_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
         let line = self.list.lines().iter().find(|line| line.key() == key)?;
         *run.selection = match &line.occurrence {
@@ -123,8 +126,8 @@ impl EventsPanel {
         Some(TimelineMsg::SeekEvent(line.event))
     }
 
-    /// Steps to the next or previous decision and returns the seek to it. If the decision is not loaded yet,
-    /// the step is retried later.
+    /// Steps to the next or previous decision and returns the timeline message that seeks to it. Returns
+    /// `None` if there is none, or if it is not loaded yet, in which case the step is retried later.
     fn step_decision(
         &mut self,
         run: &mut RunState,
@@ -152,8 +155,8 @@ impl EventsPanel {
         Some(TimelineMsg::SeekEvent(line.event))
     }
 
-    /// Returns the decision for the card: the one that the user stepped to, or else the latest up to the
-    /// current time.
+    /// Returns the decision for the "Why" card: the one that the user stepped to, or else the latest up to
+    /// the current time.
     fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
         let is_current = |line: &&Rc<EventLine>| line.event == world.events();
         self.selected_decision.as_ref().filter(is_current).or_else(|| {
@@ -189,7 +192,8 @@ impl EventsPanel {
         self.model = EventRows::new(self, world, timeline.past(run.session));
     }
 
-    /// Moves both windows so that they are on the viewed branch and include the current moment.
+    /// Moves the loaded ranges of events and of decisions so that they are on the viewed branch and include
+    /// the current time.
     fn sync_windows(&mut self, session: &PageSession, past: Past<'_>) {
         let other_branch = self.branch != past.branch;
         self.branch = past.branch;
@@ -205,7 +209,7 @@ impl EventsPanel {
                 *list = EventWindow::at(past.journal, now, list.filter().clone());
                 restarted = true;
             } else if missed {
-                // The head advanced faster than the journal could record.
+                // The run advanced faster than the journal could record.
                 *load = Some(Side::Newer);
             }
         }
@@ -220,7 +224,7 @@ impl EventsPanel {
         }
     }
 
-    /// Loads one slice of the windows' missing events, a few milliseconds of work.
+    /// Loads some of the events that the list and the "Why" card are missing: a few milliseconds of work.
     fn load(&mut self, run: &RunState, timeline: &mut Timeline) {
         let EventsPanel { list, decisions, load_list, load_decisions, .. } = self;
         for (list, load) in [(list, load_list), (decisions, load_decisions)] {

@@ -10,7 +10,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::safety_stop::SafetyStop;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::citation::citation;
-use crate::page::widgets::part::{Part, part};
+use crate::page::widgets::memoized_component::{Part, part};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
 use raftglass_text::{self as text, safety as words};
@@ -23,14 +23,14 @@ pub struct SafetyPanel {
     checks_enabled: bool,
     /// The violation that has stopped the run, until the run continues.
     stopped_by: Option<Violation>,
-    /// Whether the last frame set a highlight.
+    /// Whether the last frame highlighted a violation's servers and log entries.
     highlighted: bool,
     /// The warning that names the rules that are switched off.
     rules_warning: Option<AttrValue>,
 }
 
 impl SafetyPanel {
-    pub fn react(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
+    pub fn handle_message(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
         context.safety.before_advance(context.run);
         context.run.playback.playing = true;
     }

@@ -2,11 +2,11 @@
 
 mod input;
 mod row;
-mod row_layout;
+mod row_height;
 
 use crate::page::dom::measure::SizeObserver;
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::part::{keyed_part, on_click, on_event};
+use crate::page::widgets::memoized_component::{keyed_part, on_click, on_event};
 use crate::page::widgets::{icons, log_marks};
 use raftglass_raft::{Index, Payload, ServerId, Term};
 use raftglass_text::{self as text, Language};
@@ -14,10 +14,10 @@ use raftglass_view::kit::names::Names;
 use raftglass_view::kit::quorum::{EntryPresence, Quorum};
 use raftglass_view::kit::views::{KvView, LogView, ServerView, term_colour};
 use raftglass_view::panels::logs::cell::{self, Cell};
-use raftglass_view::panels::logs::walk;
+use raftglass_view::panels::logs::keyboard_navigation;
 use raftglass_view::panels::logs::window::{self, ColumnKeys, Extent, Window};
 use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
-use row_layout::RowLayout;
+use row_height::RowLayout;
 use std::rc::Rc;
 use web_sys::{Element, MediaQueryList};
 use yew::{AttrValue, Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
@@ -33,10 +33,10 @@ pub struct Props {
     pub selected: Option<ServerId>,
     /// The hovered or selected entry, and which servers have it.
     pub quorum: Option<Rc<Quorum>>,
-    /// The dock's height in pixels, if the user has resized it.
+    /// The height of the panel's area in CSS pixels, if the user has resized it.
     pub room: Option<u16>,
     pub language: Language,
-    /// An index to keep visible, if need be instead of the newest entries.
+    /// A log index to keep visible, if need be instead of the newest entries.
     #[prop_or_default]
     pub at: Option<Index>,
     #[prop_or_default]
@@ -62,9 +62,9 @@ pub struct Logs {
     column_keys: ColumnKeys,
     /// The scroll position, in pixels.
     scroll_left: f64,
-    /// The scroll position while following.
+    /// The scroll position, in pixels, that shows the newest entry or the index to keep visible.
     follow_position: f64,
-    /// Whether the view scrolls with the newest entry, or with the index `at`.
+    /// Whether the view scrolls with the newest entry, or with the index to keep visible.
     follows: bool,
     /// The entry that the arrow keys have moved to since the last render. The next key press may arrive
     /// before new props do.
@@ -72,7 +72,7 @@ pub struct Logs {
 }
 
 pub enum LogsMsg {
-    /// The viewport's new width.
+    /// The viewport's new width, in CSS pixels.
     Width(f64),
     WindowResized,
     Scrolled,
@@ -282,7 +282,7 @@ impl Logs {
             return on.emit(Msg::Select(Selection::Entry(server, index)));
         }
         let ends: Vec<(ServerId, Index)> = logs.iter().map(|view| (view.id, view.last().index)).collect();
-        let Some((server, index)) = walk::beside(&ends, at, key) else { return };
+        let Some((server, index)) = keyboard_navigation::beside(&ends, at, key) else { return };
         self.scroll_to(index.0);
         self.key_cursor = Some((server, index));
         on.emit(Msg::Hover(self.key_cursor));
@@ -304,8 +304,8 @@ impl Logs {
     }
 }
 
-/// Returns the heading of the state column or, while an entry is inspected, the number of disks that store
-/// the entry.
+/// Returns the heading of the state machine column or, while an entry is inspected, the number of disks that
+/// store the entry. The heading is empty until a command has been `applied`.
 fn state_heading(quorum: Option<&Quorum>, applied: bool) -> AttrValue {
     match quorum {
         Some(quorum) => {

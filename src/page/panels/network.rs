@@ -1,9 +1,10 @@
-//! The network panel's state: partitions, link faults, dials and random faults (chaos).
+//! The network panel's state: partitions, link faults, dials (settings such as latency and loss) and random
+//! faults (chaos).
 
 mod chaos;
 mod dials;
 mod groups;
-mod links;
+mod link_drawing;
 mod matrix;
 mod overlay;
 
@@ -14,7 +15,7 @@ use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::run_state::RunState;
 use crate::page::stage::ring::Overlay;
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use raftglass_raft::ServerSet;
 use raftglass_sim::chaos::{FaultInjector, healing_actions};
 use raftglass_sim::{Action, Dials, Micros, World};
@@ -25,23 +26,23 @@ use raftglass_view::panels::network::partition::{Groups, Stroke};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 
-/// Exclusive upper bound of the initial chaos seed, which keeps it short enough to read out.
+/// Exclusive upper bound of the initial seed for random faults, which keeps it short enough to read out.
 const CHAOS_SEED_LIMIT: u64 = 1_000_000;
 
 pub struct NetworkPanel {
     model: Rc<NetworkView>,
-    /// Whether a drag on the stage draws a partition.
+    /// Whether a drag across the cluster draws a partition.
     draw_mode: bool,
     stroke: Option<Stroke>,
-    /// The servers that the planned partition moves to group B.
+    /// The servers that the planned partition, which is not applied yet, separates from the others.
     plan: ServerSet,
     /// The slider that is being dragged, and its value.
     preview: Option<(Knob, u64)>,
-    /// Error message for the text last typed into a dial's field, if it was rejected.
+    /// Error message for the text last typed into a setting's field, if it was rejected.
     input_error: Option<(Knob, AttrValue)>,
     chaos: Option<FaultInjector>,
     chaos_seed: u64,
-    /// The world's time at the last update, to detect a seek backwards.
+    /// The virtual time at the last update, to detect a seek backwards.
     last_time: Micros,
 }
 
@@ -79,22 +80,22 @@ impl NetworkView {
 }
 
 impl NetworkPanel {
-    /// Advances the run by `elapsed_ms` of real time while injecting random faults. Returns `false` if chaos
-    /// is off.
+    /// Advances the run by `elapsed_ms` of real time while injecting random faults. Returns `false`, without
+    /// advancing, if random faults are off.
     pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
         run.session.advance_with(chaos, elapsed_ms, run.playback.speed.millionths());
         true
     }
 
-    /// Steps to the next event or random fault. Returns `false` if chaos is off.
+    /// Steps to the next event or random fault. Returns `false`, without stepping, if random faults are off.
     pub fn step(&mut self, run: &mut RunState) -> bool {
         let Some(chaos) = &mut self.chaos else { return false };
         run.session.step_with(chaos);
         true
     }
 
-    pub fn react(&mut self, context: &mut PanelContext, msg: &NetworkMsg) {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &NetworkMsg) {
         let (run, world) = (&*context.run, context.run.session.world());
         let unpartitioned = Groups::whole(world.members());
         self.input_error = None;
@@ -147,14 +148,15 @@ impl NetworkPanel {
         }
     }
 
-    /// Leaves draw mode and discards the planned partition. Returns `false` if there was nothing to cancel.
+    /// Leaves the mode for drawing partitions and discards the planned partition. Returns `false` if there
+    /// was nothing to cancel.
     pub fn cancel_drawing(&mut self) -> bool {
         let was_active = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
         (self.draw_mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
         was_active
     }
 
-    /// Handles a pointer gesture on the stage.
+    /// Handles a pointer drag across the cluster, which draws a partition or moves a server to another group.
     pub fn handle_gesture(&mut self, run: &RunState, gesture: &Gesture) {
         match gesture {
             Gesture::Begin(ring, at, drags) => self.stroke = Some(Stroke::new(ring.clone(), *at, *drags)),
@@ -175,7 +177,7 @@ impl NetworkPanel {
         }
     }
 
-    /// Returns the links and partitions that this panel draws on the stage.
+    /// Returns the links and partitions that this panel draws over the cluster.
     pub fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         let model = &self.model;
         let planned = match &self.stroke {
@@ -183,7 +185,7 @@ impl NetworkPanel {
             None => (!self.plan.is_empty()).then(|| Groups::whole(model.members).split(self.plan)),
         };
         Overlay {
-            links: Rc::new(links::Links {
+            links: Rc::new(link_drawing::Links {
                 ring: ring.clone(),
                 links: model.links.clone(),
                 groups: model.groups.drawn(model.cut_off),

@@ -1,6 +1,6 @@
-//! The rules panel: *Write Figure 2*, the search for a run that fails under the chosen rules, and questions
-//! evaluated over many runs.
+//! The rules panel: the exercise *Write Figure 2*, the search for a run that fails under the chosen rules,
+//! and questions evaluated over many runs.
 
-mod question;
+mod multi_run_statistics;
 pub mod rules_panel;
 pub mod worker;

@@ -1,5 +1,5 @@
-//! The script panel's state and view: a tab for the run's record, and one for the editor or the playing
-//! script.
+//! The script panel's state and view: a tab for the run's record (its setup and actions), and one for the
+//! editor or the playing script.
 
 mod draft;
 mod editor;
@@ -13,7 +13,7 @@ use crate::page::message::panels::{ScriptMsg, ScriptTab};
 use crate::page::message::script_start::ScriptStart;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::on_click;
+use crate::page::widgets::memoized_component::on_click;
 use editor::Editor;
 use listing::{Listing, Source};
 use raftglass_script::script::{PlayerState, Script};
@@ -26,7 +26,7 @@ pub struct ScriptPanel {
     active_tab: ScriptTab,
     /// The script that is playing, or has played.
     played: Option<PlayerView>,
-    /// Whether the editor replaces the played script.
+    /// Whether the editor is shown instead of the played script.
     editing: bool,
     /// Line on which the editor places its cursor (1-based).
     line: Option<usize>,
@@ -43,7 +43,7 @@ impl ScriptPanel {
         self.played = player.map(|player| player.view(now));
     }
 
-    pub fn react(&mut self, context: &mut PanelContext, msg: &ScriptMsg) {
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ScriptMsg) {
         let run = &mut *context.run;
         match msg {
             ScriptMsg::Show(tab) => {
@@ -63,7 +63,7 @@ impl ScriptPanel {
             ScriptMsg::Run { script, mode } => {
                 let previous_run = run.session.run().cloned();
                 let start = ScriptStart { mode: *mode, ..ScriptStart::new(script.clone(), previous_run) };
-                run.on.emit(start.order().into());
+                run.on.emit(start.into_request().into());
             }
         }
     }

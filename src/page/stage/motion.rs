@@ -10,7 +10,8 @@ use raftglass_view::kit::geometry::Ring;
 use raftglass_view::stage::moving::{WHOLE, timer};
 use web_sys::{Element, MediaQueryList, Window};
 
-/// Animates the stage. It finds its elements by their `data-` attributes after yew has rendered them.
+/// Animates the messages, timers and clock in the drawing of the cluster. It finds its elements by their
+/// `data-` attributes after yew has rendered them.
 pub struct Painter {
     root: Element,
     clock: Option<Element>,
@@ -24,8 +25,8 @@ pub struct Painter {
 /// Attribute of a message's element that holds the message id.
 pub const MESSAGE_ID: &str = "data-id";
 
-/// Input for painting one frame of the stage.
-pub struct Scene<'a> {
+/// Input for painting one animation frame of the cluster.
+pub struct PaintInput<'a> {
     pub world: &'a World,
     pub ring: &'a Ring,
     /// Suffix of a message's `transform` attribute that scales it.
@@ -37,7 +38,7 @@ pub struct Scene<'a> {
 }
 
 impl Painter {
-    /// Creates a painter, or returns `None` if the stage below `root` is not rendered yet.
+    /// Creates a painter, or returns `None` if the cluster below `root` is not rendered yet.
     pub fn new(window: &Window, root: &Element, servers: impl Iterator<Item = ServerId>) -> Option<Painter> {
         Some(Painter {
             root: root.clone(),
@@ -50,12 +51,12 @@ impl Painter {
         })
     }
 
-    pub fn paint(&mut self, scene: &Scene) {
-        let now = scene.world.now().0;
+    pub fn paint(&mut self, input: &PaintInput) {
+        let now = input.world.now().0;
         if self.painted_time.replace(now) != Some(now) {
             self.root.set_attribute("data-time-us", &now.to_string()).ok();
         }
-        if scene.update_clock
+        if input.update_clock
             && self.clock_time.replace(now) != Some(now)
             && let Some(clock) = &self.clock
         {
@@ -64,19 +65,19 @@ impl Painter {
         // The setting can change at any time.
         let reduced_motion = self.reduced_motion.as_ref().is_some_and(MediaQueryList::matches);
         for arc in &mut self.timers {
-            let exact = timer(scene.world, arc.server);
+            let exact = timer(input.world, arc.server);
             arc.draw(&self.root, if reduced_motion { exact.next_multiple_of(WHOLE / 10) } else { exact });
         }
-        self.flights.paint(scene, reduced_motion);
+        self.flights.paint(input, reduced_motion);
     }
 }
 
-/// The countdown arc around a server.
+/// The arc around a server that counts down its timer.
 struct TimerArc {
     server: ServerId,
     /// The arc's element. Looked up on first use, because servers may be rendered later than the stage.
     element: Option<Element>,
-    /// Remaining time as last drawn, as a fraction of [`WHOLE`].
+    /// Remaining time as last drawn, from 0 to [`WHOLE`] for the full timeout.
     drawn: Option<u64>,
 }
 

@@ -2,7 +2,7 @@
 
 use crate::page::message::Msg;
 use crate::page::widgets::citation::citation;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_text::{self as text, Sentence};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
@@ -33,7 +33,7 @@ impl Part for Narration {
                 </div>
                 if let Some(shown) = self.reason_expanded {
                     <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::ToggleWhy)}>
-                        { text::hints::ASK_WHY }
+                        { text::navigation_labels::ASK_WHY }
                     </button>
                 }
             </section>
@@ -41,7 +41,8 @@ impl Part for Narration {
     }
 }
 
-/// An event in the [`Feed`].
+/// An event in the [`Feed`], the list of recent events: its sequence number, its formatted time and its
+/// description.
 #[derive(Clone, PartialEq)]
 pub struct FeedItem {
     pub number: u64,

@@ -4,7 +4,7 @@ use super::motion::MESSAGE_ID;
 use super::server_node::ServerNode;
 use crate::page::message::timeline::Gesture;
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::part::{AnyPart, Part, dyn_part, keyed_part, on_event};
+use crate::page::widgets::memoized_component::{AnyPart, Part, dyn_part, keyed_part, on_event};
 use crate::page::widgets::shapes::shapes;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -18,14 +18,15 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, NodeRef, PointerEvent, TargetCast as _, html};
 
-/// The layers that the tools draw on the stage.
+/// The layers that the network panel draws on the cluster: links and partitions.
 #[derive(Clone)]
 pub struct Overlay {
     /// The links, behind the servers.
     pub links: Rc<dyn AnyPart>,
     /// The layer above everything else.
     pub cover: Rc<dyn AnyPart>,
-    /// Whether every press draws a line or drags a server. Otherwise Shift must be held.
+    /// Whether every press draws a partition line or drags a server to another group. Otherwise Shift must be
+    /// held.
     pub draw_mode: bool,
 }
 
@@ -37,7 +38,8 @@ impl PartialEq for Overlay {
     }
 }
 
-/// The stage with its ring of servers. Messages are drawn by [`motion`](super::motion).
+/// The stage: the drawing of the cluster, with its servers in a ring. Messages are drawn by
+/// [`motion`](super::motion).
 #[derive(PartialEq)]
 pub struct Stage {
     pub node_ref: NodeRef,
@@ -47,7 +49,7 @@ pub struct Stage {
     pub selected: Option<ServerId>,
     /// The servers that store the selected entry.
     pub quorum: Option<Rc<Quorum>>,
-    /// The tools' layers; `None` until the tools are loaded.
+    /// The layers with links and partitions; `None` until the network panel is loaded.
     pub overlay: Option<Overlay>,
     /// Additional content, shown in a corner of the stage.
     pub corner: Html,
@@ -114,7 +116,8 @@ fn gradients() -> Html {
     }
 }
 
-/// Minimum disc radius for a full-size entry mark, in CSS pixels.
+/// Minimum radius of a server's disc at which the icon of the selected log entry has its full size, in CSS
+/// pixels.
 const MIN_RADIUS_FOR_FULL_MARK: f64 = 36.0;
 
 /// Renders a small log entry on each server that has an entry at the selected index.

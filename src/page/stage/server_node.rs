@@ -1,7 +1,7 @@
 //! A server on the ring, as a button with its accessible name.
 
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::part::{Part, on_click, on_press};
+use crate::page::widgets::memoized_component::{Part, on_click, on_press};
 use crate::page::widgets::shapes::shapes;
 use raftglass_text as text;
 use raftglass_view::kit::geometry::Caption;

@@ -4,7 +4,7 @@ use super::{Timeline, labels};
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
-use crate::page::widgets::part::{on_click, on_event};
+use crate::page::widgets::memoized_component::{on_click, on_event};
 use raftglass_run::travel::Difference;
 use raftglass_script::script::print_action;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
@@ -20,7 +20,7 @@ pub struct BranchComparison {
     /// The search for their first difference, while it runs.
     pub(super) search: Option<Comparison>,
     compared: Option<Compared>,
-    /// Offset from the first difference at which the branches are shown.
+    /// Virtual time after the first difference at which the two branches are shown.
     pub(super) offset: Micros,
     differences: Option<Differences>,
 }
@@ -33,7 +33,8 @@ struct Differences {
     rows: Vec<Row>,
 }
 
-/// The offsets from the first difference that can be chosen, in milliseconds.
+/// The selectable offsets after two branches' first difference at which they are compared, in milliseconds of
+/// virtual time.
 const OFFSETS_MS: [u64; 4] = [0, 20, 100, 500];
 
 /// Number of events compared in one slice of background work.

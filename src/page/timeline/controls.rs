@@ -6,7 +6,7 @@ use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::icons::{self, icon};
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_run::travel::Stride;
 use raftglass_script::script::print_action;
 use raftglass_sim::Place;
@@ -16,12 +16,12 @@ use yew::{AttrValue, Callback, Html, classes, html};
 /// View model of the buttons beside the timeline.
 #[derive(Clone, PartialEq, Default)]
 pub struct Controls {
-    /// Whether time travel is ready.
+    /// Whether the run's history has been rebuilt, so that seeking and undo work.
     ready: bool,
     /// The tooltip of Undo, if there is anything to undo.
     undo: Option<AttrValue>,
     redo: bool,
-    /// Text that states how far back the playhead is; `None` at the head.
+    /// Text that states how far back the playhead is; `None` at the latest state.
     past: Option<AttrValue>,
     /// The name of the viewed branch.
     branch: AttrValue,
@@ -80,7 +80,7 @@ impl Timeline {
     }
 }
 
-/// The buttons to the left of the strip: step back, undo, redo.
+/// The buttons to the left of the seek bar: step back, undo, redo.
 #[derive(PartialEq)]
 pub struct BackButtons {
     pub controls: Controls,
@@ -102,7 +102,7 @@ impl Part for BackButtons {
     }
 }
 
-/// The controls to the right of the strip: the playhead's status, "Now", and the branches button.
+/// The controls to the right of the seek bar: the playhead's status, "Now", and the branches button.
 #[derive(PartialEq)]
 pub struct PositionControls {
     pub controls: Controls,

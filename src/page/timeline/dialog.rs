@@ -1,4 +1,5 @@
-//! The branches dialog: jumps to marks of each kind, zoom buttons, the tree of branches, and their comparison.
+//! The branches dialog: jumps to notable events of each kind, zoom buttons, the tree of branches, and their
+//! comparison.
 
 use super::comparison::{self, BranchComparison};
 use super::strip::legend_icon;
@@ -9,7 +10,7 @@ use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::{Button, close_button};
 use crate::page::widgets::dialog;
-use crate::page::widgets::part::{on_click, on_event};
+use crate::page::widgets::memoized_component::{on_click, on_event};
 use raftglass_sim::{Branch, BranchId, Micros, Place};
 use raftglass_text::{self as words, Label, timeline as text};
 use raftglass_view::timeline::{BranchNode, Kind, TreeLine, beside, tree};
@@ -18,8 +19,8 @@ use yew::{AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetC
 
 #[derive(Default)]
 pub struct BranchesDialog {
-    /// For each kind of mark: the count, whether there is one before the playhead, and whether there is one
-    /// after it.
+    /// For each kind of timeline marker (election, crash, …): the count, whether there is one before the
+    /// playhead, and whether there is one after it.
     kinds: Vec<(Kind, usize, bool, bool)>,
     zoomed: bool,
     branches: Vec<BranchRow>,

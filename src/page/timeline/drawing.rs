@@ -1,4 +1,4 @@
-//! The view model of the timeline's strip, and the background work that collects its marks.
+//! The view model of the timeline's strip (its seek bar), and the background work that collects its markers.
 
 use super::{Timeline, emit_deferred, labels};
 use crate::page::message::Msg;
@@ -11,7 +11,7 @@ use raftglass_view::timeline::{
 use std::rc::Rc;
 use yew::AttrValue;
 
-/// View model of the timeline's strip.
+/// View model of the timeline's strip, the seek bar with its terms and markers.
 #[derive(Clone, PartialEq, Default)]
 pub struct Drawing {
     pub window: Window,
@@ -19,28 +19,30 @@ pub struct Drawing {
     pub width: i32,
     pub bands: Rc<[Band]>,
     pub glyphs: Rc<[Glyph]>,
-    /// One tooltip for each glyph.
+    /// One tooltip for each marker icon in `glyphs`.
     pub tooltips: Rc<[AttrValue]>,
     /// The x of each commit tick, in pixels.
     pub commits: Rc<[i32]>,
     pub lanes: Rc<[Lane]>,
-    /// Marks at which other branches fork from the viewed one.
+    /// Markers at which other branches fork from the viewed one.
     pub branches: Rc<[Mark]>,
-    /// The axis ticks: x and label.
+    /// The ticks of the time axis: x in CSS pixels, and label.
     pub scale: Rc<[(i32, AttrValue)]>,
 }
 
-/// The number of lanes for other branches.
+/// The number of rows below the seek bar in which other branches are drawn as lines.
 const BRANCH_LANES: usize = 3;
 
 /// Minimum distance between two commit ticks, in CSS pixels.
 const MIN_COMMIT_SPACING: i32 = 3;
 
-/// Journal steps replayed in one slice: a few milliseconds' worth.
+/// Number of events and actions replayed in one slice of background work, to collect the timeline's markers:
+/// a few milliseconds' worth.
 const STEPS_PER_SLICE: u64 = 1_500;
 
 impl Timeline {
-    /// Adds new events to the journal and to the viewed branch's track.
+    /// Adds new events to the journal (the cache of past events) and to the viewed branch's markers and
+    /// terms.
     pub(super) fn update_tracks(&mut self, run: &RunState) {
         self.update_journal(run.session);
         let Some(travel) = self.access.travel() else { return };
@@ -50,7 +52,8 @@ impl Timeline {
         }
     }
 
-    /// Runs one slice of background work: rebuilding the history, or replaying the journal for the track.
+    /// Runs one slice of background work: rebuilding the history, or replaying past events to collect their
+    /// markers.
     pub(super) fn run_work_slice(&mut self, run: &mut RunState) {
         let was_ready = self.access.travel().is_some();
         self.access.advance_rebuild(run.session);
@@ -71,25 +74,26 @@ impl Timeline {
         let wanted = std::mem::take(&mut self.work_requested) || self.has_pending_work();
         if wanted && !run.playback.playing && !self.work_scheduled {
             self.work_scheduled = true;
-            emit_deferred(run.on, Msg::Replay);
+            emit_deferred(run.on, Msg::TimelineWork);
         }
     }
 
-    /// Runs the slice that was scheduled.
+    /// Runs the slice of background work that `schedule_work` has scheduled.
     pub fn run_scheduled_work(&mut self, run: &mut RunState) {
         self.work_scheduled = false;
         self.run_work_slice(run);
         self.report_jumps(run);
     }
 
-    /// Returns whether background work remains.
+    /// Returns whether background work remains: rebuilding the history, collecting markers, or comparing
+    /// branches.
     pub fn has_pending_work(&self) -> bool {
         self.access.travel().is_none()
             || self.tracks.missing(self.access.viewed()).is_some()
             || self.comparison.search.is_some()
     }
 
-    /// Rebuilds the strip's view model.
+    /// Rebuilds the view model of the seek bar.
     pub(super) fn rebuild_drawing(&mut self, run: &RunState) {
         self.stale = false;
         let head = self.access.head(run.session);
@@ -128,7 +132,7 @@ impl Timeline {
         };
     }
 
-    /// Returns the marks at which other branches fork from the viewed one, in order.
+    /// Returns the timeline markers at which other branches fork from the viewed one, in order.
     fn branch_marks(&self) -> Vec<Mark> {
         let mut places: Vec<Place> = self.other_branches.iter().map(|(_, fork, _)| *fork).collect();
         places.sort_by_key(|place| (place.events, place.at));

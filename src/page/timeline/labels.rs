@@ -1,4 +1,4 @@
-//! The timeline's labels: names of branches, tooltips of marks, differences between branches.
+//! The timeline's labels: names of branches, tooltips of event markers, differences between branches.
 
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_run::travel::{Difference, RoleKind, Travel};
@@ -13,7 +13,8 @@ pub fn branch_name(travel: &Travel, branch: BranchId) -> String {
     text::branch_name(name, branch.0)
 }
 
-/// Returns the tooltip of a mark that represents `count` events.
+/// Returns the tooltip of a timeline marker that represents `count` events. `record` supplies the text of an
+/// action.
 pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
     let description = match (mark.about, mark.kind) {
         (MarkTarget::Leader(leader, term), _) => text::elected(leader, term),

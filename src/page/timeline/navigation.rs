@@ -1,4 +1,4 @@
-//! Time travel within a branch: playing, stepping, seeking, jumping to marks, and zooming.
+//! Time travel within a branch: playing, stepping, seeking, jumping to notable events, and zooming.
 
 use super::{PastAccess, Timeline, labels};
 use crate::page::browser::PageSession;
@@ -10,7 +10,7 @@ use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_worth_telling;
 use raftglass_view::timeline::{Glyph, Kind, Mark, Window, beside};
 
-/// Maximum distance from a mark at which a press snaps to it, in CSS pixels.
+/// Maximum distance from an event's marker at which a press on the seek bar snaps to it, in CSS pixels.
 const SNAP_DISTANCE: f64 = 6.0;
 
 impl Timeline {
@@ -32,11 +32,11 @@ impl Timeline {
 
     /// Steps to the next event and pauses.
     pub fn step(&mut self, run: &mut RunState) {
-        self.stride(run, true, Stride::Event);
+        self.step_by(run, true, Stride::Event);
         self.report_jumps(run);
     }
 
-    /// Advances the clock to `moment`. No event may be due before it.
+    /// Advances the clock to the virtual time `moment`. No event may be due before it.
     pub fn advance_to(&mut self, run: &mut RunState, moment: Micros) {
         if run.session.is_past() {
             let time = moment.since(run.session.now());
@@ -69,7 +69,8 @@ impl Timeline {
         self.report_jumps(run);
     }
 
-    /// Sets `run.jumped` if the shown state is not a continuation of the previous one.
+    /// Sets `run.jumped` after a seek or an undo, when the shown state is not a continuation of the previous
+    /// one.
     pub(super) fn report_jumps(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.travel() else { return };
         if travel.jumps() != self.jumps {
@@ -113,7 +114,8 @@ impl Timeline {
         self.announcement = sentence.into();
     }
 
-    /// Returns to the head of the active branch, and resumes playback if the run was playing before.
+    /// Returns from the past to the latest state of the active branch, and resumes playback if the run was
+    /// playing before.
     pub(super) fn go_to_now(&mut self, run: &mut RunState) {
         let past = run.session.is_past();
         self.navigate(run, |access, session| {
@@ -128,7 +130,7 @@ impl Timeline {
     }
 
     /// Steps forward or back by one event or action, and pauses.
-    pub(super) fn stride(&mut self, run: &mut RunState, forward: bool, stride: Stride) {
+    pub(super) fn step_by(&mut self, run: &mut RunState, forward: bool, stride: Stride) {
         let mut switch = None;
         self.navigate(run, |access, session| {
             if forward {
@@ -141,7 +143,7 @@ impl Timeline {
         self.on_switch(run, switch);
     }
 
-    /// Steps back to the previous notable event that the journal has in memory, or else by one event.
+    /// Steps back to the previous notable event that is cached in memory, or else by one event.
     pub(super) fn step_back(&mut self, run: &mut RunState) {
         self.update_journal(run.session);
         let world = run.session.world();
@@ -149,7 +151,7 @@ impl Timeline {
         let notable =
             |happening: &&Happening| happening.event < position && is_worth_telling(&happening.what);
         let previous = self.journal.before(now).find(notable).map(|happening| happening.event);
-        let Some(events) = previous else { return self.stride(run, false, Stride::Event) };
+        let Some(events) = previous else { return self.step_by(run, false, Stride::Event) };
         run.playback.playing = false;
         self.seek(run, ReplayEnd::Steps { events, actions: usize::MAX });
     }
@@ -160,12 +162,13 @@ impl Timeline {
         Window::whole(self.access.head(run.session).now().max(longest))
     }
 
-    /// Returns the time range that the strip shows.
+    /// Returns the range of virtual time that the seek bar shows.
     pub(super) fn window(&self, run: &RunState) -> Window {
         self.zoom.unwrap_or_else(|| self.full_range(run))
     }
 
-    /// Seeks to the pointer's `x`. A press snaps to a nearby mark.
+    /// Seeks to the pointer's `x`, in CSS pixels from the seek bar's left edge. A press, unlike a drag, snaps
+    /// to a nearby marker.
     pub(super) fn seek_to_pointer(&mut self, run: &mut RunState, x: f64, pressed: bool) {
         match self.drawing.glyphs.iter().find(|glyph| pressed && (glyph.x - x).abs() <= SNAP_DISTANCE) {
             Some(&Glyph { mark, .. }) => self.go_to_mark(run, &mark),
@@ -173,14 +176,14 @@ impl Timeline {
         }
     }
 
-    /// Moves the playhead by a hundredth of the strip for each notch of the wheel.
+    /// Moves the playhead by a hundredth of the seek bar for each notch of the wheel.
     pub(super) fn seek_by_wheel(&mut self, run: &mut RunState, notches: f64) {
         let x = self.drawing.window.x(run.session.now(), self.width);
         let at = self.drawing.window.at(x + notches * self.width / 100.0, self.width);
         self.seek(run, ReplayEnd::Time(at));
     }
 
-    /// Seeks by a tenth of the strip.
+    /// Seeks by a tenth of the visible time range.
     pub(super) fn seek_by_page(&mut self, run: &mut RunState, forward: bool) {
         let tenth = Micros(self.window(run).length().0 / 10);
         let now = run.session.now();
@@ -204,7 +207,8 @@ impl Timeline {
         }
     }
 
-    /// Seeks to the next or previous mark of `kind`, or of any kind except commits if `kind` is `None`.
+    /// Seeks to the next or previous timeline marker of `kind`, or of any kind except commits if `kind` is
+    /// `None`.
     pub(super) fn jump_to_mark(&mut self, run: &mut RunState, kind: Option<Kind>, forward: bool) {
         let position = Place::of(run.session.world());
         let kinds: &[Kind] = match &kind {

@@ -14,11 +14,13 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;
 
-/// Value of `data-tl` for the playhead.
+/// Value of the `data-tl` attribute that identifies the timeline's playhead element.
 pub const PLAYHEAD: &str = "playhead";
-/// Value of `data-tl` for the shading between the playhead and the end of the branch.
+/// Value of the `data-tl` attribute that identifies the shading between the playhead and the end of the
+/// branch.
 pub const AHEAD: &str = "ahead";
-/// Value of `data-tl` for the rectangle that covers the term band beyond the end of the branch.
+/// Value of the `data-tl` attribute that identifies the rectangle covering the band of terms beyond the end
+/// of the branch.
 pub const BEYOND_END: &str = "unlived";
 
 #[derive(Default)]
@@ -26,9 +28,9 @@ pub struct Painter {
     pub strip: NodeRef,
     pub dialog: NodeRef,
     elements: Option<StripElements>,
-    /// Last drawn x of the playhead and of the branch's end, and whether the past was shown.
+    /// Last drawn x of the playhead and of the branch's end, in CSS pixels, and whether the past was shown.
     drawn: Option<(i64, i64, bool)>,
-    /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds.
+    /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds of virtual time.
     pub aria_values: Option<(u64, u64)>,
 }
 
@@ -61,7 +63,7 @@ impl Painter {
         }
     }
 
-    /// Looks up the strip's elements and attaches their listeners, if yew has replaced the strip.
+    /// Looks up the seek bar's elements and attaches their listeners, if yew has replaced them.
     fn attach(&mut self, run: &RunState) {
         let strip = self.strip.cast::<Element>();
         let same = |elements: &StripElements| strip.as_ref() == Some(&elements.strip);

@@ -1,4 +1,5 @@
-//! Access to the past: the journal of the viewed branch for panels, and time travel once the record is replayed.
+//! Access to the past: the journal (a cache of the viewed branch's events) for panels, and time travel once
+//! the run's actions have been replayed.
 
 use super::Timeline;
 use crate::page::browser::PageSession;
@@ -6,10 +7,12 @@ use raftglass_run::Refused;
 use raftglass_run::travel::{BranchSwitch, HistoryRebuild, Stride, Travel};
 use raftglass_sim::{Action, BranchId, Journal, Outcome, Source, World};
 
-/// Events and actions replayed in one slice for a panel: a few milliseconds' worth.
+/// Number of events and actions replayed in one slice of loading past events for a panel: a few milliseconds'
+/// worth.
 const JOURNAL_STEPS_PER_SLICE: u64 = 1_000;
 
-/// Read-only view of the branch that the timeline shows.
+/// Read-only view of the branch that the timeline shows: its cached events, its ID, and its latest cluster
+/// state.
 #[derive(Clone, Copy)]
 pub struct Past<'a> {
     pub journal: &'a Journal,
@@ -18,12 +21,13 @@ pub struct Past<'a> {
 }
 
 impl Timeline {
-    /// Returns the viewed branch. Until the history is ready, its head is the session's current state.
+    /// Returns the viewed branch. Until the history is ready, its latest state is the session's current one.
     pub fn past<'a>(&'a self, session: &'a PageSession) -> Past<'a> {
         Past { journal: &self.journal, branch: self.access.viewed(), head: self.access.head(session) }
     }
 
-    /// Calls `read` with the viewed branch's journal and the source to replay it from.
+    /// Calls `read` with the viewed branch's journal (its cache of events) and the source from which missing
+    /// events are replayed.
     pub fn with_journal<T>(
         &mut self,
         session: &PageSession,
@@ -34,7 +38,8 @@ impl Timeline {
         read(&mut self.journal, source)
     }
 
-    /// Adds the newest happenings to the journal, and in the past those around the playhead.
+    /// Adds the newest happenings (observer notifications) to the journal that caches them, and in the past
+    /// those around the playhead.
     pub fn update_journal(&mut self, session: &PageSession) {
         self.with_journal(session, |journal, source| {
             journal.follow(source);
@@ -44,7 +49,8 @@ impl Timeline {
         });
     }
 
-    /// Replays one slice into the journal, to load the happening `number` and those after it.
+    /// Replays for one time slice to load the happening (observer notification) with this number, and those
+    /// after it, into the journal. Does nothing until the history is ready.
     pub fn load_journal_slice(&mut self, session: &PageSession, number: u64) {
         if self.access.travel().is_some() {
             self.with_journal(session, |journal, source| {
@@ -60,17 +66,17 @@ impl Timeline {
     }
 }
 
-/// Access to time travel, which is ready once the record has been replayed. Until then the session runs
-/// without it.
+/// Access to time travel, which is ready once the run's actions have been replayed. Until then the session
+/// runs without it.
 pub enum PastAccess {
-    /// The history is being rebuilt from the record.
+    /// The history is being rebuilt by replaying the run's actions.
     Rebuilding(Box<HistoryRebuild>),
     /// The history is ready.
     Ready(Box<Travel>),
 }
 
 impl PastAccess {
-    /// Events replayed in one slice: a few milliseconds' worth.
+    /// Number of events replayed in one slice of rebuilding the history: a few milliseconds' worth.
     const EVENTS_PER_SLICE: u64 = 2_000;
 
     /// Starts rebuilding the history. If that is not possible, the history starts at the current state.
@@ -112,8 +118,9 @@ impl PastAccess {
         head.unwrap_or_else(|| session.world())
     }
 
-    /// Plays one frame of `elapsed_ms` real time and returns the resulting branch switch, if any. If
-    /// `scripted`, replaying the past stops at the position that the script has reached.
+    /// Plays one frame of `elapsed_ms` real time at `speed`, in millionths of real time, and returns the
+    /// resulting branch switch, if any. If `scripted`, replaying the past stops at the position that the
+    /// script has reached.
     pub fn advance(
         &mut self,
         session: &mut PageSession,

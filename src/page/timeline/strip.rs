@@ -1,12 +1,12 @@
-//! The timeline's strip, an SVG slider, and its pointer and keyboard input. It shows terms as a band, marks
-//! above it, and commits and other branches below.
+//! The timeline's strip (its seek bar), an SVG slider, and its pointer and keyboard input. It shows terms as
+//! a band, markers of notable events above it, and commits and other branches below.
 
 use super::drawing::Drawing;
 use super::painting::{AHEAD, BEYOND_END, PLAYHEAD};
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
-use crate::page::widgets::part::{Part, on_event};
+use crate::page::widgets::memoized_component::{Part, on_event};
 use raftglass_run::travel::Stride;
 use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
@@ -23,12 +23,12 @@ pub struct Strip {
     pub on: Callback<Msg>,
 }
 
-/// Top of the term band, in CSS pixels.
+/// The y of the top of the band that shows the terms, in CSS pixels.
 const BAND_TOP: i32 = 14;
 const BAND_HEIGHT: i32 = 14;
 const MIN_WIDTH_FOR_NUMBER: f64 = 22.0;
 const MIN_WIDTH_FOR_LABEL: f64 = 64.0;
-/// Axis labels nearer to an edge than this would be cut off.
+/// Axis labels nearer to an edge than this many CSS pixels would be cut off.
 const LABEL_EDGE_MARGIN: i32 = 20;
 const LANES_TOP: i32 = 35;
 const LANE_GAP: i32 = 4;
@@ -143,7 +143,8 @@ fn class(kind: Kind) -> &'static str {
     }
 }
 
-/// Returns the SVG path of a kind's icon, centred on the origin. Kinds differ in shape, not only in colour.
+/// Returns the SVG path of the icon for a kind of timeline marker, centred on the origin. Kinds differ in
+/// shape, not only in colour.
 fn shape(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => "M0-6 6 0 0 6-6 0ZM0-3V1M0 2.6V3.4",
@@ -181,8 +182,8 @@ fn on_pointer_move(on: &Callback<Msg>) -> Callback<PointerEvent> {
     })
 }
 
-/// Returns the strip element. It is found from the event's target, because yew listens at the root of the
-/// page.
+/// Returns the seek bar's element. It is found from the event's target, because yew listens at the root of
+/// the page.
 fn strip_of(event: &PointerEvent) -> Option<HtmlElement> {
     event.target_dyn_into::<Element>()?.closest("[role=slider]").ok()??.dyn_into().ok()
 }

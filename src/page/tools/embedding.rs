@@ -31,7 +31,7 @@ impl EmbeddingTool {
         self.settings = open.then(|| Rc::new(initial_settings(run, script)));
     }
 
-    pub fn react(&mut self, EmbedMsg(settings): &EmbedMsg) {
+    pub fn handle_message(&mut self, EmbedMsg(settings): &EmbedMsg) {
         if let Some(current) = &mut self.settings {
             *current = settings.clone();
         }
@@ -87,7 +87,7 @@ fn initial_settings(run: &RunState, script: Option<ScriptSource>) -> Embedding {
     Embedding::new(Source::of(run.session.world()).made_by(script), options)
 }
 
-/// Returns the URLs of this page and of `embed.js`.
+/// Returns the URLs of this page and of `embed.js`, the script that embeds it as a custom element.
 fn site() -> Site {
     let location = web_sys::window().map(|window| window.location());
     let origin = location.as_ref().and_then(|location| location.origin().ok()).unwrap_or_default();

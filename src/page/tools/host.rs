@@ -19,8 +19,8 @@ use crate::page::message::tools::HostMsg;
 use crate::page::run_state::RunState;
 use crate::page::timeline::{Timeline, emit_deferred};
 pub use channel::{Channel, Failure};
-pub use closed::closed;
-pub use events::{MomentEvent, ReadyEvent, State};
+pub use closed::handle_no_run;
+pub use events::{ReadyEvent, State, TimeResult};
 use expectations::ExpectationReporter;
 use height::AutoHeight;
 pub use height::send_height;
@@ -28,7 +28,7 @@ use hidden_page::HiddenPageCheck;
 use pending_calls::PendingCalls;
 pub use pending_calls::parse_script;
 use raftglass_run::OpenResult;
-use raftglass_view::shell::event_follower::EventFollower;
+use raftglass_view::shell::host_page_events::EventFollower;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -39,7 +39,7 @@ pub struct Host {
     /// Expectation reporters for the run's own script and for the lines that the host page sends, in this
     /// order.
     expectations: [ExpectationReporter; 2],
-    /// The result code that was sent last.
+    /// The code of the last score that was sent to the host page, so that each score is sent once.
     last_result_code: Option<String>,
     pub pending_calls: PendingCalls,
     pub hidden_page: HiddenPageCheck,
@@ -91,7 +91,7 @@ impl Host {
         self.pending_calls.advance(run, timeline, elapsed_ms)
     }
 
-    /// Sends new events, then the results of finished calls. Cheap if there are none.
+    /// Sends the host page new events, then the results of its finished calls. Cheap if there are none.
     pub fn send_updates(&mut self, run: &RunState, timeline: &mut Timeline, learning: &mut Learning) {
         let Some(channel) = &self.channel else { return };
         channel.unsent_errors.take().iter().for_each(|failure| channel.emit("error", failure));
@@ -102,7 +102,7 @@ impl Host {
         }
         let [script_reporter, host_reporter] = &mut self.expectations;
         if let Some(player) = &mut learning.player {
-            script_reporter.report(&player.performance, channel);
+            script_reporter.report(&player.script_player, channel);
             player
                 .lesson_state
                 .unreported_answer
@@ -110,13 +110,13 @@ impl Host {
                 .iter()
                 .for_each(|answer| channel.emit("answer", answer));
         }
-        if let Some((kind, name, marks)) = learning.result()
-            && self.last_result_code.as_deref() != Some(marks.code())
+        if let Some((kind, name, score)) = learning.result()
+            && self.last_result_code.as_deref() != Some(score.code())
         {
-            self.last_result_code = Some(marks.code().to_owned());
-            channel.emit("result", &events::ProgressEvent { kind, name, marks });
+            self.last_result_code = Some(score.code().to_owned());
+            channel.emit("result", &events::ResultEvent { kind, name, marks: score });
         }
-        self.pending_calls.for_each_script(|performance| host_reporter.report(performance, channel));
+        self.pending_calls.for_each_script(|script_player| host_reporter.report(script_player, channel));
         self.send_results();
         if self.pending_calls.needs_seek_slice() {
             emit_deferred(run.on, HostMsg::ContinueCall);
@@ -137,7 +137,7 @@ impl Host {
         }
     }
 
-    /// Starts automatic resizing of the frame, once the stage is rendered.
+    /// Starts automatic resizing of the iframe, once the cluster is rendered.
     pub fn watch_height(&mut self) {
         if let Some(channel) = &self.channel {
             self.height.watch(channel);

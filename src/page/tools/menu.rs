@@ -52,7 +52,7 @@ impl Menus {
         Menus { open: None, _listeners: listeners::listen(on) }
     }
 
-    pub fn react(&mut self, run: &mut RunState, msg: &MenuMsg) {
+    pub fn handle_message(&mut self, run: &mut RunState, msg: &MenuMsg) {
         match msg {
             MenuMsg::Close => self.open = None,
             MenuMsg::OpenAtSelection => {

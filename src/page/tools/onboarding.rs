@@ -1,7 +1,7 @@
 //! The onboarding checklist of a first visit: actions to try in order, each with a button that performs it.
 
 use crate::page::browser;
-use crate::page::message::tools::FirstThingsMsg;
+use crate::page::message::tools::OnboardingMsg;
 use crate::page::message::{Dialog, Msg, Selection};
 use crate::page::run_state::RunState;
 use crate::page::widgets::buttons::{Button, close_button};
@@ -9,7 +9,7 @@ use crate::page::widgets::icons::icon;
 use raftglass_embed::Panel;
 use raftglass_sim::{Action, World};
 use raftglass_text::{self as text, palette};
-use raftglass_view::kit::first_things::{Checklist, FirstThing, partition, two_groups};
+use raftglass_view::kit::onboarding::{Checklist, FirstThing, partition, two_groups};
 use raftglass_view::kit::views;
 use yew::{Callback, Html, html};
 
@@ -34,9 +34,9 @@ impl Onboarding {
         Onboarding { shown, tried, enabled: [false; 3] }
     }
 
-    pub fn react(&mut self, run: &mut RunState, msg: FirstThingsMsg) {
+    pub fn handle_message(&mut self, run: &mut RunState, msg: OnboardingMsg) {
         match msg {
-            FirstThingsMsg::Try(step) => {
+            OnboardingMsg::Try(step) => {
                 if let Some(msg) = action(step, run.session.world()) {
                     run.on.emit(msg);
                     if !run.playback.playing {
@@ -44,11 +44,11 @@ impl Onboarding {
                     }
                 }
             }
-            FirstThingsMsg::Dismiss => {
+            OnboardingMsg::Dismiss => {
                 self.shown = false;
                 browser::set_preference(PREFERENCE_KEY, DISMISSED);
             }
-            FirstThingsMsg::Show => {
+            OnboardingMsg::Show => {
                 self.shown = true;
                 self.tried.watched();
                 browser::set_preference(PREFERENCE_KEY, WANTED);
@@ -73,7 +73,7 @@ impl Onboarding {
             <section class="panel firsts" aria-labelledby="firsts-title">
                 <header>
                     <h2 id="firsts-title">{ palette::FIRST_THINGS }</h2>
-                    { close_button(on, FirstThingsMsg::Dismiss.into()) }
+                    { close_button(on, OnboardingMsg::Dismiss.into()) }
                 </header>
                 // Not an `ol`, because automated clients would count its items as error messages of the page.
                 <div role="list">
@@ -82,7 +82,7 @@ impl Onboarding {
                         .map(|(step, enabled)| self.item(step, enabled, on)) }
                 </div>
                 <p class="firsts-own">
-                    { Button { class: "quiet", ..Button::new(text::debugging::DEBUG, Msg::Dialog(Some(Dialog::Debug))) }.view(on) }
+                    { Button { class: "quiet", ..Button::new(text::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))) }.view(on) }
                 </p>
                 if self.tried.all() {
                     <footer>
@@ -102,7 +102,7 @@ impl Onboarding {
         };
         let tried = self.tried.has(step);
         let class = if tried { "" } else { "main" };
-        let button = Button { enabled, class, ..Button::new(label, FirstThingsMsg::Try(step).into()) };
+        let button = Button { enabled, class, ..Button::new(label, OnboardingMsg::Try(step).into()) };
         html! {
             <div role="listitem">
                 { button.view(on) }

@@ -4,7 +4,7 @@ mod commands;
 pub mod line_runner;
 mod view;
 
-use crate::page::message::order::{Order, RunSource};
+use crate::page::message::open_request::{OpenRequest, RunSource};
 use crate::page::message::tools::PaletteMsg;
 use crate::page::message::{Dialog, Msg};
 use crate::page::run_state::RunState;
@@ -21,7 +21,7 @@ use yew::{AttrValue, Callback, Html, html};
 #[derive(Default)]
 pub struct PaletteTool {
     /// The servers and messages that completion offers; `None` while the palette is closed.
-    surroundings: Option<Rc<CompletionContext>>,
+    completion_context: Option<Rc<CompletionContext>>,
     commands: Rc<[PageCommand]>,
     initial_line: AttrValue,
     result: LineResult,
@@ -29,7 +29,7 @@ pub struct PaletteTool {
     running: Option<(String, LineRunner)>,
 }
 
-/// The result of the last line that was run.
+/// The result of the last script line that was run from the command palette.
 #[derive(Clone, PartialEq, Default)]
 pub struct LineResult {
     /// Number of lines run so far.
@@ -45,25 +45,25 @@ fn names(commands: &[PageCommand]) -> Vec<CommandName> {
 impl PaletteTool {
     /// Opens or closes the palette.
     pub fn open(&mut self, run: &RunState, open: bool) {
-        if open && self.surroundings.is_none() {
+        if open && self.completion_context.is_none() {
             self.commands = commands::all(run.playback.playing).into();
         }
         if !open {
             self.initial_line = AttrValue::default();
         }
-        self.surroundings = open.then(|| Rc::new(CompletionContext::of(run.session.world())));
+        self.completion_context = open.then(|| Rc::new(CompletionContext::of(run.session.world())));
         self.result = LineResult { number: self.result.number, ..LineResult::default() };
     }
 
-    /// Runs a text from the command line if it is a complete line, or else opens the palette with its
-    /// matches. Returns `false` if nothing matches.
+    /// Runs a text from the input field for client commands if it is a complete script line, or else opens
+    /// the palette with its matches. Returns `false` if nothing matches.
     pub fn run_or_search(&mut self, run: &mut RunState, timeline: &mut Timeline, line: &str) -> bool {
-        let surroundings = CompletionContext::of(run.session.world());
+        let completion_context = CompletionContext::of(run.session.world());
         let mut palette =
-            Palette::new(&names(&commands::all(run.playback.playing)), Vec::new(), &surroundings);
-        palette.typed(line.to_owned(), line.len(), &surroundings);
+            Palette::new(&names(&commands::all(run.playback.playing)), Vec::new(), &completion_context);
+        palette.typed(line.to_owned(), line.len(), &completion_context);
         if palette.is_whole() {
-            self.react(run, timeline, &PaletteMsg::Run(line.to_owned()));
+            self.handle_message(run, timeline, &PaletteMsg::Run(line.to_owned()));
         } else if palette.has_found() {
             self.initial_line = line.to_owned().into();
             run.on.emit(Msg::Dialog(Some(Dialog::Palette)));
@@ -71,7 +71,12 @@ impl PaletteTool {
         palette.has_found()
     }
 
-    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, PaletteMsg::Run(line): &PaletteMsg) {
+    pub fn handle_message(
+        &mut self,
+        run: &mut RunState,
+        timeline: &mut Timeline,
+        PaletteMsg::Run(line): &PaletteMsg,
+    ) {
         // Only complete lines arrive here, so a line that does not parse as a script is a client command.
         let Ok(script) = Script::parse(line) else {
             run.on.emit(Msg::Dialog(None));
@@ -81,7 +86,7 @@ impl PaletteTool {
         self.result.number += 1;
         match script.lines.first() {
             Some(Line::Setup(header)) => {
-                run.on.emit(Order::new(RunSource::New(Rc::new(header.setup.clone()))).into());
+                run.on.emit(OpenRequest::new(RunSource::New(Rc::new(header.setup.clone()))).into());
             }
             Some(Line::Step { .. }) => self.start_line(run, timeline, line, &script),
             _ => self.set_result(text::LINE_SAYS_NOTHING.to_string(), true),
@@ -94,7 +99,7 @@ impl PaletteTool {
         let before = actions(run);
         let mut runner = LineRunner::new(script, run);
         match runner.start(run, timeline) {
-            LineState::Failed(failure) if self.surroundings.is_none() => {
+            LineState::Failed(failure) if self.completion_context.is_none() => {
                 run.notice(text::line_failed(line, &words::failure(&failure)));
             }
             LineState::Failed(failure) => self.set_result(words::failure(&failure), true),
@@ -119,8 +124,8 @@ impl PaletteTool {
         }
     }
 
-    /// Advances the running line by one frame. Returns `false` if there is none, or if something else has
-    /// moved the run.
+    /// Advances the running script line by one frame. Returns `false` if there is none, or if something else
+    /// has moved the run.
     pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
         let Some((line, runner)) = &mut self.running else { return false };
         match runner.advance(run, timeline, elapsed_ms) {
@@ -140,15 +145,15 @@ impl PaletteTool {
     }
 
     pub fn refresh(&mut self, run: &RunState) {
-        if let Some(surroundings) = &mut self.surroundings {
-            *surroundings = Rc::new(CompletionContext::of(run.session.world()));
+        if let Some(completion_context) = &mut self.completion_context {
+            *completion_context = Rc::new(CompletionContext::of(run.session.world()));
         }
     }
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
-        let Some(surroundings) = &self.surroundings else { return Html::default() };
+        let Some(completion_context) = &self.completion_context else { return Html::default() };
         html! {
-            <PaletteView around={surroundings.clone()} commands={self.commands.clone()} line={self.initial_line.clone()} result={self.result.clone()} on={on.clone()} />
+            <PaletteView around={completion_context.clone()} commands={self.commands.clone()} line={self.initial_line.clone()} result={self.result.clone()} on={on.clone()} />
         }
     }
 }

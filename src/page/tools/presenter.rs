@@ -1,3 +1,6 @@
+//! Presenter mode for lectures: a toolbar and keys that play from one notable event to the next, blank the
+//! screen, or enter full screen.
+//!
 //! An attribute of the root element stores whether the mode is on, for the style sheets and for the next run.
 
 use crate::page::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
@@ -24,7 +27,7 @@ pub struct Presenter {
     enabled: bool,
     /// Whether the screen is blanked.
     blank: bool,
-    /// Set while time passes up to the next notable event.
+    /// The state of playing up to the next notable event, after *Next* was pressed; otherwise `None`.
     seeking: Option<Seeking>,
     seed: u64,
     _keys: Option<EventListener>,
@@ -36,13 +39,14 @@ struct Seeking {
     end: Micros,
 }
 
-/// Maximum virtual time for which a seek looks for a notable event.
+/// Maximum virtual time for which *Next* plays in search of a notable event.
 const SEEK_LIMIT: Micros = Micros::from_millis(1_500);
 
 const PRESENTING_ATTRIBUTE: &str = "data-presenting";
 
 thread_local! {
-    /// The URL's `present` counts only for the first run that the page opens.
+    /// Whether the URL's `present` option has been applied. It counts only for the first run that the page
+    /// opens.
     static URL_OPTION_APPLIED: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -60,8 +64,15 @@ impl Presenter {
         }
     }
 
-    /// If a script is running (`scripted`), *Next* plays up to its next note.
-    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, scripted: bool, msg: PresenterMsg) {
+    /// Toggles presenter mode or handles one of its buttons. If a script is running (`scripted`), *Next*
+    /// plays up to its next explanatory text.
+    pub fn handle_message(
+        &mut self,
+        run: &mut RunState,
+        timeline: &mut Timeline,
+        scripted: bool,
+        msg: PresenterMsg,
+    ) {
         match msg {
             PresenterMsg::Toggle => self.set_enabled(!self.enabled),
             PresenterMsg::Press(Press::Leave) => self.set_enabled(false),
@@ -74,7 +85,7 @@ impl Presenter {
             PresenterMsg::Press(Press::Next) => self.seek(run),
             PresenterMsg::Press(Press::Back) => {
                 self.stop(run);
-                timeline.react(run, &TimelineMsg::Jump { kind: None, forward: false });
+                timeline.handle_message(run, &TimelineMsg::Jump { kind: None, forward: false });
             }
         }
     }
@@ -102,7 +113,8 @@ impl Presenter {
         run.playback.playing = true;
     }
 
-    /// Advances by one frame, but not past the next notable event. Returns `false` if no seek is in progress.
+    /// Advances by one frame, but not past the next notable event. Returns `false`, without advancing, unless
+    /// *Next* is in progress.
     pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
         let Some(seeking) = &mut self.seeking else { return false };
         let time = seeking.pace.pass(elapsed_ms, run.playback.speed.millionths());

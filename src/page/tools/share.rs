@@ -4,7 +4,7 @@ mod dialog;
 
 use crate::page::browser::{PageSession, RunSlot, yield_now};
 use crate::page::dom::clipboard::{self, CopyResult};
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::dom::url;
 use crate::page::imports;
 use crate::page::message::take_once::TakeOnce;
@@ -25,7 +25,7 @@ use yew::{AttrValue, Callback, Html, NodeRef};
 #[derive(Default)]
 pub struct Share {
     state: State,
-    /// The script that produced the run, shared for its notes and questions.
+    /// The script that produced the run, shared for its explanatory text and questions.
     script: Option<Script>,
     field: NodeRef,
     copied: Option<CopyResult>,
@@ -96,7 +96,8 @@ impl Share {
         }
     }
 
-    /// Starts preparing the link and the file for `branches`, of which the first is the viewed one.
+    /// Starts preparing the link and the file for `branches`, each a name and its latest cluster state. The
+    /// first is the viewed one.
     pub fn begin(&mut self, run: &RunState, branches: &[(&str, &World)], script: Option<Script>) {
         self.copied = None;
         self.script = script;
@@ -114,7 +115,7 @@ impl Share {
                 let on = on.clone();
                 spawn_local(async move {
                     yield_now().await;
-                    on.emit(ShareMsg::GatherMore.into());
+                    on.emit(ShareMsg::ContinueExport.into());
                 });
                 State::Exporting(Box::new(export))
             }
@@ -133,10 +134,10 @@ impl Share {
         };
     }
 
-    pub fn react(&mut self, run: &mut RunState, msg: &ShareMsg) {
+    pub fn handle_message(&mut self, run: &mut RunState, msg: &ShareMsg) {
         match (msg, &self.state) {
             // A dialog that was opened twice receives surplus messages of this kind.
-            (ShareMsg::GatherMore, State::Exporting(_)) => {
+            (ShareMsg::ContinueExport, State::Exporting(_)) => {
                 if let State::Exporting(export) = std::mem::take(&mut self.state) {
                     self.advance_export(*export, run.on);
                 }
@@ -153,7 +154,7 @@ impl Share {
                 download::save(File { name, content }, run.on);
             }
             (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
-            (ShareMsg::Keep, _) => {
+            (ShareMsg::SaveInBrowser, _) => {
                 let on = run.on.clone();
                 spawn_local(async move {
                     let slot = RunSlot::new().await;
@@ -167,7 +168,7 @@ impl Share {
                     None => self._link_in_url = None,
                 }
             }
-            (ShareMsg::GatherMore | ShareMsg::Copy | ShareMsg::Save, _) => {}
+            (ShareMsg::ContinueExport | ShareMsg::Copy | ShareMsg::Save, _) => {}
         }
     }
 
@@ -194,8 +195,8 @@ fn start_export(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Ex
     Some(Export::new(*active, others.iter().copied(), shown, current_view(run)))
 }
 
-/// Returns the URL fragment of a link to `branches`, computed without yielding. The first branch is the
-/// viewed one.
+/// Returns the URL fragment of a link to `branches`, computed without yielding, or `None` if they cannot be
+/// replayed. Each branch is a name and its latest cluster state; the first is the viewed one.
 pub fn link_fragment(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
     let mut export = start_export(run, branches)?.ok()?;
     while !export.advance(u64::MAX).ok()? {}

@@ -1,14 +1,14 @@
 //! The dialog that exports a time range of the run as an animated SVG, with a preview.
 
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::message::Msg;
-use crate::page::message::tools::PictureMsg;
+use crate::page::message::tools::SvgExportMsg;
 use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::dialog::dialog_header;
 use crate::page::widgets::download;
-use crate::page::widgets::part::on_event;
+use crate::page::widgets::memoized_component::on_event;
 use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayEnd, World};
@@ -19,12 +19,12 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};
 
 #[derive(Default)]
-pub struct PictureTool {
+pub struct SvgExportTool {
     /// The current options; `None` while the dialog is closed.
-    options: Option<PictureOptions>,
+    options: Option<SvgExportOptions>,
 }
 
-struct PictureOptions {
+struct SvgExportOptions {
     /// Virtual time of the playhead, in milliseconds. Nothing later is exported.
     cursor: u64,
     /// Start and end of the exported range, in milliseconds of virtual time.
@@ -42,7 +42,7 @@ struct Preview {
 const LENGTHS_SECS: [u64; 4] = [5, 10, 20, 30];
 const DEFAULT_LENGTH_SECS: u64 = 10;
 
-impl PictureTool {
+impl SvgExportTool {
     /// Opens the dialog with the latest events as its range, or closes it.
     pub fn open(&mut self, run: &RunState, timeline: &Timeline, open: bool) {
         self.options = open.then(|| {
@@ -51,18 +51,18 @@ impl PictureTool {
             let speed = run.playback.speed.min(Speed::START);
             let end = default_end(timeline, cursor, virtual_millis(DEFAULT_LENGTH_SECS, speed));
             let range = (start_of(end, DEFAULT_LENGTH_SECS, speed), end);
-            PictureOptions { cursor, range, speed, preview: render_preview(run, timeline, range, speed) }
+            SvgExportOptions { cursor, range, speed, preview: render_preview(run, timeline, range, speed) }
         });
     }
 
-    pub fn react(&mut self, run: &RunState, timeline: &Timeline, msg: &PictureMsg) {
+    pub fn handle_message(&mut self, run: &RunState, timeline: &Timeline, msg: &SvgExportMsg) {
         let Some(options) = &mut self.options else { return };
         match msg {
-            PictureMsg::Range(from, to) => {
+            SvgExportMsg::Range(from, to) => {
                 options.range = (*from, (*to).min(options.cursor));
                 options.preview = render_preview(run, timeline, options.range, options.speed);
             }
-            PictureMsg::Save => {
+            SvgExportMsg::Save => {
                 let Ok(preview) = &options.preview else { return };
                 let name =
                     format!("raftglass-{}-{}ms.svg", run.session.world().setup().seed, options.range.0);
@@ -84,7 +84,7 @@ impl PictureTool {
                         <>
                             <img src={data_url} alt={picture.title.clone()} />
                             <div class="share-file">
-                                { Button { class: "main", ..Button::new(words::SAVE, PictureMsg::Save.into()) }.view(on) }
+                                { Button { class: "main", ..Button::new(words::SAVE, SvgExportMsg::Save.into()) }.view(on) }
                                 <p class="hint" role="status">{ words::size(picture.svg.len(), picture.millis) }</p>
                             </div>
                         </>
@@ -96,14 +96,14 @@ impl PictureTool {
     }
 }
 
-impl PictureOptions {
+impl SvgExportOptions {
     fn fields(&self, on: &Callback<Msg>) -> Html {
         let (from, to) = self.range;
         let (cursor, speed) = (self.cursor, self.speed);
         let field = |name, value: u64, is_start: bool| {
             let on_change = on_event(on, move |event: Event| {
                 let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-                Some(if is_start { PictureMsg::Range(typed, to) } else { PictureMsg::Range(from, typed) })
+                Some(if is_start { SvgExportMsg::Range(typed, to) } else { SvgExportMsg::Range(from, typed) })
             });
             html! {
                 <label>
@@ -115,7 +115,7 @@ impl PictureOptions {
         };
         let on_length = on_event(on, move |event: Event| {
             let seconds = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok()?;
-            Some(PictureMsg::Range(start_of(cursor, seconds, speed), cursor))
+            Some(SvgExportMsg::Range(start_of(cursor, seconds, speed), cursor))
         });
         let is_selected = |seconds| self.range == (start_of(cursor, seconds, speed), cursor);
         html! {
@@ -133,8 +133,8 @@ impl PictureOptions {
     }
 }
 
-/// Returns the end of the default range: the playhead, or shortly after the last mark on the timeline if that
-/// mark would otherwise be out of range.
+/// Returns the end of the default range of `length`: the playhead `cursor`, or shortly after the last notable
+/// event if that would otherwise be out of range. All times are in milliseconds of virtual time.
 fn default_end(timeline: &Timeline, cursor: u64, length: u64) -> u64 {
     let marks = |kind| timeline.track().map_or(&[][..], |track| track.marks(kind));
     let moments = Kind::ALL.into_iter().flat_map(marks).map(|mark| mark.place.at.0 / 1_000);
@@ -155,7 +155,8 @@ fn virtual_millis(seconds: u64, speed: Speed) -> u64 {
     seconds * u64::from(speed.millionths()) / 1_000
 }
 
-/// Replays a time range and renders it as an animated SVG. Returns an error message if that fails.
+/// Replays a range given in milliseconds of virtual time, and renders it as an animated SVG. Returns an error
+/// message if that fails.
 fn render_preview(
     run: &RunState,
     timeline: &Timeline,

@@ -11,7 +11,7 @@ use super::onboarding::Onboarding;
 use super::palette::PaletteTool;
 use super::presenter::Presenter;
 use super::share::{self, Share};
-use super::svg_export::PictureTool;
+use super::svg_export::SvgExportTool;
 use super::{RunEvent, Slot, Tools};
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::learning::Learning;
@@ -40,7 +40,7 @@ pub struct Toolbox {
     learning: Learning,
     share: Share,
     files: DownloadFallback,
-    picture: PictureTool,
+    picture: SvgExportTool,
     palette: PaletteTool,
     menus: Menus,
     onboarding: Onboarding,
@@ -71,7 +71,7 @@ pub fn create_tools(
         learning,
         share: Share::new(run),
         files: DownloadFallback::default(),
-        picture: PictureTool::default(),
+        picture: SvgExportTool::default(),
         palette: PaletteTool::default(),
         menus: Menus::new(run.on),
         onboarding: Onboarding::new(run.session.world()),
@@ -96,7 +96,7 @@ impl Toolbox {
         if let Some((script, breach)) = self.panels.rules.take_script() {
             // Violations of other properties on the way do not stop the run.
             let start = ScriptStart::new(Rc::new(script), run.session.run().cloned());
-            run.on.emit(ScriptStart { expected_violation: breach, ..start }.order().into());
+            run.on.emit(ScriptStart { expected_violation: breach, ..start }.into_request().into());
         }
     }
 }
@@ -126,7 +126,7 @@ impl Tools for Toolbox {
             }
             RunEvent::Key(command) => return self.handle_key(context, command),
             RunEvent::Escape => return self.panels.network.cancel_drawing() || self.presenter.leave(),
-            RunEvent::Message(msg) => return self.react(context, msg),
+            RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => self.refresh(context),
             RunEvent::Paint => self.paint(context),
             RunEvent::LanguageChanged => self.retranslate(context),
@@ -178,9 +178,10 @@ impl Tools for Toolbox {
 }
 
 impl Toolbox {
-    /// Lets the first tool that drives the run advance it by one frame. Returns `false` if none does.
+    /// Lets the first tool that controls playback (presenter, palette, host page, script or random faults)
+    /// advance the run by one frame. Returns `false` if none does.
     fn drive(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext, elapsed_ms: f64) -> bool {
-        // Lessons and chaos drive only the head. The past is replayed as recorded.
+        // Lessons and random faults drive only the latest state. The past is replayed as recorded.
         let moved = self.presenter.advance(run, timeline, elapsed_ms)
             || self.palette.advance(run, timeline, elapsed_ms)
             || self.host.advance(run, timeline, elapsed_ms)
@@ -205,63 +206,63 @@ impl Toolbox {
 
     fn handle_key(&mut self, context: &mut PanelContext, command: Command) -> bool {
         if let Some(msg) = self.learning.handle_key(command) {
-            return self.react(context, &ToolMsg::Task(msg));
+            return self.handle_message(context, &ToolMsg::Task(msg));
         }
         if command == Command::Present {
-            return self.react(context, &ToolMsg::Presenter(PresenterMsg::Toggle));
+            return self.handle_message(context, &ToolMsg::Presenter(PresenterMsg::Toggle));
         }
         if let Some(seek) = self.panels.events.handle_key(context.run, command, context.timeline) {
-            return self.react(context, &ToolMsg::Timeline(seek));
+            return self.handle_message(context, &ToolMsg::Timeline(seek));
         }
         self.notify_host(context);
         false
     }
 
-    fn react(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+    fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
         if let ToolMsg::Diagram(DiagramMsg::Hover(point)) = msg {
             self.panels.diagram.point(context.run, context.timeline, *point);
             return false;
         }
         self.notify_host(context);
         match msg {
-            ToolMsg::Diagram(msg) => self.panels.diagram.react(context, msg),
-            ToolMsg::Events(msg) => self.panels.events.react(context, msg),
+            ToolMsg::Diagram(msg) => self.panels.diagram.handle_message(context, msg),
+            ToolMsg::Events(msg) => self.panels.events.handle_message(context, msg),
             ToolMsg::Invariants(msg) => {
-                self.panels.safety.react(context, msg);
+                self.panels.safety.handle_message(context, msg);
                 if self.learning.running_player().is_some() {
                     context.run.on.emit(Msg::ShowPanel(Panel::Script));
                 }
             }
-            ToolMsg::Network(msg) => self.panels.network.react(context, msg),
+            ToolMsg::Network(msg) => self.panels.network.handle_message(context, msg),
             ToolMsg::Rules(msg) => {
                 self.panels.rules.react(context, msg);
                 self.watch_counterexample(context.run);
             }
-            ToolMsg::Script(msg) => self.panels.script.react(context, msg),
-            ToolMsg::Host(msg) => self.react_to_host(context, *msg),
-            ToolMsg::Timeline(msg) => context.timeline.react(context.run, msg),
+            ToolMsg::Script(msg) => self.panels.script.handle_message(context, msg),
+            ToolMsg::Host(msg) => self.handle_host_message(context, *msg),
+            ToolMsg::Timeline(msg) => context.timeline.handle_message(context.run, msg),
             ToolMsg::Gesture(gesture) => self.panels.network.handle_gesture(context.run, gesture),
             // Save the run up to its head, whichever moment is shown.
             ToolMsg::Share(msg @ ShareMsg::RunSlot(_)) => {
-                context.timeline.at_head(context.run, |run| self.share.react(run, msg));
+                context.timeline.at_head(context.run, |run| self.share.handle_message(run, msg));
             }
-            ToolMsg::Share(msg) => self.share.react(context.run, msg),
+            ToolMsg::Share(msg) => self.share.handle_message(context.run, msg),
             ToolMsg::File(msg) => self.files.set_file(msg),
-            ToolMsg::Picture(msg) => self.picture.react(context.run, context.timeline, msg),
-            ToolMsg::Embedding(msg) => self.embedding.react(msg),
-            ToolMsg::FirstThings(msg) => self.onboarding.react(context.run, *msg),
-            ToolMsg::Learn(msg) => self.learn_dialog.react(context.run, msg),
+            ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
+            ToolMsg::Embedding(msg) => self.embedding.handle_message(msg),
+            ToolMsg::FirstThings(msg) => self.onboarding.handle_message(context.run, *msg),
+            ToolMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
             ToolMsg::Task(msg) => {
-                self.learning.react(context.run, context.timeline, msg);
+                self.learning.handle_message(context.run, context.timeline, msg);
                 context.safety.after_change(context.run);
             }
             ToolMsg::Presenter(msg) => {
                 let scripted = !context.run.session.is_past() && self.learning.running_player().is_some();
-                self.presenter.react(context.run, context.timeline, scripted, *msg);
+                self.presenter.handle_message(context.run, context.timeline, scripted, *msg);
             }
-            ToolMsg::Menu(msg) => self.menus.react(context.run, msg),
+            ToolMsg::Menu(msg) => self.menus.handle_message(context.run, msg),
             ToolMsg::Palette(msg) => {
-                self.palette.react(context.run, context.timeline, msg);
+                self.palette.handle_message(context.run, context.timeline, msg);
                 context.safety.after_change(context.run);
             }
         }

@@ -1,7 +1,7 @@
 //! Text and icon buttons, each with an accessible name and an optional tooltip.
 
 use super::icons::{self, icon};
-use super::part::on_click;
+use super::memoized_component::on_click;
 use crate::page::message::{Msg, Selection};
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, Label};

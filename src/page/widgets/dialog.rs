@@ -1,7 +1,7 @@
 //! The modal `<dialog>`: opening, closing, and its header.
 
 use super::buttons::close_button;
-use super::part::on_event;
+use super::memoized_component::on_event;
 use crate::page::message::Msg;
 use raftglass_text::Label;
 use wasm_bindgen::JsCast as _;
@@ -41,8 +41,8 @@ pub fn is_dismissed() -> bool {
     })
 }
 
-/// Returns the handler of the `close` event. Browsers fire it a frame late, so it is ignored if the dialog is
-/// open again by then.
+/// Returns the handler of a dialog's `close` event, which sends the message that `closed` returns. Browsers
+/// fire the event a frame late, so it is ignored if the dialog is open again by then.
 pub fn on_close(on: &Callback<Msg>, closed: impl Fn() -> Msg + 'static) -> Callback<Event> {
     on_event(on, move |event: Event| {
         let open = event.target_dyn_into::<HtmlDialogElement>().is_some_and(|dialog| dialog.open());

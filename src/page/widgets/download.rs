@@ -3,7 +3,7 @@
 //! A host page may forbid downloads from its iframe, and the browser does not report that to the frame. In
 //! that case a dialog shows the file's content for the user to copy.
 
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::message::tools::FileMsg;
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::copy_field::CopyField;

@@ -58,7 +58,8 @@ impl Mark {
     }
 }
 
-/// Renders the legend of the marks. While an entry is hovered, it includes the values for that entry's row.
+/// Renders the legend of the commitIndex, lastApplied, matchIndex and nextIndex markers. While an entry is
+/// hovered, it includes the values for that entry's row.
 pub fn legend(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html {
     let row = quorum.and_then(|quorum| logs.iter().find(|view| view.id == quorum.server));
     let follower = row.and_then(|view| view.marks);

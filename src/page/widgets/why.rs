@@ -11,7 +11,7 @@ pub fn reason_of(event: &HappeningKind) -> Html {
     Card::of(event).map_or_else(Html::default, |card| html! { <div class="why-card">{ reason(&card) }</div> })
 }
 
-/// Renders a card's rule and the values that it compared.
+/// Renders the Raft rule behind a server's decision, and the values that it compared.
 pub fn reason(card: &Card) -> Html {
     html! {
         <>
@@ -27,7 +27,8 @@ pub fn reason(card: &Card) -> Html {
     }
 }
 
-/// Renders the compared values of two sides as a table.
+/// Renders the values that a decision compared as a table, with the names of the two sides as column
+/// headings.
 pub fn comparison((one, other): &(String, String), lines: &[Compared]) -> Html {
     html! {
         <table class="why-compared">

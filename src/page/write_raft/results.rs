@@ -20,7 +20,7 @@ enum TestState {
 
 /// The state of each lab test in the *Write Raft* dialog.
 pub struct Results {
-    /// The state of each test, in the order of [`PROGRESS_MAX`].
+    /// The state of each test, in the order of [`ALL`].
     tests: Vec<TestState>,
     /// The index of the test that is run alone, if any.
     only: Option<usize>,
@@ -49,7 +49,8 @@ impl Results {
         self.rounds + 1
     }
 
-    /// Resets all tests, or one, for a new run.
+    /// Resets the results before running the tests again: that of the test with the index `only`, or all if
+    /// it is `None`.
     pub fn begin(&mut self, only: Option<usize>) {
         match only {
             Some(test) => self.tests[test] = TestState::NotRun,

@@ -21,12 +21,12 @@ pub struct TestJob {
     /// The language of the failure messages.
     pub language: Language,
     pub seed: u64,
-    /// The tests to run, as indexes into [`PROGRESS_MAX`].
+    /// The tests to run, as indexes into the lab's list of tests, [`ALL`].
     pub tests: Vec<usize>,
     pub program: String,
 }
 
-/// A worker's message to the page. The numbers are indexes into [`PROGRESS_MAX`].
+/// A worker's message to the page. The numbers are indexes into the lab's list of tests, [`ALL`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TestProgress {
     Begun(usize),
@@ -50,7 +50,7 @@ pub struct TestFailure {
     pub wrong: Option<String>,
     /// The line at which the program failed.
     pub line: Option<u32>,
-    /// The time and the input at which the program stopped.
+    /// The virtual time, formatted in seconds, and the input line at which the program stopped.
     pub given: Option<(String, String)>,
     /// The program's output for that input, if the output is invalid.
     pub answer: Option<String>,
@@ -86,7 +86,8 @@ impl TestRun {
         Some(TestRun { busy: workers.len(), _workers: workers })
     }
 
-    /// Counts the workers that are done. Returns whether the tests continue after this message.
+    /// Counts the workers that are done. Returns `false` once all are done, or if `progress` aborts the
+    /// tests.
     pub fn continues(&mut self, progress: &TestProgress) -> bool {
         match progress {
             TestProgress::Begun(_) | TestProgress::Passed(_) | TestProgress::Failed(..) => true,
@@ -115,7 +116,8 @@ impl fmt::Display for TestJob {
 }
 
 impl TestJob {
-    /// Parses a job from the format that [`Display`](fmt::Display) writes.
+    /// Parses a job from the format that [`Display`](fmt::Display) writes: a line `LANGUAGE SEED TESTS` with
+    /// comma-separated test indexes, then the program.
     pub fn parse(text: &str) -> Option<TestJob> {
         let (head, program) = text.split_once('\n')?;
         let [language, seed, tests] = head.split(' ').collect::<Vec<_>>().try_into().ok()?;

@@ -4,7 +4,7 @@ use super::results::Results;
 use super::testing::{TestJob, TestProgress, TestRun};
 use super::{Props, editor};
 use crate::page::browser;
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::message::Msg;
 use crate::page::message::imports::ImportMsg;
 use crate::page::widgets::buttons::close_button;
@@ -15,7 +15,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, NodeRef, TargetCast as _, html};
 
-/// The storage key of the program.
+/// The preference key under which the student's program is stored.
 const STORAGE_KEY: &str = "my-raft";
 const FILE_NAME: &str = "my_raft.js";
 
@@ -24,19 +24,19 @@ pub enum WriteMsg {
     Typed(String),
     /// Replaces the program, with a file's text or the template.
     Replace(String),
-    /// Fetches the template, to replace the program with it.
+    /// Fetches the starter program, to replace the student's program with it.
     StartOver,
-    /// The template has arrived; `before` is the program at the time of the request.
+    /// The starter program has arrived; `before` is the student's program at the time of the request.
     Template {
         before: String,
         program: String,
     },
     Save,
-    /// Runs all tests, or one.
+    /// Runs the test with this index, or all tests for `None`.
     Run(Option<usize>),
     Stop,
     Progress(TestProgress),
-    /// Opens the trace of a failed test.
+    /// Opens the trace of the failed test with this index.
     ShowTrace(usize),
 }
 

@@ -1,8 +1,8 @@
 //! Adapter for raft-io 1.0, in which each step writes and syncs before it returns the messages to send.
 
 use super::{Host, MAX_ENTRIES, Member};
+use crate::checking_state_machine::Commands;
 use crate::disk::Disk;
-use crate::service::Commands;
 use raft_io::{
     Action, Event, HardState, Index, LogEntry, MemoryLog, Message, RaftConfig, RaftLog, RaftNode, Result,
     Term,

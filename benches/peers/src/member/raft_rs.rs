@@ -1,8 +1,8 @@
 //! Adapter for raft 0.7 (TiKV's raft-rs), which handles one `Ready` per turn in the documented order.
 
 use super::{Host, MAX_BYTES, Member};
+use crate::checking_state_machine::Commands;
 use crate::disk::Disk;
-use crate::service::Commands;
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

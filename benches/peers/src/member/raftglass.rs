@@ -1,8 +1,8 @@
 //! Adapter for Raftglass, which syncs all writes of a turn at once and then releases the gated messages.
 
 use super::{Host, MAX_BYTES, MAX_ENTRIES, Member};
+use crate::checking_state_machine::Commands;
 use crate::disk::Disk;
-use crate::service::Commands;
 use raftglass::raft::{
     Command, Durable, Message, Options, Output, Payload, Raft, Role, Rules, ServerId, ServerSet, Timer,
 };

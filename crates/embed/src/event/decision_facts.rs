@@ -50,7 +50,8 @@ impl From<Option<Term>> for Fact {
     }
 }
 
-/// Returns the facts of a decision that has no dedicated event kind.
+/// Returns the inputs and results of a server's decision, keyed by name. The map is empty for decisions that
+/// have a dedicated event kind.
 pub(super) fn facts(decision: &Decision) -> Facts {
     match *decision {
         Decision::AskBeforeCampaign { term, majority } => {
@@ -90,7 +91,8 @@ pub(super) fn facts(decision: &Decision) -> Facts {
     }
 }
 
-/// Returns the facts of a log replication decision, or an empty map for any other decision.
+/// Returns the inputs and results of a log replication decision, keyed by name, or an empty map for any other
+/// decision.
 fn replication_facts(decision: &Decision) -> Facts {
     match *decision {
         Decision::AcceptEntries { leader, prev_log, matched, new_entries } => [
@@ -126,7 +128,8 @@ fn replication_facts(decision: &Decision) -> Facts {
     }
 }
 
-/// Returns the facts of the up-to-date check (§5.4.1): the last entries of the voter and of the candidate.
+/// Returns the inputs of the up-to-date check (§5.4.1), keyed by name: the last entries of the voter (`mine`)
+/// and of the candidate (`theirs`).
 fn log_comparison_facts(candidate: ServerId, mine: EntryId, theirs: EntryId) -> Facts {
     [
         ("candidate", candidate.into()),

@@ -17,20 +17,23 @@ pub enum EventKind {
     Election { server: String, term: u64, majority: usize },
     /// A candidate wins a majority of the votes and becomes the leader (§5.2).
     Leader { server: String, term: u64, votes: Vec<String> },
-    /// A server adopts a higher term from a message of `shown_by` (§5.1).
+    /// A server raises its currentTerm from `from` to `to`, after a message from the server `shown_by`
+    /// (§5.1).
     Term { server: String, from: u64, to: u64, shown_by: String },
     /// A server grants its vote (§5.2, §5.4.1).
     Vote { server: String, candidate: String, term: u64 },
     /// A server's commitIndex advances (§5.3). `counted` is `true` if a leader counted replicas, and `false`
     /// if a follower adopted leaderCommit.
     Commit { server: String, from: u64, to: u64, counted: bool },
-    /// A server makes a decision that has no dedicated event kind.
+    /// A server makes a decision that has no dedicated event kind. `decision` is its name, such as
+    /// `refuseVote`, and `facts` are the values that it is based on.
     Decision { server: String, decision: &'static str, facts: Facts },
     /// A message is sent.
     Sent { message: EventMessage },
     /// A message is received.
     Delivered { message: EventMessage },
-    /// A message is lost, for the reason `why`.
+    /// A message is lost. `why` is `chance` (random loss), `disconnected`, `cut`, `receiverStopped`,
+    /// `dropped` or `reloaded`.
     Lost { message: EventMessage, why: &'static str },
     /// An outgoing message is discarded, because the state that it depends on can no longer become durable.
     Withheld { message_kind: &'static str, from: String, to: String },
@@ -38,11 +41,13 @@ pub enum EventKind {
     Timeout { server: String, timer: &'static str },
     /// A write becomes durable. The fields are the resulting state on the disk.
     Durable { server: String, current_term: u64, voted_for: Option<String>, last_index: u64, last_term: u64 },
-    /// A committed entry is applied to the state machine. `command` and `answer` are `None` for a no-op.
+    /// A committed entry is applied to the state machine, which returns `answer`. `command` and `answer` are
+    /// `None` for a no-op.
     Applied { server: String, index: u64, term: u64, command: Option<String>, answer: Option<String> },
     /// A leader appends a client's command to its log at this index.
     Proposed { server: String, index: u64, term: u64 },
-    /// A retrying client's command makes progress: it is started, sent, accepted, answered or abandoned (§8).
+    /// A retrying client's command with serial number `serial` makes progress: it is started, sent, accepted,
+    /// answered or abandoned (§8).
     Client { client: String, serial: u64 },
     /// A server stops because of a crash or a disk error.
     Crash { server: String, why: WhyStopped },
@@ -50,9 +55,9 @@ pub enum EventKind {
     Torn { server: String },
     /// A server refuses to start, because its disk is corrupt.
     Refused { server: String },
-    /// A server starts for the first time.
+    /// A server starts for the first time. `incarnation` counts its starts, so it is 1.
     Start { server: String, incarnation: u32 },
-    /// A server restarts from its disk.
+    /// A server restarts from its disk. `incarnation` counts its starts, including this one.
     Restart { server: String, incarnation: u32 },
     /// A server is disconnected from the network.
     Disconnect { server: String },
@@ -86,12 +91,13 @@ pub struct EventMessage {
     pub to: String,
     /// The sender's currentTerm.
     pub term: u64,
-    /// One-word summary of the contents: `asks`, `heartbeat`, `agrees` or `refuses`.
+    /// One-word summary of the contents: `asks` (a request), `heartbeat`, `agrees` (a positive reply) or
+    /// `refuses` (a negative reply).
     pub says: &'static str,
 }
 
 impl EventKind {
-    /// Converts a simulator event.
+    /// Converts a simulator event to the form that is reported to host pages.
     #[must_use]
     pub fn of(kind: &HappeningKind) -> EventKind {
         match kind {
@@ -146,7 +152,7 @@ impl EventKind {
         }
     }
 
-    /// Converts a server's decision.
+    /// Converts a server's decision to its dedicated event kind, or else to a generic `Decision` event.
     fn from_decision(server: String, decision: &Decision) -> EventKind {
         match *decision {
             Decision::Campaign { term, majority, .. } => {
@@ -225,14 +231,14 @@ impl EventKind {
 }
 
 impl From<&MessageSummary> for EventMessage {
-    fn from(trip: &MessageSummary) -> EventMessage {
+    fn from(summary: &MessageSummary) -> EventMessage {
         EventMessage {
-            id: trip.id.to_string(),
-            kind: trip.kind.name(),
-            from: trip.from.to_string(),
-            to: trip.to.to_string(),
-            term: number(trip.term.0),
-            says: match trip.gist {
+            id: summary.id.to_string(),
+            kind: summary.kind.name(),
+            from: summary.from.to_string(),
+            to: summary.to.to_string(),
+            term: number(summary.term.0),
+            says: match summary.gist {
                 Gist::Asks => "asks",
                 Gist::Heartbeat => "heartbeat",
                 Gist::Agrees => "agrees",
@@ -249,8 +255,8 @@ fn timer_name(timer: Timer) -> &'static str {
     }
 }
 
-/// Formats an action for the API. For compatibility, `fake-fsync` and `real-fsync` keep their original names,
-/// which scripts also accept.
+/// Formats an action as a script line. For compatibility, `fake-fsync` and `real-fsync` keep their original
+/// names `lie` and `sync`, which scripts also accept.
 fn api_action_line(action: &Action) -> String {
     match action {
         Action::Lie { server } => format!("disk {server} lie"),

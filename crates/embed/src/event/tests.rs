@@ -11,14 +11,14 @@ fn collect_events(text: &str) -> Vec<Event> {
     let mut world = script.world().expect("a world");
     let (mut runner, mut watch) = (Runner::new(&script), Watch::new());
     let mut events = watch.take(&world);
-    while runner.advance(&mut world).expect("it runs") {
+    while runner.advance(&mut world).expect("the script runs") {
         events.extend(watch.take(&world));
     }
     events
 }
 
 fn to_json(events: &[Event]) -> Vec<Value> {
-    events.iter().map(|event| serde_json::to_value(event).expect("plain data")).collect()
+    events.iter().map(|event| serde_json::to_value(event).expect("events are serializable")).collect()
 }
 
 #[test]
@@ -79,6 +79,6 @@ fn from_now_skips_earlier_events() {
     let mut watch = Watch::from_now(&world);
     assert!(watch.take(&world).is_empty());
     let server = raftglass_raft::ServerId::new(1).expect("S1");
-    world.act(Action::Crash { server }).expect("it runs");
+    world.act(Action::Crash { server }).expect("the action is valid");
     assert_eq!(to_json(&watch.take(&world))[0]["kind"], "crash");
 }

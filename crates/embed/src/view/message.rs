@@ -17,13 +17,14 @@ pub struct MessageView {
     pub to: String,
     /// The sender's currentTerm.
     pub term: u64,
-    /// Virtual time of sending in milliseconds, shifted by any time for which the message was held.
+    /// Virtual time of sending in milliseconds, shifted by any time for which the message was held (paused in
+    /// flight).
     pub sent: f64,
     /// Scheduled arrival time in virtual milliseconds, even if the message will be lost.
     pub arrives: f64,
     /// The scheduled loss of the message, which is decided when it is sent, or `None` if it will arrive.
     pub lost: Option<MessageLoss>,
-    /// Whether the message is held in the network.
+    /// Whether the message is paused in flight until it is released.
     pub held: bool,
     /// Whether the message is a duplicate created by the network.
     pub copy: bool,
@@ -38,7 +39,7 @@ pub struct MessageView {
 pub struct MessageLoss {
     /// Virtual time of the loss, in milliseconds.
     pub at: f64,
-    /// The reason: `chance`, `disconnected` or `cut`.
+    /// The reason: `chance` (random loss), `disconnected` (sender or receiver) or `cut` (the link).
     pub why: &'static str,
 }
 
@@ -95,7 +96,8 @@ pub struct AppendReplyView {
     pub prev_log_index: Option<u64>,
     /// On a mismatch, the term of the follower's entry at prevLogIndex, or `None` if its log is shorter.
     pub conflict_term: Option<u64>,
-    /// On a mismatch, the first index of `conflict_term`, or the index after the follower's last entry.
+    /// On a log mismatch, the follower's hint for nextIndex: the first index of `conflict_term` in its log,
+    /// or the index after its last entry if its log is too short. Otherwise `None`.
     pub first_index: Option<u64>,
 }
 

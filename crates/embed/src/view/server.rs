@@ -43,7 +43,7 @@ pub struct ServerView {
     pub election_timer: Option<TimerView>,
     /// The heartbeat timer, if it is running.
     pub heartbeat_timer: Option<TimerView>,
-    /// Whether the server's timers are frozen.
+    /// Whether the server's timers are frozen, so that they do not fire.
     pub frozen: bool,
     /// Whether the server is connected to the network. Individual links may still be cut.
     pub connected: bool,
@@ -115,9 +115,9 @@ pub struct ProgressView {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct DurableView {
-    /// currentTerm.
+    /// The currentTerm stored on the disk.
     pub current_term: u64,
-    /// votedFor.
+    /// The votedFor stored on the disk, or `None` if the server has not voted in that term.
     pub voted_for: Option<String>,
     /// The index of the last entry; 0 for an empty log.
     pub last_index: u64,

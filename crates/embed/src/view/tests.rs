@@ -6,11 +6,11 @@ use raftglass_sim::{Action, Setup};
 use serde_json::{Value, json};
 
 fn world(text: &str) -> World {
-    script::run(&Script::parse(text).expect("a script")).expect("it runs")
+    script::run(&Script::parse(text).expect("a script")).expect("the script runs")
 }
 
 fn view_json(world: &World, window: Window) -> Value {
-    serde_json::to_value(View::of(world, window)).expect("plain data")
+    serde_json::to_value(View::of(world, window)).expect("the view is serializable")
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn view_reports_violations() {
     let text = include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft");
     let view = view_json(&world(text), Window::DEFAULT);
     let violations = view["violations"].as_array().expect("a list");
-    let first = violations.first().expect("Figure 8 breaks something");
+    let first = violations.first().expect("the run violates an invariant");
     assert_eq!((&first["invariant"], &first["server"]), (&json!("CommitOwnTerm"), &json!("S1")));
     assert!(violations.iter().any(|violation| violation["invariant"] == "LeaderCompleteness"));
 }

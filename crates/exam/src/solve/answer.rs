@@ -10,7 +10,7 @@ use raftglass_practice::{
 };
 use raftglass_raft::{EntryId, Index, Message, ServerId, ServerSet, Term};
 use raftglass_text::practice::{self as practice_text, sentences, terms};
-use raftglass_text::{Sentence, solving as messages};
+use raftglass_text::{Sentence, exam_solver as messages};
 use raftglass_trace::Json;
 
 /// The computed answer, before it is compared with the options.
@@ -32,7 +32,8 @@ pub(super) struct Answer {
 }
 
 impl Answer {
-    /// Creates an answer whose explanation is derived from `prompt`, and mentions any assumed commitIndex.
+    /// Creates an answer whose explanation is derived from `prompt`. The explanation also states the leader's
+    /// earlier commitIndex, if it had to be assumed.
     fn new(right: RightAnswer, prompt: &Prompt, scene: &Scene) -> Answer {
         let mut explanation = practice_text::why(prompt, scene, &[]);
         let leader = match prompt {
@@ -202,7 +203,8 @@ fn committable(scene: &Scene, entry: EntryId) -> EvaluatedStatement {
     EvaluatedStatement { statement: Statement::Committed(entry), holds: winner.is_some(), because }
 }
 
-/// Evaluates `query` for each entry of the leader's log or, if there is no leader, of all logs.
+/// Answers which entries are committed, can still be committed, or can be lost, as `query` selects. Considers
+/// the leader's log or, if there is no leader, all logs.
 fn answer_entries(parsed: &ParsedQuestion<'_>, query: &Query) -> Result<Answer, String> {
     let scene = &parsed.scene;
     let leader = scene.servers.iter().find(|server| server.leads);
@@ -351,7 +353,7 @@ fn answer_followers(parsed: &ParsedQuestion<'_>, leader: ServerId) -> Result<Ans
     Ok(Answer::new(RightAnswer::Servers(right), &prompt, &context))
 }
 
-/// Answers whether the scene's logs can be those of a whole cluster.
+/// Answers whether the logs in `scene` can be those of a whole cluster. Fails if the search is inconclusive.
 fn answer_whole_cluster(scene: &Scene) -> Result<Answer, String> {
     let before = |position: usize| Scene { servers: scene.servers.iter().take(position).cloned().collect() };
     let flaw = scene.servers.iter().enumerate().find_map(|(position, server)| {

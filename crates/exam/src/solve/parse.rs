@@ -5,7 +5,7 @@ use super::text_parser::{self, ServerNames};
 use raftglass_input as typed;
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
-use raftglass_text::solving as messages;
+use raftglass_text::exam_solver as messages;
 use raftglass_trace::Json;
 
 /// Maximum number of servers in a question.
@@ -30,7 +30,8 @@ pub(super) struct AnswerOption {
     pub(super) right: Option<bool>,
 }
 
-/// Decodes a file to text and, if that is not valid JSON, repairs common deviations.
+/// Decodes a file to text and, if that is not valid JSON, repairs comments, trailing commas and typographic
+/// quotes. Fails if the file is not text.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = typed::decode(bytes).map_err(|_| messages::NOT_TEXT.to_string())?;
     Ok(if parse_objects(&text).is_ok() { text.into_owned() } else { strict_json(&text) })
@@ -189,7 +190,8 @@ impl ParsedQuestion<'_> {
         })
     }
 
-    /// Marks the leader named by the `leader` field or by the text, as in “S2 leads term 4”.
+    /// Flags a server as the leader if the `leader` field or the question's text names it, as in “S2 leads
+    /// term 4”.
     fn mark_leader(&mut self) {
         let named = field(self.object, &["leader"]).and_then(as_text);
         let mut named = named.map(|name| self.names.find(&name)).unwrap_or_default();
@@ -222,7 +224,7 @@ impl ParsedQuestion<'_> {
         }
     }
 
-    /// Marks the servers that the text describes as down, as in “S1 has crashed”.
+    /// Flags the servers that the question's text describes as down, as in “S1 has crashed”.
     fn mark_crashed(&mut self) {
         const DOWN: [&str; 12] = [
             "crash",
@@ -287,7 +289,8 @@ impl ParsedQuestion<'_> {
         if named.len() > 1 && !is_range { named } else { ServerSet::EMPTY }
     }
 
-    /// Returns the server named by the first of the given fields that exists.
+    /// Returns the server named by the first of the JSON fields `names` that the question has, or `None` if
+    /// there is no such field or server.
     pub(super) fn server_field(&self, names: &[&str]) -> Option<ServerId> {
         let name = as_text(field(self.object, names)?)?;
         self.names.parse_set(&name)?.iter().next()
@@ -301,7 +304,7 @@ fn servers_in_delays<'a>(object: &'a Json<'a>) -> impl Iterator<Item = &'a str> 
 }
 
 /// Parses a log given as a list of terms, as text, or as a list of objects with a `term`. A missing entry
-/// becomes term 0.
+/// becomes term 0. Returns `None` for any other value.
 pub(super) fn parse_log(value: &Json<'_>) -> Option<Vec<Term>> {
     if let Json::Text(text) = value {
         return if text.trim().is_empty() { Some(Vec::new()) } else { text_parser::parse_log_text(text) };

@@ -4,7 +4,7 @@ use super::parse::{ParsedQuestion, field, parse_log};
 use super::text_parser::{self, contains_any};
 use raftglass_practice::{Kind, Statement, Timing};
 use raftglass_raft::{Backtracking, Body, Entry, EntryId, Index, Message, ServerId, Term};
-use raftglass_text::solving as messages;
+use raftglass_text::exam_solver as messages;
 use raftglass_trace::Json;
 
 /// The computation that a question asks for.
@@ -34,7 +34,8 @@ pub(super) enum Query {
     Statements,
 }
 
-/// Determines a question's kind from its `kind` field, or else from keywords in its text.
+/// Determines a question's kind from its JSON field `kind`, or else from keywords in its text. The error
+/// explains why the kind is unknown or the question cannot be solved.
 pub(super) fn detect_kind(parsed: &ParsedQuestion<'_>) -> Result<Kind, String> {
     if let Some(name) = field(parsed.object, &["kind"]).and_then(Json::as_str) {
         return Kind::named(&name.trim().to_ascii_lowercase())
@@ -105,8 +106,8 @@ pub(super) fn detect_kind(parsed: &ParsedQuestion<'_>) -> Result<Kind, String> {
         .ok_or_else(|| messages::no_kind_told(Kind::ALL.iter().map(|kind| kind.name())))
 }
 
-/// Determines the query for a question of the given kind. The error names the information that the question
-/// lacks.
+/// Determines what to compute for a question of the given kind. The error names the information that the
+/// question lacks.
 pub(super) fn parse_query(parsed: &ParsedQuestion<'_>, kind: Kind) -> Result<Query, String> {
     let text = &parsed.question;
     let asks = field(parsed.object, &["asks"]).and_then(Json::as_str).unwrap_or_default();
@@ -188,7 +189,8 @@ fn parse_refusals(parsed: &ParsedQuestion<'_>) -> Result<Query, String> {
     Ok(Query::Refusals { leader, follower, backtracking, next_index: !counts })
 }
 
-/// Parses the timers and message delays. The `delay` field is the default for pairs that `delays` omits.
+/// Parses the election timers and message delays of a timing question, in milliseconds. The JSON field
+/// `delay` is the default for pairs of servers that `delays` omits. The error names a missing field.
 fn parse_timing(parsed: &ParsedQuestion<'_>) -> Result<Timing, String> {
     let server = |name: &str| parsed.names.parse_set(name).and_then(|servers| servers.iter().next());
     let timers = field(parsed.object, &["timers"]).map(Json::fields).unwrap_or_default();
@@ -226,7 +228,8 @@ fn parse_timing(parsed: &ParsedQuestion<'_>) -> Result<Timing, String> {
     Ok(Timing { crashed, term: Term(0), timers, delays, votes: Vec::new(), won: None, asks_when })
 }
 
-/// Parses the message from the `message` field, or from the arguments in the question's text.
+/// Parses the RequestVote or AppendEntries that a question is about, from its JSON field `message` or from
+/// the arguments in its text. The error names a missing argument.
 fn parse_message(parsed: &ParsedQuestion<'_>) -> Result<Message, String> {
     let object = parsed.object.get("message");
     let text = match object {
@@ -279,7 +282,8 @@ fn parse_message(parsed: &ParsedQuestion<'_>) -> Result<Message, String> {
     Ok(Message { from: from.ok_or_else(|| messages::no_argument("from"))?, to, term, body })
 }
 
-/// Parses a statement from free text, and returns it with whether it is negated.
+/// Parses a statement about a vote, an entry or an election from free text, and returns it with whether it is
+/// negated. Returns `None` if the text is not recognized.
 pub(super) fn parse_statement(text: &str, parsed: &ParsedQuestion<'_>) -> Option<(Statement, bool)> {
     const NEGATIONS: [&str; 9] =
         ["not ", "cannot", "can't", "no longer", "never", "n't ", "不会", "不能", "不可能"];

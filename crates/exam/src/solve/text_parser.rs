@@ -3,7 +3,7 @@
 
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
-use raftglass_text::solving as messages;
+use raftglass_text::exam_solver as messages;
 
 /// Mapping between server IDs and the names that the question's author uses.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -48,7 +48,8 @@ pub(super) fn contains_any(text: &str, words: &[&str]) -> bool {
     words.iter().any(|word| text.contains(word))
 }
 
-/// Interprets the first word of `text` as yes or no.
+/// Interprets the first word of `text` as yes (`true`) or no (`false`), in English or Chinese. Returns `None`
+/// for any other word.
 pub(super) fn yes_or_no(text: &str) -> Option<bool> {
     const YES: [&str; 8] = ["yes", "true", "possible", "correct", "是", "能", "可能", "正确"];
     const NO: [&str; 9] = ["no", "false", "impossible", "wrong", "incorrect", "否", "不能", "不可能", "错误"];
@@ -125,7 +126,8 @@ pub(super) fn number_after(text: &str, words: &[&str]) -> Option<u64> {
     numbers_after(text, words)?.first().copied()
 }
 
-/// Returns the numbers between one of `words` and the next word.
+/// Returns the numbers between one of the keywords `words` and the next word, as in `entries [3, 3]`, or
+/// `None` if no keyword is followed by a number.
 pub(super) fn numbers_after(text: &str, words: &[&str]) -> Option<Vec<u64>> {
     let tokens = tokenize(text);
     // Chinese has no spaces between words, so match by suffix.
@@ -142,7 +144,8 @@ pub(super) fn numbers_after(text: &str, words: &[&str]) -> Option<Vec<u64>> {
         .find_map(numbers_following)
 }
 
-/// Parses a text that consists only of a log, such as `1 1 2` or `[1, 1, 2]`. A missing entry becomes term 0.
+/// Parses a text that consists only of a log's terms, such as `1 1 2` or `[1, 1, 2]`, or returns `None`. A
+/// missing entry, written as a dash, becomes term 0.
 pub(super) fn parse_log_text(text: &str) -> Option<Vec<Term>> {
     let mut log = Vec::new();
     for token in tokenize(text) {
@@ -161,7 +164,8 @@ pub(super) fn parse_log_text(text: &str) -> Option<Vec<Term>> {
 }
 
 impl ServerNames {
-    /// Adds a server whose state is given. Returns `false` if the name is already in use.
+    /// Adds the name of a server whose state the question gives. Returns `false` if the name is already in
+    /// use.
     pub(super) fn add(&mut self, name: &str) -> bool {
         let is_new = self.all.iter().all(|known| normalize_name(known) != normalize_name(name));
         self.all.push(name.to_owned());
@@ -180,7 +184,8 @@ impl ServerNames {
         }
     }
 
-    /// Adds a server without state under any name, unless the name is blank or already known.
+    /// Adds the name of a server whose state the question does not give, unless the name is blank or already
+    /// known.
     pub(super) fn add_if_unknown(&mut self, name: &str) {
         if !name.trim().is_empty() && self.lookup(name).is_none() {
             self.all.push(name.trim().to_owned());
@@ -249,7 +254,8 @@ impl ServerNames {
         ServerId::new(u8::try_from(position + 1).ok()?)
     }
 
-    /// Parses a text that consists only of a set of servers, such as `S1 and S3`, `none` or `all`.
+    /// Parses a text that consists only of a set of servers, such as `S1 and S3`, `none` or `all`. Returns
+    /// `None` for any other text.
     pub(super) fn parse_set(&self, text: &str) -> Option<ServerSet> {
         const FILLER_WORDS: [&str; 14] = [
             "and", "or", "only", "just", "both", "either", "server", "servers", "node", "nodes", "the", "和",
@@ -298,7 +304,8 @@ fn normalize_name(name: &str) -> String {
     if !number.is_empty() && PREFIXES.contains(&word) { number.to_owned() } else { name }
 }
 
-/// Returns the entry that `text` names by index and term, or by index alone if that is unambiguous.
+/// Returns the log entry that `text` names by index and term, or by index alone. Returns `None` if no server
+/// has it or the reference is ambiguous.
 pub(super) fn parse_entry(text: &str, scene: &Scene) -> Option<EntryId> {
     const INDEX: [&str; 6] = ["entry", "entries", "index", "条目", "索引", "日志"];
     // Use only the sentence with the index, because another may mention the leader's term.
@@ -323,6 +330,7 @@ pub(super) fn parse_entry(text: &str, scene: &Scene) -> Option<EntryId> {
 }
 
 /// Returns the leader's entry at `index`, or else the entry on which all logs that reach `index` agree.
+/// Returns `None` if they differ or none is that long.
 fn entry_at(index: u64, scene: &Scene) -> Option<EntryId> {
     let in_log = |server: &ServerInScene| server.entries().find(|entry| entry.index == Index(index));
     let leader = scene.servers.iter().filter(|server| server.leads).max_by_key(|server| server.term);

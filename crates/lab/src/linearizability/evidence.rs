@@ -6,12 +6,14 @@ use std::fmt;
 /// A counterexample to linearizability: one key's history up to the first response that no ordering explains.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Evidence {
-    /// The operations on the key invoked up to `moment`, in invocation order. Responses after `moment` are
-    /// removed.
+    /// The operations on the key that were invoked up to the first unexplained response, in invocation order.
+    /// Later responses are removed.
     pub operations: Vec<Operation>,
-    /// Time of the first response that no ordering explains.
+    /// Time of the first response that no ordering of the operations explains, in the history's own time
+    /// unit.
     pub moment: u64,
-    /// Whether the search hit its state limit, so that the history may still be linearizable.
+    /// Whether the linearizability search gave up at its limit on visited states, so that the history may
+    /// still be linearizable.
     pub undecided: bool,
 }
 

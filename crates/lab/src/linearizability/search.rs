@@ -5,18 +5,19 @@ use super::register::{Value, apply, changed_nothing};
 use raftglass_node::kv::{Answer, Command};
 use std::collections::BTreeMap;
 
-/// The result of the search.
+/// The result of the search for a linearization of one key's history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// An ordering explains all responses.
+    /// Some sequential order of the operations explains all responses.
     Linearizable,
-    /// No ordering explains all responses.
+    /// No sequential order of the operations explains all responses.
     NotLinearizable,
-    /// No linearization was found within `MAX_STATES` states.
+    /// The search gave up after visiting `MAX_STATES` states, without finding a linearization.
     Undecided,
 }
 
-/// Maximum number of states to visit.
+/// Maximum number of partial linearizations that the linearizability search visits before it gives up as
+/// undecided.
 const MAX_STATES: usize = 100_000;
 
 /// Searches for a linearization of one key's operations, which must be sorted by invocation time.
@@ -32,8 +33,8 @@ struct Search<'a> {
     answered: Vec<(&'a Operation, &'a (u64, Answer))>,
     /// Operations without a response. Each may or may not have taken effect.
     pending: Vec<&'a Operation>,
-    /// The visited states. Maps the linearized answered operations and the resulting value to the sets of
-    /// pending operations that were used to get there.
+    /// Memo of the visited search states. Maps the set of answered operations that are linearized, and the
+    /// key's resulting value, to the sets of unanswered operations that were used to get there.
     seen: BTreeMap<(LinearizedSet, Value), Vec<Vec<usize>>>,
     visited: usize,
 }
@@ -46,13 +47,14 @@ struct LinearizedSet {
     later: Vec<usize>,
 }
 
-/// A partial linearization.
+/// A state of the linearizability search: the operations ordered so far, and the key's resulting value.
 #[derive(Clone)]
 struct State {
     linearized: LinearizedSet,
     linearized_pending: Vec<usize>,
     value: Value,
-    /// Whether the last linearized operation is a pending one, so that no client has observed its value yet.
+    /// Whether the last linearized operation is one without a response, so that no client has observed its
+    /// value yet.
     unobserved: bool,
 }
 
@@ -76,8 +78,8 @@ impl Search<'_> {
         Verdict::NotLinearizable
     }
 
-    /// Marks a state as visited. Returns `false` if an equal state was already reached with a subset of its
-    /// pending operations.
+    /// Marks a search state as visited. Returns `false` if it can be pruned, because an equal state was
+    /// already reached with a subset of its unanswered operations.
     fn visit(&mut self, state: &State) -> bool {
         let seen = self.seen.entry((state.linearized.clone(), state.value.clone())).or_default();
         let dominates =
@@ -89,8 +91,9 @@ impl Search<'_> {
         true
     }
 
-    /// Returns the successor states, the most promising last. Servers usually execute operations in
-    /// invocation order; if that does not explain the next response, a pending operation may have come first.
+    /// Returns the search states reached by linearizing one more operation, the most promising last. Servers
+    /// usually execute operations in invocation order; if that does not explain the next response, an
+    /// unanswered operation may have come first.
     fn successors(&self, state: &State) -> Vec<State> {
         let (candidates, until) = self.candidates(&state.linearized);
         let explains_first = |value: &Value| {
@@ -124,8 +127,8 @@ impl Search<'_> {
         next
     }
 
-    /// Returns the answered operations that may be linearized next, and the earliest response time among the
-    /// remaining ones. Candidates are those invoked no later than that time.
+    /// Returns the indexes of the answered operations that may be linearized next, and the earliest response
+    /// time among those not linearized yet. Candidates are those invoked no later than that time.
     fn candidates(&self, linearized: &LinearizedSet) -> (Vec<usize>, u64) {
         let (mut until, mut candidates) = (u64::MAX, Vec::new());
         for (number, (operation, (at, _))) in self.answered.iter().enumerate().skip(linearized.first_missing)
@@ -142,8 +145,8 @@ impl Search<'_> {
         (candidates, until)
     }
 
-    /// Returns the states reached by linearizing one more pending operation that changes the value. Of equal
-    /// commands, only the earliest is tried.
+    /// Returns the search states reached by linearizing one more unanswered operation that was invoked by the
+    /// time `until` and changes the value. Of equal commands, only the earliest is tried.
     fn pending_successors(&self, state: &State, until: u64) -> Vec<State> {
         let (mut next, mut tried) = (Vec::new(), Vec::new());
         for (number, operation) in self.pending.iter().enumerate() {

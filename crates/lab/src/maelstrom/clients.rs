@@ -38,7 +38,8 @@ struct Client {
     id: u64,
     /// Index of the operation that awaits a response.
     pending: Option<usize>,
-    /// The node that responded last. Most requests go to the same node again.
+    /// The node that responded last, or `None` after a timeout or an error such as unavailability. Most
+    /// requests go to the same node again.
     node: Option<ServerId>,
     /// Time until which the client sends no request.
     backoff_until: Micros,
@@ -58,8 +59,8 @@ impl Clients {
         }
     }
 
-    /// Lets a client send its next request, unless it is waiting or backing off. Returns the request with its
-    /// recipient, and the delay until the next call.
+    /// Lets a client send its next request, unless it is waiting or backing off. Returns the recipient and
+    /// JSON line of the request, if any, and the delay until this should be called again.
     pub(super) fn step(&mut self, client: usize, now: Micros) -> (Option<(ServerId, String)>, Micros) {
         let Some(Client { id, pending, node, backoff_until }) = self.clients.get_mut(client) else {
             return (None, REQUEST_TIMEOUT);
@@ -87,8 +88,8 @@ impl Clients {
         (node.map(|node| (node, client_message(&format!("c{id}"), node, &body))), POLL_INTERVAL)
     }
 
-    /// Draws a command for `key`, and returns it as message fields and as a `Command`. `new` is the unique
-    /// value to write.
+    /// Draws a random read, write or compare-and-set for `key`, and returns it as JSON message fields and as
+    /// a `Command`. `new` is the unique value to write.
     fn random_command(&mut self, key: u64, new: u64, force_read: bool) -> (String, Command) {
         let (name, value) = (key.to_string(), new.to_string());
         match if force_read { 0 } else { self.rng.below(4) } {
@@ -105,8 +106,8 @@ impl Clients {
         }
     }
 
-    /// Returns the value of a key that was last read or written, so that a compare-and-set is likely to
-    /// succeed.
+    /// Returns the value of a key that was last read or written, or `"0"` if there is none, so that a
+    /// compare-and-set is likely to succeed.
     fn last_seen(&self, key: &str) -> String {
         let seen = self.operations.iter().rev().filter(|operation| operation.command.key() == key).find_map(
             |operation| match (&operation.command, operation.answered.as_ref()?) {
@@ -120,7 +121,8 @@ impl Clients {
         seen.unwrap_or_else(|| "0".to_owned())
     }
 
-    /// Handles a response to a client. Returns the operation's invocation time if it was a successful write.
+    /// Handles a response from `node` to the client `name`, such as `c3`. Returns the operation's invocation
+    /// time if it was a successful write.
     ///
     /// Some programs omit `in_reply_to`. That is unambiguous, because each client ID has at most one
     /// outstanding request.
@@ -170,7 +172,7 @@ impl Clients {
         written
     }
 
-    /// Returns the history of operations, without the discarded ones.
+    /// Returns the history of client operations, without the failed ones that had no effect.
     pub(super) fn history(&self) -> Vec<Operation> {
         let kept = self.operations.iter().enumerate().filter(|(index, _)| !self.discarded.contains(index));
         kept.map(|(_, operation)| operation.clone()).collect()

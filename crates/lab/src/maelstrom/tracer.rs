@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, VecDeque};
 /// Start time of a trace, in microseconds since the Unix epoch. With epoch times, the trace reader need not
 /// guess the unit.
 const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
-/// Suffixes of message types that identify a reply without `in_reply_to`.
+/// Suffixes of Maelstrom message types that identify a message as a reply when it has no `in_reply_to` field.
 const REPLY_SUFFIXES: [&str; 6] = ["_ok", "_res", "_resp", "_reply", "_response", "_result"];
 
 /// Types of client messages that nodes forward. These are not Raft RPCs.
@@ -32,7 +32,7 @@ struct Call {
     from: ServerId,
     to: ServerId,
     name: String,
-    /// The request's `msg_id`, if any.
+    /// The request's Maelstrom message ID (its `msg_id` field), if any.
     id: Option<i64>,
     args: String,
     sent_at: u64,
@@ -52,7 +52,7 @@ impl Tracer {
         tracer
     }
 
-    /// Returns a strictly increasing timestamp of at least `now`.
+    /// Returns a strictly increasing timestamp in microseconds, at least `now`.
     fn next_timestamp(&mut self, now: Micros) -> u64 {
         self.last_time = now.0.max(self.last_time + 1);
         self.last_time
@@ -62,8 +62,8 @@ impl Tracer {
         self.trace.push_str(&format!("{{\"t\":{},{fields}}}\n", TRACE_EPOCH + time));
     }
 
-    /// Records a message sent with `delay`, or lost if that is `None`. Returns the call number if it is a
-    /// request that will be delivered.
+    /// Records a message between two nodes that arrives after `delay`, or is lost if that is `None`. Returns
+    /// its sequence number, starting at 1, if it is a request that will be delivered.
     pub(super) fn on_send(
         &mut self,
         now: Micros,
@@ -103,7 +103,7 @@ impl Tracer {
         delay.map(|_| self.calls.len() as u64)
     }
 
-    /// Records the delivery of a request.
+    /// Records the delivery of the request with this sequence number.
     pub(super) fn on_deliver(&mut self, number: u64, now: Micros) {
         let time = self.next_timestamp(now);
         if let Some(call) = self.calls.get_mut(number as usize - 1) {
@@ -114,8 +114,9 @@ impl Tracer {
         }
     }
 
-    /// Removes the unanswered request that a message replies to, and returns its index. Matches by `msg_id`,
-    /// or else takes the earliest delivered request of the corresponding type.
+    /// Removes the unanswered request that a message of type `kind` replies to, and returns its index, or
+    /// `None` if there is none. Matches by the message ID `id` if given, or else takes the earliest delivered
+    /// request of the corresponding type.
     fn take_request(&mut self, from: ServerId, to: ServerId, kind: &str, id: Option<i64>) -> Option<usize> {
         let base = REPLY_SUFFIXES.iter().find_map(|end| kind.strip_suffix(end));
         // `append_reply` answers `append_entries`.

@@ -1,9 +1,9 @@
 //! Tests that the harness behaves like MIT's: it counts the same RPCs, drops the same replies, and fails a
 //! faulty server.
 
+use super::node_options::{Disk, Options};
 use super::node_servers::NodeServers;
 use super::seeds::{find_test, run, run_with};
-use super::setup::{Disk, Options};
 use raftglass_lab::{ALL, Lab, Setup, Verdict};
 use raftglass_raft::{self as raft, ServerId, Term};
 use raftglass_sim::{Micros, Span};
@@ -50,10 +50,11 @@ fn leads_after_the_vote(cut: bool) -> Verdict<bool> {
             task_lab.sleep(1).await?;
         }
         let in_term_1 = |server: &ServerId| task_lab.term(*server) == Term(1);
-        let candidate = task_lab.servers().into_iter().find(in_term_1).expect("one has begun an election");
+        let candidate =
+            task_lab.servers().into_iter().find(in_term_1).expect("a server has started an election");
         task_lab.sleep(7).await?;
         let voter = task_lab.after(candidate, 1);
-        assert_eq!(task_lab.term(voter), Term(1), "the request has come through");
+        assert_eq!(task_lab.term(voter), Term(1), "the vote request was delivered");
         if cut {
             task_lab.disconnect(voter);
         }

@@ -8,11 +8,11 @@ use raftglass_sim::{ClientStep, HappeningKind, World};
 /// The operations of all clients, both those that retry and those that propose once.
 #[derive(Default)]
 pub struct History {
-    /// Operations in invocation order. Times are event numbers.
+    /// Operations in invocation order. Times are the sequence numbers of happenings.
     pub operations: Vec<Operation>,
     /// Unanswered requests, each with the index of its operation.
     pending: Vec<(PendingKey, usize)>,
-    last_event: u64,
+    last_happening: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,11 +22,11 @@ enum PendingKey {
 }
 
 impl History {
-    /// Processes the events since the last call. Must be called after each event and action.
+    /// Processes the happenings since the last call. Must be called after each event and action.
     pub fn watch(&mut self, world: &World) {
-        for event in world.since(self.last_event) {
-            self.last_event = event.number;
-            match &event.what {
+        for happening in world.since(self.last_happening) {
+            self.last_happening = happening.number;
+            match &happening.what {
                 HappeningKind::Client { tag, step } => self.step(*tag, step),
                 HappeningKind::Proposed { request, server, entry } => {
                     let newest = world.requests().iter().rfind(|kept| kept.id == *request).unwrap();
@@ -52,14 +52,14 @@ impl History {
     fn begin(&mut self, key: PendingKey, client: u64, command: &str) {
         let command: Command = command.parse().expect("clients send valid commands");
         self.pending.push((key, self.operations.len()));
-        self.operations.push(Operation { client, command, invoked: self.last_event, answered: None });
+        self.operations.push(Operation { client, command, invoked: self.last_happening, answered: None });
     }
 
     /// Records a response. Only the first counts, because a restarted server applies its log again.
     fn end(&mut self, key: PendingKey, answer: &Answer) {
         if let Some(index) = self.pending.iter().position(|(other, _)| *other == key) {
             let (_, number) = self.pending.swap_remove(index);
-            self.operations[number].answered = Some((self.last_event, answer.clone()));
+            self.operations[number].answered = Some((self.last_happening, answer.clone()));
         }
     }
 }

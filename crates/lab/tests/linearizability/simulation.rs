@@ -56,7 +56,7 @@ fn has_duplicates(world: &World) -> bool {
 #[test]
 fn not_linearizable_without_the_duplicate_table() {
     let violations = find_violations(Rules::default(), false);
-    assert!(violations.len() >= 5, "only {} of 40 runs count twice", violations.len());
+    assert!(violations.len() >= 5, "only {} of 40 runs execute a command twice", violations.len());
 }
 
 /// If servers break one of Raft's rules, acknowledged writes are lost.
@@ -66,7 +66,11 @@ fn not_linearizable_without_a_rule_of_the_paper() {
     let no_prev_log_check = Rules { check_prev_log: CheckPrevLog::Never, ..Rules::default() };
     for rules in [no_up_to_date_check, no_prev_log_check] {
         let violations = find_violations(rules, true);
-        assert!(violations.len() >= 2, "only {} of 40 runs show it: {rules:?}", violations.len());
+        assert!(
+            violations.len() >= 2,
+            "only {} of 40 runs are not linearizable: {rules:?}",
+            violations.len()
+        );
     }
 }
 

@@ -44,15 +44,15 @@ pub enum Command {
 /// The kind of a [`Command`], given by its first word.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Verb {
-    /// `set KEY VALUE`
+    /// Sets the value of a key: `set KEY VALUE`.
     Set,
-    /// `get KEY`
+    /// Reads the value of a key: `get KEY`.
     Get,
-    /// `del KEY`
+    /// Deletes a key: `del KEY`.
     Del,
-    /// `incr KEY`
+    /// Adds 1 to the value of a key: `incr KEY`.
     Incr,
-    /// `cas KEY OLD NEW`
+    /// Compare-and-set: `cas KEY OLD NEW` sets the key to `NEW` if its value is `OLD`.
     Cas,
 }
 

@@ -52,8 +52,8 @@ pub fn normalize(text: &str) -> Option<String> {
     (normalized != text && is_command(&normalized)).then_some(normalized)
 }
 
-/// Splits `text` into its leading separator and the rest. A purely invisible separator between two words
-/// becomes a space.
+/// Splits `text` into its leading white space, with invisible characters removed, and the rest. A purely
+/// invisible separator between two words becomes a space.
 fn split_separator(text: &str) -> (String, &str) {
     let rest = text.trim_start_matches(is_separator);
     let space: String = text[..text.len() - rest.len()].chars().filter(|c| c.is_whitespace()).collect();

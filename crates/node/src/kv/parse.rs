@@ -18,7 +18,8 @@ pub enum ParseError {
         /// The unrecognized word.
         found: String,
     },
-    /// The first word contains `#` but is not a valid request tag.
+    /// The first word contains `#` but is not a valid request tag (client ID and serial number, such as
+    /// `c1#3`).
     Tag(BadTag),
     /// An argument is missing.
     Missing {

@@ -7,7 +7,8 @@ use crate::node::{BadTag, RequestTag};
 use std::fmt;
 use std::str::FromStr;
 
-/// A command with its request tag, `c1#3 incr x`, or without one, `incr x`.
+/// A key-value command, `incr x`, optionally prefixed with a request tag (client ID and serial number):
+/// `c1#3 incr x`.
 ///
 /// A command without a tag is executed each time it is committed. The [`Display`](fmt::Display) output parses
 /// back to the same proposal.

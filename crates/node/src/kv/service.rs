@@ -14,12 +14,12 @@ use std::fmt;
 pub struct KvStore {
     last_applied: Index,
     pairs: Pairs,
-    /// The session table, or `None` if deduplication is disabled.
+    /// Each client's latest request and its answer, or `None` if deduplication is disabled.
     sessions: Option<SessionTable<Answer>>,
 }
 
 impl Default for KvStore {
-    /// Creates an empty store with a [session table](SessionTable).
+    /// Creates an empty store that detects retried commands with a [session table](SessionTable).
     fn default() -> KvStore {
         KvStore { sessions: Some(SessionTable::default()), ..KvStore::without_sessions() }
     }
@@ -42,7 +42,8 @@ impl KvStore {
         KvStore { last_applied: Index::default(), pairs: Pairs::default(), sessions: None }
     }
 
-    /// The old name of [`without_sessions`](KvStore::without_sessions).
+    /// Creates an empty store that does not detect retried commands. The old name of
+    /// [`without_sessions`](KvStore::without_sessions).
     #[deprecated(note = "use `without_sessions`")]
     #[must_use]
     pub fn without_duplicate_table() -> KvStore {

@@ -6,10 +6,11 @@ use super::host::{Clock, Disk, Service, Transport};
 use std::mem;
 use std::time::Duration;
 
-/// Maximum number of entries applied in one turn.
+/// Maximum number of log entries applied in one iteration of the event loop.
 const MAX_APPLIES_PER_TURN: usize = 1000;
 
-/// Time budget for applying entries in one turn, well below any heartbeat interval. Checked after each entry.
+/// Time budget for applying entries in one iteration of the event loop, well below any heartbeat interval.
+/// Checked after each entry.
 const APPLY_TIME_BUDGET: Duration = Duration::from_millis(10);
 
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
@@ -17,8 +18,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.raft.last_applied() < self.raft.commit_index()
     }
 
-    /// Applies committed entries within the limits of one turn, so that a leader's heartbeats are not
-    /// delayed.
+    /// Applies committed entries to the service until a count or time limit is reached, so that a leader's
+    /// heartbeats are not delayed.
     pub(super) fn apply_more(&mut self) {
         // The budget starts now, not at the start of the turn: a slow flush would use it up.
         let deadline = self.now().saturating_add(APPLY_TIME_BUDGET);

@@ -23,7 +23,7 @@ pub enum Reply<A> {
 /// Replies to deliver, each with its client.
 pub type Replies<C, A> = Vec<(C, Reply<A>)>;
 
-/// The originator of a read that the leader confirms.
+/// The originator of a linearizable read for which the leader is confirming its leadership.
 pub(super) enum Reader<C> {
     Client(PendingClient<C>),
     /// A follower, with its own ID for the read.
@@ -48,17 +48,18 @@ pub(super) struct Clients<C, A> {
     /// Clients waiting for a log entry. Several with different terms may wait at one index: at most one gets
     /// the answer, and the others are redirected.
     proposals: BTreeMap<(Index, Term), PendingClient<C>>,
-    /// Reads that this server is confirming as the leader.
+    /// Pending linearizable reads for which this server, as the leader, is confirming its leadership with a
+    /// majority.
     reads: BTreeMap<ReadId, Reader<C>>,
     /// Reads for which this server has requested a read index from the leader.
     forwarded_reads: BTreeMap<ReadId, PendingClient<C>>,
     /// Confirmed reads that wait until the log is applied up to their read index.
     awaiting_apply: Vec<(Index, PendingClient<C>)>,
-    /// All read IDs issued since this start are greater than this one.
+    /// Random starting value of the read ID counter. All IDs issued since the server started are greater.
     first_read: ReadId,
     newest_read: ReadId,
     replies: Replies<C, A>,
-    /// Clients whose requests timed out in the current turn.
+    /// Clients whose requests timed out in the current iteration of the event loop.
     unanswered: Vec<C>,
     pub(super) timeout: Duration,
     now: Duration,
@@ -86,7 +87,8 @@ impl<C, A> Clients<C, A> {
         }
     }
 
-    /// Advances the time to `now` and moves timed-out clients to `unanswered`.
+    /// Advances the time to `now` and moves timed-out clients to `self.unanswered`. Scans at most once per
+    /// second.
     pub(super) fn expire_requests(&mut self, now: Duration) {
         self.now = now;
         self.unanswered.clear();
@@ -169,8 +171,8 @@ impl<C, A> Clients<C, A> {
         }
     }
 
-    /// Handles the confirmation or rejection of a read. If a follower requested the read, returns that
-    /// follower and its read ID.
+    /// Handles the leader's confirmation or rejection of a read. If a follower requested the read, returns
+    /// that follower and its read ID, so that the caller can reply to it. Otherwise returns `None`.
     pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) -> Option<(ServerId, ReadId)> {
         match (self.reads.remove(&outcome.read)?, outcome.index) {
             (Reader::Follower(follower, read), _) => return Some((follower, read)),
@@ -180,8 +182,8 @@ impl<C, A> Clients<C, A> {
         None
     }
 
-    /// Handles the leader's reply to `read`, which also covers all earlier forwarded reads. If `index` is
-    /// `None`, their clients are redirected.
+    /// Handles the leader's reply to the forwarded read `read`, which also covers all earlier ones. Their
+    /// clients wait until the log is applied up to `index`, or are redirected if it is `None`.
     pub(super) fn on_read_index_reply(&mut self, read: ReadId, index: Option<Index>) {
         if read <= self.first_read || read > self.newest_read {
             return;
@@ -195,7 +197,7 @@ impl<C, A> Clients<C, A> {
         }
     }
 
-    /// Releases the reads whose read index is at most `last_applied`.
+    /// Queues `Reply::Read` for the confirmed reads whose read index is at most `last_applied`.
     pub(super) fn release_reads(&mut self, last_applied: Index) {
         for (_, waiting) in self.awaiting_apply.extract_if(.., |(index, _)| *index <= last_applied) {
             self.replies.push((waiting.client, Reply::Read));

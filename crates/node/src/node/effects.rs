@@ -15,13 +15,13 @@ pub trait Effects {
     /// Submits a write to the disk, which makes it durable now or later.
     fn write(&mut self, write: Write) -> Result<(), Self::Error>;
 
-    /// Sends the messages whose state is durable, and holds the others until theirs is.
+    /// Sends each message once the state that it depends on is durable, and holds it until then.
     fn send(&mut self, messages: impl Iterator<Item = Gated>);
 
     /// Applies a committed entry to the service and replies to its client.
     fn apply(&mut self, apply: Apply);
 
-    /// Handles the confirmation or rejection of a read.
+    /// Handles the algorithm's confirmation or rejection of a linearizable read.
     fn answer_read(&mut self, read: ReadOutcome);
 }
 

@@ -40,8 +40,8 @@ pub trait Disk {
     /// The default accepts any state.
     ///
     /// # Errors
-    /// Returns an error if it does not match. The node's first turn then fails with that error, and nothing
-    /// is written.
+    /// Returns an error if it does not match. The first call of [`Node::turn`](super::Node::turn) then fails
+    /// with that error, and nothing is written.
     fn check_start(&self, durable: &Durable) -> Result<(), StorageError> {
         let _ = durable;
         Ok(())
@@ -56,7 +56,8 @@ impl Disk for Durable {
     }
 }
 
-/// Writes block until they are flushed. See `examples/kv_server` for a disk that writes in its own thread.
+/// A disk whose writes block until they are flushed. The TCP server (`node::tcp`) runs them in a separate
+/// thread instead.
 #[cfg(not(target_arch = "wasm32"))]
 impl Disk for LogFile {
     fn write(&mut self, write: &Write) -> Result<Written, StorageError> {

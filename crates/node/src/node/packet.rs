@@ -38,7 +38,7 @@ pub enum FollowerReadBody {
     NotLeader,
 }
 
-/// First byte of an encoded [`FollowerRead`]. No Raft message starts with this byte.
+/// First byte of an encoded [`FollowerRead`], which distinguishes it from a Raft message.
 const FOLLOWER_READ_TAG: u8 = 0;
 
 impl Packet {

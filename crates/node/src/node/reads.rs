@@ -26,7 +26,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
     }
 
-    /// Starts confirming a read, or rejects it if this server is not the leader.
+    /// Starts confirming this server's leadership for a linearizable read, or rejects the read if it is not
+    /// the leader.
     fn confirm_read(&mut self, read: ReadId, reader: Reader<C>) {
         self.clients.await_read(read, reader);
         if self.raft.read(read, &mut self.output).is_err() {

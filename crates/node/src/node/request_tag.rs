@@ -7,8 +7,8 @@ use std::str::FromStr;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u64);
 
-/// The client ID and serial number that prefix a command, written as `c1#3`. A retry uses the same tag (§8:
-/// "unique serial numbers to every command").
+/// The client ID and serial number that prefix a command, written as `c1#3` for command 3 of client 1. A
+/// retry uses the same tag (§8: "unique serial numbers to every command").
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RequestTag {
     /// The client that sent the command.

@@ -78,8 +78,11 @@ impl<A> Default for Requests<A> {
 }
 
 impl<A: Clone> Requests<A> {
-    /// Like [`SessionTable::once`]. A duplicate of a request without a cached answer returns [`Stale`] with
-    /// its own serial number. A duplicate of a request that panicked panics again with the same message.
+    /// Executes a new request by calling `run` and caches the answer, or returns the cached answer for a
+    /// duplicate.
+    ///
+    /// Returns [`Stale`] for a request older than the client's latest one, and for a duplicate whose answer
+    /// was not cached. A duplicate of a request that panicked panics again with the same message.
     pub(super) fn once(&mut self, request: RequestTag, run: impl FnOnce() -> A) -> Result<A, Stale> {
         match self.unanswered.get(&request.client) {
             Some((newest, Some(panic))) if *newest == request.serial => {
@@ -183,7 +186,8 @@ impl<S: Service<Answer: Clone>> Service for Sessions<S> {
     }
 }
 
-/// Splits a tagged command into its tag and an entry without the tag. Returns `None` for any other entry.
+/// Splits a command entry into its request tag and a copy of the entry without the tag. Returns `None` for a
+/// no-op or an untagged command.
 fn split_tag(apply: &Apply) -> Option<(RequestTag, Apply)> {
     let Payload::Command(bytes) = &apply.entry.payload else { return None };
     let (request, command) = RequestTag::split(bytes)?;

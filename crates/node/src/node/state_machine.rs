@@ -89,7 +89,7 @@ pub const REGISTER: &[u8] = b"register";
 /// let mut apply = |index, command: &[u8]| {
 ///     counter.apply(&Apply { index: Index(index), entry: Entry::command(Term(1), command) })
 /// };
-/// let Outcome::Registered(client) = apply(1, REGISTER) else { panic!("it has no name") };
+/// let Outcome::Registered(client) = apply(1, REGISTER) else { panic!("not registered") };
 /// let request = RequestTag { client, serial: 1 }.tag(b"add one");
 /// assert_eq!(apply(2, &request), Outcome::Done(1));
 /// assert_eq!(apply(3, &request), Outcome::Done(1));

@@ -45,8 +45,8 @@ mod host;
 mod identity;
 mod listener;
 mod member_file;
-mod memory;
-mod node_event;
+mod memory_usage;
+mod observer;
 mod panics;
 mod peer_link;
 mod reply;
@@ -56,25 +56,25 @@ mod service;
 mod service_adapter;
 mod settings;
 mod stopper;
-mod stream;
 mod time;
 #[cfg(any(feature = "json", test))]
 mod typed;
+mod wrapped_stream;
 
 pub use super::NoAnswer;
 pub use async_client::AsyncClient;
 pub use client::{Client, LineClient};
 pub use failure::Failure;
-pub use node_event::NodeEvent;
+pub use observer::NodeEvent;
 pub use server::Server;
 pub use server_log::Journal;
 pub use service::{ClientRequest, TextService};
 pub use settings::Settings;
 pub use stopper::Stopper;
-pub use stream::{Duplex, Wrapper};
 pub use time::{now, random_number};
 #[cfg(any(feature = "json", test))]
 pub use typed::{Json, TypedClient, TypedError, TypedStateMachine};
+pub use wrapped_stream::{Duplex, Wrapper};
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -10,9 +10,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.elapsed.update(self.host.now())
     }
 
-    /// Handles a sign that another server's election timer has expired. If this server has also had no
-    /// contact with its leader for the minimum election timeout, it considers the leader failed without
-    /// waiting for its own timer.
+    /// Forgets the current leader if this server has had no contact with it for the minimum election timeout,
+    /// without waiting for its own timer. Called when a PreVote request arrives, so that it can be granted.
     pub(super) fn check_leader_timeout(&mut self) {
         // Include the timer resets caused by messages received since the last turn.
         self.apply_timer_changes();

@@ -1,4 +1,4 @@
-//! Verifies the checksum chain that links the entry lines across cells.
+//! Verifies the chained checksums that link the stored lines of all log entries.
 
 use super::corruption::{Corruption, Expected, FoundContent};
 use super::log_line::{Checksum, LogLine};
@@ -21,14 +21,15 @@ impl ChecksumChain {
         ChecksumChain { last: EntryId::default(), sum: Some(Checksum::START), max_term }
     }
 
-    /// Creates a cursor before index `at`. The first line's checksum is not verified, and any term is
-    /// accepted.
+    /// Creates a cursor before index `at`, in the middle of a log. The first line's checksum is not verified,
+    /// and any term is accepted.
     pub(super) fn start_at(at: Index) -> ChecksumChain {
         let last = EntryId { index: at.previous(), term: Term::ZERO };
         ChecksumChain { last, sum: None, max_term: Term(u64::MAX) }
     }
 
-    /// Parses and verifies the next entry from line `number` of `cell`.
+    /// Parses and verifies `line` as the next log entry. `None` is a missing line. `cell` (the storage key)
+    /// and the line's `number` are used only to locate an error.
     pub(super) fn read_entry(
         &mut self,
         cell: &str,

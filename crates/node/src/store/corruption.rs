@@ -11,9 +11,9 @@ use std::sync::Arc;
 /// have lost a vote or an entry on which other servers rely.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Corruption {
-    /// Name of the corrupt cell, or `log` for a log file.
+    /// Storage key of the corrupt value, such as `state` or `log/65`, or `log` for a log file.
     pub cell: Arc<str>,
-    /// Line number in the cell, starting at 1, or `None` if the error concerns the whole cell.
+    /// Line number in the stored value or file, starting at 1, or `None` if the error concerns it as a whole.
     pub line: Option<u32>,
     /// The content that was found.
     pub found: FoundContent,
@@ -24,9 +24,9 @@ pub struct Corruption {
 /// The unexpected content found at the location of a [`Corruption`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum FoundContent {
-    /// The cell is missing or empty, or ends before this line.
+    /// The stored value is missing or empty, or ends before this line.
     Nothing,
-    /// The line or the cell's name, truncated to [`FoundContent::MAX_CHARS`] characters.
+    /// The invalid line or storage key, truncated to [`FoundContent::MAX_CHARS`] characters.
     Text(String),
     /// The checksum stated on the line. It differs from the computed one, so this line or an earlier one was
     /// modified.
@@ -40,11 +40,12 @@ pub enum FoundContent {
 /// The content expected at the location of a [`Corruption`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// The cell `state`, which every non-empty disk must have.
+    /// The storage key `state`, which holds the term and vote and must exist on every non-empty disk.
     State,
-    /// A valid cell name: `state`, or a log block that directly follows the other blocks.
+    /// A valid storage key: `state`, or that of a block of log entries that directly follows the other
+    /// blocks.
     Cell,
-    /// The log block that starts at this index.
+    /// The stored block of 64 log entries that starts at this index.
     Block(Index),
     /// The header line `raftglass disk` with this version.
     Version(u64),
@@ -54,7 +55,8 @@ pub enum Expected {
     Vote,
     /// The line `last` with the last entry's index and term, and the checksum of its line.
     Last,
-    /// The line `tail` with the first index of a block, no greater than this index.
+    /// The line `tail` with the index at which the log's last block of entries starts, which must not exceed
+    /// this index.
     Tail(Index),
     /// The line `check` with the checksum of the preceding lines.
     Check,
@@ -71,7 +73,7 @@ pub enum Expected {
     Sum(Checksum),
     /// This entry, which is the actual last entry of the log.
     LastEntry(EntryId),
-    /// The end of the cell.
+    /// The end of the stored value, with no further lines.
     Nothing,
 }
 

@@ -1,4 +1,4 @@
-//! Stores cells as files in a directory, for servers outside a browser.
+//! Stores cells (keys with text values) as files in a directory, for servers outside a browser.
 //!
 //! Each cell is one file with the same text: `state`, or `log-65` for the cell `log/65`. Setting a cell
 //! writes `state.new`, flushes it, renames it to `state` and flushes the directory. A crash at any point
@@ -114,7 +114,8 @@ pub trait Directory {
         Ok(())
     }
 
-    /// Returns whether the directory is marked as [used](Directory::mark_used).
+    /// Returns whether the directory has held a server's state, as recorded by
+    /// [`mark_used`](Directory::mark_used). The default returns `false`.
     ///
     /// # Errors
     /// Returns any I/O error.
@@ -122,9 +123,9 @@ pub trait Directory {
         Ok(false)
     }
 
-    /// Durably sets or clears the mark that the directory has held a disk. The mark must be stored separately
-    /// from the cell files, so that it survives their loss. The default stores no mark, so a directory
-    /// without cells always counts as new.
+    /// Durably sets or clears the flag that the directory has held a server's state. The flag must be stored
+    /// separately from the data files, so that it survives their loss. The default stores no flag, so a
+    /// directory without data files always counts as new.
     ///
     /// # Errors
     /// Returns any I/O error. The mark may then have either value.
@@ -134,8 +135,8 @@ pub trait Directory {
     }
 }
 
-/// A [`Storage`] that keeps each cell in a file of its own. All cells are cached in memory, so reads need no
-/// I/O.
+/// A [`Storage`] that keeps each cell (a key with its text value) in a file of its own. All cells are cached
+/// in memory, so reads need no I/O.
 ///
 /// After an I/O error, every later change fails with the same error until the store is reopened. Unrelated
 /// files are left untouched; see [`FileStore::foreign`].
@@ -166,7 +167,7 @@ pub struct FileStore<D = OsDirectory> {
     directory: D,
     cells: KeyValues,
     foreign: Vec<String>,
-    /// Whether the directory is marked as having held a disk.
+    /// Whether the directory is flagged as having held a server's state, so that lost files are detected.
     used: bool,
     failed: Option<StorageError>,
 }
@@ -181,8 +182,8 @@ impl FileStore {
         FileStore::with_directory(OsDirectory::open(path)?).map_err(|error| error.in_directory(path))
     }
 
-    /// Returns the path of a cell's file, for use in error messages. For an invalid cell name, returns the
-    /// directory's path.
+    /// Returns the path of the file for the storage key `cell`, for use in error messages. For an invalid
+    /// key, returns the directory's path.
     #[must_use]
     pub fn path_of(&self, cell: &str) -> PathBuf {
         file_name_of(cell)
@@ -191,7 +192,8 @@ impl FileStore {
 }
 
 impl<D: Directory> FileStore<D> {
-    /// Opens a store in `directory` and loads all cells. Temporary files left by a crash are removed.
+    /// Opens a store in `directory` and loads all its keys and values. Temporary files left by a crash are
+    /// removed.
     ///
     /// The contents are not validated until [`recover`](super::recover). Invalid UTF-8 is replaced with
     /// U+FFFD.
@@ -214,8 +216,8 @@ impl<D: Directory> FileStore<D> {
         Ok(store)
     }
 
-    /// Marks the directory as used once it has a `state` cell. A crash before this leaves an intact disk,
-    /// which is marked when it is next opened.
+    /// Flags the directory as having held a server's state, once the key `state` exists. A crash before this
+    /// leaves intact data, and the flag is set when the directory is next opened.
     fn mark_used(&mut self) -> io::Result<()> {
         if !self.used && self.cells.get(STATE).is_some() {
             self.directory.mark_used(true)?;
@@ -224,7 +226,7 @@ impl<D: Directory> FileStore<D> {
         Ok(())
     }
 
-    /// Returns whether the directory has held a disk but `state` is missing.
+    /// Returns whether the directory has held a server's state but its file `state` is missing.
     fn is_state_lost(&self) -> bool {
         self.used && self.cells.get(STATE).is_none()
     }
@@ -243,7 +245,7 @@ impl<D: Directory> FileStore<D> {
     }
 
     /// Returns the sorted names of unrelated files in the directory, which the store never reads or modifies.
-    /// Many such files and no cells may indicate a wrong directory.
+    /// Many such files and no stored data may indicate a wrong directory.
     #[must_use]
     pub fn foreign(&self) -> &[String] {
         &self.foreign
@@ -289,7 +291,8 @@ impl<D: Directory> Storage for FileStore<D> {
         })
     }
 
-    /// Removes a cell. Removing `state` also marks the directory as new; see [`wipe`](super::wipe).
+    /// Removes the file for `key`. Removing `state` also marks the directory as new; see
+    /// [`wipe`](super::wipe).
     fn remove(&mut self, key: &str) -> Result<(), StorageError> {
         let exists = self.cells.get(key).is_some();
         let clears_mark = key == STATE && self.used;
@@ -310,7 +313,7 @@ impl<D: Directory> Storage for FileStore<D> {
         self.cells.remove(key)
     }
 
-    /// Returns the names of all cells. Includes `state` if it was lost, so that the disk does not appear new.
+    /// Returns all stored keys. Includes `state` if its file was lost, so that the disk does not appear new.
     fn keys(&self) -> Vec<Arc<str>> {
         let lost_state = self.is_state_lost().then(|| STATE.into());
         self.cells.keys().into_iter().chain(lost_state).collect()

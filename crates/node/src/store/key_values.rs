@@ -1,13 +1,14 @@
-//! In-memory cell storage, used as the simulated disk.
+//! In-memory key-value storage, used as the simulated disk.
 
 use super::key::Key;
 use super::storage::{Change, Storage, StorageError};
 use std::sync::Arc;
 
-/// An in-memory [`Storage`].
+/// An in-memory [`Storage`]: a map from keys to text values.
 ///
-/// Cells are kept in a sorted vector, since there is only one per 64 entries and most changes affect the
-/// last. Cloning is O(1). The first change to a clone copies the references to the cells, but not their text.
+/// The pairs are kept in a sorted vector, since there is only one per 64 log entries and most changes affect
+/// the last. Cloning is O(1). The first change to a clone copies the references to the values, but not their
+/// text.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::store; }
@@ -33,8 +34,8 @@ struct Cell {
 }
 
 impl KeyValues {
-    /// Returns the keys and values of all cells: `state` first, then the log blocks in index order, then any
-    /// unrelated cells.
+    /// Returns all keys and values: `state` first, then the blocks of log entries in index order, then any
+    /// unrelated keys.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = (&str, &Arc<str>)> {
         self.cells.iter().map(|(_, cell)| (&*cell.key, &cell.text))
     }
@@ -64,19 +65,19 @@ impl KeyValues {
         }
     }
 
-    /// Returns the number of cells.
+    /// Returns the number of stored keys.
     #[must_use]
     pub fn len(&self) -> usize {
         self.cells.len()
     }
 
-    /// Returns the position of a cell, or as `Err` the position at which to insert it.
+    /// Returns the position of `key` in the sorted vector, or as `Err` the position at which to insert it.
     fn find(&self, key: &str) -> Result<usize, usize> {
         let key = Key::parse(key);
         self.cells.binary_search_by(|(other, _)| other.cmp(&key))
     }
 
-    /// Returns `true` if there are no cells, which denotes a new disk.
+    /// Returns `true` if no key is stored, which denotes a new disk.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.cells.is_empty()

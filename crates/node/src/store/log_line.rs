@@ -22,7 +22,8 @@ impl Checksum {
         Checksum(xxh64(text.as_bytes(), u64::from(self.0)) as u32)
     }
 
-    /// Splits a line into its text and its checksum.
+    /// Splits a stored line into its text and its trailing checksum, without verifying it. Returns `None` if
+    /// the line does not end with a checksum.
     pub(super) fn split(line: &str) -> Option<(&str, Checksum)> {
         let (text, sum) = line.split_at_checked(line.len().checked_sub(Checksum::LENGTH)?)?;
         let digits = sum.strip_prefix('#')?;
@@ -38,7 +39,8 @@ impl fmt::Display for Checksum {
     }
 }
 
-/// Formats an entry's line, chained to the checksum `previous`. Returns the line and its checksum.
+/// Formats a log entry as a stored line: index, term, payload, and a checksum chained to `previous`, that of
+/// the line before. Returns the line and its checksum.
 pub(super) fn entry_line(index: Index, entry: &Entry, previous: Checksum) -> (String, Checksum) {
     let mut line = format!("{index} {} ", entry.term);
     write_payload(&entry.payload, &mut line);

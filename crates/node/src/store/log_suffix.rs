@@ -7,21 +7,23 @@ use super::state::State;
 use super::storage::Storage;
 use raftglass_raft::{EntryId, Index, Log};
 
-/// The encoded lines of a log from the start of a block to its last entry.
+/// The last entries of a log, encoded one per line, starting at a block boundary (a block is 64 entries
+/// stored under one key).
 #[derive(Clone, Debug)]
 pub(super) struct LogSuffix {
-    /// Index of the first line's entry, which starts a block.
+    /// Log index of the first line's entry, which is the first of a 64-entry block.
     pub(super) start: Index,
     /// Checksum of the last line or, if there are no lines, of the line before `start`.
     pub(super) sum: Checksum,
     text: String,
-    /// End offset of each line in `text`.
+    /// Byte offset in `text` of the end of each line.
     ends: Vec<usize>,
 }
 
 impl LogSuffix {
-    /// Builds the lines needed to write `log`, whose entries changed from index `from` on. Returns `None` if
-    /// the stored lines before `from` do not match the log.
+    /// Builds the lines needed to write `log`, whose entries changed from index `from` on, reusing the stored
+    /// lines before that. `old` is the stored `state` value. Returns `None` if those lines do not match the
+    /// log.
     pub(super) fn build<S: Storage + ?Sized>(
         storage: &S,
         old: &State<'_>,
@@ -61,8 +63,8 @@ impl LogSuffix {
         }
     }
 
-    /// Copies the stored lines before `from`. Only the last one is parsed, to check that it matches `log` and
-    /// to continue the chain from its checksum.
+    /// Copies the stored lines before index `from` out of `source`. Only the last one is parsed, to continue
+    /// from its checksum. Returns `None` if it does not match `log`.
     fn reuse_lines<'a>(
         &mut self,
         source: impl Iterator<Item = &'a str>,
@@ -81,13 +83,13 @@ impl LogSuffix {
         self.text.get(self.offset_of(from)..).unwrap_or_default()
     }
 
-    /// Returns the lines of the block that starts at `start`.
+    /// Returns the lines of the 64 log entries from index `start` on.
     pub(super) fn block(&self, start: Index) -> &str {
         let end = self.offset_of(block_after(start)).saturating_sub(1);
         self.text.get(self.offset_of(start)..end).unwrap_or_default()
     }
 
-    /// Returns the offset in `text` of the line for `index`.
+    /// Returns the byte offset in `self.text` of the line for the log entry at `index`.
     fn offset_of(&self, index: Index) -> usize {
         let before = index.0.saturating_sub(self.start.0);
         let previous = usize::try_from(before).ok().and_then(|before| before.checked_sub(1));
@@ -103,8 +105,8 @@ impl LogSuffix {
     }
 }
 
-/// Returns the checksum of the last line before the block at `start`, or `None` if that line is missing or
-/// does not match `log`.
+/// Returns the stored checksum of the log entry before index `start`, the first of a 64-entry block. Returns
+/// `None` if that entry's line is missing or does not match `log`.
 fn sum_before<S: Storage + ?Sized>(storage: &S, log: &Log, start: Index) -> Option<Checksum> {
     let Some(before) = block_before(start) else { return Some(Checksum::START) };
     let text = storage.get(&block_key(before))?;

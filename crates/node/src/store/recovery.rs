@@ -1,4 +1,4 @@
-//! Recovers and validates a server's durable state from its cells.
+//! Recovers and validates a server's durable state from key-value storage.
 
 use super::BLOCK;
 use super::checksum_chain::ChecksumChain;
@@ -29,8 +29,9 @@ pub fn recover<S: Storage + ?Sized>(storage: &S) -> Result<Durable, Corruption> 
     Ok(Durable::recovered(state.term, state.vote, log))
 }
 
-/// Checks in O(1) whether it is worth calling [`recover`]. Returns `false` if `state` is invalid or the block
-/// before the tail is missing, as it is while a disk is being filled cell by cell.
+/// Returns whether `storage` may be complete, as a cheap check before [`recover`]. Returns `false` if the
+/// value of the key `state` is invalid, or if the last separately stored block of log entries is missing, as
+/// it is while a disk is being copied key by key.
 #[doc(hidden)]
 pub fn may_be_whole<S: Storage + ?Sized>(storage: &S) -> bool {
     use super::key::block_before;
@@ -42,7 +43,8 @@ pub fn may_be_whole<S: Storage + ?Sized>(storage: &S) -> bool {
     State::parse(&text).is_ok_and(last_block)
 }
 
-/// Appends the stored entries to `log`. On an error, `log` holds the intact prefix.
+/// Reads and verifies the log entries in `storage`, and appends them to `log`. On an error, `log` holds the
+/// intact prefix.
 pub(super) fn read_log<S: Storage + ?Sized>(
     storage: &S,
     state: &State<'_>,
@@ -73,7 +75,8 @@ fn read_block<S: Storage + ?Sized>(
     read_lines(&key, 0, text.split('\n'), BLOCK, chain, on_entry)
 }
 
-/// Reads exactly `count` entries from a cell, whose first `before` lines have already been consumed.
+/// Parses exactly `count` log entries from `lines`, and passes each to `on_entry`. `cell` (the storage key)
+/// and `before` (the number of lines already consumed) are used only to locate an error.
 fn read_lines<'a>(
     cell: &str,
     before: u32,
@@ -92,7 +95,7 @@ fn read_lines<'a>(
     Err(Corruption { cell: cell.into(), line: Some(number.saturating_add(1)), found, expected })
 }
 
-/// Checks that the last entry and checksum declared in `state` match the end of the chain.
+/// Checks that the last entry and checksum declared in `state` match the last entry that `chain` has read.
 fn check_last(state: &State<'_>, chain: &ChecksumChain) -> Result<(), Corruption> {
     let corruption = |found, expected| {
         Err(Corruption { cell: STATE.into(), line: Some(State::LAST_LINE), found, expected })
@@ -106,8 +109,9 @@ fn check_last(state: &State<'_>, chain: &ChecksumChain) -> Result<(), Corruption
     }
 }
 
-/// Checks the cells that are not part of the log. Only blocks left by a crash during an uncommitted write or
-/// a truncation are allowed. They must be complete, and consecutive from the tail on.
+/// Checks the stored keys that are not part of the log. Only blocks of entries left by a crash during a write
+/// or a truncation are allowed. They must be complete, and consecutive from `tail`, the first index of the
+/// log's last block.
 fn check_leftover_cells<S: Storage + ?Sized>(
     storage: &S,
     keys: Vec<Arc<str>>,

@@ -41,7 +41,7 @@ pub fn repair<S: Storage + ?Sized>(storage: &S) -> Option<Repair> {
     Some(Repair { durable, lost: state.last.index.0.saturating_sub(kept.0), changes: operations })
 }
 
-/// Returns the changes that remove all cells of a disk.
+/// Returns the changes that remove every key from `storage`, so that it counts as a new disk.
 ///
 /// This can violate safety: a server that starts from a wiped disk has lost its term and vote, so it may vote
 /// twice in one term, which can then have two leaders (§5.2).

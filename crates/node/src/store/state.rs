@@ -1,4 +1,5 @@
-//! The `state` cell, which holds the term, the vote, the ID of the last entry and the tail of the log.
+//! The value of the storage key `state`: the term, the vote, the ID of the last entry, and the log's last
+//! block of entries (the tail).
 
 use super::VERSION;
 use super::corruption::{Corruption, Expected, FoundContent};
@@ -10,10 +11,11 @@ use std::sync::Arc;
 
 const MAGIC: &str = "raftglass disk ";
 
-/// Number of header lines before the tail.
+/// Number of header lines in the stored `state` value, before its log entries.
 pub(super) const HEADER_LINES: u32 = 6;
 
-/// The parsed header of the `state` cell, and the unparsed lines of the tail.
+/// The value of the storage key `state`: its parsed header, and the unparsed lines of the log's last block of
+/// entries.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct State<'a> {
     pub(super) term: Term,
@@ -21,16 +23,18 @@ pub(super) struct State<'a> {
     pub(super) last: EntryId,
     /// Checksum of the last entry's line.
     pub(super) last_sum: Checksum,
-    /// Index of the first entry of the tail, which starts a block.
+    /// Index of the first log entry that is stored in the `state` value itself. Earlier entries are in blocks
+    /// under other keys.
     pub(super) tail: Index,
     pub(super) lines: Vec<&'a str>,
 }
 
 impl<'a> State<'a> {
-    /// Line number of the `last` line.
+    /// Number of the header line `last`, which identifies the last log entry, counted from 1.
     pub(super) const LAST_LINE: u32 = 4;
 
-    /// Parses and verifies the header, and splits the tail into lines without parsing them.
+    /// Parses and verifies the header of the stored `state` value, and splits the log entries after it into
+    /// lines without parsing them.
     pub(super) fn parse(text: &'a str) -> Result<State<'a>, Corruption> {
         let mut header = HeaderParser { lines: text.split('\n'), number: 0 };
         header.version()?;
@@ -53,7 +57,8 @@ impl<'a> State<'a> {
     }
 }
 
-/// Formats the `state` cell for `write`, with `lines` as the tail that starts at index `tail`.
+/// Formats the value of the storage key `state` for `write`: a header, followed by `lines`, the encoded log
+/// entries from index `tail` on. `last_sum` is the checksum of the last entry's line.
 pub(super) fn state_text(write: &Write, last_sum: Checksum, tail: Index, lines: &str) -> Arc<str> {
     let vote = write.vote.map_or("none".into(), |vote| vote.to_string());
     let (term, last) = (write.term, write.log.last());
@@ -63,7 +68,8 @@ pub(super) fn state_text(write: &Write, last_sum: Checksum, tail: Index, lines: 
     format!("{header}\ncheck {check}{separator}{lines}").into()
 }
 
-/// Returns the header lines that the `check` line covers.
+/// Returns the header lines of the stored `state` value that its checksum covers: all before the line
+/// `check`.
 fn checked_header(text: &str) -> &str {
     let checked = HEADER_LINES as usize - 1;
     let end = text.match_indices('\n').nth(checked - 1).map_or(text.len(), |(end, _)| end);

@@ -1,27 +1,27 @@
-//! The `Storage` trait for cells, with its changes and errors.
+//! The `Storage` trait for key-value storage, with its changes and errors.
 
 use std::fmt;
 use std::sync::Arc;
 
-/// A key-value store of text values, called cells. Each [`set`](Storage::set) or [`remove`](Storage::remove)
-/// is atomic, but a crash may occur between any two.
+/// A key-value store of text values. A key with its value is called a cell. Each [`set`](Storage::set) or
+/// [`remove`](Storage::remove) is atomic, but a crash may occur between any two.
 pub trait Storage {
-    /// Returns the text of a cell, or `None` if it does not exist.
+    /// Returns the value of `key`, or `None` if it does not exist.
     fn get(&self, key: &str) -> Option<Arc<str>>;
 
-    /// Creates or replaces a cell.
+    /// Atomically creates or replaces the value of `key`.
     ///
     /// # Errors
-    /// Returns a [`StorageError`] if the cell cannot be written. The cell is then unchanged.
+    /// Returns a [`StorageError`] if the value cannot be written. The key is then unchanged.
     fn set(&mut self, key: &str, value: &Arc<str>) -> Result<(), StorageError>;
 
-    /// Removes a cell if it exists.
+    /// Removes `key` and its value, if it exists.
     ///
     /// # Errors
-    /// Returns a [`StorageError`] if the cell cannot be removed. The cell is then unchanged.
+    /// Returns a [`StorageError`] if the key cannot be removed. It is then unchanged.
     fn remove(&mut self, key: &str) -> Result<(), StorageError>;
 
-    /// Returns the keys of all cells, in any order.
+    /// Returns all stored keys, in any order.
     fn keys(&self) -> Vec<Arc<str>>;
 }
 
@@ -36,25 +36,25 @@ pub enum StorageError {
     Failed(String),
 }
 
-/// An operation that sets or removes one cell.
+/// An operation that sets or removes one key of a [`Storage`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Change {
-    /// Creates or replaces a cell.
+    /// Creates or replaces the value of a key.
     Set {
-        /// The cell's key.
+        /// The storage key to set.
         key: Arc<str>,
-        /// The cell's new text.
+        /// The key's new value.
         value: Arc<str>,
     },
-    /// Removes a cell.
+    /// Removes a key and its value.
     Remove {
-        /// The cell's key.
+        /// The storage key to remove.
         key: Arc<str>,
     },
 }
 
 impl Change {
-    /// Returns the key of the affected cell.
+    /// Returns the storage key that the change sets or removes.
     #[must_use]
     pub fn key(&self) -> &Arc<str> {
         match self {

@@ -1,4 +1,4 @@
-//! Translates a write into changes to cells.
+//! Translates a write of Raft state into changes to key-value storage.
 
 use super::key::{STATE, block_after, block_key, block_of};
 use super::key_values::KeyValues;
@@ -11,10 +11,10 @@ use raftglass_raft::{Durable, Index, Write};
 ///
 /// `storage` must hold the result of the previous write, which a crash may have interrupted. After any prefix
 /// of the changes, [`recover`](super::recover) returns either the old state or the new one. After all of
-/// them, the cells equal the [`image`] of the new state. The cost depends on the changed entries and the
-/// block size, not on the length of the log.
+/// them, the storage equals the [`image`] of the new state. The cost depends on the number of changed
+/// entries, not on the length of the log.
 ///
-/// If the cells were edited under a running server and this function detects it, it rewrites the whole log.
+/// If the storage was edited under a running server and this function detects it, it rewrites the whole log.
 /// Undetected edits remain for recovery to find.
 #[must_use]
 pub fn changes<S: Storage + ?Sized>(storage: &S, write: &Write) -> Vec<Change> {
@@ -31,7 +31,7 @@ pub fn changes<S: Storage + ?Sized>(storage: &S, write: &Write) -> Vec<Change> {
     operations(storage, write, tail, &lines)
 }
 
-/// Returns the cells of a disk that holds exactly `durable`.
+/// Returns the stored keys and values of a disk that holds exactly `durable`.
 #[must_use]
 pub fn image(durable: &Durable) -> KeyValues {
     let log = durable.log().clone();
@@ -41,8 +41,9 @@ pub fn image(durable: &Durable) -> KeyValues {
     cells
 }
 
-/// Builds the changes for a write. `old_tail` is the first index of the stored tail, or `None` if there is no
-/// valid tail or the change begins before it.
+/// Builds the storage changes for a write from its encoded log entries, `lines`. `old_tail` is the first
+/// index of the stored log's last block, or `None` if the stored state is invalid or the change begins before
+/// that block.
 fn operations<S: Storage + ?Sized>(
     storage: &S,
     write: &Write,
@@ -72,8 +73,8 @@ fn set_state(write: &Write, lines: &LogSuffix, tail: Index) -> Change {
     Change::Set { key: STATE.into(), value: state_text(write, lines.sum, tail, lines.tail(tail)) }
 }
 
-/// Returns the changes that remove the blocks from `tail` on, last first, so that the remaining blocks stay
-/// consecutive.
+/// Returns the changes that remove the stored blocks of log entries from index `tail` on, last first, so that
+/// the remaining blocks stay consecutive.
 fn removals<S: Storage + ?Sized>(storage: &S, tail: Index) -> Vec<Change> {
     let starts = std::iter::successors(Some(tail), |start| Some(block_after(*start)));
     let keys = starts.map(block_key).take_while(|key| storage.get(key).is_some());

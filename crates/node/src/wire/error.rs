@@ -27,7 +27,7 @@ pub enum FoundBytes {
 /// The input expected at the position of a [`WireError`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Expected {
-    /// A message tag, from 1 to 14.
+    /// A message tag, the first byte of a message, which gives its kind: 1 to 14.
     Tag,
     /// A server number, from 1 to [`ServerId::MAX`](raftglass_raft::ServerId::MAX).
     Server,

@@ -142,7 +142,7 @@ fn disk_error_fails_all_later_turns() {
 #[test]
 fn leader_redirects_to_the_transfer_target() {
     let mut cluster = Cluster::new(Options::default());
-    cluster.0[0].transfer_leadership(id(3)).expect("it leads");
+    cluster.0[0].transfer_leadership(id(3)).expect("the server is the leader");
     cluster.0[0].propose(*b"x", 1);
     assert_eq!(cluster.0[0].turn(), Ok(vec![(1, Reply::Redirect(Some(id(3))))]));
 }
@@ -174,7 +174,7 @@ fn long_log_is_applied_in_batches_between_heartbeats() {
                 heartbeats += packets.filter(is_heartbeat).count().min(usize::from(after < ENTRIES as usize));
             }
             if replies == [(1, Reply::Read)] {
-                assert_eq!(after, ENTRIES as usize, "a read sees all that was committed");
+                assert_eq!(after, ENTRIES as usize, "a read reflects all committed entries");
                 reads += 1;
             }
         }
@@ -239,7 +239,7 @@ fn ignores_a_read_index_reply_from_before_a_restart() {
     cluster.restart(Options::for_service());
     cluster.advance(400);
     cluster.0[2].read(2);
-    cluster.0[2].receive(Packet::ReadIndex(old.expect("the leader was asked")));
+    cluster.0[2].receive(Packet::ReadIndex(old.expect("the follower requested a read index")));
     assert_eq!(cluster.0[2].turn(), Ok(Vec::new()));
     assert_eq!(cluster.advance(200), [(2, Reply::Read)]);
 }
@@ -380,7 +380,11 @@ fn persistent_service_rebuilds_sessions_after_a_restart() {
     for (kept, repeated) in [(3, Outcome::Done(2)), (2, Outcome::Stale(Stale { newest: 1 }))] {
         let mut restarted = Replicated::new(Counter(kept - 1));
         log.iter().take(kept as usize).for_each(|entry| restarted.recall(entry));
-        assert_eq!(restarted.apply(&apply(kept + 1, &add(kept - 1))), repeated, "it is not done twice");
+        assert_eq!(
+            restarted.apply(&apply(kept + 1, &add(kept - 1))),
+            repeated,
+            "the command is not executed twice"
+        );
         assert_eq!(restarted.apply(&apply(kept + 2, &add(kept))), Outcome::Done(kept));
     }
     // A request that appears twice in the log was executed, and its answer stored, only the first time.

@@ -46,7 +46,10 @@ fn server() {
     let mut settings = Settings::new(me, listen, servers, data);
     settings.election_timeout = Duration::from_millis(150)..=Duration::from_millis(300);
     settings.heartbeat = Duration::from_millis(30);
-    panic!("{}", Server::start(settings, Replicated::new(Tickets::default())).expect("it starts").run());
+    panic!(
+        "{}",
+        Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts").run()
+    );
 }
 
 struct Servers {
@@ -61,12 +64,12 @@ impl Servers {
         let config = format!("{number} {} {}", directory.display(), self.addresses.join(" "));
         let mut command = Command::new(std::env::current_exe().expect("a program"));
         command.args(["--exact", "node::tcp::server", "--ignored"]).env(SERVER_ENV_VAR, config);
-        command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts")
+        command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("the server starts")
     }
 
     fn kill(&mut self, index: usize) {
-        self.running[index].kill().expect("it runs");
-        self.running[index].wait().expect("an end");
+        self.running[index].kill().expect("the server is running");
+        self.running[index].wait().expect("the process exits");
     }
 }
 

@@ -29,7 +29,7 @@ fn server_does_not_connect_to_itself() {
     let (log_sender, server_log) = sync_channel(100);
     let mut settings = Settings::new(id(1), port.to_string(), [(id(1), port.to_string())], data);
     settings.journal = Journal::new(move |line| log_sender.send(line).expect("the receiver is alive"));
-    let server = Server::start(settings, Replicated::new(Tickets::default())).expect("it starts");
+    let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
     thread::Builder::new().spawn(move || server.run()).expect("a thread");
     let mut client = Client::new([port.to_string()], Duration::from_secs(60));
     client.ask("t anna").expect("an answer");
@@ -49,7 +49,7 @@ fn start_single_server(
     let _ = std::fs::remove_dir_all(&data);
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [], data);
     configure(&mut settings);
-    let server = Server::start(settings, Replicated::new(machine)).expect("it starts");
+    let server = Server::start(settings, Replicated::new(machine)).expect("the server starts");
     let address = server.address().to_string();
     thread::Builder::new().spawn(move || server.run()).expect("a thread");
     address
@@ -73,7 +73,8 @@ impl StateMachine for Divider {
     type Answer = String;
 
     fn run(&mut self, command: &[u8]) -> String {
-        let divisor: u64 = String::from_utf8_lossy(command).parse().expect("it was checked");
+        let divisor: u64 =
+            String::from_utf8_lossy(command).parse().expect("`check` has validated the command");
         (100 / divisor).to_string()
     }
 
@@ -94,7 +95,7 @@ fn service_panic_fails_only_that_request() {
     for _ in 0..2 {
         let refusals = [client.ask("five"), client.ask("0"), client.read("?")];
         for (refusal, reason) in refusals.into_iter().zip(["no number", "divide by zero", "out of bounds"]) {
-            let message = refusal.expect_err("it is refused").to_string();
+            let message = refusal.expect_err("the request is rejected").to_string();
             assert!(message.starts_with("refused: ") && message.contains(reason), "{message}");
         }
         assert_eq!(client.ask("5").as_deref(), Ok("20"));
@@ -137,7 +138,7 @@ fn stopped_leader_transfers_leadership_and_restarts_in_process() {
                 leader_sender.send(number).expect("the receiver is alive");
             }
         });
-        let server = Server::start(settings, Replicated::new(Tickets::default())).expect("it starts");
+        let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
         let (address, stopper) = (server.address(), server.stopper());
         proxies[usize::from(number) - 1].set_target(Some(address));
         let running = thread::Builder::new().spawn(move || server.run()).expect("a thread");
@@ -148,7 +149,8 @@ fn stopped_leader_transfers_leadership_and_restarts_in_process() {
     assert_eq!(client.ask("A1 Ann").as_deref(), Ok("Ann\n1"));
     for round in 2..5 {
         let leader = leaders.recv_timeout(Duration::from_secs(60)).expect("a leader");
-        let (address, stopper, running) = servers[usize::from(leader) - 1].take().expect("it runs");
+        let (address, stopper, running) =
+            servers[usize::from(leader) - 1].take().expect("the server is running");
         stopper.stop();
         assert!(matches!(running.join().expect("no panic"), Failure::Stopped));
         assert_eq!(client.ask("A1 Ann").as_deref(), Ok(&*format!("Ann\n{round}")));
@@ -167,7 +169,7 @@ fn a_new_log_begins_with_the_state_of_the_old_one() {
     let serve = |data: &str, counter: Counter, use_client: &dyn Fn(Client)| {
         let _ = std::fs::remove_dir_all(data);
         let settings = Settings::new(id(1), "127.0.0.1:0", [], data);
-        let server = Server::start(settings, Replicated::new(counter)).expect("it starts");
+        let server = Server::start(settings, Replicated::new(counter)).expect("the server starts");
         let (address, stopper) = (server.address().to_string(), server.stopper());
         let running = thread::Builder::new().spawn(move || server.run()).expect("a thread");
         use_client(Client::new([address], Duration::from_secs(60)));
@@ -176,9 +178,12 @@ fn a_new_log_begins_with_the_state_of_the_old_one() {
     };
     serve(&data[0], Counter(0), &|mut client| {
         ["1", "2", "3"].iter().for_each(|count| assert_eq!(client.ask("add one").as_deref(), Ok(*count)));
-        client.ask("panic").expect_err("it is refused");
+        client.ask("panic").expect_err("the request is rejected");
     });
-    let durable = LogFile::open(Path::new(&data[0])).expect("it is free").recover().expect("it is whole");
+    let durable = LogFile::open(Path::new(&data[0]))
+        .expect("the directory is unlocked")
+        .recover()
+        .expect("the log is intact");
     // This corresponds to `replayed` in the documentation.
     let mut counter = Replicated::new(Counter(0));
     for (index, entry) in durable.log().iter_from(Index(1)) {
@@ -203,7 +208,7 @@ fn warns_once_when_the_log_outgrows_memory() {
     let status = || {
         std::iter::repeat_with(|| LineClient::new([address.clone()]).status())
             .find_map(Result::ok)
-            .expect("it runs")
+            .expect("the server is running")
     };
     // The status includes the log's size only after admission.
     client.ask("add one").expect("an answer");
@@ -252,7 +257,7 @@ fn wrapper_applies_to_peer_and_client_connections() {
         let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, format!("{data}/S{number}"));
         settings.journal = Journal::new(|_| {});
         settings.wrapper = Some(wrapper.clone());
-        let server = Server::start(settings, Replicated::new(Counter(0))).expect("it starts");
+        let server = Server::start(settings, Replicated::new(Counter(0))).expect("the server starts");
         proxy.set_target(Some(server.address()));
         thread::Builder::new().spawn(move || server.run()).expect("a thread");
     }
@@ -319,5 +324,5 @@ fn async_client_handles_concurrent_requests() {
         assert_eq!(block_on(answer), Ok((100 / divisor).to_string()));
     }
     assert_eq!(block_on(clients.read("what")).as_deref(), Ok("t"));
-    assert!(block_on(AsyncClient::new([]).expect("no thread").ask("1")).is_err());
+    assert!(block_on(AsyncClient::new([]).expect("an empty pool spawns no thread").ask("1")).is_err());
 }

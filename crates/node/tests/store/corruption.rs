@@ -128,8 +128,11 @@ fn reports_unexpected_cells() {
         assert_eq!(recovery_error(&set(&cells, key, "")), (key.into(), None, found, Expected::Cell));
     }
     let block = cells.get("log/1").unwrap();
-    assert!(store::recover(&set(&cells, "log/129", &block)).is_err(), "the right name, but another block");
-    assert!(store::recover(&set(&cells, "log/193", &block)).is_err(), "not even the right place");
+    assert!(store::recover(&set(&cells, "log/129", &block)).is_err(), "a valid key with the wrong block");
+    assert!(
+        store::recover(&set(&cells, "log/193", &block)).is_err(),
+        "a block that does not follow the others"
+    );
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn any_number_of_operations_on_files_leaves_the_old_state_or_the_new_one() {
     }
     assert!(
         crash_points > 200 && max_operations > 12,
-        "{crash_points} ends, {max_operations} operations at most"
+        "{crash_points} crash points, {max_operations} operations at most"
     );
 }
 
@@ -113,7 +113,7 @@ fn full_disk_fails_all_later_writes() {
         let attempted = directory.operations();
         assert_eq!(store::apply(&mut store, &changes), Err(StorageError::Full), "the error persists");
         assert_eq!(store.remove("state"), Err(StorageError::Full));
-        assert_eq!(directory.operations(), attempted, "what failed is not tried again");
+        assert_eq!(directory.operations(), attempted, "a failed operation is not retried");
         assert!(directory.after_power_loss().iter().all(|crashed| {
             let found = recovered(crashed);
             found == files.history.disk || found.log() == &write.log
@@ -175,7 +175,7 @@ fn a_disk_that_has_been_used_is_never_new_again() {
         finished
     };
     let operations = (0..).find(|operations| finished(*operations));
-    assert_eq!(operations, Some(6), "opening, four for the cell, and the mark");
+    assert_eq!(operations, Some(6), "one to open, four to set `state`, one to mark the directory");
 }
 
 #[test]
@@ -198,7 +198,7 @@ fn interrupted_wipe_leaves_an_intact_rejected_or_new_disk() {
                 let mut store = open(&crashed);
                 let wipe = store::wipe(&store);
                 store::apply(&mut store, &wipe).unwrap();
-                assert_eq!(recovered(&crashed), Durable::default(), "it can be wiped again");
+                assert_eq!(recovered(&crashed), Durable::default(), "the disk can be wiped again");
             }
             if wiped {
                 new = true;

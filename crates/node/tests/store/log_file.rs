@@ -60,7 +60,7 @@ fn check_crash_points(write: &Write, old: &Durable, directory: &SimulatedDirecto
             perform_write(&crashed, write).expect("the write succeeds after a crash");
             assert!(
                 crashed.after_power_loss().iter().all(|crashed| recovered(crashed) == new),
-                "a finished write stays"
+                "a completed write is durable"
             );
         }
         // A restarted server may send messages based on the state that it recovered, so that state must be
@@ -73,7 +73,7 @@ fn check_crash_points(write: &Write, old: &Durable, directory: &SimulatedDirecto
         );
         finished
     };
-    (0..).find(finished).expect("it ends")
+    (0..).find(finished).expect("the write eventually completes")
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn recover_from_bytes(directory: &SimulatedDirectory, bytes: &[u8]) -> Result<Du
     let written = damaged.write("log", bytes).unwrap();
     damaged.flush(written).unwrap();
     let found = open(&damaged).recover();
-    assert!(found.is_ok() || damaged.read("log").unwrap() == bytes, "what is refused is not changed");
+    assert!(found.is_ok() || damaged.read("log").unwrap() == bytes, "a rejected file is left unchanged");
     found
 }
 
@@ -238,7 +238,8 @@ fn rejects_a_file_shorter_than_its_flushed_length() {
     let (_, directory, _) = log_with_writes(11, 6);
     let whole = directory.read("log").unwrap();
     for end in 0..whole.len() {
-        let refused = recover_from_bytes(&directory, &whole[..end]).expect_err("a part of the file");
+        let refused =
+            recover_from_bytes(&directory, &whole[..end]).expect_err("a truncated file is rejected");
         assert!(end < 60 || refused.to_string().contains("interrupted copy"), "{refused}");
     }
     let mut zeros = whole.clone();

@@ -129,7 +129,7 @@ fn a_disk_whose_only_file_is_gone_is_not_a_new_disk() {
         assert_eq!((&*cell, line, found, expected), ("state", None, FoundContent::Nothing, Expected::State));
     }
     fs::write(dir.file("state"), "").unwrap();
-    assert_eq!(dir.recover().unwrap_err().found, FoundContent::Nothing, "there, and empty");
+    assert_eq!(dir.recover().unwrap_err().found, FoundContent::Nothing, "the file exists but is empty");
     let mut store = FileStore::open(&dir.0).unwrap();
     let wipe = store::wipe(&store);
     store::apply(&mut store, &wipe).unwrap();

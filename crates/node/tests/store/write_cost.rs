@@ -28,7 +28,7 @@ impl Storage for CountingStorage {
     }
 
     fn keys(&self) -> Vec<Arc<str>> {
-        unreachable!("listing all cells costs as much as the log is long")
+        unreachable!("listing all keys is linear in the length of the log")
     }
 }
 

@@ -12,13 +12,13 @@ type Log = Vec<Term>;
 /// The log of each server.
 type Logs = Vec<Log>;
 
-/// Maximum number of states, after which the search gives up.
+/// Maximum number of cluster states that the search visits before it gives up.
 const MAX_STATES: usize = 60_000;
 /// Number of terms searched beyond the last term in the target logs.
 const EXTRA_TERMS: u64 = 2;
 
 impl Scene {
-    /// Searches for a run in which a cluster of exactly the scene's servers ends up with their logs.
+    /// Searches for a run in which a cluster of exactly the servers in this snapshot ends up with their logs.
     #[must_use]
     pub fn cluster_existence(&self) -> Existence {
         let goal: Logs = self.servers.iter().map(|server| server.log.clone()).collect();
@@ -43,7 +43,8 @@ struct Search {
 }
 
 impl Search {
-    /// Returns whether the goal is reachable, or `None` if the search exceeds its limits.
+    /// Returns whether the cluster can reach the target logs, or `None` if the search exceeds its limits.
+    /// `only_needed` prunes the search to logs that the target requires, so it may miss a run.
     fn run(&mut self, only_needed: bool) -> Option<bool> {
         let last = self.goal.iter().flatten().copied().max().unwrap_or_default();
         let mut reached: BTreeSet<Logs> = [vec![Log::new(); self.goal.len()]].into();
@@ -67,7 +68,8 @@ impl Search {
         Some(false)
     }
 
-    /// Adds to `reached` every state that can result from `leader` leading `term`.
+    /// Adds to `reached` every combination of logs that can result from the server at position `leader`
+    /// leading `term`. `only_needed` skips follower logs that the target does not require.
     fn explore_term(
         &mut self,
         logs: &Logs,
@@ -123,8 +125,8 @@ impl Search {
         }
     }
 
-    /// Returns whether `log` is the server's final log, or a prefix with which the leader of a later term
-    /// starts.
+    /// Returns whether `log` is the target log of the server at position `server`, or a prefix with which the
+    /// leader of a term after `term` starts.
     fn is_needed(&self, server: usize, log: &Log, term: Term) -> bool {
         let starts_later_term =
             |goal: &Log| goal.starts_with(log) && goal.get(log.len()).is_some_and(|next| *next > term);

@@ -19,7 +19,8 @@ pub enum Existence {
 }
 
 impl Scene {
-    /// Checks whether another server can have `log` while the scene's servers have their logs.
+    /// Checks whether an additional server can have `log` (the terms of its entries) while the servers in
+    /// this snapshot have their logs.
     #[must_use]
     pub fn allows(&self, log: &[Term]) -> Existence {
         let flaw = find_gap(log).or_else(|| find_decreasing_term(log)).or_else(|| {
@@ -38,7 +39,8 @@ impl Scene {
         construct_run(&shown.chain([log]).collect::<Vec<_>>()).map_or(Existence::Unknown, Existence::Reached)
     }
 
-    /// Returns the first log in the scene that is invalid by itself or contradicts another server's state.
+    /// Returns the first log in this snapshot that is invalid by itself or contradicts another server's
+    /// state, if any.
     #[must_use]
     pub fn contradiction(&self) -> Option<&[Term]> {
         let contradicts = |(position, server): &(usize, &ServerInScene)| {
@@ -55,7 +57,7 @@ impl Scene {
         Some(&server.log)
     }
 
-    /// Returns a server and its commitIndex if the logs contradict it, assuming that the scene shows the
+    /// Returns a server and its commitIndex if the logs contradict it, assuming that this snapshot shows the
     /// whole cluster. A leader commits only an entry of its own term that a majority stores, and all later
     /// leaders have that entry and the preceding ones (§5.4).
     #[must_use]
@@ -130,8 +132,9 @@ fn find_missing_committed_entry(log: &[Term], leader: &ServerInScene) -> Option<
     Some(Flaw::Uncommitted { leader: leader.id, index, term })
 }
 
-/// Constructs a run that produces each log on a separate server, and returns the number of servers used. Each
-/// term gets a separate leader, and a majority of additional servers only votes and receives no entries.
+/// Constructs a run that produces each log on a separate server, and returns the number of servers used, or
+/// `None` if the construction fails. Each term gets a separate leader, and a majority of additional servers
+/// only votes and receives no entries.
 fn construct_run(logs: &[&[Term]]) -> Option<u8> {
     let mut terms: Vec<Term> = logs.iter().flat_map(|log| log.iter().copied()).collect();
     terms.sort_unstable();
@@ -183,11 +186,13 @@ fn terms_of(server: &ManualServer) -> impl Iterator<Item = Term> {
     server.raft.log().iter_from(Index(1)).map(|(_, entry)| entry.term)
 }
 
-/// Elects `candidate` in exactly `term`, with the votes of the servers from position `first_voter` on.
+/// Elects the server at position `candidate` in exactly `term`, with the votes of the servers from position
+/// `first_voter` on. Returns `None` if it does not become leader.
 fn elect(servers: &mut [ManualServer], candidate: usize, term: Term, first_voter: usize) -> Option<()> {
-    /// Limits the work, because each term takes one election. Terms in exams are small.
-    const MAX_DELIVERIES: u64 = 10_000;
-    if term.0 > MAX_DELIVERIES {
+    /// Highest supported term. Limits the work, because each term takes one election; terms in exams are
+    /// small.
+    const MAX_TERM: u64 = 10_000;
+    if term.0 > MAX_TERM {
         return None;
     }
     let mut requests = Vec::new();
@@ -206,10 +211,10 @@ fn elect(servers: &mut [ManualServer], candidate: usize, term: Term, first_voter
 /// Exchanges messages between only `leader` and `follower`. Returns `None` unless their logs are equal
 /// afterwards.
 fn replicate(servers: &mut [ManualServer], leader: usize, follower: usize) -> Option<()> {
-    const MAX_DELIVERIES: usize = 1_000;
+    const MAX_TERM: usize = 1_000;
     let mut queue: Vec<Message> =
         servers.get_mut(leader)?.call(|raft, output| raft.timeout(Timer::Heartbeat, output));
-    for _ in 0..MAX_DELIVERIES {
+    for _ in 0..MAX_TERM {
         let between = |message: &Message| {
             [message.from, message.to].iter().all(|id| [leader, follower].contains(&id.position()))
         };

@@ -16,7 +16,8 @@ impl ManualServer {
         ManualServer { raft, disk, output }
     }
 
-    /// Calls the server, and returns the messages that it sends.
+    /// Runs `call` on the Raft state, completes the resulting disk writes, and returns the messages that the
+    /// server sends.
     pub(super) fn call<T>(&mut self, call: impl FnOnce(&mut Raft, &mut Output) -> T) -> Vec<Message> {
         let ManualServer { raft, disk, output } = self;
         call(raft, output);

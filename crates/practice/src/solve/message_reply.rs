@@ -10,15 +10,15 @@ use raftglass_raft::{
 };
 
 impl ServerInScene {
-    /// Returns the server's reply to `message` and its state afterwards, or `None` if no server of its
-    /// cluster can have sent the message.
+    /// Returns the server's reply to a RequestVote or AppendEntries and its state afterwards. Returns `None`
+    /// if it does not reply, for example because no server of its cluster can have sent the message.
     #[must_use]
     pub fn answer(&self, message: &Message) -> Option<Outcome> {
         outcome(&self.handle(message)?)
     }
 
     /// Delivers `message` to a Raft server in this state, and returns the reply and the state before and
-    /// after.
+    /// after. Returns `None` if the server's commitIndex is beyond its log.
     pub(crate) fn handle(&self, message: &Message) -> Option<HandledMessage> {
         let members = ServerSet::up_to(ServerId::MAX);
         let vote = self.vote.or(self.leads.then_some(self.id));

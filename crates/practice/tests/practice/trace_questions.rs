@@ -27,7 +27,7 @@ fn draw_and_check(trace: &Trace, number: u64, questions: usize) -> Vec<Traced> {
         assert_eq!(reference_solver::answer(question).as_ref(), Some(&question.right()), "{question:#?}");
         let test = &trace.tests[*test];
         let wrong = test.judge().first.unwrap_or(test.events.len());
-        assert!(*event < wrong, "the state after an error is asked about");
+        assert!(*event < wrong, "a question must be about a state before the first fault");
         // The logs shown must be those of the trace.
         let states = &test.states_before([*event])[0];
         for server in &question.scene.servers {

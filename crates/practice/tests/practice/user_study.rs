@@ -3,7 +3,7 @@
 use raftglass_exam::{points, study_key, study_sheet};
 use raftglass_practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
 use raftglass_script::script::{self, Script};
-use raftglass_text::{practice as words, study};
+use raftglass_text::{practice as words, user_study_quiz};
 
 /// Correct answers from appendix A.1 of the dissertation, as zero-based option positions.
 const AUTHORS_ANSWERS: [&[usize]; 7] = [&[1, 2], &[0, 1], &[2, 4], &[0], &[1], &[3], &[2]];
@@ -53,7 +53,7 @@ fn the_sheet_can_be_compared_with_the_study() {
         // Only questions about possible logs list their options.
         let option = format!(">A. {}<", words::claim(&question.options()[0].claim));
         assert_eq!(sheet.contains(&option), matches!(question.asked, Prompt::Possible(_)), "{option}");
-        let rules = raftglass_exam::escaped(study::marking(number));
+        let rules = raftglass_exam::escaped(user_study_quiz::marking(number));
         assert!(key.contains(&rules) && !sheet.contains(&rules));
     }
     assert!(

@@ -1,6 +1,6 @@
 //! An append-only list whose clones share their elements.
 
-use super::slots::Slots;
+use super::write_once_array::Slots;
 
 /// A list whose clones share one array of [`Slots`]. Appending copies nothing, even while the list is shared,
 /// unless another clone has appended a different element or the array is full.

@@ -29,7 +29,8 @@ impl Candidate {
     }
 
     /// Returns the state of the new leader if this candidate has "votes from a majority of the servers in the
-    /// full cluster" (§5.2). This is the only way to create a [`Leader`].
+    /// full cluster" (§5.2). This is the only way to create a [`Leader`]. `last_index` is the end of its log,
+    /// and `durable` its last entry on disk.
     pub(crate) fn win(&self, last_index: Index, durable: EntryId) -> Option<Leader> {
         (self.votes.len() >= self.members.majority())
             .then(|| Leader::elected(self.members, last_index, durable.index))

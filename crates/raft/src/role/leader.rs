@@ -13,7 +13,8 @@ pub struct Leader {
     members: ServerSet,
     /// Number of members that form a majority.
     majority: usize,
-    /// Indexed by `ServerId::position`. The leader's own slot is unused.
+    /// The replication progress of each follower, indexed by `ServerId::position`. The leader's own element
+    /// is unused.
     followers: Vec<Progress>,
     /// The last durable index of the leader's own log, which serves as its own matchIndex.
     durable_index: Index,
@@ -63,7 +64,7 @@ impl Leader {
     }
 
     /// Returns the highest N for which "N > commitIndex, a majority of matchIndex\[i\] ≥ N" (Figure 2,
-    /// Leaders). The leader counts itself with its durable index.
+    /// Leaders), or `None` if there is no such N. The leader counts itself with its durable index.
     #[must_use]
     pub fn majority_index(&self, commit_index: Index) -> Option<Index> {
         let match_indexes = || self.followers.iter().map(Progress::match_index).chain([self.durable_index]);
@@ -105,7 +106,7 @@ impl Leader {
         self.transferee
     }
 
-    /// Sets the transferee and returns the previous one.
+    /// Sets the target of the leadership transfer, or `None` to end it. Returns the previous target.
     pub(crate) fn set_transferee(&mut self, to: Option<ServerId>) -> Option<ServerId> {
         mem::replace(&mut self.transferee, to)
     }
@@ -114,7 +115,7 @@ impl Leader {
         self.reads.push(read, me);
     }
 
-    /// Returns the newest pending read, if any.
+    /// Returns the newest linearizable read that has not been served yet, if any.
     #[must_use]
     pub fn newest_read(&self) -> Option<ReadId> {
         self.reads.newest()
@@ -124,7 +125,8 @@ impl Leader {
         self.reads.confirm(by, read);
     }
 
-    /// Removes and returns the reads that a majority has confirmed, each with the servers that confirmed it.
+    /// Removes and returns the pending reads for which a majority has confirmed the leader's term, each with
+    /// the servers that confirmed it.
     pub(crate) fn take_confirmed(&mut self) -> Vec<(ReadId, ServerSet)> {
         self.reads.take_confirmed(self.majority)
     }

@@ -5,7 +5,8 @@ use crate::ids::Index;
 use crate::log::Log;
 use crate::options::Options;
 
-/// Bytes that the window allows per entry, unless `max_bytes_per_message` is larger.
+/// Bytes of unacknowledged commands that a follower may have per entry of `max_entries_in_flight`, unless
+/// `max_bytes_per_message` is larger.
 const WINDOW_BYTES_PER_ENTRY: usize = 64 * 1024;
 
 /// A leader's nextIndex and matchIndex for one follower (Figure 2). nextIndex is an estimate; matchIndex has
@@ -33,7 +34,7 @@ pub enum Replication {
         awaiting_reply: bool,
     },
     /// The last matching entry is known, and the leader sends entries without waiting for replies, up to the
-    /// window.
+    /// limit on unacknowledged entries.
     Pipeline,
 }
 
@@ -58,14 +59,15 @@ impl Progress {
         self.match_index
     }
 
-    /// Returns the replication mode.
+    /// Returns whether the leader is still probing for the follower's last matching entry, or pipelining
+    /// entries.
     #[must_use]
     pub fn replication(&self) -> Replication {
         self.replication
     }
 
-    /// Returns the number of entries that may be sent now, or `None` if a reply must arrive first. The window
-    /// limits both the number of entries in flight and their total size.
+    /// Returns the number of entries that may be sent now, or `None` if a reply must arrive first. Both the
+    /// number of unacknowledged entries and their total size are limited.
     pub(crate) fn window(&self, log: &Log, options: &Options) -> Option<usize> {
         let max_in_flight = options.max_entries_in_flight.max(1);
         match self.replication {
@@ -79,9 +81,9 @@ impl Progress {
         }
     }
 
-    /// Returns whether the next entry fits in the window's byte limit. Entries of normal size cannot exceed
-    /// it, so the bytes in flight are only summed for a large entry. An entry always fits if nothing is in
-    /// flight.
+    /// Returns whether the next entry fits in the byte limit on unacknowledged entries. Entries of normal
+    /// size cannot exceed it, so the bytes in flight are only summed for a large entry. An entry always fits
+    /// if nothing is in flight.
     fn has_room_for_next(&self, log: &Log, options: &Options) -> bool {
         let bytes = |index| log.get(index).map_or(0, Entry::command_bytes);
         let bytes_per_entry = WINDOW_BYTES_PER_ENTRY.max(options.max_bytes_per_message as usize);

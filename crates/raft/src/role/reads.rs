@@ -3,12 +3,13 @@
 use crate::ids::{ServerId, ServerSet};
 use crate::message::ReadId;
 
-/// Pending reads in arrival order, each with the servers that have confirmed it.
+/// Pending linearizable reads in arrival order, each with the servers that have confirmed the leader's term
+/// since it arrived.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Reads(Vec<(ReadId, ServerSet)>);
 
 impl Reads {
-    /// Adds a read. The leader, `me`, counts as its first confirmation.
+    /// Adds a pending read. The leader, `me`, counts as the first server to confirm its term for that read.
     pub(super) fn push(&mut self, read: ReadId, me: ServerId) {
         self.0.push((read, [me].into_iter().collect()));
     }
@@ -17,8 +18,8 @@ impl Reads {
         self.0.last().map(|(read, _)| *read)
     }
 
-    /// Records a confirmation for `read` and for all earlier reads, which arrived before the same request was
-    /// sent.
+    /// Records that server `by` confirmed the leader's term for `read` and for all earlier reads, which
+    /// arrived before the same request was sent.
     pub(super) fn confirm(&mut self, by: ServerId, read: ReadId) {
         for (_, confirmed) in self.0.iter_mut().take_while(|(waiting, _)| *waiting <= read) {
             confirmed.insert(by);

@@ -37,7 +37,7 @@ fn voter_crashes(term_is_known: bool) {
     run.exchange(2, 1);
     run.arrive(vote);
     assert!(run.leads(3) && run.leads(2));
-    assert_ne!(run.at(3).raft.term(), run.at(2).raft.term(), "each in a term of its own");
+    assert_ne!(run.at(3).raft.term(), run.at(2).raft.term(), "the leaders have different terms");
     assert_safe(&run);
 }
 

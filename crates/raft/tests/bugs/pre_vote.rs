@@ -146,8 +146,8 @@ fn pre_vote_is_taken_for_a_vote() {
 
     let mut voter = Server::new(1, 3, Durable::default(), pre_vote(), Rules::default());
     voter.answer(2, 1, request_vote(id(0, 0)));
-    let asked = voter.answer(3, 1, Body::PreVote { last_log: id(0, 0) });
-    assert_eq!(asked, Body::PreVoteReply { vote_granted: true }, "it would, in the next term");
+    let reply = voter.answer(3, 1, Body::PreVote { last_log: id(0, 0) });
+    assert_eq!(reply, Body::PreVoteReply { vote_granted: true }, "a pre-vote concerns the next term");
     assert_eq!((voter.raft.voted_for(), voter.disk.vote()), (Some(s(2)), Some(s(2))));
     assert!(!granted(&voter.answer(3, 1, request_vote(id(0, 0)))));
 }

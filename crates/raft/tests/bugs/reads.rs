@@ -5,7 +5,7 @@ use raftglass_raft::*;
 
 fn read(run: &mut Run, number: u8, read: u64) {
     let server = run.at(number);
-    server.raft.read(ReadId(read), &mut server.output).expect("it thinks that it leads");
+    server.raft.read(ReadId(read), &mut server.output).expect("the server has the leader role");
     run.step(number);
 }
 
@@ -30,7 +30,7 @@ fn read_right_after_an_election_misses_what_was_committed() {
         assert_eq!(committed, 2 + u64::from(noop_on_election));
         run.crash(1);
         run.elect(2, &[3]);
-        assert!(run.at(2).commit() < committed, "S2 has the entry and does not know that it is committed");
+        assert!(run.at(2).commit() < committed, "S2 has the entry, but its commitIndex is behind");
         read(&mut run, 2, 1);
         // S3 confirms the term before it receives any entry.
         let confirms = |message: &Message| matches!(message.body, Body::ConfirmTerm { .. });
@@ -68,5 +68,5 @@ fn confirmation_of_one_read_counts_for_the_next() {
     for _ in 0..3 {
         run.arrive(late.clone());
     }
-    assert_eq!(answered(&mut run, 1), [], "S2 has committed another since");
+    assert_eq!(answered(&mut run, 1), [], "S1 has been deposed");
 }

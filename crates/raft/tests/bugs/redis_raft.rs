@@ -27,11 +27,11 @@ fn restarts_make_two_leaders() {
     let mut world = World::new(Setup::new(1, 5)).expect("a setup");
     let mut leaders = BTreeSet::new();
     for round in 0..12 {
-        world.act(Action::ReloadAll).expect("it can always be");
+        world.act(Action::ReloadAll).expect("reloading is always allowed");
         for _ in 0..(6 + round) {
             advance(&mut world, 53);
             for server in world.servers() {
-                let raft = server.raft().expect("it runs");
+                let raft = server.raft().expect("the server is running");
                 if matches!(raft.role(), Role::Leader(_)) {
                     leaders.insert((raft.term(), server.id()));
                 }
@@ -56,13 +56,13 @@ fn failover_loses_acknowledged_writes() {
         let leader = leader(&world).expect("a leader");
         for number in 0..5 {
             let command = format!("set k{} v", round * 5 + number);
-            world.act(Action::Propose { server: leader, command }).expect("the leader takes it");
+            world.act(Action::Propose { server: leader, command }).expect("the leader accepts the command");
             requests.push(world.requests().last().expect("a request").id);
             advance(&mut world, 8);
         }
-        world.act(Action::Crash { server: leader }).expect("it runs");
+        world.act(Action::Crash { server: leader }).expect("the server is running");
         advance(&mut world, 500);
-        world.act(Action::Restart { server: leader }).expect("it is down");
+        world.act(Action::Restart { server: leader }).expect("the server is down");
     }
     advance(&mut world, 1500);
     let answered: Vec<_> = world
@@ -72,7 +72,7 @@ fn failover_loses_acknowledged_writes() {
         .collect();
     assert!(answered.len() >= 20, "{} of {}", answered.len(), requests.len());
     for server in world.servers() {
-        let raft = server.raft().expect("it runs");
+        let raft = server.raft().expect("the server is running");
         for request in &answered {
             assert!(raft.log().contains(request.entry), "{} lacks {}", server.id(), request.command);
             assert!(raft.last_applied() >= request.entry.index, "{} has not applied it", server.id());
@@ -108,7 +108,9 @@ fn healthy_cluster_stops_answering() {
             (leader(&world), world.servers().filter_map(|server| Some(server.raft()?.term())).max());
         for _ in 0..50 {
             let server = first.expect("a leader");
-            world.act(Action::Propose { server, command: "incr n".into() }).expect("it leads still");
+            world
+                .act(Action::Propose { server, command: "incr n".into() })
+                .expect("the server is still leader");
             advance(&mut world, 70);
             let outcome = &world.requests().last().expect("a request").outcome;
             assert!(matches!(outcome, RequestOutcome::Answered { .. }), "seed {seed}: {outcome:?}");

@@ -44,7 +44,7 @@ fn heartbeat_acknowledges_a_tail_that_is_not_the_leaders() {
     run.in_flight.retain(|message| !entries(message));
     run.deliver(1, 2);
     run.deliver(2, 1);
-    assert_eq!(run.at(1).commit(), 0, "nobody else has them");
+    assert_eq!(run.at(1).commit(), 0, "no follower has the entries");
     run.exchange(1, 2);
     assert_eq!((run.at(1).commit(), run.at(2).terms()), (3, vec![1, 3, 3]));
     assert_safe(&run);

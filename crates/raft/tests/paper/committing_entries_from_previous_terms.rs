@@ -44,7 +44,7 @@ fn figure_8_c() -> Cluster {
 }
 
 /// Figure 8 (d): "If S1 crashes as in (d), S5 could be elected leader (with votes from S2, S3, and S4) and overwrite the
-/// entry with its own entry from term 3." Nobody has applied it by then.
+/// entry with its own entry from term 3." No server has applied it by then.
 #[test]
 fn a_leader_cannot_determine_that_an_entry_from_a_previous_term_is_committed_once_it_is_on_a_majority() {
     let mut cluster = figure_8_c();

@@ -50,5 +50,5 @@ fn it_ignores_those_entries_in_the_new_request() {
     assert_eq!(match_of(&follower.sent()[0].body), Some(4));
     follower.receive(2, 1, append(id(1, 1), &[1], 0));
     assert!(follower.output.writes.is_empty(), "nothing changes, nothing is written");
-    assert_eq!(follower.terms(), [1; 4], "and what follows stays");
+    assert_eq!(follower.terms(), [1; 4], "later entries are kept");
 }

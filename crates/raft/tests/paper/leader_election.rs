@@ -69,7 +69,7 @@ fn each_candidate_restarts_its_randomized_election_timeout_at_the_start_of_an_el
         server.output.timers.clear();
         server.sync();
         server.receive(2, server.raft.term().0, Body::RequestVoteReply { vote_granted: false });
-        assert!(server.output.timers.is_empty(), "a refusal does not start it again");
+        assert!(server.output.timers.is_empty(), "a refusal does not reset the timer");
     }
 }
 
@@ -145,7 +145,7 @@ fn each_server_will_vote_for_at_most_one_candidate_in_a_given_term_on_a_first_co
         let answer = voter.answer(candidate, 1, request_vote(id(0, 0)));
         assert_eq!(granted(&answer), grants, "{voted:?} {candidate}");
         let armed = grants.then_some(TimerReason::GrantedVote);
-        assert_eq!(voter.election_timer_armed(), armed, "only a granted vote starts the timer anew");
+        assert_eq!(voter.election_timer_armed(), armed, "only a granted vote resets the timer");
         let next = voter.answer(5 - candidate, 2, request_vote(id(0, 0)));
         assert!(granted(&next), "a new term, a new vote");
     }
@@ -194,7 +194,7 @@ fn timeouts(seed: u64, candidates: bool) -> Vec<Micros> {
         .servers()
         .map(|server| {
             assert_eq!(matches!(server.raft().map(Raft::role), Some(Role::Candidate(_))), candidates);
-            let armed = server.election_timer().expect("nobody leads");
+            let armed = server.election_timer().expect("a non-leader has an election timer");
             armed.fires.since(armed.since)
         })
         .collect()

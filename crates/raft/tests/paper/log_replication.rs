@@ -27,7 +27,7 @@ fn the_leader_appends_the_command_to_its_log_as_a_new_entry_then_issues_append_e
     let mut leader = leader_with_one_committed_entry();
     let entry = leader.propose("x");
     assert_eq!((entry, leader.raft.log().last()), (id(2, 1), id(2, 1)));
-    assert_eq!(leader.commit(), 1, "nobody has it yet");
+    assert_eq!(leader.commit(), 1, "no follower has the entry yet");
     assert_eq!(leader.output.writes.last().map(|write| write.changed_from), Some(Index(2)));
     let sent = leader.sent();
     assert_eq!(appends(&sent), [(2, id(1, 1), 1, 1), (3, id(1, 1), 1, 1)]);

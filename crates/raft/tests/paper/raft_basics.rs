@@ -58,7 +58,7 @@ fn if_a_server_receives_a_request_with_a_stale_term_number_it_rejects_the_reques
         );
         assert!(refused, "{sent:?}");
         assert_eq!(server.raft, before);
-        assert!(server.output.timers.is_empty(), "a stale leader does not keep followers quiet");
+        assert!(server.output.timers.is_empty(), "a stale leader does not reset the election timer");
     }
 }
 
@@ -76,5 +76,5 @@ fn followers_issue_no_requests_on_their_own_but_simply_respond() {
     }
     follower.receive(2, 2, Body::RequestVoteReply { vote_granted: true });
     follower.receive(2, 2, Body::AppendEntriesReply(AppendReply::Matched { match_index: Index(1) }));
-    assert!(follower.sent().is_empty(), "replies are answered with nothing");
+    assert!(follower.sent().is_empty(), "a reply causes no message");
 }

@@ -43,7 +43,7 @@ fn an_acknowledgement_is_sent_only_once_its_entries_are_durable() {
     for again in [append(id(1, 1), &[], 0), append(id(0, 0), &[1], 0)] {
         follower.receive(2, 1, again);
         let sent = follower.sendable();
-        assert_eq!(sent.len(), 1, "what is acknowledged here is on disk already");
+        assert_eq!(sent.len(), 1, "the acknowledged entry is already durable");
         assert_eq!(match_of(&sent[0].body), Some(1));
     }
     assert_eq!(match_of(&follower.sent()[0].body), Some(3));
@@ -61,7 +61,7 @@ fn a_leader_sends_before_its_disk_is_done_but_does_not_count_itself() {
     leader.matched(2, 1);
     assert_eq!(leader.commit(), 0, "one durable copy of three");
     leader.sync();
-    assert_eq!(leader.commit(), 1, "two");
+    assert_eq!(leader.commit(), 1, "two durable copies of three");
 
     let mut leader = Server::with_log(1, 3, 0, &[]);
     leader.elect(&[2]);
@@ -147,7 +147,7 @@ fn without_the_rule_a_vote_can_be_given_twice() {
     assert!(granted(&voter.sendable()[0].body), "sent before it is durable");
     let mut voter = Server::new(1, 3, voter.disk.clone(), Options::default(), rules);
     voter.receive(3, 1, request_vote(id(0, 0)));
-    assert!(granted(&voter.sendable()[0].body), "and again, to another");
+    assert!(granted(&voter.sendable()[0].body), "a second vote in the same term");
 }
 
 /// With the rule off, an acknowledged entry can be lost.
@@ -211,7 +211,7 @@ fn a_write_from_before_a_truncation_does_not_count() {
     server.disk.complete(&old);
     server.raft.written(&server.disk, &mut server.output);
     let Role::Leader(leader) = server.raft.role() else { panic!("elected by the others' votes") };
-    assert_eq!(leader.durable_index(), Index(1), "the tail of term 2 is not this log's");
+    assert_eq!(leader.durable_index(), Index(1), "the entries of term 2 were truncated");
     server.sync();
     let Role::Leader(leader) = server.raft.role() else { panic!("still leader") };
     assert_eq!(leader.durable_index(), Index(3));

@@ -9,7 +9,7 @@ fn a_late_message_deletes_no_entries() {
     let mut server = Server::with_log(1, 3, 1, &[1]);
     assert_eq!(match_of(&server.answer(2, 1, append(id(1, 1), &[1, 1, 1, 1], 5))), Some(5));
     assert_eq!(match_of(&server.answer(2, 1, append(id(1, 1), &[1, 1], 3))), Some(3));
-    assert_eq!((server.terms().len(), server.commit()), (5, 5), "nothing cut, commitIndex not taken back");
+    assert_eq!((server.terms().len(), server.commit()), (5, 5), "the log and commitIndex are unchanged");
 }
 
 /// "commitIndex … increases monotonically"; every entry is applied once and in order.

@@ -98,7 +98,7 @@ fn committed_entries_are_never_replaced() {
         assert_eq!(server.raft, before);
     }
     server.receive(2, 3, append(id(0, 0), &[1, 1, 3], 3));
-    assert_eq!(server.terms(), [1, 1, 3], "what comes after it may change");
+    assert_eq!(server.terms(), [1, 1, 3], "uncommitted entries may be replaced");
 }
 
 /// The maximum term has no successor, and a server must not vote in it twice.

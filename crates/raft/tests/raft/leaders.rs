@@ -76,7 +76,7 @@ fn the_window_limits_the_entries_in_flight() {
     assert_eq!(appends(&leader.sent()), [(2, id(4, 1), 3, 3)]);
 }
 
-/// Four entries of 64 KiB are 256 KiB.
+/// With a window of four entries, at most 4 × 64 KiB of commands are in flight.
 #[test]
 fn the_window_bounds_the_bytes_of_large_commands() {
     let options = Options { max_entries_in_flight: 4, ..Options::default() };
@@ -329,13 +329,13 @@ fn a_refusal_of_no_pending_request_changes_nothing() {
     let before = leader.raft.clone();
     for prev in [0, 1, 2, 4, 5] {
         refusal(&mut leader, prev);
-        assert_eq!(leader.raft, before, "asked is 3, not {prev}");
+        assert_eq!(leader.raft, before, "the pending request has prevLogIndex 3, not {prev}");
     }
     leader.matched(2, 3);
     let before = leader.raft.clone();
     for prev in [0, 1, 2, 4, 5] {
         refusal(&mut leader, prev);
-        assert_eq!(leader.raft, before, "between matchIndex 3 and nextIndex 4 is 3, not {prev}");
+        assert_eq!(leader.raft, before, "only prevLogIndex 3 can be pending, not {prev}");
     }
     refusal(&mut leader, 3);
     assert_ne!(leader.raft, before);
@@ -358,7 +358,7 @@ fn a_follower_that_has_lost_entries_is_probed_until_it_has_them_again() {
         leader.matched(2, index);
         let Role::Leader(role) = leader.raft.role() else { panic!("still leader") };
         let progress = *role.progress(s(2)).expect("a member");
-        assert_eq!(progress.match_index(), Index(6), "what was acknowledged is not taken back");
+        assert_eq!(progress.match_index(), Index(6), "matchIndex never decreases");
         (progress.next_index().0, progress.replication() == Replication::Pipeline)
     };
     assert_eq!(acknowledge(2), (3, false));

@@ -8,7 +8,7 @@ mod transfer;
 mod uncommitted_limit;
 
 use super::harness::*;
-use super::scripted_run::Run;
+use super::scripted_cluster::Run;
 use raftglass_raft::*;
 
 #[test]

@@ -65,7 +65,7 @@ fn the_livelock_of_five_servers() {
     for options in [PAPER, CHECK_QUORUM_ALONE] {
         always("a leader each second", |seed| is_churning(minute(seed, options, 5, 1, &links)));
     }
-    always("S1 goes on", |seed| is_stable(minute(seed, BOTH, 5, 1, &links)));
+    always("S1 remains leader", |seed| is_stable(minute(seed, BOTH, 5, 1, &links)));
 }
 
 /// OmniPaxos (2023), the quorum-loss scenario: all servers, including the leader S4, reach only S1. S4
@@ -89,18 +89,18 @@ fn a_leader_that_has_lost_its_quorum() {
 #[test]
 fn servers_in_a_chain() {
     let three = [(1, 2), (2, 3)];
-    always("S1 is deposed for nothing", |seed| {
+    always("S1 is deposed needlessly", |seed| {
         let minute = minute(seed, PAPER, 3, 1, &three);
         (minute.leader == Some(2), minute)
     });
-    always("S1 goes on", |seed| {
+    always("S1 remains leader", |seed| {
         let (stable, minute) = is_stable(minute(seed, BOTH, 3, 1, &three));
         (stable && minute.leader == Some(1), minute)
     });
     let five = [(1, 2), (2, 3), (3, 4), (4, 5)];
     always("a leader each second", |seed| is_churning(minute(seed, PAPER, 5, 3, &five)));
-    always("S3 goes on", |seed| is_stable(minute(seed, BOTH, 5, 3, &five)));
-    always("S1 hands on to one who reaches a majority", |seed| is_stable(minute(seed, BOTH, 5, 1, &five)));
+    always("S3 remains leader", |seed| is_stable(minute(seed, BOTH, 5, 3, &five)));
+    always("a server that reaches a majority replaces S1", |seed| is_stable(minute(seed, BOTH, 5, 1, &five)));
 }
 
 /// OmniPaxos, the constrained election: the leader S5 is disconnected, all others reach only S1, and S1's log

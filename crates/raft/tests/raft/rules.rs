@@ -2,7 +2,7 @@
 //! none with it on.
 
 use super::safety::SafetyProperty::{self, *};
-use super::scripted_run::Run;
+use super::scripted_cluster::Run;
 use raftglass_raft::*;
 
 mod combinations;

@@ -153,7 +153,7 @@ fn random_schedules_satisfy_figure_3() {
     let done: Vec<[usize; 2]> =
         (0..200).map(|seed| run(seed, Rules::default(), 4000).expect("safe")).collect();
     let [applied, served] = [0, 1].map(|which| done.iter().map(|done| done[which]).sum::<usize>());
-    assert!(applied > 5000 && served > 500, "and something is done: {applied} applied, {served} read");
+    assert!(applied > 5000 && served > 500, "too little progress: {applied} applied, {served} read");
 }
 
 /// Shows that the schedules are effective: each safety rule that is off leads to a violation.

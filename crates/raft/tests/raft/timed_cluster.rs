@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use std::collections::BTreeMap;
 
-/// Milliseconds of virtual time.
+/// Delay of each message, in milliseconds of virtual time, the unit of all times in this file.
 const LATENCY: u64 = 10;
 const HEARTBEAT_INTERVAL: u64 = 50;
 const MIN_ELECTION_TIMEOUT: u64 = 150;

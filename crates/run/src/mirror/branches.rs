@@ -4,7 +4,7 @@ use super::Mirror;
 use raftglass_node::store::Storage;
 use std::sync::Arc;
 
-/// Name of the key, below the run's prefix.
+/// Storage key of a run's inactive branches, relative to the run's prefix.
 const BRANCHES_KEY: &str = "branches";
 
 impl<S: Storage> Mirror<S> {

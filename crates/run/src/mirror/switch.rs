@@ -2,11 +2,11 @@
 
 use super::{HeaderPosition, Mirror};
 use crate::FoundCells;
+use crate::branch_switch_header::RedoHeader;
 use crate::catalog;
 use crate::disk_diff::DiskDiff;
 use crate::header::Header;
 use crate::record_blocks::RecordBlocks;
-use crate::redo_header::RedoHeader;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_raft::ServerSet;
 use raftglass_sim::{Place, World};
@@ -14,17 +14,18 @@ use raftglass_sim::{Place, World};
 /// Counts of the storage keys rewritten by a branch switch, which writes only the keys that differ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Rewritten {
-    /// Number of record blocks set or removed.
+    /// Number of record blocks (chunks of the action list) set or removed.
     pub record: usize,
-    /// Number of disk cells (log blocks and server states) set or removed.
+    /// Number of keys of the servers' disks (log blocks and server states) set or removed.
     pub cells: usize,
-    /// Total number of record blocks and disk cells stored after the switch.
+    /// Total number of record blocks (chunks of the action list) and disk keys in storage after the switch.
     pub all: usize,
 }
 
 impl<S: Storage> Mirror<S> {
     /// Replaces the stored branch `from`, which must be fully written, with `to`, writing only the keys that
-    /// differ. Returns the counts of those keys and the servers whose writes needed space from the reserve.
+    /// differ. Returns the counts of those keys, and the servers whose writes only fit by using reserved
+    /// space.
     ///
     /// The commit point is the first write, a header that holds the end of the new record ([`RedoHeader`]).
     /// The record, the disks and an ordinary header follow.
@@ -48,7 +49,7 @@ impl<S: Storage> Mirror<S> {
         Ok((Rewritten { record: blocks, cells: cells.len(), all }, full))
     }
 
-    /// Returns the leading stored record blocks that `from` and `to` have in common.
+    /// Returns the leading stored chunks of the action list that `from` and `to` have in common.
     fn common_record_blocks(&self, from: &World, to: &World) -> RecordBlocks {
         let (old, new) = (from.record().actions(), to.record().actions());
         let same = old.first_difference(new).unwrap_or(new.len());
@@ -76,7 +77,7 @@ impl<S: Storage> Mirror<S> {
     }
 }
 
-/// Returns all disk cells of `world`.
+/// Returns all key-value pairs on the servers' disks in `world`.
 fn disk_cells(world: &World) -> FoundCells {
     let cells = world.servers().flat_map(|server| {
         let cells = server.disk().cells().iter();

@@ -17,7 +17,8 @@ pub struct ImportMetadata {
     pub name: String,
     /// The sender's view settings.
     pub view: View,
-    /// Position that the sender was viewing, or `None` for the end of the branch.
+    /// Position in the run (virtual time and event count) that the sender was viewing, or `None` for the end
+    /// of the branch.
     pub shown: Option<Place>,
     /// Name and final state of each inactive branch.
     pub others: Vec<(String, World)>,
@@ -65,7 +66,7 @@ impl<S: Storage> Session<S> {
     ///
     /// Has no effect unless the run [can be kept](Session::can_be_kept) and is not showing the past. If
     /// storage rejects the run, removes the partial copy and returns the error; the call can be retried
-    /// later.
+    /// later. Otherwise returns `None`.
     pub fn keep(&mut self, storage: S, run: RunId, permit: Box<dyn Permit>) -> Option<StorageError> {
         if self.past || !self.can_be_kept() {
             return None;
@@ -82,7 +83,7 @@ impl<S: Storage> Session<S> {
     }
 }
 
-/// Returns a `Set` change for every cell on the disks of `world`.
+/// Returns a `Set` change for every key-value pair on the disks of `world`.
 pub(crate) fn all_cells_as_changes(world: &World) -> Vec<DiskChange> {
     let cells = world.servers().flat_map(|server| {
         let cells = server.disk().cells().iter();

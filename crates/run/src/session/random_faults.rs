@@ -9,7 +9,8 @@ use raftglass_sim::Micros;
 use raftglass_sim::chaos::FaultInjector;
 
 impl<S: Storage> Session<S> {
-    /// Like [`Session::advance`], but also injects the random faults that become due.
+    /// Advances the simulation by `wall_ms` milliseconds of wall time, at a speed given in millionths of real
+    /// time, and injects the random faults that become due. Pauses at an invariant violation.
     pub fn advance_with(&mut self, faults: &mut FaultInjector, wall_ms: f64, speed_millionths: u32) {
         let elapsed = self.pace.pass(wall_ms, speed_millionths);
         let end = self.now().plus(elapsed);
@@ -22,7 +23,7 @@ impl<S: Storage> Session<S> {
         self.pass_until(end);
     }
 
-    /// Like [`Session::step`], but injects the next random fault instead if it is due before the next event.
+    /// Processes the next event, or injects the next random fault instead if it is due first.
     pub fn step_with(&mut self, faults: &mut FaultInjector) {
         if self.world.next_event_at().is_none_or(|at| faults.due() < at) {
             self.pass_until(faults.due());
@@ -32,8 +33,8 @@ impl<S: Storage> Session<S> {
         }
     }
 
-    fn pass_until(&mut self, moment: Micros) {
-        self.pass(moment.since(self.now()));
+    fn pass_until(&mut self, time: Micros) {
+        self.pass(time.since(self.now()));
     }
 
     fn inject_fault(&mut self, faults: &mut FaultInjector) {

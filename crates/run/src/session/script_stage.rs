@@ -23,8 +23,8 @@ impl<S: Storage> Stage for Session<S> {
         self.world.step();
     }
 
-    fn wait_until(&mut self, moment: Micros) {
-        self.world.wait_until(moment);
+    fn wait_until(&mut self, time: Micros) {
+        self.world.wait_until(time);
     }
 
     fn holds_still(&self) -> bool {

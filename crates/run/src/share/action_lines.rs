@@ -3,13 +3,13 @@
 use raftglass_script::script::{self, LineError};
 use raftglass_sim::{Actions, Micros, Place, Placed};
 
-/// The variant of the text format: for a file or for a link.
+/// The variant of a shared run's text format: for a file or for a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum TextFormat {
-    /// Human-readable: positions are absolute, as in a record.
+    /// Human-readable: each action has its absolute virtual time and event count.
     File,
-    /// Compact: each position is a delta from the previous one, which compresses better. Negative deltas wrap
-    /// around.
+    /// Compact: each action's virtual time and event count are deltas from the previous action, which
+    /// compresses better. Negative deltas wrap around.
     Link,
 }
 
@@ -41,7 +41,8 @@ fn to_absolute(line: &str, previous: Place) -> Option<String> {
     Some(format!("{} {}", Place { at: Micros(at), events }, words.next()?))
 }
 
-/// Returns the position of the last action, or the start of the run if there are none.
+/// Returns the position (virtual time and event count) of the last action, or the start of the run if there
+/// are none.
 pub(super) fn last_place(actions: &Actions) -> Place {
     actions.last().map_or(Place::default(), Placed::place)
 }

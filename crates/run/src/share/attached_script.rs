@@ -11,13 +11,14 @@ use raftglass_script::script::{self, Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{Place, World};
 use std::fmt::Write as _;
 
-/// Keyword of the directive that holds a script line.
+/// Keyword of the `//:` metadata line that holds one line of an attached script.
 const SCRIPT_KEYWORD: &str = "script";
 
 /// Maximum size of an attached script, in bytes. A larger one would make the link too long to send.
 const MAX_SCRIPT_BYTES: usize = 100_000;
 
-/// Maximum number of events that `performance_at` replays, to keep opening a run fast.
+/// Maximum number of events replayed to restore an attached script's playback position, to keep opening a run
+/// fast.
 const MAX_REPLAY_EVENTS: u64 = 200_000;
 
 /// Returns whether a script contains narration or questions for its readers.
@@ -72,25 +73,25 @@ pub fn performance_at(script: &Script, world: &World) -> Option<ScriptPlayer> {
     }
     let (end, action_count) = (Place::of(world), world.record().actions().len());
     let mut replayed = script.world().ok()?;
-    let mut performance = ScriptPlayer::new(script);
+    let mut player = ScriptPlayer::new(script);
     let mut matched = None;
     loop {
-        let before = (Place::of(&replayed), performance.line());
-        performance.resume();
-        performance.watch(end.at, &mut replayed);
-        if *performance.state() == PlayerState::Done {
+        let before = (Place::of(&replayed), player.line());
+        player.resume();
+        player.watch(end.at, &mut replayed);
+        if *player.state() == PlayerState::Done {
             replayed.advance_to(end.at);
         }
         let actions = replayed.record().actions().len();
-        let at_narration = matches!(performance.state(), PlayerState::Speaks(_) | PlayerState::Asks { .. });
+        let at_narration = matches!(player.state(), PlayerState::Speaks(_) | PlayerState::Asks { .. });
         if actions == action_count && Place::of(&replayed) == end && replayed.digest() == world.digest() {
-            matched = Some(performance.clone());
+            matched = Some(player.clone());
             if at_narration {
                 return matched;
             }
         }
         // The last event may have satisfied the condition that a line waits for.
-        let made_progress = at_narration || before != (Place::of(&replayed), performance.line());
+        let made_progress = at_narration || before != (Place::of(&replayed), player.line());
         if actions > action_count || !made_progress {
             return matched;
         }
@@ -126,7 +127,7 @@ wait 20ms
     #[test]
     fn attached_script_round_trips_without_changing_the_run() {
         let script = lesson();
-        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
+        let run = SharedRun::of(script::run(&script).expect("the script finishes").record().clone());
         let link = to_fragment_with(&run, Some(&script));
         assert_eq!(script_in_fragment(&link), Some(script.clone()));
         assert_eq!(from_fragment(&link), Some(Ok(run.clone())));
@@ -142,7 +143,7 @@ wait 20ms
     #[test]
     fn script_without_narration_is_not_attached() {
         let script = Script::parse("elect S1\ncrash S1").expect("a script");
-        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
+        let run = SharedRun::of(script::run(&script).expect("the script finishes").record().clone());
         assert_eq!(to_fragment_with(&run, Some(&script)), to_fragment(&run));
     }
 
@@ -150,19 +151,19 @@ wait 20ms
     fn restores_script_position_from_world() {
         let script = lesson();
         let mut world = script.world().expect("a world");
-        let mut performance = ScriptPlayer::new(&script);
+        let mut player = ScriptPlayer::new(&script);
         let mut pauses = 0;
-        while !performance.is_over() {
-            performance.resume();
-            performance.watch(Micros(u64::MAX), &mut world);
-            let (PlayerState::Speaks(_) | PlayerState::Asks { .. }) = performance.state() else {
+        while !player.is_over() {
+            player.resume();
+            player.watch(Micros(u64::MAX), &mut world);
+            let (PlayerState::Speaks(_) | PlayerState::Asks { .. }) = player.state() else {
                 continue;
             };
             pauses += 1;
             let restored = performance_at(&script, &world).expect("the script produced this world");
             // With several narration lines at one position, playback resumes at the first.
             assert!(
-                restored.line() <= performance.line() && restored.line() + 2 > performance.line(),
+                restored.line() <= player.line() && restored.line() + 2 > player.line(),
                 "{pauses}: {restored:?}"
             );
         }
@@ -179,8 +180,8 @@ wait 20ms
     #[test]
     fn restores_script_position_of_imported_run() {
         let script = lesson();
-        let run = SharedRun::of(script::run(&script).expect("it comes to its end").record().clone());
-        let reopened = Reopening::new(run).and_then(Reopening::finish).expect("it is opened");
+        let run = SharedRun::of(script::run(&script).expect("the script finishes").record().clone());
+        let reopened = Reopening::new(run).and_then(Reopening::finish).expect("the run replays");
         assert!(performance_at(&script, &reopened.branches[0].world).is_some());
     }
 }

@@ -4,7 +4,7 @@ use super::view_settings::View;
 use raftglass_sim::{Digest, Micros, Place};
 use std::fmt;
 
-/// Prefix of a directive line.
+/// Prefix of a directive (a metadata line in the text of a shared run).
 pub(super) const DIRECTIVE_PREFIX: &str = "//: ";
 /// Prefix of an inactive branch's action lines in a file, which makes them comments to the script parser.
 pub(super) const INACTIVE_BRANCH_PREFIX: &str = "//| ";
@@ -14,17 +14,20 @@ pub(super) const INACTIVE_BRANCH_PREFIX: &str = "//| ";
 pub(super) enum Directive {
     /// `run 1`: the format version.
     Run { version: u64 },
-    /// `based on figure_8 0123456789abcdef engine 1 after
-    /// 12`: the run starts with the setup and the first `after` actions of a shipped script.
+    /// `based on figure_8 HASH engine 1 after 12`: the run starts with the setup and the first `after`
+    /// actions of the built-in script `id`, whose version `hash` identifies.
     Based { id: String, hash: u64, engine: u32, after: usize },
     /// `branch leaves 1 after 17 named another way`: starts a branch. `leaves` holds the parent's number,
     /// starting at 1, and the number of inherited actions. The active branch has only a name.
     Branch { leaves: Option<(usize, usize)>, name: String },
-    /// `ends @1234567 #890 digest 0123456789abcdef`: the branch's end position and digest.
+    /// `ends @1234567 #890 digest 0123456789abcdef`: the branch's end (virtual microseconds and event count),
+    /// and the hash of the cluster's state there.
     Ends { place: Place, digest: Option<Digest> },
-    /// `checks 1a2b 3c4d`: the branch's intermediate checksums.
+    /// `checks 1a2b 3c4d`: the branch's 16-bit checksums at evenly spaced events, used to locate where a
+    /// replay diverges.
     Checks(Vec<u16>),
-    /// `shows @700000 #312`: the position being viewed.
+    /// `shows @700000 #312`: the position that the sender was viewing, as virtual microseconds and event
+    /// count.
     Shows(Place),
     /// `view selected=S1 playing`: the view settings.
     View(View),

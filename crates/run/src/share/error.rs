@@ -57,7 +57,7 @@ pub enum ShareError {
     Line(ScriptError),
     /// The file is a script with syntax errors.
     Script(Vec<ScriptError>),
-    /// A `//:` directive line is invalid.
+    /// A `//:` metadata line is invalid.
     Note {
         /// Line number, starting at 1.
         line: usize,
@@ -66,7 +66,7 @@ pub enum ShareError {
     },
     /// The run has no setup line.
     NoSetup,
-    /// The record cannot be replayed.
+    /// The run's recorded actions cannot be replayed.
     Impossible(ReplayError),
     /// Running the script failed: a step was impossible or an expectation did not hold.
     Failed(Failure),

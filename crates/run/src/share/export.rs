@@ -1,6 +1,6 @@
 //! Exports a run incrementally for sharing.
 
-use super::checked_replay::CheckedReplay;
+use super::replay_checksums::CheckedReplay;
 use super::shared_run::{SharedBranch, SharedRun};
 use super::view_settings::View;
 use raftglass_sim::{Place, ReplayError, World};
@@ -14,8 +14,8 @@ pub struct Export {
 }
 
 impl Export {
-    /// Starts exporting a run, given the name and latest state of each branch, the position being viewed and
-    /// the view settings.
+    /// Starts exporting a run. `active` and `others` give the name and latest state of each branch. `shown`
+    /// is the position being viewed, or `None` for the end of the active branch.
     ///
     /// # Errors
     /// Returns [`ReplayError`] if the active world's record cannot be replayed, which does not happen for a
@@ -41,7 +41,8 @@ impl Export {
     /// Replays at most `max_events` events. Returns `true` when the export is complete.
     ///
     /// # Errors
-    /// As [`Export::new`].
+    /// Returns [`ReplayError`] if the active branch cannot be replayed, which does not happen for a valid
+    /// world.
     pub fn advance(&mut self, max_events: u64) -> Result<bool, ReplayError> {
         self.replay.advance(max_events)
     }

@@ -2,7 +2,7 @@
 
 use super::error::ShareError;
 use super::parse::FromFile;
-use super::reopening::{Agreement, Reopened, ReopenedBranch, Reopening};
+use super::replay_verification::{Agreement, Reopened, ReopenedBranch, Reopening};
 use super::script_execution::ScriptExecution;
 use super::view_settings::View;
 
@@ -21,7 +21,8 @@ impl Import {
     /// Starts importing a parsed run or script.
     ///
     /// # Errors
-    /// Returns [`ShareError`], as [`Reopening::new`] and [`ScriptExecution::new`] do.
+    /// Returns [`ShareError`] if the run is too large or cannot be replayed, or if the script's setup is
+    /// invalid.
     pub fn new(source: FromFile) -> Result<Import, ShareError> {
         Ok(Import(match source {
             FromFile::Run(run) => ImportState::Replay(Box::new(Reopening::new(*run)?)),
@@ -33,7 +34,8 @@ impl Import {
     /// unfinished.
     ///
     /// # Errors
-    /// Returns [`ShareError`], as [`Reopening::advance`] and [`ScriptExecution::advance`] do.
+    /// Returns [`ShareError`] if the run cannot be replayed, or if the script fails or exceeds the event
+    /// limit.
     pub fn advance(self, max_events: u64) -> Result<Result<Reopened, Import>, ShareError> {
         Ok(match self.0 {
             ImportState::Replay(reopening) => reopening

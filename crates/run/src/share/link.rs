@@ -34,8 +34,8 @@ pub fn to_fragment(run: &SharedRun) -> String {
     to_fragment_with(run, None)
 }
 
-/// Like [`to_fragment`], but also attaches the script that produced the run, if it has narration or
-/// questions.
+/// Encodes a run as a URL fragment, without the leading `#`. Attaches `script`, which produced the run, if it
+/// has narration or questions.
 #[must_use]
 pub fn to_fragment_with(run: &SharedRun, script: Option<&Script>) -> String {
     pack(&with_script(to_link_text(run), script))
@@ -61,7 +61,7 @@ pub fn from_fragment(fragment: &str) -> Option<Result<SharedRun, ShareError>> {
 }
 
 /// Decodes the run from a link inside arbitrary text, such as an email or a shortcut file. Skips lines that
-/// start with `//` or `>`.
+/// start with `//` or `>`. Returns `None` if there is no link.
 pub(super) fn from_text(text: &str) -> Option<Result<SharedRun, ShareError>> {
     let is_comment = |line: &&str| line.starts_with("//") || line.starts_with('>');
     let lines: Vec<&str> = text.lines().filter(|line| !is_comment(line)).collect();
@@ -124,8 +124,8 @@ fn write_length(mut length: usize, bytes: &mut Vec<u8>) {
     bytes.push(length as u8);
 }
 
-/// Reads a LEB128 length and returns it with the remaining bytes. Accepts lengths below 2²⁸, which is more
-/// than any link holds.
+/// Reads a LEB128 length and returns it with the remaining bytes. Returns `None` if it is truncated or at
+/// least 2²⁸, which is more than any link holds.
 fn read_length(bytes: &[u8]) -> Option<(usize, &[u8])> {
     let mut length = 0;
     for (index, byte) in bytes.iter().take(4).enumerate() {

@@ -1,19 +1,19 @@
 //! Parses files and the text of links into shared runs or scripts.
 
 use super::action_lines::{self, TextFormat};
+use super::builtin_scripts::Shipped;
 use super::directives::{DIRECTIVE_PREFIX, Directive, INACTIVE_BRANCH_PREFIX};
 use super::error::ShareError;
 use super::limits::{MAX_BRANCHES, MAX_FILE_BYTES};
 use super::link::from_text;
 use super::serialize::VERSION;
 use super::shared_run::{SharedBranch, SharedRun};
-use super::shipped::Shipped;
 use super::view_settings::View;
 use raftglass_input::{self as typed, is_space};
 use raftglass_script::script::{self, Line, Script, ScriptError};
 use raftglass_sim::{Actions, Digest, ENGINE, Place, Record, Setup};
 
-/// Number of leading bytes that `is_foreign` examines.
+/// Number of leading bytes examined to decide whether a file is unrelated to Raftglass.
 const SNIFF_BYTES: usize = 1 << 14;
 /// The parsed contents of a file: a saved run or a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,7 +30,8 @@ impl FromFile {
     }
 }
 
-/// Parses a file that contains a saved run, a link to a run, a plain record or a script.
+/// Parses a file that contains a saved run, a link to a run, a plain record (setup and actions only) or a
+/// script.
 ///
 /// # Errors
 /// Returns [`ShareError`] if the file is too large, is not text, or has no valid run or script.
@@ -77,7 +78,7 @@ pub fn from_file(bytes: &[u8]) -> Result<FromFile, ShareError> {
 }
 
 /// Parses a run exactly as written by [`to_file`](super::to_file). Unlike [`from_file`], it needs neither the
-/// script parser nor the shipped scripts, which the page loads lazily.
+/// script parser nor the built-in scripts, which the page loads lazily.
 ///
 /// # Errors
 /// Returns [`ShareError`] if the text is not a valid saved run.
@@ -130,12 +131,13 @@ pub fn is_foreign(bytes: &[u8]) -> bool {
     total > 0 && known * 10 <= total
 }
 
-/// Returns whether `text` has the `//: run` directive of a saved run.
+/// Returns whether `text` has the `//: run` metadata line that marks a saved run.
 fn is_saved_run(text: &str) -> bool {
     text.lines().any(|line| matches!(parse_directive(line), Some(Some(Directive::Run { .. }))))
 }
 
-/// Parses a directive line. Returns `None` for other lines and `Some(None)` for a malformed directive.
+/// Parses a directive (a `//:` metadata line). Returns `None` for other lines and `Some(None)` for a
+/// malformed directive.
 fn parse_directive(line: &str) -> Option<Option<Directive>> {
     let text = line.trim_start_matches(is_space).strip_prefix(DIRECTIVE_PREFIX)?;
     Some(Directive::parse(text).or_else(|| Directive::parse(text.trim_end_matches(is_space))))
@@ -146,7 +148,7 @@ fn check_engine(setup: &Setup) -> Result<(), ShareError> {
     if engine > ENGINE { Err(ShareError::NewerEngine { engine }) } else { Ok(()) }
 }
 
-/// A function that returns the record of the shipped script with the given name and hash.
+/// A function that returns the setup and actions of the built-in script with the given name and hash.
 type BaseResolver = fn(String, u64) -> Result<Record, ShareError>;
 
 fn shipped_record(id: String, hash: u64) -> Result<Record, ShareError> {

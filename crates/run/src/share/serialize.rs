@@ -1,9 +1,9 @@
 //! Serializes a shared run as text, for files and links.
 
 use super::action_lines::{self, TextFormat};
+use super::builtin_scripts::Shipped;
 use super::directives::{Directive, INACTIVE_BRANCH_PREFIX};
 use super::shared_run::{SharedBranch, SharedRun};
-use super::shipped::Shipped;
 use super::view_settings::View;
 use raftglass_script::script;
 use raftglass_sim::Place;

@@ -12,7 +12,8 @@ pub struct SharedRun {
     pub setup: Setup,
     /// The branches, the active one first. Never empty.
     pub branches: Vec<SharedBranch>,
-    /// Position in the active branch that the sender was viewing, or `None` for its end.
+    /// Position in the active branch (virtual time and event count) that the sender was viewing, or `None`
+    /// for its end.
     pub shown: Option<Place>,
     /// The sender's view settings.
     pub view: View,
@@ -25,24 +26,24 @@ pub struct SharedBranch {
     pub name: String,
     /// All actions of the branch, from the start of the run.
     pub record: Record,
-    /// Position at which the branch ends.
+    /// Position (virtual time and event count) at which the branch ends.
     pub end: Place,
-    /// Digest of the simulated cluster at `end`, if known.
+    /// Hash of the simulated cluster's state at the end of the branch, if known.
     pub digest: Option<Digest>,
-    /// Low 16 bits of the running digest at evenly spaced events, used to locate a divergence; see [`super`].
-    /// May be empty.
+    /// 16-bit checksums of the run at evenly spaced events, used to locate where a replay diverges. May be
+    /// empty.
     pub checks: Vec<u16>,
 }
 
 impl SharedBranch {
-    /// Creates an unnamed branch without digests that ends at the last action of `record`.
+    /// Creates an unnamed branch without checksums that ends at the last action of `record`.
     #[must_use]
     pub fn of(record: Record) -> SharedBranch {
         let end = record.actions().last().map_or(Place::default(), |placed| placed.place());
         SharedBranch { name: String::new(), record, end, digest: None, checks: Vec::new() }
     }
 
-    /// Creates a branch without digests that ends at the current position of `world`.
+    /// Creates a branch without checksums that ends at the current position of `world`.
     pub(crate) fn up_to(name: &str, world: &World) -> SharedBranch {
         let (record, end) = (world.record().clone(), Place::of(world));
         SharedBranch { name: name.to_owned(), record, end, digest: None, checks: Vec::new() }

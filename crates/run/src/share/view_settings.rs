@@ -10,7 +10,7 @@ use std::fmt;
 pub struct View {
     /// The server or message selected for inspection.
     pub selected: Option<Selected>,
-    /// Name of the active panel. Used by links from before there were two docks.
+    /// Name of the active panel. Used by older links, from before the page had two panel areas.
     pub tab: Option<String>,
     /// The panel layout, encoded with the characters `a`–`z`, `0`–`9`, `-`, `,`, `;` and `*`.
     pub panels: Option<String>,
@@ -58,7 +58,7 @@ fn valid_token(text: &str) -> Option<&str> {
 }
 
 impl fmt::Display for View {
-    /// Writes each setting with a leading space.
+    /// Writes each setting that is present with a leading space, such as ` selected=S2` or ` playing`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.selected {
             Some(Selected::Server(server)) => write!(f, " selected={server}")?,

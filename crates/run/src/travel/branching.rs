@@ -10,7 +10,7 @@ use raftglass_sim::{Action, BranchId, Outcome, Place, ReplayEnd, World};
 enum Relation {
     /// The world is a state of the branch.
     OnBranch,
-    /// The world has advanced past the branch's head.
+    /// The world has advanced past the branch's head (its latest state).
     PastHead,
     /// The world has an action that the branch lacks, or has skipped one of its actions.
     Diverged,
@@ -60,7 +60,8 @@ impl Travel {
         }
     }
 
-    /// Passes the live world to the history, and clears the redo stack if it has new actions.
+    /// Passes the live world to the history, which may snapshot it, and clears the redo stack if the world
+    /// has new actions.
     pub(super) fn track_live_world<S>(&mut self, session: &Session<S>) {
         self.history.note(&session.world);
         let actions = session.world.record().actions().len();
@@ -101,7 +102,8 @@ impl Travel {
         self.finish_switch(session, &before, true)
     }
 
-    /// Returns a copy of the active branch's head, which is the state in storage.
+    /// Returns a copy of the active branch's latest state, which is the one in storage, or of `fallback` if
+    /// the branch is missing.
     pub(super) fn active_head(&self, fallback: &World) -> World {
         // The active branch is never deleted.
         self.history
@@ -109,8 +111,8 @@ impl Travel {
             .map_or_else(|| fallback.clone(), |active| active.head().clone())
     }
 
-    /// Makes `branch` active and continues the run from its head. Returns `None` if it does not exist, or if
-    /// it is already active, in which case the session only moves to its head.
+    /// Makes `branch` active and continues the run from its head (latest state). Returns `None` if it does
+    /// not exist, or if it is already active, in which case the session only moves to its head.
     pub fn activate<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -126,7 +128,7 @@ impl Travel {
         Some(self.switch_to(session, branch, head))
     }
 
-    /// Activates `branch` and replaces the session's world with `head`.
+    /// Activates `branch` and replaces the session's world with `head`, the branch's latest state.
     pub(super) fn switch_to<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -179,7 +181,7 @@ impl Travel {
     }
 
     /// Deletes a branch, leaving its child branches intact. Returns `false` if it is active or does not
-    /// exist. If it was being viewed, the session returns to the head of the active branch.
+    /// exist. If it was being viewed, the session returns to the latest state of the active branch.
     pub fn delete<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId) -> bool {
         if branch == self.history.active() {
             return false;

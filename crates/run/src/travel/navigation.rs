@@ -20,17 +20,18 @@ pub enum Stride {
 pub struct StepResult {
     /// Number of events processed.
     pub events: u64,
-    /// The branch switch, if the run passed the head of an inactive branch or had diverged from the viewed
+    /// The branch switch, if the run passed the end of an inactive branch or had diverged from the viewed
     /// branch.
     pub turn: Option<BranchSwitch>,
 }
 
 impl Travel {
-    /// Number of replayed events between calls to `History::note_replayed`, which may store a keyframe.
+    /// Number of replayed events between two chances to store a keyframe (a snapshot of the cluster) while
+    /// seeking.
     const KEYFRAME_INTERVAL_EVENTS: u64 = 1_000;
 
-    /// Moves the session to position `until` of `branch`, or to its head if that comes first. At the head of
-    /// the active branch, the run becomes live. Returns `false` if the branch does not exist.
+    /// Moves the session to position `until` of `branch`, or to its head (latest state) if that comes first.
+    /// At the head of the active branch, the run becomes live. Returns `false` if the branch does not exist.
     pub fn seek<S: Storage>(&mut self, session: &mut Session<S>, branch: BranchId, until: ReplayEnd) -> bool {
         self.sync_head(session);
         let Some(world) = self.replay_with_keyframes(branch, until) else { return false };
@@ -39,7 +40,8 @@ impl Travel {
         true
     }
 
-    /// Like [`Travel::world_at`], but stores keyframes during a long replay to speed up later seeks.
+    /// Returns the simulated cluster at position `until` of `branch`, or `None` if the branch does not exist.
+    /// Stores keyframes (snapshots of the cluster) during a long replay, to speed up later seeks.
     fn replay_with_keyframes(&mut self, branch: BranchId, until: ReplayEnd) -> Option<World> {
         let mut replay = self.history.seek(branch, until)?;
         while !replay.advance(Travel::KEYFRAME_INTERVAL_EVENTS).ok()? {
@@ -48,8 +50,8 @@ impl Travel {
         Some(replay.into_world())
     }
 
-    /// Returns the simulated cluster at position `until` of `branch`, or at its head if that comes first.
-    /// Returns `None` if the branch does not exist.
+    /// Returns the simulated cluster at position `until` of `branch`, or at its head (latest state) if that
+    /// comes first. Returns `None` if the branch does not exist.
     ///
     /// For the active branch, the head is the one in [`Travel::history`], which may lag behind the live run.
     #[must_use]
@@ -60,7 +62,8 @@ impl Travel {
         Some(replay.into_world())
     }
 
-    /// Returns the world of `branch` just before the action with index `number`, starting at 0.
+    /// Returns the world of `branch` just before the action with the zero-based index `number`, or `None` if
+    /// there is no such action.
     pub(super) fn world_before(&self, branch: BranchId, number: usize) -> Option<World> {
         let Placed { at, after, .. } = self.history.branch(branch)?.record().actions().get(number)?.clone();
         let mut world = self.world_at(branch, ReplayEnd::Steps { events: after, actions: number })?;
@@ -69,7 +72,7 @@ impl Travel {
         Some(world)
     }
 
-    /// Returns the session to the head of the active branch, where the run is live.
+    /// Returns the session to the latest state of the active branch, where the run is live.
     pub fn to_head<S: Storage>(&mut self, session: &mut Session<S>) {
         if session.past {
             self.go_live(session);
@@ -77,8 +80,8 @@ impl Travel {
         }
     }
 
-    /// Advances by `wall_ms` milliseconds of wall time, like [`Session::advance`]. In the past, replays the
-    /// viewed branch up to its head and then continues live.
+    /// Advances by `wall_ms` milliseconds of wall time, at a speed given in millionths of real time. In the
+    /// past, replays the viewed branch up to its latest state and then continues live.
     pub fn advance<S: Storage>(
         &mut self,
         session: &mut Session<S>,
@@ -89,7 +92,8 @@ impl Travel {
         self.pass(session, elapsed)
     }
 
-    /// Like [`Travel::advance`], but a replay of the active branch stops exactly at its head, so that a
+    /// Advances by `wall_ms` milliseconds of wall time, at a speed given in millionths of real time. Unlike
+    /// [`Travel::advance`], a replay of the active branch stops exactly at its head (latest state), so that a
     /// script can continue from there.
     pub fn advance_to_head<S: Storage>(
         &mut self,
@@ -108,8 +112,8 @@ impl Travel {
         StepResult { events: session.world.events().saturating_sub(before), turn: None }
     }
 
-    /// Advances by `time` of virtual time, like [`Session::pass`]. In the past, replays the viewed branch up
-    /// to its head and then continues live.
+    /// Advances by `time` of virtual time. In the past, replays the viewed branch up to its latest state and
+    /// then continues live.
     pub fn pass<S: Storage>(&mut self, session: &mut Session<S>, time: Micros) -> StepResult {
         let mut switch = self.follow(session);
         let before = session.world.events();
@@ -124,8 +128,8 @@ impl Travel {
         StepResult { events: session.world.events().saturating_sub(before), turn: switch }
     }
 
-    /// Moves forwards by one step. At the head of a branch, continues the run live by one event, regardless
-    /// of `stride`.
+    /// Moves forwards by one event or action, as `stride` selects. At the end of a branch, continues the run
+    /// live by one event, regardless of `stride`.
     pub fn forward<S: Storage>(&mut self, session: &mut Session<S>, stride: Stride) -> StepResult {
         let mut switch = self.follow(session);
         let before = session.world.events();
@@ -144,7 +148,8 @@ impl Travel {
         StepResult { events: session.world.events().saturating_sub(before), turn: switch }
     }
 
-    /// Moves backwards by one step. Returns `false` if there is no earlier step.
+    /// Moves backwards by one event or action, as `stride` selects. Returns `false` if there is no earlier
+    /// one.
     pub fn back<S: Storage>(&mut self, session: &mut Session<S>, stride: Stride) -> bool {
         self.sync_head(session);
         self.follow(session);
@@ -186,7 +191,7 @@ impl Travel {
     }
 
     /// Replays the viewed branch up to `until`, pausing at a new invariant violation. Returns `false` if
-    /// `until` is a time at or after the branch's head and the replay reached the head.
+    /// `until` is a time at or after the end of the branch and the replay reached that end.
     fn replay_until<S: Storage>(&mut self, session: &mut Session<S>, until: ReplayEnd) -> bool {
         let Some(branch) = self.history.branch(self.viewed) else { return false };
         let head = Place::of(branch.head());
@@ -204,7 +209,8 @@ impl Travel {
         !beyond
     }
 
-    /// Continues the run live from the head of the viewed branch, activating that branch if necessary.
+    /// Continues the run live from the latest state of the viewed branch. Returns the switch if that branch
+    /// had to be activated.
     fn continue_from_head<S: Storage>(&mut self, session: &mut Session<S>) -> Option<BranchSwitch> {
         if self.viewed == self.history.active() {
             self.go_live(session);
@@ -213,7 +219,7 @@ impl Travel {
         self.activate(session, self.viewed)
     }
 
-    /// Makes the session live if it is at the head of the active branch.
+    /// Makes the session live if it is at the head (latest state) of the active branch.
     pub(super) fn go_live_if_at_head<S: Storage>(&mut self, session: &mut Session<S>) {
         let Some(branch) = self.history.branch(self.viewed) else { return };
         let (here, head) = (&session.world, branch.head());

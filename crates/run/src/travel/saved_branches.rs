@@ -85,7 +85,7 @@ impl BranchLoader {
     }
 
     /// Replays at most `max_events` events, and returns `true` when all branches are restored. Each replay
-    /// starts from a keyframe of the active branch, whose `actions` and `history` are given, to skip their
+    /// starts from a snapshot of the active branch, whose `actions` and `history` are given, to skip their
     /// common prefix.
     pub(super) fn advance(&mut self, actions: &Actions, history: &History, max_events: u64) -> bool {
         let mut remaining = max_events;
@@ -116,7 +116,8 @@ impl BranchLoader {
     }
 }
 
-/// Returns a keyframe of the active branch from before `branch` diverges from it.
+/// Returns a keyframe (snapshot of the cluster) of the active branch from before `branch` diverges from it.
+/// `actions` are those of the active branch.
 fn keyframe_before_fork(branch: &SharedBranch, actions: &Actions, history: &History) -> Option<World> {
     let branch_actions = branch.record.actions();
     let shared = actions.first_difference(branch_actions).unwrap_or(actions.len());

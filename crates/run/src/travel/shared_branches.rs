@@ -34,8 +34,8 @@ impl Travel {
         self.visit_after(session, branch, place, usize::MAX)
     }
 
-    /// Like [`Travel::visit`], but applies at most the first `done` actions of the branch, since several
-    /// actions can share one position.
+    /// Moves the session to position `place` of `branch`, applying at most the branch's first `done` actions,
+    /// since several actions can share one position. Returns `false` if there is no such position.
     pub fn visit_after<S: Storage>(
         &mut self,
         session: &mut Session<S>,

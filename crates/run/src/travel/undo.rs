@@ -80,7 +80,8 @@ impl Travel {
         Some(switch)
     }
 
-    /// Creates and activates a child branch of `parent` at `world`, and marks it as unchanged.
+    /// Creates and activates a child branch of `parent` at `world`, and marks it as unchanged so that the
+    /// next undo or redo can delete it. `before` is the state currently in storage.
     pub(super) fn start_branch<S: Storage>(
         &mut self,
         session: &mut Session<S>,

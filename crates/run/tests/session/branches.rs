@@ -56,7 +56,7 @@ fn follow_picks_up_direct_session_changes() {
     // Advance past the head.
     travel.seek(&mut session, root, ReplayEnd::Time(Micros(head.0.at.0 - 1)));
     session.pass(Micros(50_000));
-    let switch = travel.follow(&mut session).expect("the first branch goes on");
+    let switch = travel.follow(&mut session).expect("the first branch continues");
     assert_eq!((switch.branch, switch.begun), (root, false));
     assert_eq!(session.now(), Micros(head.0.at.0 + 49_999));
     assert_mirrored(&storage, "free", session.world());
@@ -113,7 +113,7 @@ fn comparison_finds_first_divergence() {
     let place = Place::of(&worlds[0]);
     let mut comparison = travel.compare(&mut session, root, other).expect("two branches");
     let compared = loop {
-        if let Some(compared) = comparison.advance(7).expect("they have been") {
+        if let Some(compared) = comparison.advance(7).expect("both branches replay") {
             break compared;
         }
     };
@@ -148,10 +148,14 @@ fn comparison_finds_first_divergence() {
     assert_eq!(third.differs[0], Difference::Runs(true, false));
 
     // The comparison is symmetric, and a branch does not differ from itself.
-    let back =
-        travel.compare(&mut session, other, root).expect("two branches").finish().expect("they have been");
+    let back = travel
+        .compare(&mut session, other, root)
+        .expect("two branches")
+        .finish()
+        .expect("both branches replay");
     assert_eq!((back.done, back.event), (compared.done, compared.event));
-    let none = travel.compare(&mut session, root, root).expect("a branch").finish().expect("it has been");
+    let none =
+        travel.compare(&mut session, root, root).expect("a branch").finish().expect("the branch replays");
     assert_eq!((none.done, none.event), (None, None));
     assert_eq!(contrast(&none.worlds[0], &none.worlds[1]), []);
     assert!(travel.compare(&mut session, root, BranchId(99)).is_none());
@@ -167,10 +171,13 @@ fn branch_forked_at_head_differs_only_in_actions() {
     travel.act(&mut session, Action::Crash { server: id(1) }).expect("it runs");
     travel.undo(&mut session).expect("the crash");
     let other = travel.active();
-    let compared =
-        travel.compare(&mut session, root, other).expect("two branches").finish().expect("they have been");
+    let compared = travel
+        .compare(&mut session, root, other)
+        .expect("two branches")
+        .finish()
+        .expect("both branches replay");
     assert_eq!(compared.done, Some(Place::of(session.world())));
-    assert_eq!(compared.event, None, "neither has gone on");
+    assert_eq!(compared.event, None, "neither branch has advanced");
     let contrasts = contrast(&compared.worlds[0], &compared.worlds[1]);
     assert_eq!(contrasts.len(), 1);
     assert_eq!(contrasts[0].differs, [Difference::Runs(false, true)]);
@@ -199,7 +206,7 @@ fn run_with_large_root_branch(storage: &TestStorage) -> (Session<TestStorage>, T
     let leader = elect(&mut session);
     for number in 0..40 {
         let command = format!("set x {}", "y".repeat(1_000 + number));
-        session.act(Action::Propose { server: leader, command }).expect("a leader takes it");
+        session.act(Action::Propose { server: leader, command }).expect("the leader accepts the command");
         play(&mut session, 32);
     }
     session.save();
@@ -226,7 +233,7 @@ fn branch_switch_borrows_and_refills_reserve() {
     assert!(switch.rewritten.is_some());
     assert_eq!(session.persistence(), Persistence::Saved);
     assert_eq!(session.world().record().actions().len(), actions, "no disk is full");
-    assert_eq!(storage.characters(), large, "the reserve is there again");
+    assert_eq!(storage.characters(), large, "the reserve is restored");
     assert_mirrored(&storage, "free", session.world());
 }
 
@@ -277,7 +284,7 @@ fn reopened_run_has_full_history() {
         .expect("a run");
     session.save();
     let mut travel =
-        HistoryRebuild::begin(&session).expect("a setup").finish(&mut session).expect("its own record");
+        HistoryRebuild::begin(&session).expect("a setup").finish(&mut session).expect("the record replays");
     assert!(travel.undo(&mut session).is_some(), "the reload of the page");
     assert_eq!(digests(session.world()), head);
     assert_mirrored(&storage, "free", session.world());

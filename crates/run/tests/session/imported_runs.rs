@@ -13,15 +13,15 @@ use raftglass_sim::{Action, Micros, Place, ReplayEnd, World};
 fn import_via_link(world: &World) -> Session<TestStorage> {
     let others = [("another way", world)];
     let mut export = Export::new(("", world), others, None, View::default()).expect("a world");
-    assert!(export.advance(u64::MAX).expect("a world has its record"));
+    assert!(export.advance(u64::MAX).expect("the record replays"));
     finish_import(export)
 }
 
 fn finish_import(export: Export) -> Session<TestStorage> {
-    let run = from_fragment(&to_fragment(&export.into_run())).expect("a run").expect("a whole one");
+    let run = from_fragment(&to_fragment(&export.into_run())).expect("a run").expect("a valid link");
     let mut import = Import::new(FromFile::Run(Box::new(run))).expect("not too large");
     loop {
-        match import.advance(100).expect("it has happened") {
+        match import.advance(100).expect("the record replays") {
             Ok(reopened) => return Session::shared(reopened).expect("it has a branch"),
             Err(unfinished) => import = unfinished,
         }
@@ -80,7 +80,7 @@ fn import_restores_branches_and_viewed_position() {
     assert_eq!(all.iter().map(|(name, _)| *name).collect::<Vec<_>>(), ["the first", ""]);
     let mut export =
         Export::new(all[0], all[1..].iter().copied(), Some(place), View::default()).expect("worlds");
-    assert!(export.advance(u64::MAX).expect("a world has its record"));
+    assert!(export.advance(u64::MAX).expect("the record replays"));
     let mut session = finish_import(export);
     assert_eq!(session.world().digest(), all[0].1.digest());
 
@@ -151,7 +151,7 @@ fn link_restores_position_between_simultaneous_actions() {
     let crashed = sender.world().record().actions().get(done).expect("the first crash").place();
     let view = View { done: Some(done + 1), ..View::default() };
     let mut export = Export::new(("", sender.world()), [], Some(crashed), view).expect("a world");
-    assert!(export.advance(u64::MAX).expect("a world has its record"));
+    assert!(export.advance(u64::MAX).expect("the record replays"));
     let mut session = finish_import(export);
     let metadata = session.take_import_metadata().expect("it was shared");
     let mut recipient_travel = rebuild_history(&mut session);
@@ -162,7 +162,7 @@ fn link_restores_position_between_simultaneous_actions() {
     };
     let one = runs(&session);
     assert!(recipient_travel.visit(&mut session, active, place));
-    assert_eq!(runs(&session), one - 1, "both have crashed after all that was done there");
+    assert_eq!(runs(&session), one - 1, "both crashes at that position are applied");
 }
 
 /// `keep` has no effect on a run that was not imported.

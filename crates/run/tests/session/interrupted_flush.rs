@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// of flushes.
 fn run_workload(storage: &TestStorage) -> Vec<(usize, usize)> {
     let mut session = open(storage);
-    let mut promised = Vec::new();
+    let mut committed_before = Vec::new();
     let mut leader = elect(&mut session);
     for number in 0..70 {
         // Put several commands and events between two flushes.
@@ -21,7 +21,7 @@ fn run_workload(storage: &TestStorage) -> Vec<(usize, usize)> {
         let _ = session.act(Action::Propose { server: leader, command });
         if number % 3 == 0 {
             play(&mut session, 32);
-            promised.push((storage.changes(), max_committed(&session)));
+            committed_before.push((storage.changes(), max_committed(&session)));
         }
         if number == 40 {
             // Create an entry that only the old leader has, which is truncated when it reconnects.
@@ -33,15 +33,15 @@ fn run_workload(storage: &TestStorage) -> Vec<(usize, usize)> {
             play(&mut session, 400);
             session.act(Action::Restart { server: id(2) }).expect("it is stopped");
             leader = elect(&mut session);
-            promised.push((storage.changes(), max_committed(&session)));
+            committed_before.push((storage.changes(), max_committed(&session)));
         }
     }
     for _ in 0..4 {
         session.advance(100.0, 10_000_000);
         session.flush();
-        promised.push((storage.changes(), max_committed(&session)));
+        committed_before.push((storage.changes(), max_committed(&session)));
     }
-    promised
+    committed_before
 }
 
 fn max_committed(session: &Session<TestStorage>) -> usize {
@@ -53,20 +53,21 @@ fn max_committed(session: &Session<TestStorage>) -> usize {
 /// committed by then. Skips the first ten writes, which allocate the reserve before the run exists.
 fn crash_points() -> impl Iterator<Item = (usize, TestStorage, usize)> {
     let storage = TestStorage::default();
-    let promised = run_workload(&storage);
+    let committed_before = run_workload(&storage);
     let total = storage.changes();
     assert!(total > 250, "{total} calls are too few for this test");
     (11..=total).map(move |calls| {
         let storage = TestStorage::crashing_after(calls);
         run_workload(&storage);
-        let kept = promised.iter().filter(|(changes, _)| *changes <= calls).map(|(_, count)| *count).max();
+        let kept =
+            committed_before.iter().filter(|(changes, _)| *changes <= calls).map(|(_, count)| *count).max();
         (calls, storage.snapshot(), kept.unwrap_or(0))
     })
 }
 
 #[test]
 fn crash_at_any_write_keeps_committed_entries() {
-    for (calls, storage, promised) in crash_points() {
+    for (calls, storage, committed_before) in crash_points() {
         let saved = Saved::read(&storage, &run("free")).expect("a run").expect("it is there");
         let mut session = try_open(&storage).unwrap_or_else(|error| panic!("after {calls} calls: {error:?}"));
         assert_eq!(session.open_result(), &OpenResult::Resumed, "after {calls} calls");
@@ -81,7 +82,10 @@ fn crash_at_any_write_keeps_committed_entries() {
         assert_mirrored(&storage, "free", session.world());
         assert_replays(session.world());
         commit(&mut session, "set y 1");
-        assert!(max_committed(&session) > promised, "after {calls} calls: {promised} were promised");
+        assert!(
+            max_committed(&session) > committed_before,
+            "after {calls} calls: {committed_before} were committed"
+        );
         assert_mirrored(&storage, "free", session.world());
     }
 }
@@ -102,7 +106,7 @@ fn crash_at_any_write_leaves_each_disk_valid() {
 
 #[test]
 fn crash_at_any_write_leaves_disks_consistent() {
-    for (calls, storage, promised) in crash_points() {
+    for (calls, storage, committed_before) in crash_points() {
         let disks = read_cells(&storage, &run("free"));
         let new = RunId::new("again").expect("a name");
         let setup = Setup::new(8, 3);
@@ -110,7 +114,10 @@ fn crash_at_any_write_leaves_disks_consistent() {
             .expect("a fine setup");
         session.save();
         commit(&mut session, "set y 1");
-        assert!(max_committed(&session) > promised, "after {calls} calls: {promised} were promised");
+        assert!(
+            max_committed(&session) > committed_before,
+            "after {calls} calls: {committed_before} were committed"
+        );
     }
 }
 

@@ -100,8 +100,11 @@ fn crash_at_any_write_leaves_old_or_new_branch() {
                 try_open(&storage).unwrap_or_else(|error| panic!("after {calls} calls: {error:?}"));
             assert_eq!(session.open_result(), &OpenResult::Resumed, "after {calls} calls of {from} to {to}");
             let (is_old, is_new) = (resumed_at(&session, &heads.0), resumed_at(&session, &heads.1));
-            assert!(is_old || is_new, "after {calls} calls of {from} to {to} it is neither");
-            assert!(!switched || is_new, "after {calls} calls of {from} to {to} it is the old one again");
+            assert!(is_old || is_new, "after {calls} calls of {from} to {to} the run is on neither branch");
+            assert!(
+                !switched || is_new,
+                "after {calls} calls of {from} to {to} the run is back on the old branch"
+            );
             switched |= is_new;
             (old, new) = (old + usize::from(is_old), new + usize::from(is_new));
             session.save();
@@ -113,7 +116,7 @@ fn crash_at_any_write_leaves_old_or_new_branch() {
             let reopened = try_open(&storage.snapshot()).expect("a run");
             assert_eq!((reopened.open_result(), reopened.now()), (&OpenResult::Resumed, session.now()));
         }
-        assert!(switched, "after all calls it is the other one");
+        assert!(switched, "after all calls the run is on the new branch");
     }
     assert!(old >= 7 && new > 40, "{old} times the old one, {new} times the new one");
 }
@@ -200,7 +203,7 @@ fn rejects_corrupt_redo_header() {
                 "line {} is {edit:?}: {refused:?}",
                 number + 1
             );
-            assert_eq!(*storage.cells(), before, "nothing has been touched");
+            assert_eq!(*storage.cells(), before, "storage is unchanged");
         }
     }
     let storage = crashed_storage();

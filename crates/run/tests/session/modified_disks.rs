@@ -99,12 +99,14 @@ fn lost_disk_is_reported_and_not_treated_as_new() {
         assert!(!storage.keys().iter().any(|key| key.starts_with("raftglass/1/free/S3/")), "nothing is left");
         let mut session = open(&storage);
         assert_eq!(changed_cells(&session), cells.iter().map(|cell| (3, *cell)).collect::<Vec<_>>());
-        let Some(StopReason::Corrupt(lost)) = stop_reason(&session, id(3)) else { panic!("it runs") };
+        let Some(StopReason::Corrupt(lost)) = stop_reason(&session, id(3)) else {
+            panic!("S3 should refuse to start")
+        };
         assert_eq!((&*lost.cell, &lost.found), ("state", &FoundContent::Nothing));
         assert_resumes_cleanly(&storage, &mut session);
 
         let mut session = open(&storage);
-        assert!(stop_reason(&session, id(3)).is_some(), "and not after another reload");
+        assert!(stop_reason(&session, id(3)).is_some(), "S3 stays stopped after another reload");
         session.act(Action::Wipe { server: id(3) }).expect("it is stopped");
         session.act(Action::Restart { server: id(3) }).expect("it is stopped");
         let leader = elect(&mut session);
@@ -148,7 +150,7 @@ fn outdated_disk_is_reported_and_used() {
     storage.edit("raftglass/1/free/S1/state", |_| old.to_string());
     let session = open(&storage);
     assert_eq!(changed_cells(&session), [(1, "state")]);
-    assert_eq!(on_disk(session.world(), id(1)), ["set x 1"], "what is found is what it starts from");
+    assert_eq!(on_disk(session.world(), id(1)), ["set x 1"], "the server starts from the stored disk");
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn runs_do_not_touch_each_other() {
     assert!(sizes > 1_000 && sizes < storage.characters());
 
     drop(lesson);
-    raftglass_run::delete(&mut storage.clone(), &run("free-2")).expect("nothing stops it");
+    raftglass_run::delete(&mut storage.clone(), &run("free-2")).expect("the run is deleted");
     assert_eq!(names(&storage), ["free"]);
     assert_eq!(storage.run_contents(&run("free")), before);
 }
@@ -48,7 +48,7 @@ fn other_keys_of_the_origin_are_left_alone() {
     }
     let mut session = open(&storage);
     commit(&mut session, "set x 1");
-    raftglass_run::delete(&mut storage.clone(), &run("free")).expect("nothing stops it");
+    raftglass_run::delete(&mut storage.clone(), &run("free")).expect("the run is deleted");
     for key in
         ["theme", "raftglass", "raftglass/1", "raftglass/2/free/header", "raftglass/1/NOT A RUN/header"]
     {
@@ -64,9 +64,9 @@ fn the_last_run_is_remembered_until_it_is_deleted() {
     raftglass_run::remember(storage, &run("free"));
     raftglass_run::remember(storage, &run("lesson-3"));
     assert_eq!(raftglass_run::last(storage), Some(run("lesson-3")));
-    raftglass_run::delete(storage, &run("free")).expect("nothing stops it");
+    raftglass_run::delete(storage, &run("free")).expect("the run is deleted");
     assert_eq!(raftglass_run::last(storage), Some(run("lesson-3")));
-    raftglass_run::delete(storage, &run("lesson-3")).expect("nothing stops it");
+    raftglass_run::delete(storage, &run("lesson-3")).expect("the run is deleted");
     assert_eq!(raftglass_run::last(storage), None);
 }
 
@@ -102,7 +102,11 @@ fn copy_continues_from_original_without_changing_it() {
             .expect("a run");
     let mut copy = progress.finish().expect("a run");
     assert_eq!((copy.open_result(), copy.persistence()), (&OpenResult::Copied, Persistence::Saved));
-    assert_eq!(copy.world().digest(), original.world().digest(), "memory, messages and all");
+    assert_eq!(
+        copy.world().digest(),
+        original.world().digest(),
+        "the copy includes volatile state and messages"
+    );
     copy.save();
     assert_mirrored(&storage, "copy", copy.world());
     commit(&mut copy, "set x 2");

@@ -42,7 +42,7 @@ fn full_storage_fills_disks_and_keeps_written_data() {
     commit(&mut session, "set x 1");
     limit_free_space(&storage, 60_000);
     fill_storage(&mut session, &storage);
-    assert_eq!(session.persistence(), Persistence::Saved, "the reserve takes what had happened already");
+    assert_eq!(session.persistence(), Persistence::Saved, "the pending writes fit in the reserve");
 
     let stopped: Vec<_> = session
         .world()
@@ -85,7 +85,7 @@ fn freeing_space_resumes_run_without_losing_commits() {
     // A disk cannot be freed while storage is full.
     let server = session.world().servers().find(|server| server.disk().full()).expect("a full disk").id();
     assert_eq!(session.act(Action::FreeDisk { server }), Err(Refused::StorageFull));
-    raftglass_run::delete(&mut storage.clone(), &run("other")).expect("nothing stops it");
+    raftglass_run::delete(&mut storage.clone(), &run("other")).expect("the run is deleted");
     let servers: Vec<_> = session.world().servers().map(|server| server.id()).collect();
     for server in servers {
         if session.world().server(server).is_some_and(|server| server.disk().full()) {
@@ -127,7 +127,7 @@ fn exhausted_reserve_falls_back_to_memory_and_keeps_saved_data() {
     }
     play(&mut session, 160);
     assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
-    assert!(elect(&mut session).number() > 0, "it goes on in memory");
+    assert!(elect(&mut session).number() > 0, "the run continues in memory");
     drop(session);
 
     storage.set_capacity(None);

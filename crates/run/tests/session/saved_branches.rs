@@ -202,7 +202,7 @@ fn the_branches_are_a_part_of_the_stored_run() {
     let text = storage.get(KEY).expect("they are there");
     assert_eq!(size(&storage), before + KEY.len() + text.chars().count());
     drop(session);
-    delete(&mut storage, &run("free")).expect("a storage that removes");
+    delete(&mut storage, &run("free")).expect("the run is deleted");
     assert_eq!((storage.get(KEY), stored_runs(&storage)), (None, Vec::new()));
 }
 
@@ -218,7 +218,7 @@ fn late_forks_are_restored_quickly() {
     for number in 0..100 {
         let late = session.now().0 / 1_000 - 100;
         assert!(travel.seek(&mut session, root, ReplayEnd::Time(Micros::from_millis(late))));
-        let server = leader(session.world()).expect("nothing has happened to it");
+        let server = leader(session.world()).expect("a leader");
         let command = format!("set x {number}");
         travel.act(&mut session, Action::Propose { server, command }).expect("it leads");
     }
@@ -231,7 +231,7 @@ fn late_forks_are_restored_quickly() {
     let mut slices = 0;
     let restored = loop {
         slices += 1;
-        if let Some(travel) = rebuild.advance(&mut reopened, 2_000).expect("its own record") {
+        if let Some(travel) = rebuild.advance(&mut reopened, 2_000).expect("the record replays") {
             break travel;
         }
     };

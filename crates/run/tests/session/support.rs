@@ -203,7 +203,9 @@ pub fn leader(world: &World) -> Option<ServerId> {
 /// Proposes a command to the leader and advances long enough for all running servers to commit it.
 pub fn commit(session: &mut Session<TestStorage>, command: &str) {
     let leader = elect(session);
-    session.act(Action::Propose { server: leader, command: command.into() }).expect("a leader takes it");
+    session
+        .act(Action::Propose { server: leader, command: command.into() })
+        .expect("the leader accepts the command");
     play(session, 160);
 }
 

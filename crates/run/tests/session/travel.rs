@@ -20,7 +20,7 @@ pub fn run_eventful_workload(session: &mut Session<TestStorage>) {
 }
 
 pub fn rebuild_history(session: &mut Session<TestStorage>) -> Travel {
-    HistoryRebuild::begin(session).expect("a setup").finish(session).expect("its own record")
+    HistoryRebuild::begin(session).expect("a setup").finish(session).expect("the record replays")
 }
 
 /// Advances through `travel` in 16 ms frames at real-time speed, flushing after each.
@@ -48,7 +48,7 @@ fn rebuilds_history_incrementally_while_run_continues() {
     let (mut slices, mut last) = (0, 0);
     let mut travel = loop {
         slices += 1;
-        if let Some(travel) = rebuild.advance(&mut session, 50).expect("its own record") {
+        if let Some(travel) = rebuild.advance(&mut session, 50).expect("the record replays") {
             break travel;
         }
         let (done, total) = rebuild.progress(&session);
@@ -210,7 +210,7 @@ fn advance_to_head_stops_exactly_at_head() {
         assert_eq!(digests(session.world()), head);
     }
     travel.advance_to_head(&mut session, 16.0, 1_000_000);
-    assert!(session.now() > head.0.at, "the present goes on");
+    assert!(session.now() > head.0.at, "the live run continues");
 }
 
 #[test]
@@ -253,7 +253,7 @@ fn action_in_the_past_creates_and_saves_branch() {
     let new = (travel.active(), digests(session.world()));
     assert!(travel.seek(&mut session, old.0, at(u64::MAX / 2_000)));
     assert_eq!(digests(session.world()), old.1);
-    assert!(session.is_past(), "it is only looked at");
+    assert!(session.is_past(), "viewing a branch does not activate it");
     let before = storage.cells().clone();
     session.save();
     assert_eq!(*storage.cells(), before);

@@ -18,8 +18,8 @@ fn saved_run() -> TestStorage {
 /// Asserts that opening fails without changing storage, and returns the reason.
 fn open_error(storage: &TestStorage) -> Unreadable {
     let before = storage.cells().clone();
-    let Err(OpenError::Unreadable(reason)) = try_open(storage) else { panic!("it was opened") };
-    assert_eq!(*storage.cells(), before, "nothing has been touched");
+    let Err(OpenError::Unreadable(reason)) = try_open(storage) else { panic!("opening should fail") };
+    assert_eq!(*storage.cells(), before, "storage is unchanged");
     reason
 }
 
@@ -91,7 +91,7 @@ fn unreadable_run_can_be_recovered_from_disks() {
     let leader = elect(&mut session);
     assert_eq!(committed(session.world(), leader).len(), 70);
     assert_mirrored(&storage, "again", session.world());
-    assert_eq!(storage.run_contents(&run("free")), before, "the old run is as it was");
+    assert_eq!(storage.run_contents(&run("free")), before, "the old run is unchanged");
     drop(session);
     assert_eq!(
         super::support::try_open_as(&storage, "again").expect("a run").open_result(),
@@ -103,7 +103,7 @@ fn unreadable_run_can_be_recovered_from_disks() {
 fn unreadable_run_can_be_deleted() {
     let storage = saved_run();
     storage.edit("raftglass/1/free/header", |_| String::new());
-    raftglass_run::delete(&mut storage.clone(), &run("free")).expect("nothing stops it");
+    raftglass_run::delete(&mut storage.clone(), &run("free")).expect("the run is deleted");
     assert!(storage.run_contents(&run("free")).is_empty());
     assert_eq!(open(&storage).open_result(), &OpenResult::New);
 }
@@ -120,7 +120,7 @@ fn stray_record_blocks_are_removed() {
     session.save();
     let saved = Saved::read(&storage, &run("free")).expect("a run").expect("it is there");
     assert_eq!(saved.actions.len(), 171);
-    assert_eq!(saved.blocks, [64, 64, 43], "and not a fourth one that would follow them");
+    assert_eq!(saved.blocks, [64, 64, 43], "the stray fourth block is removed");
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn long_advance_pauses_at_violation() {
     session.pass(Micros::from_millis(5_000));
     assert!(session.has_new_violations());
     assert_eq!((session.now(), session.world().events()), expected);
-    assert_eq!(session.pass(Micros::from_millis(100)), 0, "it stands still");
+    assert_eq!(session.pass(Micros::from_millis(100)), 0, "the run stays paused");
     assert_eq!(session.now(), expected.0);
 }
 
@@ -70,7 +70,7 @@ fn ignoring_violations_continues_until_next_one() {
     assert_eq!(session.now(), end);
     let mut events: Vec<u64> = session.world().violations().iter().map(|violation| violation.event).collect();
     events.dedup();
-    assert_eq!(stops, events, "one stop for each event that has broken something");
+    assert_eq!(stops, events, "one pause for each event that violates an invariant");
 }
 
 #[test]

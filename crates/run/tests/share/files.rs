@@ -24,7 +24,7 @@ fn parse_error(text: &str) -> ShareError {
 fn a_file_can_be_run_as_a_script() {
     let (world, other) = (random_run(3, 40), random_run(3, 30));
     let text = to_file(&export_with(&world, &[("another way", &other)], None, View::default()));
-    let performed = script::run(&Script::parse(&text).expect("a script")).expect("it comes to its end");
+    let performed = script::run(&Script::parse(&text).expect("a script")).expect("the script finishes");
     assert_eq!(performed.record(), world.record());
     assert_eq!(parse_run(&text).branches[1].record, *other.record());
     assert!(text.contains("named another way"));

@@ -64,13 +64,13 @@ fn two_branches() -> SharedRun {
 }
 
 fn of_script(id: &str, view: View) -> SharedRun {
-    let script = Shipped::find(id).and_then(|shipped| shipped.script()).expect("it is shipped");
-    export_with(&script::run(&script).expect("it comes to its end"), &[], None, view)
+    let script = Shipped::find(id).and_then(|shipped| shipped.script()).expect("a built-in script");
+    export_with(&script::run(&script).expect("the script finishes"), &[], None, view)
 }
 
 fn figure_8_continued() -> SharedRun {
-    let script = Shipped::find("figure_8").and_then(|shipped| shipped.script()).expect("it is shipped");
-    let mut world = script::run(&script).expect("it comes to its end");
+    let script = Shipped::find("figure_8").and_then(|shipped| shipped.script()).expect("a built-in script");
+    let mut world = script::run(&script).expect("the script finishes");
     world.advance_to(world.now().plus(Micros::from_millis(500)));
     export_world(&world)
 }

@@ -22,9 +22,9 @@ fn a_hundred_actions_stay_under_two_thousand_characters() {
     assert!(longest < 2_000, "{longest} characters");
 }
 
-/// A link based on a shipped script contains only the actions after that script.
+/// A link based on a built-in script contains only the actions after that script.
 #[test]
-fn a_run_of_a_shipped_script_carries_only_what_came_after() {
+fn link_omits_actions_of_builtin_script() {
     let figure = Shipped::find("figure_8").unwrap();
     let mut world = script::run(&figure.script().unwrap()).unwrap();
     let first = world.record().actions().len();

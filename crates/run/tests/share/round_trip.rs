@@ -86,7 +86,7 @@ proptest! {
     }
 
     #[test]
-    fn any_fragment_is_a_run_or_explained(text in "[A-Za-z0-9_-]{0,80}") {
+    fn arbitrary_fragment_decodes_or_returns_error(text in "[A-Za-z0-9_-]{0,80}") {
         let read = from_fragment(&format!("run=1.{text}"));
         prop_assert!(matches!(read, Some(Err(_))));
     }

@@ -7,7 +7,7 @@ use raftglass_sim::{Action, Generator, Micros, Place, Setup, World};
 /// Simulates a user who applies `actions` random actions, about twenty per virtual second: mostly commands,
 /// but also crashes, restarts, timeouts, dropped messages and partitions.
 pub fn random_run(seed: u64, actions: usize) -> World {
-    let mut world = World::new(Setup::new(seed, 5)).expect("a setup of the page");
+    let mut world = World::new(Setup::new(seed, 5)).expect("a valid setup");
     let mut rng = Generator::new(seed, b"busy", 0);
     while world.record().actions().len() < actions {
         world.advance_to(world.now().plus(Micros(rng.below(100_000))));
@@ -59,13 +59,13 @@ fn random_action(world: &World, rng: &mut Generator) -> Action {
 
 fn random_server(world: &World, rng: &mut Generator) -> ServerId {
     let number = rng.below(u64::from(world.setup().servers));
-    world.servers().nth(number as usize).expect("one of them").id()
+    world.servers().nth(number as usize).expect("the index is in range").id()
 }
 
 pub fn export_with(world: &World, others: &[(&str, &World)], shown: Option<Place>, view: View) -> SharedRun {
     let mut export =
-        Export::new(("", world), others.iter().copied(), shown, view).expect("a world has its record");
-    while !export.advance(100).expect("a world has its record") {}
+        Export::new(("", world), others.iter().copied(), shown, view).expect("the record replays");
+    while !export.advance(100).expect("the record replays") {}
     export.into_run()
 }
 
@@ -75,11 +75,11 @@ pub fn export_world(world: &World) -> SharedRun {
 
 /// Encodes `run` as a link, decodes it, and replays it incrementally.
 pub fn reopen_via_link(run: &SharedRun) -> Reopened {
-    let read = from_fragment(&to_fragment(run)).expect("a run").expect("a whole one");
+    let read = from_fragment(&to_fragment(run)).expect("a run").expect("a valid link");
     assert_eq!(&read, run);
     let mut reopening = Reopening::new(read).expect("not too large");
     loop {
-        match reopening.advance(37).expect("it has happened") {
+        match reopening.advance(37).expect("the record replays") {
             Ok(reopened) => return reopened,
             Err(unfinished) => {
                 let (done, total) = unfinished.progress();

@@ -19,7 +19,7 @@ macro_rules! action_lines {
             $($disk_verb:literal $(| $alias:literal)? => $disk_action:ident { $($disk_argument:ident),* },)+
         }
     ) => {
-        /// The first words of all action lines.
+        /// The keywords that can start an action line in a script, such as `crash`.
         pub(super) const ACTION_WORDS: &[&str] = &[$($verb,)+ "disk"];
 
         /// The kind of an action without its arguments, so that a `match` on verbs is checked for
@@ -45,7 +45,7 @@ macro_rules! action_lines {
         /// The verbs that can follow `disk S1`.
         const DISK_VERBS: &[&str] = &["set", "remove", $($disk_verb),+];
 
-        /// Formats an action as a script line, without a position.
+        /// Formats an action as a script line such as `crash S1`, without its position in the run.
         #[must_use]
         pub fn print_action(action: &Action) -> String {
             match action {
@@ -119,13 +119,14 @@ action_lines! {
     }
 }
 
-/// Formats an action and its position as a record line, without a line terminator.
+/// Formats an action with its virtual time in microseconds and event count, as in `@500000 #121 crash S2`,
+/// without a line terminator.
 #[must_use]
 pub fn print_line(placed: &Placed) -> String {
     format!("{} {}", placed.place(), print_action(&placed.action))
 }
 
-/// Parses a record line: a position followed by an action.
+/// Parses an action with its virtual time in microseconds and event count, as in `@500000 #121 crash S2`.
 ///
 /// # Errors
 /// Returns a [`LineError`] for the first syntax error in the line.
@@ -220,7 +221,7 @@ fn parse_groups(reader: &mut Reader<'_>) -> Result<Vec<ServerSet>, LineError> {
     }
 }
 
-/// The settings that can change during a run.
+/// Names of the settings that a `dial` action can change during a run.
 const DIALS: &[&str] = &["election-timeout", "heartbeat", "latency", "disk", "loss", "duplication"];
 
 fn print_dial(dial: &DialValue) -> String {
@@ -248,7 +249,7 @@ fn parse_dial(reader: &mut Reader<'_>) -> Result<DialValue, LineError> {
     })
 }
 
-/// Parses a position in a run, such as `@412345 #96`.
+/// Parses a position in a run, such as `@412345 #96`: the virtual time in microseconds and the event count.
 pub(super) fn read_place(reader: &mut Reader<'_>) -> Result<Place, LineError> {
     Ok(Place { at: Micros(reader.number("@", u64::MAX)?), events: reader.number("#", u64::MAX)? })
 }

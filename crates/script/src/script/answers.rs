@@ -15,21 +15,22 @@ pub struct JudgedAnswer {
     pub right: bool,
     /// The condition under which the answer is correct.
     pub when: Condition,
-    /// For a wrong answer, the first part of `when` that is false.
+    /// For a wrong answer, the first part of its condition that is false.
     pub unmet: Option<Condition>,
     /// For a wrong answer, the actual state as conditions: one for each server that contradicts the answer.
     pub observed: Vec<Condition>,
     /// For a wrong answer, the obstacle that kept its condition from holding, if one was identified.
     pub obstacle: Option<Obstacle>,
-    /// The most recent server decision since the question that is relevant to `when`, if any.
+    /// The most recent server decision since the question, such as granting a vote, that is relevant to the
+    /// answer's condition, if any.
     pub settled_by: Option<HappeningKind>,
 }
 
 /// The reason why a server has not reached the state that a quiz answer predicts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
-    /// No selected follower is a candidate yet. Holds the time until the first of their election timers
-    /// fires.
+    /// No selected follower is a candidate yet. Holds the virtual time until the first of their election
+    /// timers fires.
     TimerLeft(Micros),
     /// The leader cannot commit the entry, because fewer than a majority of the servers have stored it.
     TooFewCopies {
@@ -43,8 +44,8 @@ pub enum Obstacle {
 }
 
 impl JudgedAnswer {
-    /// Returns the decision that made the answer wrong: `settled_by`, if it concerns a server that
-    /// contradicts the answer.
+    /// Returns the server decision that made the answer wrong, or `None` if the last relevant decision does
+    /// not concern a server that contradicts the answer.
     #[must_use]
     pub fn refuted_by(&self) -> Option<&HappeningKind> {
         let decided = self.settled_by.as_ref()?;
@@ -64,7 +65,7 @@ impl JudgedAnswer {
     }
 }
 
-/// Tracks the answers that await evaluation, and the results for the most recently evaluated question.
+/// Tracks the quiz answers that await evaluation, and the results for the most recently evaluated question.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AnswerTracker {
     pending: Vec<JudgedAnswer>,

@@ -1,8 +1,8 @@
 //! Challenges (scripts with goals) and the evaluation of a user's run against them.
 
 use super::action::print_action;
-use super::blocker::Blocker;
 use super::failure::Failure;
+use super::goal_blockers::Blocker;
 use super::lines::{Line, Script};
 use super::runner::{Runner, run};
 use raftglass_sim::{Action, Place, Record, ReplayEnd, ReplayError, World};
@@ -12,7 +12,7 @@ use std::mem::discriminant;
 /// the lines after it are a reference solution.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Challenge {
-    /// Task description: the notes before the first goal, joined by spaces.
+    /// Task description: the notes (`>` narration lines) before the first goal, joined by spaces.
     pub task: String,
     /// The goals, in the order in which they must be reached.
     pub goals: Vec<Goal>,
@@ -59,7 +59,8 @@ impl Challenge {
         (!challenge.goals.is_empty()).then_some(challenge)
     }
 
-    /// Returns the script that sets up the starting state: the lines before the first goal, without notes.
+    /// Returns the script that sets up the starting state: the lines before the first goal, without notes
+    /// (`>` narration lines).
     #[must_use]
     pub fn start(&self) -> Script {
         let before = self.script.lines.iter().take_while(|line| !matches!(line, Line::Goal { .. }));
@@ -121,7 +122,8 @@ pub struct Judgement {
     pub reached: usize,
     /// Number of actions since the starting state, up to the last goal if the challenge is solved.
     pub actions: usize,
-    /// Position in the run at which the last goal was reached, or `None` if the challenge is unsolved.
+    /// Position in the run (virtual time and event count) at which the last goal was reached, or `None` if
+    /// the challenge is unsolved.
     pub solved: Option<Place>,
     /// The first forbidden action in the run, if any. Evaluation stops there.
     pub forbidden: Option<Action>,
@@ -155,7 +157,8 @@ impl Attempt {
         &self.judgement
     }
 
-    /// Returns the blocker of the next goal, if any, and the last position in the run before it appeared.
+    /// Returns the reason why waiting will not reach the next goal, if any, and the last position in the run
+    /// before that reason appeared.
     #[must_use]
     pub fn blocker(&self) -> Option<&(Blocker, ReplayEnd)> {
         self.blocker.as_ref()
@@ -164,7 +167,8 @@ impl Attempt {
     /// Returns whether any action or event has occurred since the starting state.
     #[must_use]
     pub fn has_begun(&self) -> bool {
-        let steps = |moment: &Checkpoint| (moment.world.events(), moment.world.record().actions().len());
+        let steps =
+            |checkpoint: &Checkpoint| (checkpoint.world.events(), checkpoint.world.record().actions().len());
         steps(&self.current) != steps(&self.start_state)
     }
 
@@ -211,8 +215,8 @@ impl Attempt {
         Ok(false)
     }
 
-    /// Updates the judgement and the blocker after one replay step. `previous` is the position before that
-    /// step.
+    /// Updates the goal progress and the reason why the next goal is blocked, after one replay step.
+    /// `previous` is the position before that step.
     fn update(&mut self, previous: ReplayEnd) {
         let world = &self.current.world;
         let before = self.start_state.world.record().actions().len();

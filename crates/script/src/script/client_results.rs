@@ -45,8 +45,8 @@ impl Asker {
         reader.number("c", u64::MAX).map(|number| Asker::Client(ClientId(number)))
     }
 
-    /// Returns the outcome of the most recent read or proposal. Returns `None` for retrying clients, whose
-    /// outcomes are tracked in `RunStats`.
+    /// Returns the outcome of the most recent read or proposal. Returns `None` if there is none, and for
+    /// retrying clients, whose outcomes are tracked in `RunStats`.
     pub(super) fn last_outcome(self, world: &World) -> Option<ClientOutcome> {
         match self {
             Asker::Client(_) => None,

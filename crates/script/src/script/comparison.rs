@@ -84,7 +84,7 @@ impl Comparison {
 }
 
 impl fmt::Display for Comparison {
-    /// Omits the operator `=`.
+    /// Writes the operator and the number, as in `>= 3`, or only the number for `=`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let named = OPERATORS.iter().find(|(operator, _)| *operator == self.operator);
         match named {

@@ -3,18 +3,18 @@
 //! Completion runs the real parser on the line and records the input that it expects where the last word
 //! starts, so completions always agree with the grammar.
 
-mod context;
-mod examples;
+mod cluster_values;
+mod example_values;
 
-pub use context::CompletionContext;
+pub use cluster_values::CompletionContext;
 
 use super::line_error::Expected;
 use super::lines::Line;
-use super::parse_log::ParseLog;
+use super::parser_expectations::ParseLog;
 use super::reader::Reader;
 use super::setup::{SETUP_KEYWORD, value_of};
 use super::step::{MessageVerb, Step};
-use examples::Examples;
+use example_values::Examples;
 use raftglass_raft::ServerId;
 use std::ops::Range;
 
@@ -53,7 +53,7 @@ pub enum OfferKind {
     Setting(&'static str),
     /// A server ID.
     Server(ServerId),
-    /// The full name of a message in flight.
+    /// The description that identifies a message in flight, such as `AppendEntries S1 S3 term=4 prev=2`.
     Message,
     /// An example value, such as a number or a duration.
     Value,

@@ -12,11 +12,11 @@ use raftglass_sim::Invariant;
 pub enum Condition {
     /// `S1 leader`, `all commit >= 3`: the selected servers satisfy the fact.
     Servers(ServerSelector, Fact),
-    /// `leader`, `no leader`: whether a running server is the leader in the highest term of any running
-    /// server.
+    /// `leader` (`true`), `no leader` (`false`): whether a running server is the leader in the highest term
+    /// of any running server.
     Leader(bool),
     /// `messages RequestVote S1 any <= 4`: compares the number of matching messages sent since the last
-    /// `mark`.
+    /// `mark` or `goal` line.
     Messages(Pattern, Comparison),
     /// `c1 answered 2`, `read waits`: the most recent client request has this outcome.
     Asked(Asker, ClientOutcome),

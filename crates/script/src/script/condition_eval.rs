@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// Data about the past of a run that conditions need: message counts and client outcomes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunStats {
-    /// Number of messages sent since the last mark, by kind, sender and receiver.
+    /// Number of messages sent since the last `mark` or `goal` line, by kind, sender and receiver.
     sent: BTreeMap<(Kind, ServerId, ServerId), MessageCount>,
     /// The outcome of each client's last command.
     clients: BTreeMap<ClientId, ClientOutcome>,
@@ -21,17 +21,17 @@ pub(super) struct RunStats {
 
 #[derive(Clone, Debug)]
 struct MessageCount {
-    trip: MessageSummary,
+    summary: MessageSummary,
     count: u64,
 }
 
 impl RunStats {
     /// Counts a sent message.
-    pub(super) fn record_sent(&mut self, trip: MessageSummary) {
+    pub(super) fn record_sent(&mut self, summary: MessageSummary) {
         let counted = self
             .sent
-            .entry((trip.kind, trip.from, trip.to))
-            .or_insert_with(|| MessageCount { trip, count: 0 });
+            .entry((summary.kind, summary.from, summary.to))
+            .or_insert_with(|| MessageCount { summary, count: 0 });
         counted.count += 1;
     }
 
@@ -42,7 +42,7 @@ impl RunStats {
         }
     }
 
-    /// Resets the message counts.
+    /// Resets the message counts, as a `mark` or `goal` line does.
     pub(super) fn mark(&mut self) {
         self.sent.clear();
     }
@@ -55,7 +55,7 @@ impl RunStats {
     }
 
     pub(super) fn count(&self, pattern: &Pattern) -> u64 {
-        self.sent.values().filter(|counted| pattern.fits(&counted.trip)).map(|counted| counted.count).sum()
+        self.sent.values().filter(|counted| pattern.fits(&counted.summary)).map(|counted| counted.count).sum()
     }
 }
 
@@ -86,7 +86,8 @@ impl Condition {
         }
     }
 
-    /// Returns the actual state like `observed`, but only for the servers that contradict the condition.
+    /// Returns the actual state, expressed as conditions: one for each server that contradicts this
+    /// condition.
     pub(super) fn counterexamples(&self, world: &World, stats: &RunStats) -> Vec<Condition> {
         let Condition::Servers(selector, fact) = self else { return self.observed(world, stats) };
         let selected = world.servers().filter(|server| selector.selects(server));

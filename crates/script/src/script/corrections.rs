@@ -1,6 +1,6 @@
 //! Correction rules for lenient parsing: case, character width, prompts, punctuation and units.
 
-use super::durations::{self, normalize_duration, normalize_range};
+use super::lenient_durations::{self, normalize_duration, normalize_range};
 use super::line_error::Expected;
 use super::quote;
 use raftglass_input::{half_width, is_invisible, is_space, uncoloured};
@@ -39,7 +39,7 @@ pub(super) struct Corrector<'a> {
     pub(super) expected: &'a [Expected],
     /// Byte ranges of the durations without a unit that were parsed before the error.
     pub(super) unitless: &'a [Range<usize>],
-    /// Replacement for zero-width spaces.
+    /// Replacement for zero-width spaces: nothing, or a space.
     pub(super) zero_width_space: &'a str,
 }
 
@@ -66,7 +66,8 @@ impl Corrector<'_> {
         {
             return Some(correction);
         }
-        if durations::unit(word).is_some() && self.unitless.iter().any(|length| length.end == before) {
+        if lenient_durations::unit(word).is_some() && self.unitless.iter().any(|length| length.end == before)
+        {
             return Some((before..self.at, String::new()));
         }
         self.expected
@@ -96,8 +97,9 @@ impl Corrector<'_> {
         visible
     }
 
-    /// Corrects the start of a line: removes a prompt, normalizes a full-width marker, or adds the space
-    /// after a marker such as `>`.
+    /// Corrects the start of a line: removes a shell prompt, normalizes a full-width marker, or adds the
+    /// space after a marker such as `>`. Returns a byte range and its replacement, or `None` if none of these
+    /// applies.
     fn correct_line_start(&self, word: &str) -> Option<(Range<usize>, String)> {
         if PROMPTS.contains(&word) {
             return Some((self.at..self.at + word.len(), String::new()));
@@ -120,7 +122,8 @@ impl Corrector<'_> {
         }
     }
 
-    /// Quotes the rest of the line if it is a valid service command, as in `propose S1 set x 5`.
+    /// Quotes the rest of the line if it is a valid key-value command, as in `propose S1 set x 5`. Returns
+    /// the byte range and its replacement.
     fn quote_command(&self) -> Option<(Range<usize>, String)> {
         let command = self.line[self.at..].trim_end_matches(is_space);
         command.parse::<Proposal>().ok()?;
@@ -129,8 +132,8 @@ impl Corrector<'_> {
         Some((self.at..self.at + command.len(), quoted))
     }
 
-    /// Removes trailing punctuation from `word`, unless free text is expected, which may end with
-    /// punctuation.
+    /// Returns the byte range of `word` and the word without trailing punctuation. Returns `None` if it has
+    /// none, or if free text is expected, which may end with punctuation.
     fn strip_punctuation(&self, word: &str) -> Option<(Range<usize>, String)> {
         let is_text = |expected: &Expected| matches!(expected, Expected::Text | Expected::Quoted);
         if self.expected.iter().any(is_text) {
@@ -177,7 +180,8 @@ impl Corrector<'_> {
         self.replacement_if_changed(span, replacement + space)
     }
 
-    /// Corrects a duration or a range, whose unit may be a separate word.
+    /// Returns a byte range and its replacement that correct a duration or a range, whose unit may be a
+    /// separate word. `normalized` is the word at `span` in half-width characters.
     fn correct_duration(&self, normalized: &str, span: Range<usize>) -> Option<(Range<usize>, String)> {
         let whole = normalize_duration(normalized).or_else(|| normalize_range(normalized));
         if let Some(correction) = whole.and_then(|length| self.replacement_if_changed(span.clone(), length)) {
@@ -185,14 +189,18 @@ impl Corrector<'_> {
         }
         let after = &self.line[span.end..];
         let next = after.trim_start_matches(is_space);
-        let is_unit =
-            next.split(|letter: char| !letter.is_alphabetic()).next().and_then(durations::unit).is_some();
+        let is_unit = next
+            .split(|letter: char| !letter.is_alphabetic())
+            .next()
+            .and_then(lenient_durations::unit)
+            .is_some();
         let is_number = normalized.ends_with(|last: char| last.is_ascii_digit());
         (is_unit && is_number && next.len() < after.len())
             .then(|| (span.end..self.line.len() - next.len(), String::new()))
     }
 
-    /// Rewrites `servers: 3`, `servers = 3` or `servers 3` as `servers=3`.
+    /// Returns a byte range and its replacement that rewrite `servers: 3`, `servers = 3` or `servers 3` as
+    /// `servers=3`. `normalized` is the word at `span` in half-width characters.
     fn correct_setting(&self, normalized: &str, span: Range<usize>) -> Option<(Range<usize>, String)> {
         if let Some((name, value)) = normalized.split_once(':')
             && !value.is_empty()
@@ -223,7 +231,8 @@ fn eq_ignoring_style(one: &str, other: &str) -> bool {
     letters(one) == letters(other)
 }
 
-/// Corrects a variant spelling of the keyword `known`, keeping an attached value or comparison.
+/// Corrects a variant spelling of the keyword `known`, keeping an attached value or comparison. Returns
+/// `None` if `normalized` is another word.
 fn correct_keyword(normalized: &str, known: &str) -> Option<String> {
     let known = known.split(' ').next()?;
     let end = normalized
@@ -235,7 +244,8 @@ fn correct_keyword(normalized: &str, known: &str) -> Option<String> {
     eq_ignoring_style(name, known).then(|| format!("{known}{separator}{rest}"))
 }
 
-/// Corrects a server ID such as `s1`, and a separator attached to it.
+/// Corrects a server ID such as `s1`, and a separator attached to it. Returns `None` if `normalized` is not a
+/// server ID.
 fn correct_server(normalized: &str) -> Option<String> {
     if let Some(after) = normalized.strip_prefix('|').filter(|after| !after.is_empty()) {
         return Some(format!("| {after}"));

@@ -1,4 +1,5 @@
-//! Log entries and disk contents in script syntax: `1:a`, `2:"set x 5"`, `2:noop`.
+//! Log entries and disk contents in script syntax. An entry is written as term and command: `1:a`,
+//! `2:"set x 5"`, `2:noop`.
 
 use super::line_error::{Expected, LineError};
 use super::quote;
@@ -136,7 +137,8 @@ impl fmt::Display for LogEntry {
     }
 }
 
-/// Displays entries in the syntax that [`read_entries`] parses.
+/// Displays log entries in script syntax, as in `1:a 2:noop` (term and command), or `empty` if there are
+/// none.
 pub(super) struct Entries<'a>(pub(super) &'a [LogEntry]);
 
 impl fmt::Display for Entries<'_> {

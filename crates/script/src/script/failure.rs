@@ -12,7 +12,7 @@ use std::fmt;
 pub struct Failure {
     /// One-based line number, or 0 if the cluster could not be created.
     pub line: usize,
-    /// Position in the run at which the line failed.
+    /// Position in the run (virtual time and event count) at which the line failed.
     pub place: Place,
     /// The reason for the failure.
     pub why: WhyFailed,
@@ -29,14 +29,14 @@ pub enum WhyFailed {
     Action(ActionError),
     /// A disk cannot be freed, because the storage that persists the run has no space for its contents.
     NoRoom,
-    /// No message in flight matches the name.
+    /// No message in flight matches the description in the line, such as `AppendEntries S1 S3`.
     NoSuchMessage {
-        /// The name that the line used.
+        /// The message description that the line used.
         name: MessageName,
-        /// The names of all messages in flight.
+        /// The descriptions of all messages in flight.
         in_flight: Vec<MessageName>,
     },
-    /// The run never reaches the position given in the line.
+    /// The run never reaches the position (virtual time and event count) given in the line.
     Misplaced(Place),
     /// A `wait` or `elect` step timed out.
     TooLate {

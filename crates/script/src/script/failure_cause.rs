@@ -56,24 +56,26 @@ impl CauseTracker {
         self.timers.extend(timer.map(|timer| (line, server, timer)));
     }
 
-    /// Checks whether the message that `line` is about to act on is a heartbeat followed by entries.
+    /// Records a possible failure cause if the message that `line` selects is a heartbeat, although a later
+    /// matching message carries entries.
     pub(super) fn on_message_selected(&mut self, line: usize, name: &MessageName, world: &World) {
         if let Some(nth) = name.entries_after_heartbeat(world) {
             self.latest = Some(Cause::HeartbeatTaken { line, nth });
         }
     }
 
-    /// Updates the tracked timers for an event. `world` must be the state directly after the event.
+    /// Updates the tracked election timers for an event, such as a delivered message. `world` must be the
+    /// state directly after the event.
     pub(super) fn observe(&mut self, happening: &Happening, world: &World) {
         match happening.what {
-            HappeningKind::Delivered(trip) => {
-                let Some(timer) = world.server(trip.to).and_then(Server::election_timer) else { return };
+            HappeningKind::Delivered(message) => {
+                let Some(timer) = world.server(message.to).and_then(Server::election_timer) else { return };
                 let restarted = |(_, server, set): &(usize, ServerId, Armed)| {
-                    *server == trip.to && *set != timer && timer.since == happening.at
+                    *server == message.to && *set != timer && timer.since == happening.at
                 };
                 if let Some(at) = self.timers.iter().position(restarted) {
                     let (line, server, _) = self.timers.remove(at);
-                    self.latest = Some(Cause::TimerRestarted { line, server, from: trip.from });
+                    self.latest = Some(Cause::TimerRestarted { line, server, from: message.from });
                 }
             }
             HappeningKind::Fired { server, timer: Timer::Election } | HappeningKind::Crashed { server } => {

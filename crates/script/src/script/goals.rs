@@ -29,7 +29,8 @@ impl Goals {
         self.reached
     }
 
-    /// Returns the line index and condition of the first unreached goal.
+    /// Returns the zero-based line index and condition of the first unreached goal, or `None` if all are
+    /// reached.
     pub(super) fn next(&self) -> Option<(usize, &Condition)> {
         self.all.get(self.reached).map(|(line, when)| (*line, when))
     }

@@ -8,10 +8,10 @@
 use super::corrections::Corrector;
 use super::line_error::{Expected, FoundText, LineError};
 use super::lines::Line;
-use super::parse_log::ParseLog;
+use super::parser_expectations::ParseLog;
 use super::pasted::strip_paste_artifacts;
 use super::reader::Reader;
-use super::record::ScriptError;
+use super::record_format::ScriptError;
 use raftglass_input::{half_width, is_space};
 use std::ops::Range;
 

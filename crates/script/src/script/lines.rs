@@ -8,7 +8,7 @@ use super::line_error::{Expected, LineError};
 use super::pasted::strip_paste_artifacts;
 use super::quote;
 use super::reader::{Reader, is_fence};
-use super::record::ScriptError;
+use super::record_format::ScriptError;
 use super::setup::{SETUP_KEYWORD, parse_settings, print_settings};
 use super::step::Step;
 use super::suggestions::is_similar;
@@ -44,7 +44,7 @@ pub enum Line {
         text: String,
     },
     /// `answer "It votes for S3" when S2 vote S3`: an answer to the preceding question. The answer is correct
-    /// if its condition holds at the next note or question, or at the end of the script.
+    /// if its condition holds at the next note (`>` narration line) or question, or at the end of the script.
     Guess {
         /// The text of the answer.
         text: String,
@@ -66,8 +66,8 @@ pub enum Line {
     Hint(String),
     /// An executable step, optionally at a fixed position in the run.
     Step {
-        /// `@412345 #96`: the virtual time and event count at which the step runs. With `None`, it runs as
-        /// soon as the previous step has finished.
+        /// `@412345 #96`: the virtual time in microseconds and the event count at which the step runs. With
+        /// `None`, it runs as soon as the previous step has finished.
         place: Option<Place>,
         /// The step to execute.
         step: Step,
@@ -133,7 +133,7 @@ impl Script {
         }
     }
 
-    /// Creates a script that replays `record`.
+    /// Creates a script that replays `record`: its setup, then each action at its original position.
     #[must_use]
     pub fn of(record: &Record) -> Script {
         let header = Header { setup: record.setup().clone(), for_engine: true };
@@ -214,7 +214,7 @@ impl Line {
         Ok(parsed)
     }
 
-    /// Returns whether the line is a note, a question or an answer.
+    /// Returns whether the line is text for the reader: a `>` note, a question or an answer.
     pub(super) fn is_narration(&self) -> bool {
         matches!(self, Line::Prose(_)) || self.is_quiz()
     }

@@ -60,10 +60,10 @@ const KIND_WORDS: [&str; KINDS.len() + 1] = [
 impl Pattern {
     /// Returns whether a message matches this pattern.
     #[must_use]
-    pub fn fits(&self, trip: &MessageSummary) -> bool {
-        self.kind.is_none_or(|kind| kind == trip.kind)
-            && self.from.is_none_or(|from| from == trip.from)
-            && self.to.is_none_or(|to| to == trip.to)
+    pub fn fits(&self, summary: &MessageSummary) -> bool {
+        self.kind.is_none_or(|kind| kind == summary.kind)
+            && self.from.is_none_or(|from| from == summary.from)
+            && self.to.is_none_or(|to| to == summary.to)
     }
 
     pub(super) fn read(reader: &mut Reader<'_>) -> Result<Pattern, LineError> {
@@ -81,7 +81,8 @@ fn server_or_any(reader: &mut Reader<'_>) -> Result<Option<ServerId>, LineError>
 }
 
 impl MessageName {
-    /// Returns the fully specified name of a message in flight in `world`.
+    /// Returns the description that identifies `flight` among the messages in flight in `world`, with every
+    /// field specified.
     #[must_use]
     pub fn of(world: &World, flight: &InFlight) -> MessageName {
         let MessageSummary { kind, from, to, .. } = flight.trip();
@@ -104,13 +105,15 @@ impl MessageName {
         world.in_flight().filter(|flight| self.matches(flight)).nth(nth).map(|flight| flight.id)
     }
 
-    /// If this name selects a heartbeat, returns the `nth` of the first later matching message that carries
-    /// entries.
+    /// If this name selects a heartbeat, returns the one-based position (`nth`) of the first later matching
+    /// message that carries entries. Otherwise returns `None`.
     pub(super) fn entries_after_heartbeat(&self, world: &World) -> Option<u32> {
-        let trips = || world.in_flight().filter(|flight| self.matches(flight)).map(InFlight::trip).zip(1..);
-        let (_, selected) = trips().find(|(trip, nth)| *nth == self.nth && trip.is_heartbeat())?;
-        let has_entries = |trip: &MessageSummary| trip.kind == Kind::AppendEntries && !trip.is_heartbeat();
-        trips().find(|(trip, nth)| *nth > selected && has_entries(trip)).map(|(_, nth)| nth)
+        let summaries =
+            || world.in_flight().filter(|flight| self.matches(flight)).map(InFlight::trip).zip(1..);
+        let (_, selected) = summaries().find(|(summary, nth)| *nth == self.nth && summary.is_heartbeat())?;
+        let has_entries =
+            |summary: &MessageSummary| summary.kind == Kind::AppendEntries && !summary.is_heartbeat();
+        summaries().find(|(summary, nth)| *nth > selected && has_entries(summary)).map(|(_, nth)| nth)
     }
 
     fn matches(&self, flight: &InFlight) -> bool {

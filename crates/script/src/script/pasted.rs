@@ -29,8 +29,8 @@ fn first_non_space(text: &str) -> Option<char> {
     text.chars().find(|letter| !is_space(*letter) && !matches!(letter, '\n' | '\r'))
 }
 
-/// Blanks out line numbers if every non-empty line starts with one and they increase. No valid script line
-/// starts with a number.
+/// Replaces leading line numbers with spaces. Returns `None` unless every non-empty line starts with one and
+/// they increase. No valid script line starts with a number.
 fn strip_line_numbers(text: &str) -> Option<String> {
     let mut last = None;
     let mut has_content = false;
@@ -48,8 +48,8 @@ fn strip_line_numbers(text: &str) -> Option<String> {
     has_content.then_some(stripped)
 }
 
-/// Blanks out the leading `>` of every line if all resulting lines parse and at least two are steps.
-/// Otherwise the lines are notes, and the result is `None`.
+/// Replaces the leading `>` of every line with a space, if all resulting lines parse and at least two are
+/// steps. Otherwise the lines are narration, and the result is `None`.
 fn strip_quote_markers(text: &str) -> Option<String> {
     let stripped = blank_prefixes(text, |line| line.starts_with('>').then_some(1))?;
     let mut steps = 0;
@@ -59,14 +59,14 @@ fn strip_quote_markers(text: &str) -> Option<String> {
     (steps > 1).then_some(stripped)
 }
 
-/// Replaces a prefix of each non-empty line with spaces. `margin` returns the prefix length in bytes; if it
-/// returns `None` for any line, so does this function.
-fn blank_prefixes(text: &str, mut margin: impl FnMut(&str) -> Option<usize>) -> Option<String> {
+/// Replaces a prefix of each non-empty line with spaces. `prefix_len` returns the prefix length in bytes; if
+/// it returns `None` for any line, so does this function.
+fn blank_prefixes(text: &str, mut prefix_len: impl FnMut(&str) -> Option<usize>) -> Option<String> {
     let mut stripped = String::with_capacity(text.len());
     for line in text.split_inclusive('\n') {
         let indent_len = line.len() - line.trim_start_matches(is_space).len();
         let (indent, content) = line.split_at(indent_len);
-        let length = if content.trim().is_empty() { 0 } else { margin(content)? };
+        let length = if content.trim().is_empty() { 0 } else { prefix_len(content)? };
         let (prefix, rest) = content.split_at(length);
         stripped.push_str(indent);
         stripped.extend(iter::repeat_n(' ', prefix.chars().count()));

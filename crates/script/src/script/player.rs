@@ -3,17 +3,17 @@
 use super::answers::JudgedAnswer;
 use super::failure::Failure;
 use super::lines::{Line, Script};
+use super::playback_target::Stage;
 use super::runner::{NextStep, Runner};
-use super::stage::Stage;
 use super::step::Step;
 use raftglass_sim::Micros;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// Plays a script on a [`Stage`] at a pace that the caller controls.
+/// Plays a script on a [`Stage`] (a simulated cluster or its owner) at a pace that the caller controls.
 ///
-/// [`ScriptPlayer::watch`] advances in virtual time and stops at each step, note and question.
-/// [`ScriptPlayer::run`] skips notes and questions, and pauses only for a violated invariant.
+/// [`ScriptPlayer::watch`] advances in virtual time and stops at each step, note (`>` narration line) and
+/// question. [`ScriptPlayer::run`] skips notes and questions, and pauses only for a violated invariant.
 #[derive(Clone, Debug)]
 pub struct ScriptPlayer {
     lines: Arc<[Line]>,
@@ -21,9 +21,9 @@ pub struct ScriptPlayer {
     state: PlayerState,
     /// Zero-based index of the current or most recent line.
     line: usize,
-    /// Number of leading lines whose expectations are included in `met`.
-    counted: usize,
-    met: usize,
+    /// Number of leading lines already scanned to count the `expect` lines that have passed.
+    counted_lines: usize,
+    passed_expectations: usize,
     expectations: usize,
 }
 
@@ -32,7 +32,8 @@ pub struct ScriptPlayer {
 pub enum PlayerState {
     /// The script is running.
     Going,
-    /// Paused to show the notes in this range of line indices, until [`ScriptPlayer::resume`] is called.
+    /// Paused to show the notes (`>` narration lines) in this range of line indices, until
+    /// [`ScriptPlayer::resume`] is called.
     Speaks(Range<usize>),
     /// Paused at a question, until [`ScriptPlayer::resume`] is called.
     Asks {
@@ -56,7 +57,15 @@ impl ScriptPlayer {
         let lines: Arc<[Line]> = script.lines.as_slice().into();
         let expectations = lines.iter().filter(|line| is_expectation(line)).count();
         let runner = Runner::new(script);
-        ScriptPlayer { lines, runner, state: PlayerState::Going, line: 0, counted: 0, met: 0, expectations }
+        ScriptPlayer {
+            lines,
+            runner,
+            state: PlayerState::Going,
+            line: 0,
+            counted_lines: 0,
+            passed_expectations: 0,
+            expectations,
+        }
     }
 
     /// Returns the script's lines.
@@ -80,7 +89,7 @@ impl ScriptPlayer {
     /// Returns the number of `expect` lines that have passed, and their total number.
     #[must_use]
     pub fn expectations(&self) -> (usize, usize) {
-        (self.met, self.expectations)
+        (self.passed_expectations, self.expectations)
     }
 
     /// Returns the results for the answers of the most recently evaluated question.
@@ -95,14 +104,16 @@ impl ScriptPlayer {
         matches!(self.state, PlayerState::Failed(_) | PlayerState::Done)
     }
 
-    /// Continues after a note, a question or a violated invariant.
+    /// Resumes playback after a pause for narration, a question or a violated invariant. Has no effect if the
+    /// script has ended.
     pub fn resume(&mut self) {
         if !self.is_over() {
             self.state = PlayerState::Going;
         }
     }
 
-    /// Plays up to the virtual time `deadline`, or until the player pauses or the script ends.
+    /// Plays the script on the cluster `stage` up to the virtual time `deadline`, or until the player pauses
+    /// or the script ends.
     ///
     /// Also stops just before executing each step that has no fixed position. Returns `true` only in that
     /// case.
@@ -122,14 +133,14 @@ impl ScriptPlayer {
         false
     }
 
-    /// Advances by at most `steps` steps, each an event, an action or a line, without pausing for notes or
-    /// questions. Returns `false` if the player has paused or the script has ended.
+    /// Advances by at most `steps` steps, each an event, an action or a line, without pausing for narration
+    /// or questions. Returns `false` if the player has paused or the script has ended.
     pub fn run(&mut self, steps: u64, stage: &mut impl Stage) -> bool {
         (0..steps).all(|_| self.advance(Micros(u64::MAX), stage).is_some())
     }
 
-    /// Advances by one step, pausing at a note or a question. Returns `false` if the player could not advance
-    /// or the script has ended.
+    /// Advances by one event, action or line, pausing at narration or a question. Returns `false` if the
+    /// player could not advance or the script has ended.
     pub fn step(&mut self, stage: &mut impl Stage) -> bool {
         let next = self.advance(Micros(u64::MAX), stage);
         if let Some(NextStep::Say(line)) = next {
@@ -161,8 +172,8 @@ impl ScriptPlayer {
         next.ok().filter(|next| *next != NextStep::Done)
     }
 
-    /// Consumes the paragraph, or the question and its answers, that starts at line `first`, and pauses to
-    /// show it.
+    /// Consumes the paragraph of narration, or the question and its answers, that starts at the zero-based
+    /// line `first`, and pauses to show it.
     fn pause_for_narration(&mut self, first: usize, stage: &mut impl Stage) {
         let is_question = matches!(self.lines.get(first), Some(Line::Question(_)));
         let belongs = |line: &Line| match line {
@@ -186,9 +197,9 @@ impl ScriptPlayer {
 
     fn count_expectations(&mut self) {
         let done = self.runner.line();
-        let passed = self.lines.get(self.counted..done).unwrap_or_default();
-        self.met += passed.iter().filter(|line| is_expectation(line)).count();
-        self.counted = done;
+        let passed = self.lines.get(self.counted_lines..done).unwrap_or_default();
+        self.passed_expectations += passed.iter().filter(|line| is_expectation(line)).count();
+        self.counted_lines = done;
     }
 
     fn has_position(&self, line: usize) -> bool {

@@ -88,7 +88,7 @@ pub(super) fn read(rest: &str) -> Result<(String, usize), (usize, Expected)> {
     }
 }
 
-/// Parses the escape sequence after a backslash.
+/// Parses the escape sequence after a backslash. Returns `None` if it is invalid.
 fn read_escape(characters: &mut Chars<'_>) -> Option<char> {
     match characters.next()? {
         '"' => Some('"'),

@@ -1,7 +1,7 @@
 //! A tokenizer for one script line that tracks its position for error messages.
 
 use super::line_error::{Expected, FoundText, LineError};
-use super::parse_log::ParseLog;
+use super::parser_expectations::ParseLog;
 use super::quote;
 use super::setting_value::Value;
 use super::setting_value::number_up_to;
@@ -107,7 +107,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses an optional argument such as `nth=2`, whose value must be at least `min`. `name` includes the
-    /// `=`.
+    /// `=`. Returns `None` if the next word is not this argument.
     pub(super) fn setting(&mut self, name: &'static str, min: u64) -> Result<Option<u64>, LineError> {
         let word = self.peek();
         let expected = Expected::Number { before: name, min, max: u64::MAX };
@@ -119,7 +119,8 @@ impl<'a> Reader<'a> {
         if number >= min { Ok(Some(number)) } else { Err(self.error(word, expected)) }
     }
 
-    /// Consumes a number and the delimiter `end` directly after it.
+    /// Consumes a number and the delimiter `end` directly after it. Returns `None` if the next word has
+    /// another form.
     pub(super) fn number_before(&mut self, end: char) -> Option<u64> {
         self.skip_spaces();
         let (digits, _) = self.peek().text.split_once(end)?;
@@ -166,7 +167,7 @@ impl<'a> Reader<'a> {
         self.number("m", u64::MAX).map(MessageId)
     }
 
-    /// Parses a value in the syntax of settings.
+    /// Parses the next word as a setting's value, such as a duration or a range.
     pub(super) fn value<T: Value + Default>(&mut self) -> Result<T, LineError> {
         let (word, mut value) = (self.word(), T::default());
         value.parse(word.text).map_err(|expected| self.error(word, expected))?;

@@ -1,34 +1,35 @@
 //! Step-by-step execution of a script against a simulated cluster.
 
 use super::answers::{AnswerTracker, JudgedAnswer};
-use super::blocker::Blocker;
 use super::condition::{Condition, Fact, ServerSelector, ServerStatus};
 use super::condition_eval::RunStats;
 use super::entries::set_disk_actions;
 use super::failure::{Failure, WhyFailed};
 use super::failure_cause::CauseTracker;
+use super::goal_blockers::Blocker;
 use super::goals::Goals;
 use super::lines::{Line, Script};
 use super::message::MessageName;
-use super::stage::Stage;
+use super::playback_target::Stage;
 use super::step::{Event, Step, Wait};
 use raftglass_sim::{Action, ActionError, HappeningKind, Micros, Place, World};
 use std::collections::VecDeque;
 use std::mem;
 use std::sync::Arc;
 
-/// The next operation that a [`Runner`] asks its host to perform.
+/// The next operation that a [`Runner`] asks its host (the owner of the simulated cluster) to perform.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NextStep {
     /// Announces that the step on this zero-based line is about to start. The host has nothing to do.
     Begin(usize),
     /// Apply this action.
     Act(Action),
-    /// Show the note, question or answer on this zero-based line to the user.
+    /// Show the narration, question or answer on this zero-based line to the user.
     Say(usize),
-    /// Process the next event if it is due at or before this time. Otherwise, advance the clock to this time.
+    /// Process the next event if it is due at or before this virtual time. Otherwise, advance the clock to
+    /// this time.
     Pass(Micros),
-    /// Advance the clock to this time. No event is due before it.
+    /// Advance the clock to this virtual time. No event is due before it.
     SetClock(Micros),
     /// The script has finished.
     Done,
@@ -51,7 +52,8 @@ pub struct Runner {
     actions: VecDeque<Action>,
     /// Whether the event that the current `wait for` line awaits has occurred.
     event_occurred: bool,
-    /// Number of the last observed `Happening`.
+    /// Sequence number of the last observed `Happening` (a notification from the cluster, such as a sent
+    /// message).
     last_seen: u64,
     /// Message counts and client outcomes for evaluating conditions.
     stats: RunStats,
@@ -134,7 +136,7 @@ impl Runner {
         self.line
     }
 
-    /// Returns the results for the answers of the most recently evaluated question.
+    /// Returns the results for the answers of the most recently evaluated quiz question.
     #[must_use]
     pub fn judged(&self) -> &[JudgedAnswer] {
         &self.answers.judged
@@ -155,7 +157,8 @@ impl Runner {
         Ok(next != NextStep::Done)
     }
 
-    /// Executes the next step on `stage` without advancing the clock past `deadline`, and returns that step.
+    /// Executes the next step on the cluster `stage` without advancing the clock past `deadline`, and returns
+    /// that step.
     ///
     /// The returned step is not clamped: once the deadline is reached and its events are processed, it is a
     /// [`NextStep::Pass`] or [`NextStep::SetClock`] with a later time.
@@ -188,7 +191,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Observes the new events in `world`, and returns the next operation for the host to perform.
+    /// Observes the new events in `world`, and returns the next operation for the caller to perform on it.
     ///
     /// # Errors
     /// Returns a [`Failure`] if a line cannot be executed or its condition is not met.
@@ -258,7 +261,8 @@ impl Runner {
         self.goals.reached()
     }
 
-    /// Returns the blocker of the next goal, given the `forbidden` action verbs.
+    /// Returns the reason why waiting will not reach the next goal, if one is known. `forbidden` lists the
+    /// action keywords that the challenge does not allow.
     pub(super) fn blocker(&self, world: &World, forbidden: &[&str]) -> Option<Blocker> {
         self.goals.next()?.1.blocker(world, &self.stats, forbidden)
     }
@@ -293,7 +297,7 @@ impl Runner {
                 HappeningKind::Done(action) if self.is_current_action(action) => {
                     self.causes.on_action(self.line + 1, action, world)
                 }
-                HappeningKind::Sent(trip) => self.stats.record_sent(*trip),
+                HappeningKind::Sent(message) => self.stats.record_sent(*message),
                 HappeningKind::Client { tag, step } => self.stats.record_client_step(tag.client, step),
                 _ => {}
             }
@@ -308,8 +312,8 @@ impl Runner {
         matches!(self.lines.get(self.line), Some(Line::Step { step: Step::Act(own), .. }) if own == action)
     }
 
-    /// Returns the next operation needed to reach the line's position, or `None` if the run is there or the
-    /// line has no position.
+    /// Returns the next operation needed to reach `place`, the virtual time and event count that the current
+    /// line specifies. Returns `None` if the run is there or the line has no position.
     fn advance_to_position(
         &self,
         place: Option<Place>,
@@ -417,9 +421,9 @@ impl Event {
     /// Returns whether `kind` is the awaited event.
     fn matches(self, kind: &HappeningKind) -> bool {
         match (self, kind) {
-            (Event::Sent(pattern), HappeningKind::Sent(trip))
-            | (Event::Delivered(pattern), HappeningKind::Delivered(trip))
-            | (Event::Lost(pattern), HappeningKind::Lost { trip, .. }) => pattern.fits(trip),
+            (Event::Sent(pattern), HappeningKind::Sent(message))
+            | (Event::Delivered(pattern), HappeningKind::Delivered(message))
+            | (Event::Lost(pattern), HappeningKind::Lost { trip: message, .. }) => pattern.fits(message),
             (Event::Timeout(wanted), HappeningKind::Fired { server, .. })
             | (Event::Durable(wanted), HappeningKind::Durable { server, .. })
             | (Event::Applied(wanted), HappeningKind::Applied { server, .. }) => wanted == *server,

@@ -150,7 +150,7 @@ impl Unit {
         }
     }
 
-    /// Splits `text` into its leading digits and its unit.
+    /// Splits `text` into its leading digits and its unit. Returns `None` if the unit is unknown.
     fn split(text: &str) -> Option<(&str, Unit)> {
         let (digits, name) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
         let units = [Unit::SECONDS, Unit::MILLIS, Unit::MICROS, Unit::BARE];

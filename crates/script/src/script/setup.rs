@@ -21,7 +21,7 @@ struct Setting {
     field: fn(&mut Setup) -> &mut dyn Value,
 }
 
-/// Determines when a setting appears in the setup line of a record.
+/// Determines when a setting appears in the setup line of a recorded run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Presence {
     /// Always printed, and required by the parser.

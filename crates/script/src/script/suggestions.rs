@@ -3,8 +3,8 @@
 use super::line_error::{Expected, FoundText, LineError};
 use raftglass_input::half_width;
 
-/// Maximum edit distance of a suggestion. Short words have a lower limit, because almost any other short word
-/// is this close.
+/// Maximum edit distance between a misspelled word and the keyword suggested for it. Short words have a lower
+/// limit, because almost any other short word is this close.
 const MAX_TYPOS: usize = 2;
 const MAX_TYPOS_IN_SHORT_WORD: usize = 1;
 const SHORT_WORD_CHARS: usize = 4;

@@ -54,7 +54,8 @@ pub fn trace(script: &Script) -> (String, Result<World, Failure>) {
 #[derive(Default)]
 struct TraceWriter {
     text: String,
-    /// Number of the last observed `Happening`.
+    /// Sequence number of the last observed `Happening` (a notification from the cluster, such as a sent
+    /// message).
     last_seen: u64,
     /// Highest message ID observed so far.
     last_message_id: MessageId,
@@ -134,15 +135,15 @@ impl TraceWriter {
 
     fn write_event(&mut self, kind: &HappeningKind, changed: bool) {
         match kind {
-            HappeningKind::Delivered(trip) => {
-                if let Some(message) = self.in_flight.remove(&trip.id)
+            HappeningKind::Delivered(summary) => {
+                if let Some(message) = self.in_flight.remove(&summary.id)
                     && (changed || !is_routine(&message))
                 {
                     self.write_effect(&SentMessage(&message));
                 }
             }
-            HappeningKind::Lost { trip, why } => {
-                if let Some(message) = self.in_flight.remove(&trip.id)
+            HappeningKind::Lost { trip: summary, why } => {
+                if let Some(message) = self.in_flight.remove(&summary.id)
                     && !is_routine(&message)
                 {
                     self.write_effect(&LostMessage(&message, *why));

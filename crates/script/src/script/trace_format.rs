@@ -5,10 +5,11 @@ use raftglass_sim::{LossReason, Server, State, StopReason};
 use std::fmt;
 
 /// Displays a message as `S1@2 → S3 AppendEntries prev=1@1 [2@1 3@2] commit=1`: sender and term, receiver,
-/// kind, fields.
+/// kind, fields. Entries are written as `index@term`.
 pub(super) struct SentMessage<'a>(pub(super) &'a Message);
 
-/// Displays a lost message and the reason, as in `S1@2 ⇸ S3 AppendEntries …, cut off`.
+/// Displays a lost message as `S1@2 ⇸ S3 AppendEntries …, cut off`: sender and term, receiver, kind, fields,
+/// reason for the loss.
 pub(super) struct LostMessage<'a>(pub(super) &'a Message, pub(super) LossReason);
 
 /// Displays a server's ID, term and role, as in `S1@2 leader`.
@@ -19,7 +20,9 @@ pub(super) struct ServerLine {
     pub(super) role: &'static str,
 }
 
-/// Displays a server's state, as in `S1@2 leader vote=S1 last=3@2 commit=3 applied=3 match={S2:3 S3:1}`.
+/// Displays a server's state as `S1@2 leader vote=S1 last=3@2 commit=3 applied=3 match={S2:3
+/// S3:1}`: ID and term, role, votedFor, last entry as `index@term`, commitIndex, lastApplied and a leader's
+/// matchIndex.
 pub(super) struct Status<'a>(pub(super) &'a Server);
 
 impl fmt::Display for SentMessage<'_> {

@@ -14,8 +14,8 @@ pub enum Breach {
     NoLeader,
 }
 
-/// Figure 3: "Raft guarantees that each of these properties is true at all times." Violations of other
-/// invariants either lead to one of these or only show that a rule is disabled.
+/// The safety properties of Figure 3: "Raft guarantees that each of these properties is true at all times."
+/// Violations of other invariants either lead to one of these or only show that a rule is disabled.
 const FIGURE_3: [Invariant; 5] = [
     Invariant::ElectionSafety,
     Invariant::LeaderAppendOnly,
@@ -25,8 +25,8 @@ const FIGURE_3: [Invariant; 5] = [
 ];
 
 impl Breach {
-    /// Maximum time that a healthy majority may be without a leader: about twenty elections, each of which is
-    /// more likely to succeed than to fail (§9.3).
+    /// Maximum virtual time that a healthy majority may be without a leader: about twenty elections, each of
+    /// which is more likely to succeed than to fail (§9.3).
     pub const LEADERLESS_TIMEOUT: Micros = Micros::from_millis(5000);
 
     /// Returns the failure that a script from the search expects: its last `expect violated`, or
@@ -54,7 +54,8 @@ pub(super) fn leader_is_due(world: &World) -> bool {
     !has_leader(world) && timing_allows_election(world.dials()) && has_healthy_majority(world)
 }
 
-/// Returns the highest term that has a leader, unless a majority is already in a later term.
+/// Returns the highest term that has a leader, or `None` if there is no leader or a majority is already in a
+/// later term.
 pub(super) fn leader_term(world: &World) -> Option<Term> {
     let running = || world.servers().filter_map(Server::raft);
     let leaders = running().filter(|raft| matches!(raft.role(), Role::Leader(_)));

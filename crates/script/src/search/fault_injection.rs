@@ -25,8 +25,8 @@ const FAULTS: [Fault; 12] = [
     Fault::Pause,
 ];
 
-/// Runs the scenario that the setup's seed generates. If it fails, returns the failure and the trial that
-/// reproduces it.
+/// Runs the random faults that the setup's seed generates. If the run fails, returns the failure and the
+/// setup and actions that reproduce it.
 pub(super) fn run(setup: Setup) -> Option<(Breach, Trial)> {
     let mut injector = FaultInjector::from_seed(setup.seed);
     let mut world = World::new(injector.randomize_setup(setup)).ok()?;
@@ -51,7 +51,7 @@ struct FaultInjector {
     rng: Generator,
     interval: Span,
     faults: Chaos,
-    /// An election is forced with probability 1 in this number. Zero disables all actions.
+    /// Odds of forcing an election as the next action: 1 in this number. Zero disables all actions.
     election_odds: u64,
     /// Whether the only fault is disconnecting leaders with unreplicated commands until they are made to
     /// campaign again.

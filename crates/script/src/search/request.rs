@@ -7,10 +7,11 @@ use raftglass_sim::{Micros, Setup, SetupError};
 use std::fmt;
 use std::mem;
 
-/// A request to run a search or a survey, or one shard of it.
+/// A request to run a search for a failing run or a survey (one script with many seeds), or one shard of
+/// either.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SearchRequest {
-    /// The search or survey to run.
+    /// The task: a search for a failing run, or a survey (one script with many seeds).
     pub goal: Goal,
     /// Zero-based shard index and total number of shards.
     pub share: (u64, u64),
@@ -23,7 +24,7 @@ pub struct SearchRequest {
 pub enum Goal {
     /// Find a failing run with this setup, starting at its seed.
     Breach(Setup),
-    /// Evaluate a question for each seed.
+    /// Run the question's script with each seed, and report whether it succeeds.
     Answers(Question),
 }
 
@@ -37,13 +38,14 @@ pub enum SearchProgress {
     Found(u64, Script),
     /// The search has finished after this many seeds without finding a failure.
     InVain(u64),
-    /// A batch of survey results. More will follow.
+    /// A batch of survey results, one per seed. More will follow.
     Asked(Vec<Sample>),
-    /// The final batch of survey results.
+    /// The final batch of survey results, one per seed.
     AskedAll(Vec<Sample>),
 }
 
-/// A running search or survey, created from a [`SearchRequest`].
+/// A running search for a failing run, or a survey (one script with many seeds), created from a
+/// [`SearchRequest`].
 #[derive(Clone, Debug)]
 pub struct SearchTask(TaskKind);
 
@@ -105,8 +107,8 @@ impl SearchRequest {
         Seeds { next, stride, remaining: self.runs.saturating_sub(number).div_ceil(stride) }
     }
 
-    /// Runs the survey to completion and returns its samples in seed order. The result is empty if the goal
-    /// is not [`Goal::Answers`].
+    /// Runs the question's script with every seed of this request, and returns the results in seed order. The
+    /// result is empty if the goal is not [`Goal::Answers`].
     ///
     /// # Errors
     /// Returns a [`SetupError`] if the setup is invalid.
@@ -146,7 +148,8 @@ impl SearchTask {
     /// Number of runs between two progress reports.
     const REPORT_INTERVAL: u64 = 50;
 
-    /// Runs one trial, which takes milliseconds. Returns a progress report if one is due.
+    /// Runs one seed or one shrinking step, which takes milliseconds. Returns a progress report if one is
+    /// due.
     pub fn advance(&mut self) -> Option<SearchProgress> {
         match &mut self.0 {
             TaskKind::Search { search, runs } => advance_search(search, *runs),

@@ -10,7 +10,8 @@ use raftglass_sim::{ClientSettings, Dials, Setup};
 /// Maximum number of shrinking steps. Shrinking normally finishes much earlier.
 const MAX_STEPS: usize = 3000;
 
-/// Maximum number of actions for which pairs are removed, because the number of pairs grows quadratically.
+/// Maximum number of actions in a run for which the shrinker tries removing pairs of actions, because the
+/// number of pairs grows quadratically.
 const MAX_ACTIONS_FOR_PAIRS: usize = 40;
 
 /// A function that simplifies one aspect of a setup.
@@ -47,18 +48,19 @@ const SIMPLIFICATIONS: [Simplification; 24] = [
 /// Number of leading entries of `SIMPLIFICATIONS` that leave the timing and network settings unchanged.
 const NON_TIMING_SIMPLIFICATIONS: usize = 18;
 
-/// Incrementally shrinks a failing [`Trial`] by removing actions and simplifying its setup.
+/// Incrementally shrinks a failing [`Trial`] (a replayable run) by removing actions and simplifying its
+/// setup.
 #[derive(Clone, Debug)]
 pub struct Shrinker {
     smallest: Trial,
     simplifications: &'static [Simplification],
     next: Reduction,
-    /// Whether the trial has shrunk during the current pass.
+    /// Whether the failing run has shrunk during the current pass.
     made_progress: bool,
     steps: usize,
 }
 
-/// The next reduction to try.
+/// The next way to shrink a failing run that the shrinker tries.
 #[derive(Clone, Copy, Debug)]
 enum Reduction {
     /// Remove the `count` actions before index `end`.

@@ -25,7 +25,9 @@ impl Trial {
         Some(world)
     }
 
-    /// Runs the trial like [`Trial::world`], but in the given cluster, which must be in its initial state.
+    /// Runs the trial in `world`, which must be in its initial state. `should_continue` is called at the
+    /// start and after each event and action, and stops the run by returning `false`. Rejected actions are
+    /// skipped.
     pub fn play(&self, world: &mut World, mut should_continue: impl FnMut(&World) -> bool) {
         let mut running = should_continue(world);
         for placed in &self.actions {
@@ -57,7 +59,7 @@ impl Trial {
         Trial { setup: world.setup().clone(), actions, until: world.now().max(Micros(1)) }
     }
 
-    /// Runs the trial. If it fails with `breach`, returns it truncated at the failure.
+    /// Runs the trial. If it fails with `breach`, returns it truncated at the failure, and otherwise `None`.
     pub(super) fn reproduce(&self, breach: Breach) -> Option<Trial> {
         if breach == Breach::NoLeader {
             return self.ends_without_leader();
@@ -70,8 +72,8 @@ impl Trial {
         violated.then(|| Trial::from_world(&world))
     }
 
-    /// Returns the trial truncated at its last action, if no leader is elected after that although one is
-    /// due.
+    /// Returns the trial truncated at its last action, if no leader is elected after that although a healthy
+    /// majority could elect one. Otherwise returns `None`.
     fn ends_without_leader(&self) -> Option<Trial> {
         let until = self.actions.last().map_or(Micros::ZERO, |placed| placed.at);
         let mut world = Trial { until, ..self.clone() }.world(|_| true)?;
@@ -80,14 +82,14 @@ impl Trial {
     }
 }
 
-/// Returns whether the next event comes before `place`.
+/// Returns whether the next event comes before the position `place` (virtual time and event count).
 fn has_event_before(world: &World, place: Place) -> bool {
     let next = world.next_event_at();
     next.is_some_and(|at| at < place.at || at == place.at && world.events() < place.events)
 }
 
-/// Runs `world` for up to `Breach::LEADERLESS_TIMEOUT`, and returns whether a leader was due but none was
-/// elected.
+/// Runs `world` for up to `Breach::LEADERLESS_TIMEOUT`, and returns whether no leader was elected although a
+/// healthy majority could elect one.
 pub(super) fn stays_without_leader(world: &mut World) -> bool {
     let until = world.now().plus(Breach::LEADERLESS_TIMEOUT);
     let mut leaderless = breach::leader_is_due(world);

@@ -85,7 +85,7 @@ impl Fault {
     /// §5.4).
     pub const NOT_TOLERATED: &'static [Fault] = &[Fault::Lie, Fault::Wipe];
 
-    /// Returns the mean weights of injecting and of repairing this fault.
+    /// Returns the mean relative frequencies with which this fault is injected and repaired, in that order.
     pub(super) fn weights(self) -> (u64, u64) {
         match self {
             Fault::Crash | Fault::Reload | Fault::Drop | Fault::Timeout | Fault::Duplicate => (4, 30),
@@ -100,9 +100,9 @@ impl Fault {
 
 impl Chaos {
     /// Returns an action that injects `fault` at a random target, or `None` if there is no target.
-    pub(super) fn random_fault(&mut self, random_fault: Fault, world: &World) -> Option<Action> {
+    pub(super) fn random_fault(&mut self, fault: Fault, world: &World) -> Option<Action> {
         let server = self.pick_target(world)?;
-        Some(match random_fault {
+        Some(match fault {
             Fault::Timeout => Action::Timeout { server },
             Fault::Crash => Action::Crash { server },
             Fault::Reload => Action::Reload { server },
@@ -147,7 +147,8 @@ impl Chaos {
         self.pick_server(world, |server| unreliable_disks.contains(server.id()))
     }
 
-    /// Picks a random direction of a random link of `server`.
+    /// Picks a random link to or from `server`, as `(sender, receiver)`. Returns `None` if there is no other
+    /// server.
     fn pick_direction(&mut self, server: ServerId, world: &World) -> Option<(ServerId, ServerId)> {
         let other = self.pick_server(world, |other| other.id() != server)?;
         Some(if self.rng.below(2) == 0 { (server, other) } else { (other, server) })

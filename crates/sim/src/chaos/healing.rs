@@ -59,7 +59,7 @@ impl Chaos {
 }
 
 /// Repairs all faults: restarts and resumes all servers, restores timers, disks and links, releases held
-/// messages, and resets the [`Dials`] to those of the setup.
+/// messages, and resets the timing and network settings ([`Dials`]) to their initial values.
 pub fn heal(world: &mut World) {
     let dials = dial_values(&world.setup().dials).map(|dial| Action::Turn { dial });
     for action in healing_actions(world).into_iter().chain(dials) {
@@ -71,8 +71,8 @@ pub fn heal(world: &mut World) {
     }
 }
 
-/// Returns the actions that repair all current faults of servers, disks, links and messages. Changed
-/// [`Dials`] are not reset. The list is empty if there are no faults.
+/// Returns the actions that repair all current faults of servers, disks, links and messages. Changed timing
+/// and network settings ([`Dials`]) are not reset. The list is empty if there are no faults.
 #[must_use]
 pub fn healing_actions(world: &World) -> Vec<Action> {
     let members = world.members();
@@ -109,7 +109,7 @@ fn server_repairs(target: &Server) -> impl Iterator<Item = Action> {
     .flatten()
 }
 
-/// Returns all settings as separate values. The two rates come first; their sum is bounded.
+/// Returns each timing and network setting as a separate value, starting with the loss and duplication rates.
 fn dial_values(dials: &Dials) -> [DialValue; 6] {
     [
         DialValue::Loss(dials.loss_ppm),

@@ -12,11 +12,11 @@ use raftglass_raft::ServerSet;
 pub enum Dose {
     /// Faults of single messages, link latencies and timers. About two faults or repairs per virtual second.
     Mild,
-    /// Mild faults plus server crashes, pauses, cut links and slow disks. About five faults or repairs per
-    /// virtual second.
+    /// The faults of `Mild`, plus early timeouts, crashes, pauses, disconnections, cut links and slow disks.
+    /// About five faults or repairs per virtual second.
     Rough,
-    /// All faults that Raft tolerates, except setting changes and page reloads. About twelve faults or
-    /// repairs per virtual second.
+    /// All faults that Raft tolerates, except changes of timing or network settings and restarts of the whole
+    /// cluster. About twelve faults or repairs per virtual second.
     Wild,
 }
 
@@ -38,11 +38,11 @@ const ROUGH_FAULTS: &[Fault] = &[
 ];
 
 impl Dose {
-    /// All intensities, in ascending order.
+    /// All intensities of fault injection, in ascending order.
     pub const ALL: [Dose; 3] = [Dose::Mild, Dose::Rough, Dose::Wild];
 
-    /// Returns the kinds of fault injected at this intensity. Setting changes and page reloads are never
-    /// included; they are left to the user.
+    /// Returns the kinds of fault injected at this intensity. Changes of settings and restarts of the whole
+    /// cluster are never included; they are left to the user.
     #[must_use]
     pub fn faults(self) -> Vec<Fault> {
         match self {
@@ -74,8 +74,8 @@ pub struct FaultInjector {
     due: Micros,
 }
 
-/// Maximum number of draws per action. Many draws have no target, for example when no message is in flight or
-/// nothing needs repair.
+/// Maximum number of attempts to generate one random fault or repair. Many attempts find no target, for
+/// example when no message is in flight or nothing needs repair.
 const MAX_DRAWS: usize = 12;
 
 impl FaultInjector {
@@ -101,8 +101,8 @@ impl FaultInjector {
         self.dose
     }
 
-    /// Returns the virtual time of the next action. Advance the simulated cluster exactly to this time before
-    /// calling [`FaultInjector::action`].
+    /// Returns the virtual time of the next fault or repair. Advance the simulated cluster exactly to this
+    /// time before calling [`FaultInjector::action`].
     #[must_use]
     pub fn due(&self) -> Micros {
         self.due

@@ -5,8 +5,8 @@ use crate::digest::DigestInput;
 use raftglass_node::kv::RequestTag;
 
 impl Clients {
-    /// Appends all clients, their messages and their pending replies to `input`. Appends nothing if there are
-    /// no clients.
+    /// Appends all clients, their messages and their pending replies to the hash input. Appends nothing if
+    /// there are no clients.
     pub(crate) fn write_digest(&self, input: &mut DigestInput) {
         for client in &self.all {
             input.tag(32).number(client.id.0).number(client.serial).server(client.contact);

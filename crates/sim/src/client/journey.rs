@@ -1,5 +1,5 @@
-//! Per-command traces of the servers that a client contacted. They are for display only, and affect neither
-//! the simulation nor its digests.
+//! The request history of each client command: the servers contacted and their responses. It is for display
+//! only, and affects neither the simulation nor its digests.
 
 use super::WhyGaveUp;
 use crate::time::Micros;
@@ -8,18 +8,18 @@ use raftglass_raft::{EntryId, ServerId};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Trace of one client command: the servers contacted, the response of each, and the final result.
+/// Request history of one client command: the servers contacted, the response of each, and the final result.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Journey {
     /// Client ID and serial number of the command.
     pub tag: RequestTag,
-    /// The command, without the tag.
+    /// The command text, without the prefix of client ID and serial number.
     pub command: String,
     /// Virtual time at which the command was submitted to the client.
     pub since: Micros,
     /// The most recent requests to servers, oldest first; at most [`Journey::MAX_LEGS`].
     pub legs: Vec<Leg>,
-    /// Number of earlier requests that were dropped from `legs`.
+    /// Number of older requests that were dropped from the `legs` list because it was full.
     pub omitted: u32,
     /// Virtual time and result of the command's completion, or `None` while the client is waiting.
     pub end: Option<(Micros, JourneyEnd)>,
@@ -32,7 +32,7 @@ pub struct Leg {
     pub server: ServerId,
     /// Number of the attempt, starting at 1. Redirects stay within an attempt; a timeout starts the next one.
     pub attempt: u32,
-    /// Outcome of the request so far.
+    /// Outcome of the request so far, such as lost, redirected or answered.
     pub fate: LegOutcome,
     /// Whether the client has received the server's response.
     pub heard: bool,
@@ -41,7 +41,7 @@ pub struct Leg {
 /// Outcome of one request from a client to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LegOutcome {
-    /// The request is in flight.
+    /// The client's request is in flight to the server.
     Asked,
     /// The request was lost by the network, or the server was stopped.
     Lost,
@@ -54,17 +54,17 @@ pub enum LegOutcome {
     },
     /// The leader appended the command to its log and has not replied yet.
     Taken {
-        /// Log entry that holds the command.
+        /// Log entry that holds the client's command.
         entry: EntryId,
     },
     /// A different entry was committed at the command's index, and the server sent a rejection.
     Replaced {
-        /// The replaced log entry.
+        /// Log entry that held the client's command and was replaced.
         entry: EntryId,
     },
     /// The server applied the command and sent the reply.
     Answered {
-        /// The applied log entry.
+        /// Log entry that holds the client's command and was applied.
         entry: EntryId,
     },
 }
@@ -79,7 +79,7 @@ pub enum JourneyEnd {
 }
 
 impl Journey {
-    /// Maximum number of requests kept in [`Journey::legs`].
+    /// Maximum number of requests to servers that are kept for one client command, in [`Journey::legs`].
     pub const MAX_LEGS: usize = 24;
 
     /// Returns the number of attempts that the client has started for this command.
@@ -88,8 +88,8 @@ impl Journey {
         self.legs.last().map_or(0, |leg| leg.attempt)
     }
 
-    /// Returns the log entries created for this command by the retained requests, in the order of those
-    /// requests.
+    /// Returns the log entries that leaders appended for this command, in the order of the requests in
+    /// `legs`. Retries can create several.
     pub fn entries(&self) -> impl Iterator<Item = EntryId> {
         self.legs.iter().filter_map(|leg| leg.fate.entry())
     }
@@ -110,15 +110,16 @@ impl LegOutcome {
     }
 }
 
-/// Traces of the most recent client commands.
+/// Request histories of the most recent client commands.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Journeys {
-    /// Oldest first.
+    /// One history per command, oldest first.
     recent: VecDeque<Arc<Journey>>,
 }
 
 impl Journeys {
-    /// Maximum number of traces. Each takes a few hundred bytes, and clones of the `World` retain them.
+    /// Maximum number of client commands whose request history is kept. Each takes a few hundred bytes, and
+    /// clones of the `World` retain them.
     const CAPACITY: usize = 64;
 
     pub(crate) fn recent(&self) -> &VecDeque<Arc<Journey>> {
@@ -127,7 +128,7 @@ impl Journeys {
 
     pub(crate) fn begin(&mut self, tag: RequestTag, command: String, since: Micros) {
         if self.recent.len() == Journeys::CAPACITY {
-            // Evict the oldest finished trace, or else the oldest one.
+            // Evict the oldest finished command, or else the oldest one.
             let finished = self.recent.iter().position(|journey| journey.end.is_some());
             self.recent.remove(finished.unwrap_or(0));
         }
@@ -144,7 +145,8 @@ impl Journeys {
         journey.legs.push(Leg { server, attempt, fate: LegOutcome::Asked, heard: false });
     }
 
-    /// Records the outcome of the latest request to `server` in `attempt`.
+    /// Sets the outcome of the latest request that was sent to `server` in this `attempt` of the command
+    /// `tag`.
     pub(crate) fn set_outcome(
         &mut self,
         (tag, server, attempt): (RequestTag, ServerId, u32),

@@ -3,8 +3,8 @@
 use super::Client;
 
 impl Client {
-    /// Returns a random command on one of three keys. Written values are unique, so that a read identifies
-    /// the write.
+    /// Returns a random key-value command on one of three keys. Written values are unique, so that a read
+    /// identifies the write.
     pub(crate) fn random_command(&mut self) -> String {
         let key = ["x", "y", "z"].get(self.generator.below(3) as usize).unwrap_or(&"x");
         let value = 100 * (self.serial + 1) + self.id.0;

@@ -1,8 +1,8 @@
 //! Incremental search for the point at which two branches diverge.
 
 use super::{BranchId, Difference, History};
-use crate::record::{Place, Record};
 use crate::replay::{Replay, ReplayEnd, ReplayError};
+use crate::replay_record::{Place, Record};
 use crate::world::World;
 
 /// An incremental search for the point at which two branches diverge. Replays both up to their first
@@ -15,14 +15,14 @@ pub struct Comparison {
 
 #[derive(Debug)]
 enum Stage {
-    /// Replaying up to just before the first differing action.
+    /// Replaying both branches up to just before the first action in which they differ.
     CommonPrefix(Box<[BranchEnd; 2]>, Box<[Replay; 2]>),
     /// Comparing the branches event by event.
     Lockstep(Box<[BranchEnd; 2]>, Box<[World; 2]>),
     Finished(Box<Compared>),
 }
 
-/// The record and the final position of a branch.
+/// The recorded actions of a branch, and the position at which it ends.
 #[derive(Clone, Debug)]
 struct BranchEnd {
     record: Record,
@@ -40,7 +40,7 @@ pub struct Compared {
     /// State of each branch right after the first differing event, or at the end of the shorter branch. The
     /// comparison resets their running digests, so those are not valid.
     pub worlds: [World; 2],
-    /// Replay target in each branch that reproduces the state in `worlds`.
+    /// For each of the two branches, the end point of a replay that reproduces its state in `worlds`.
     pub until: [ReplayEnd; 2],
 }
 
@@ -63,8 +63,8 @@ impl History {
 }
 
 impl Comparison {
-    /// Continues the comparison for about `max_events` events. Returns the result, or `None` if the
-    /// comparison is not finished.
+    /// Continues the comparison of two branches for about `max_events` events. Returns the result, or `None`
+    /// if the comparison is not finished.
     ///
     /// # Errors
     /// Returns [`ReplayError`] if a record cannot be replayed, which does not happen for branches of a

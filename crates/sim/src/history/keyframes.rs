@@ -1,24 +1,26 @@
 //! Keyframes: periodic snapshots of the simulated cluster, from which replays start.
 
-use crate::record::Place;
 use crate::replay::ReplayEnd;
+use crate::replay_record::Place;
 use crate::world::World;
 use std::sync::Arc;
 
-/// Snapshots of one branch, oldest first. The states between them are reproduced by replay.
+/// Keyframes (snapshots of the simulated cluster) of one branch, oldest first. The states between them are
+/// reproduced by replay.
 ///
 /// When there are more than [`Keyframes::MAX_KEYFRAMES`], every second one is dropped and the spacing
 /// doubles. Memory is therefore bounded, while seek time grows with the length of the run.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes {
-    /// Never empty. The first element is the start of the history.
+    /// The snapshots, oldest first. Never empty; the first is the start of the history.
     worlds: Vec<Arc<World>>,
-    /// Minimum number of events between two keyframes.
+    /// Minimum number of events between two snapshots.
     spacing: u64,
 }
 
 impl Keyframes {
-    /// Initial number of events between two keyframes, which a browser replays without noticeable delay.
+    /// Initial number of events between two snapshots of the cluster, which a browser replays without
+    /// noticeable delay.
     const INITIAL_SPACING: u64 = 5_000;
     const MAX_KEYFRAMES: usize = 192;
 
@@ -30,7 +32,7 @@ impl Keyframes {
         self.worlds.len()
     }
 
-    /// Stores a clone of `world` if the neighboring keyframes are at least `spacing` events away.
+    /// Stores a snapshot of `world`, unless a stored one is fewer than `self.spacing` events away.
     pub(super) fn insert_if_due(&mut self, world: &World) {
         let index = self.worlds.partition_point(|keyframe| keyframe.events() <= world.events());
         let before = index.checked_sub(1).and_then(|before| self.worlds.get(before));
@@ -51,22 +53,24 @@ impl Keyframes {
         }
     }
 
-    /// Returns the last keyframe that is not past `until`, or the first if all are.
+    /// Returns the last snapshot that is not past `until`, or the first if all are.
     pub(super) fn before(&self, until: ReplayEnd) -> &World {
         let after = self.worlds.partition_point(|world| until.is_at_or_after(world));
         // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }
 
-    /// Returns the last keyframe that precedes the happening with this number, or the first if none does.
+    /// Returns the last snapshot that precedes the happening (notification for observers) with this sequence
+    /// number, or the first if none does.
     pub(super) fn before_happening(&self, number: u64) -> &World {
         let after = self.worlds.partition_point(|world| world.happening_count() < number);
         // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }
 
-    /// Returns the keyframes shared with a branch that forks at `place` after `actions` actions, or just
-    /// `world` if there are none.
+    /// Returns the snapshots that a new branch inherits: those no later than the fork point `place` (a
+    /// virtual time and event count) that include at most `actions` actions. If there are none, `world`
+    /// becomes the only snapshot.
     pub(super) fn up_to(&self, place: Place, actions: usize, world: &World) -> Keyframes {
         let shared = |keyframe: &&Arc<World>| {
             Place::of(keyframe) <= place && keyframe.record().actions().len() <= actions

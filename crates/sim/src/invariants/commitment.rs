@@ -7,7 +7,7 @@ use super::violation::Invariant;
 use super::{InvariantChecker, WorldView};
 use raftglass_raft::{Index, Log, Raft, Role, ServerId, ServerSet, Term};
 
-/// A prefix on which all logs must agree. Shares its blocks with the log that last extended it.
+/// A log prefix on which all servers must agree. Shares its storage with the log that last extended it.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AgreedPrefix {
     log: Log,
@@ -17,8 +17,9 @@ pub(super) struct AgreedPrefix {
 }
 
 impl AgreedPrefix {
-    /// Compares `log` with the prefix from `from` to `to`, and returns the first index that differs. If none
-    /// does, extends the prefix to `to`.
+    /// Compares the entries of `log` from index `from` to `to` with the agreed prefix, and returns the first
+    /// index that differs. If none does, extends the prefix to `to` on behalf of server `id`, and returns
+    /// `None`.
     pub(super) fn check_and_extend(
         &mut self,
         id: ServerId,
@@ -41,7 +42,7 @@ impl AgreedPrefix {
 }
 
 impl InvariantChecker {
-    /// Checks an increase of a server's commitIndex.
+    /// Checks the invariants on commitment when a server's commitIndex has increased.
     pub(super) fn check_commit(
         &mut self,
         raft: &Raft,

@@ -9,8 +9,8 @@ use crate::server::Server;
 use raftglass_raft::{AppendReply, Body, Durable, EntryId, Index, Message, ServerId, Term};
 
 impl InvariantChecker {
-    /// Records the vote on a changed disk, and requests a majority check if committed entries may be
-    /// affected.
+    /// Records the vote on a server's changed disk. If the change, from log index `from` on, may affect
+    /// committed entries, requests a check that they are still on a majority.
     pub(super) fn check_disk_change(&mut self, server: &Server, from: Index) {
         let durable = server.disk().durable();
         if let Some(candidate) = durable.vote() {
@@ -33,7 +33,8 @@ impl InvariantChecker {
         }
     }
 
-    /// Checks a message against the disk and log of its sender.
+    /// Checks that the term, vote and entries that a sent message claims are on its sender's disk or in its
+    /// log.
     pub(super) fn check_sent_message(&mut self, message: &Message, view: WorldView) {
         let Some(server) = view.server(message.from) else { return };
         let Message { from, to, term, .. } = *message;

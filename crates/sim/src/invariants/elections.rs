@@ -20,7 +20,8 @@ struct TermInfo {
     leader: Option<ServerId>,
     /// Highest index that the term's leader committed.
     committed: Index,
-    /// For each voter's position, a bit set of the candidates that it voted for, in a message or on its disk.
+    /// For each voter, by zero-based server index, a bit set of the candidates that it voted for, in a
+    /// message or on its disk.
     votes: [u16; Setup::MAX_SERVERS as usize],
 }
 
@@ -34,7 +35,8 @@ impl Elections {
         self.terms.get(position)
     }
 
-    /// Returns the data of `term`, inserting it if necessary, or `None` if the term is too old to be tracked.
+    /// Returns the leader, commit index and votes of `term`, inserting them if necessary, or `None` if the
+    /// term is too old to be tracked.
     fn get_or_insert(&mut self, term: Term) -> Option<&mut TermInfo> {
         let position = self.terms.partition_point(|info| info.term < term);
         if self.terms.get(position).is_none_or(|info| info.term != term) {
@@ -82,7 +84,8 @@ impl Elections {
         }
     }
 
-    /// Returns the commit index of the latest term before `term` whose leader committed entries.
+    /// Returns the commit index of the latest term before `term` whose leader committed entries, or 0 if
+    /// there is none.
     fn committed_before(&self, term: Term) -> Index {
         let earlier = self.terms.iter().rev().skip_while(|info| info.term >= term);
         earlier.map(|info| info.committed).find(|index| *index > Index::ZERO).unwrap_or_default()
@@ -119,7 +122,8 @@ impl InvariantChecker {
         self.check_leader_completeness(id, raft.log(), term, before);
     }
 
-    /// Checks a change of a server's votedFor: one vote per term, and only for an up-to-date candidate.
+    /// Checks a change of a server's votedFor: one vote per term, and only for a candidate whose last entry,
+    /// `candidate_last`, is up to date.
     pub(super) fn check_vote(
         &mut self,
         id: ServerId,

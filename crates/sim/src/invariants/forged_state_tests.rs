@@ -87,7 +87,7 @@ fn detects_changed_vote() {
 #[test]
 fn detects_illegal_role_transition() {
     let found = violations_after_forging(false, |state, _| state.role = RoleKind::Leader);
-    assert_eq!(found, [Invariant::RoleTransitions], "a leader stays one for its term");
+    assert_eq!(found, [Invariant::RoleTransitions], "a leader cannot step down within its term");
     let found = violations_after_forging(true, |state, _| state.role = RoleKind::Follower);
     assert!(found.contains(&Invariant::RoleTransitions), "only a candidate can become leader");
     assert!(found.contains(&Invariant::ElectionSafety), "a term has only one election winner");

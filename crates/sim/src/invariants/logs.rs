@@ -88,7 +88,7 @@ pub(super) fn contains_entry(log: &Log, id: EntryId) -> bool {
     log.last() == id || log.contains(id)
 }
 
-/// Returns the ID of the entry at `index`, or `0@0` if there is none.
+/// Returns the term and index of the entry at `index`, or term 0 and index 0 if there is none.
 pub(super) fn entry_id_at(log: &Log, index: Index) -> EntryId {
     log.term_at(index).map_or_else(EntryId::default, |term| EntryId { term, index })
 }

@@ -6,7 +6,8 @@ use super::violation::Invariant;
 use raftglass_raft::{Index, ServerId};
 
 impl InvariantChecker {
-    /// Checks the transition of a running server from `before` to `now`.
+    /// Checks that a running server's change from `before` to `now` is legal: term and indexes do not
+    /// decrease, and role, vote and leader follow Figures 2 and 4.
     pub(super) fn check_state_change(&mut self, id: ServerId, (before, now): (RaftSnapshot, RaftSnapshot)) {
         let mut report = |invariant, index| self.found.add_single(invariant, id, now.term, index);
         if now.term < before.term {

@@ -2,12 +2,13 @@
 
 use raftglass_raft::{EntryId, Index, Log, Raft, Role, ServerId, Term};
 
-/// State of a server after the previous event, and the changes made by the current one.
+/// The invariant checker's copy of a server's state after the previous event, and the changes made by the
+/// current one.
 #[derive(Clone, Debug)]
 pub(super) struct Shadow {
     pub(super) id: ServerId,
     pub(super) changes: StepChanges,
-    /// `None` while the server is stopped.
+    /// Summary of the server's Raft state, or `None` while the server is stopped.
     pub(super) state: Option<RaftSnapshot>,
     /// The in-memory log, or the log on disk while the server is stopped.
     pub(super) log: Log,
@@ -17,7 +18,7 @@ pub(super) struct Shadow {
     pub(super) max_sent_term: Term,
     /// Last entry that the server acknowledged and that no leader has overwritten since.
     pub(super) acknowledged: EntryId,
-    /// matchIndex for each follower's position, from the server's latest term as leader.
+    /// matchIndex of each follower, by zero-based server index, from this server's latest term as leader.
     pub(super) match_indexes: Vec<Index>,
 }
 
@@ -63,7 +64,7 @@ impl StepChanges {
     };
 }
 
-/// Follower, candidate or leader.
+/// The role of a Raft server, without its role-specific state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum RoleKind {
     Follower,

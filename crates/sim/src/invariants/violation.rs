@@ -16,7 +16,8 @@ macro_rules! invariants {
             /// All invariants, in declaration order.
             pub const ALL: &'static [Invariant] = &[$(Invariant::$name,)*];
 
-            /// Names of all invariants, in the order of [`Invariant::ALL`].
+            /// Variant names of all invariants, such as `"ElectionSafety"`, in the order of
+            /// [`Invariant::ALL`].
             pub const NAMES: &'static [&'static str] = &[$(stringify!($name),)*];
         }
     };
@@ -154,7 +155,8 @@ pub(super) struct Violations {
 }
 
 impl Violations {
-    /// Maximum number of violations kept. With a rule disabled, one violation causes many more.
+    /// Maximum number of invariant violations kept. With a Raft rule disabled, one violation causes many
+    /// more.
     const MAX_VIOLATIONS: usize = 64;
 
     pub(super) fn all(&self) -> &[Violation] {

@@ -61,7 +61,7 @@ impl RandomUser {
     fn branch_off(&mut self, until: ReplayEnd) {
         let from = self.any_branch();
         let mut replay = self.history.seek(from, until).expect("a branch");
-        while !replay.advance(10_000).expect("it can be replayed") {}
+        while !replay.advance(10_000).expect("the record replays") {}
         self.world = replay.into_world();
         if self.below(2) == 0 {
             let _ = self.world.act(Action::HealAll);

@@ -5,14 +5,14 @@ use crate::action::{Action, ActionError, Outcome};
 use crate::digest::DigestInput;
 use crate::happening::HappeningKind;
 use crate::network::LossReason;
-use crate::record::Placed;
+use crate::replay_record::Placed;
 use crate::request::WhyUnknown;
 use crate::server::{Running, Server, StopReason};
 use crate::wasm_memory::reserve_memory;
 use raftglass_raft::{Index, Refusal, Role, ServerId};
 use std::sync::Arc;
 
-/// Tags that identify actions in the running digest.
+/// Bytes that identify each kind of action in the incremental hash of the run.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 pub(super) enum DigestTag {
@@ -47,7 +47,7 @@ pub(super) enum DigestTag {
 }
 
 impl World {
-    /// Applies an action at the current virtual time, and appends it to the record.
+    /// Applies an action at the current virtual time, and records it for replay.
     ///
     /// # Errors
     /// Returns [`ActionError`] if the action is not possible in the current state. The cluster and its record
@@ -209,8 +209,8 @@ impl World {
 
     fn discard_writes(&mut self, id: ServerId) {
         let Some(server) = self.server_mut(id) else { return };
-        let (events, lied) = (server.disk.discard_pending(), server.disk.cells_after_crash().is_some());
-        if let Some(invariants) = self.invariants.as_mut().filter(|_| lied) {
+        let (events, is_lying) = (server.disk.discard_pending(), server.disk.cells_after_crash().is_some());
+        if let Some(invariants) = self.invariants.as_mut().filter(|_| is_lying) {
             invariants.on_disk_change(id, Index::ZERO);
         }
         for key in events {
@@ -218,17 +218,18 @@ impl World {
         }
     }
 
-    pub(super) fn record_change(&mut self, id: ServerId, mark: DigestTag, kind: HappeningKind) {
-        self.digest_mark(id, mark);
+    pub(super) fn record_change(&mut self, id: ServerId, tag: DigestTag, kind: HappeningKind) {
+        self.digest_server_action(id, tag);
         self.happenings.add(kind);
     }
 
-    /// Increments a server's version, and adds an action on that server to the running digest.
-    pub(super) fn digest_mark(&mut self, id: ServerId, mark: DigestTag) -> &mut DigestInput {
+    /// Increments a server's change counter, and adds the action `tag` on that server to the incremental hash
+    /// of the run. Returns the hash input, for appending further data.
+    pub(super) fn digest_server_action(&mut self, id: ServerId, tag: DigestTag) -> &mut DigestInput {
         if let Some(server) = self.server_mut(id) {
             server.version += 1;
         }
-        self.digest_state.input().tag(mark as u8).server(id)
+        self.digest_state.input().tag(tag as u8).server(id)
     }
 
     pub(super) fn require_server(&mut self, id: ServerId) -> Result<&mut Server, ActionError> {

@@ -15,7 +15,7 @@ use raftglass_raft::{EntryId, Refusal, ServerId, ServerSet};
 use std::mem;
 use std::sync::Arc;
 
-/// Tags that identify client activity in the running digest.
+/// Bytes that identify each kind of client activity in the incremental hash of the run.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 enum DigestTag {
@@ -40,7 +40,8 @@ impl World {
         &self.clients.messages
     }
 
-    /// Returns the traces of the last 64 client commands, oldest first.
+    /// Returns the request histories (servers contacted, responses and result) of the last 64 client
+    /// commands, oldest first.
     pub fn journeys(&self) -> impl DoubleEndedIterator<Item = &Arc<Journey>> {
         self.clients.journeys.recent().iter()
     }
@@ -88,7 +89,8 @@ impl World {
         Some(tag)
     }
 
-    /// Sends the command to the presumed leader, and starts the timeout.
+    /// Starts a new attempt: sends a client's outstanding command to the presumed leader, and starts the
+    /// timeout.
     fn start_attempt(&mut self, id: ClientId) {
         let until = self.now.plus(self.setup().clients.patience);
         let Some(call) = self.clients.get_mut(id).and_then(|client| client.call.as_mut()) else { return };
@@ -147,10 +149,11 @@ impl World {
         }
     }
 
-    /// Handles a client's request on a server.
+    /// Handles a client's request on a server: proposes the command, or redirects the client if the server is
+    /// not the leader.
     fn on_client_request(&mut self, message: ClientMessage) {
-        let ClientMessage { id, tag, server, attempt, ref says, .. } = message;
-        let ClientMessageBody::Ask { command } = says else { return };
+        let ClientMessage { id, tag, server, attempt, says: ref body, .. } = message;
+        let ClientMessageBody::Ask { command } = body else { return };
         let text = format!("{tag} {command}");
         if self.require_running(server).is_err() {
             return self.lose_client_message(&message);
@@ -173,11 +176,12 @@ impl World {
         self.send_client_message(tag, attempt, server, ClientMessageBody::NotLeader { leader });
     }
 
-    /// Responds to the clients that are waiting on `server` for the index of an applied entry.
+    /// Responds to the clients that are waiting on `server` for the index of an applied entry: with `answer`
+    /// if the entry holds their command, otherwise with a rejection.
     pub(super) fn reply_to_clients(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>) {
         let matches = |pending: &PendingReply| pending.server == server && pending.entry.index == entry.index;
         for pending in self.clients.take_pending_replies(matches) {
-            let (says, outcome) = match answer {
+            let (body, outcome) = match answer {
                 Some(answer) if pending.entry == entry => {
                     (ClientMessageBody::Answer(answer.clone()), LegOutcome::Answered { entry })
                 }
@@ -187,7 +191,7 @@ impl World {
                 ),
             };
             self.clients.journeys.set_outcome((pending.tag, server, pending.attempt), outcome);
-            self.send_client_message(pending.tag, pending.attempt, server, says);
+            self.send_client_message(pending.tag, pending.attempt, server, body);
         }
     }
 
@@ -247,7 +251,8 @@ impl World {
         true
     }
 
-    /// Handles a page reload: drops all client messages, and makes all waiting clients give up.
+    /// Resets the clients for `Action::ReloadAll`: drops all client messages, and makes all waiting clients
+    /// give up.
     pub(super) fn reload_clients(&mut self) {
         self.clients.pending_replies.clear();
         for message in mem::take(&mut self.clients.messages) {
@@ -292,7 +297,7 @@ impl World {
         tag: RequestTag,
         attempt: u32,
         server: ServerId,
-        says: ClientMessageBody,
+        body: ClientMessageBody,
     ) {
         let dials = self.dials.clone();
         let Some(client) = self.clients.get_mut(tag.client) else { return };
@@ -301,14 +306,14 @@ impl World {
         let lost = client.generator.chance(dials.loss_ppm);
         let id = self.network.next_id();
         let key = self.queue.schedule(arrives, Event::ClientMessage(id));
-        let message = ClientMessage { id, tag, server, says, arrives, lost, attempt, key };
+        let message = ClientMessage { id, tag, server, says: body, arrives, lost, attempt, key };
         self.digest_state.input().tag(DigestTag::Sent as u8).client_message(&message);
         self.clients.messages.push(message);
     }
 
     fn lose_client_message(&mut self, message: &ClientMessage) {
-        let ClientMessage { tag, server, attempt, says, .. } = message;
-        if matches!(says, ClientMessageBody::Ask { .. }) {
+        let ClientMessage { tag, server, attempt, says: body, .. } = message;
+        if matches!(body, ClientMessageBody::Ask { .. }) {
             self.clients.journeys.set_outcome((*tag, *server, *attempt), LegOutcome::Lost);
         }
         self.digest_client_message(DigestTag::Lost, message.id);

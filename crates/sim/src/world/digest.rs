@@ -39,8 +39,8 @@ impl World {
         self.step().map(|_| self.running_digest())
     }
 
-    /// Appends the active faults and changed settings. Appends nothing if there are none, so that other
-    /// digests are unaffected.
+    /// Appends the active faults and changed settings to the hash input. Appends nothing if there are none,
+    /// so that other digests are unaffected.
     pub(super) fn hash_faults(&self, input: &mut DigestInput) {
         for direction in self.network.links.cut() {
             input.tag(8).direction(*direction);

@@ -17,7 +17,7 @@ use raftglass_raft::{
 use std::convert::Infallible;
 use std::mem;
 
-/// Tags that identify a server's effects in the running digest.
+/// Bytes that identify each kind of server effect in the incremental hash of the run.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 enum DigestTag {
@@ -78,8 +78,8 @@ impl World {
         self.execute_output(id, output);
     }
 
-    /// Stops a running server, cancels its timers and deferred events, and returns its volatile state. The
-    /// caller must handle its pending writes.
+    /// Stops a running server, cancels its timers and deferred events, and returns its volatile state, or
+    /// `None` if it was not running. The caller must handle its pending writes.
     pub(super) fn shut_down(&mut self, id: ServerId, reason: StopReason) -> Option<Running> {
         let server = self.server_mut(id)?;
         server.version += 1;
@@ -200,12 +200,13 @@ impl World {
         }
     }
 
-    /// Sends a duplicate, which is not itself duplicated at random.
+    /// Sends a duplicate of a message. The network does not duplicate it again.
     pub(super) fn send_copy(&mut self, message: Message) {
         self.transmit(&message, true);
     }
 
-    /// Puts a message in flight. Returns whether the network duplicates it.
+    /// Puts a message in flight; `copy` marks it as a duplicate. Returns whether the network randomly
+    /// duplicates it, which the caller must then do.
     fn transmit(&mut self, message: &Message, copy: bool) -> bool {
         let id = self.network.next_id();
         let delivery = self.network.plan_delivery(message, self.now, &self.dials);
@@ -263,8 +264,8 @@ impl World {
     }
 }
 
-/// Implements `Effects` for one simulated server. Writes fail asynchronously, at their completion event,
-/// which stops the server.
+/// Executes the Raft core's output (timers, writes, messages, applied entries) for one simulated server.
+/// Writes fail asynchronously, at their completion event, which stops the server.
 struct ServerHost<'a> {
     world: &'a mut World,
     server: ServerId,

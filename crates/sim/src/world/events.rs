@@ -1,16 +1,16 @@
 //! Processing of simulation events: message deliveries, timers and write completions.
 
 use super::World;
+use crate::detect_denied_votes::{refuses_vote, vote_refused};
 use crate::disk::WriteError;
 use crate::happening::HappeningKind;
 use crate::network::{InFlight, LossReason, MessageId};
 use crate::queue::Event;
 use crate::server::StopReason;
-use crate::vote_refusal::{refuses_vote, vote_refused};
 use raftglass_raft::{ServerId, Timer};
 use std::mem;
 
-/// Tags that identify events in the running digest.
+/// Bytes that identify each kind of event in the incremental hash of the run.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 enum DigestTag {
@@ -64,7 +64,8 @@ impl World {
         }
     }
 
-    /// Reports a candidate's decision to ignore a denied vote as `HappeningKind::VoteRefused`.
+    /// Replaces the latest notification for observers with `HappeningKind::VoteRefused`, if it is the
+    /// candidate's decision to ignore a denied vote.
     fn report_vote_refusal(&mut self, candidate: ServerId) {
         let refusal = self.happenings.recent().back().and_then(|last| match &last.what {
             HappeningKind::Decided { decision, .. } => {

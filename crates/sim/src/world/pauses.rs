@@ -16,7 +16,7 @@ impl World {
             return Err(ActionError::NothingToDo { server: id });
         }
         running.paused = Some(Vec::new());
-        self.digest_mark(id, DigestTag::Paused);
+        self.digest_server_action(id, DigestTag::Paused);
         Ok(())
     }
 
@@ -24,7 +24,7 @@ impl World {
     pub(super) fn resume(&mut self, id: ServerId) -> Result<(), ActionError> {
         let deferred =
             self.require_running(id)?.paused.take().ok_or(ActionError::NothingToDo { server: id })?;
-        self.digest_mark(id, DigestTag::Resumed);
+        self.digest_server_action(id, DigestTag::Resumed);
         let mut writes = 0;
         for event in deferred {
             match event {

@@ -30,7 +30,7 @@ impl World {
 
     pub(super) fn thaw(&mut self, id: ServerId) -> Result<(), ActionError> {
         let since = self.require_server(id)?.frozen.take().ok_or(ActionError::NothingToDo { server: id })?;
-        self.digest_mark(id, DigestTag::Thawed);
+        self.digest_server_action(id, DigestTag::Thawed);
         let now = self.now;
         for timer in TIMERS {
             let Some(armed) = self.armed_mut(id, timer) else { continue };
@@ -48,7 +48,7 @@ impl World {
             .map_err(ActionError::OutOfBounds)?;
         let armed = *self.armed_mut(id, timer).ok_or(ActionError::NothingToDo { server: id })?;
         self.queue.cancel(armed.key);
-        self.digest_mark(id, DigestTag::TimerSet).time(after);
+        self.digest_server_action(id, DigestTag::TimerSet).time(after);
         let now = self.now;
         self.arm(id, timer, Armed { since: now, fires: now.plus(after), ..armed });
         Ok(())

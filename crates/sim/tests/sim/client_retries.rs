@@ -15,7 +15,7 @@ const CLIENT: ClientId = ClientId(1);
 fn ask(world: &mut World, client: ClientId, command: &str) -> RequestTag {
     match world.act(Action::Ask { client, command: command.into() }) {
         Ok(Outcome::Asked { tag }) => tag,
-        other => panic!("{client} does not ask for {command}: {other:?}"),
+        other => panic!("{client} did not send {command}: {other:?}"),
     }
 }
 
@@ -94,7 +94,7 @@ fn client_is_redirected_to_the_leader_and_remembers_it() {
         let client_steps = collect_steps(&mut world, 300);
         assert_eq!(answers(&client_steps), ["c1#1: ok"]);
         let expected = if first == leader { vec![(leader, 1)] } else { vec![(first, 1), (leader, 1)] };
-        assert_eq!(contacted(&client_steps), expected, "a server that is not the leader names it");
+        assert_eq!(contacted(&client_steps), expected, "a follower redirects to the leader");
         redirected += usize::from(first != leader);
         ask(&mut world, CLIENT, "get x");
         let client_steps = collect_steps(&mut world, 300);
@@ -135,7 +135,7 @@ fn retried_command_executes_twice_only_without_the_duplicate_table() {
         let log = world.server(server(1)).unwrap().raft().unwrap().log();
         let commands =
             log.iter_from(Index(1)).filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
-        assert_eq!(commands.count(), 2, "it is in the log twice either way");
+        assert_eq!(commands.count(), 2, "the command is in the log twice in both cases");
         assert_replays(&world);
     }
 }

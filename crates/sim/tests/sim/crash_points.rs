@@ -167,7 +167,7 @@ fn crash_at_any_point_of_a_leader_change_is_safe() {
     let Sweep { writes_requested, durable, sent, crashes, torn, .. } = sweep;
     assert!(
         writes_requested > 80 && durable > 80 && sent > 400,
-        "{writes_requested} asked for, {durable} durable, {sent} sent"
+        "{writes_requested} requested, {durable} durable, {sent} sent"
     );
     assert!(crashes > 4000 && torn > 400, "{crashes} crashes, {torn} torn");
 }

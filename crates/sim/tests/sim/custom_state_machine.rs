@@ -158,7 +158,8 @@ fn majority_serves_requests_while_the_leader_is_isolated() {
 fn reports_rejected_and_unanswered_requests() {
     let mut cluster = tickets(1, 3);
     let client = cluster.client().expect("the client registers");
-    let refused = |outcome: Result<usize, NoAnswer>| outcome.expect_err("it is refused").to_string();
+    let refused =
+        |outcome: Result<usize, NoAnswer>| outcome.expect_err("the request is rejected").to_string();
     assert_eq!(refused(cluster.ask(client, "")), "refused: nobody buys");
     assert_eq!(refused(cluster.answer(client)), "refused: no request is pending");
     cluster.send(client, "Ann").expect("the client is idle");

@@ -68,7 +68,7 @@ fn crash_applies_a_prefix_of_the_write_in_progress() {
         kept.insert(done.expect("a prefix of the first write is on the disk"));
         let mut after = before.clone();
         after.complete(&first);
-        assert!([before, after].contains(disk.durable()), "old or new, nothing between");
+        assert!([before, after].contains(disk.durable()), "the disk has either the old or the new state");
         assert_eq!(disk.pending().len(), 0);
     }
     assert!(kept.len() >= 2 && kept.contains(&0), "{kept:?}");
@@ -112,7 +112,7 @@ fn writes_complete_in_order_with_latency() {
         let length = done.since(*begun);
         assert!((Micros::from_millis(2)..=Micros::from_millis(9)).contains(&length), "{length}");
     }
-    assert!(times.windows(2).all(|pair| pair[0].1 == pair[1].0), "one after the other");
+    assert!(times.windows(2).all(|pair| pair[0].1 == pair[1].0), "writes are sequential");
     for (number, (_, done)) in times.iter().enumerate() {
         world.advance_to(*done);
         assert_eq!(
@@ -133,7 +133,7 @@ fn a_full_disk_stops_its_server_at_the_next_write() {
     advance_ms(&mut world, 500);
     let stopped = world.server(follower).unwrap();
     assert!(matches!(stopped.state(), State::Stopped(StopReason::DiskFull)));
-    assert_eq!(stopped.disk().durable().log().last_index(), Index(1), "nothing of it was kept");
+    assert_eq!(stopped.disk().durable().log().last_index(), Index(1), "the failed write left no entry");
     // The others are a majority.
     assert!(matches!(outcome(&world, request), RequestOutcome::Answered { .. }));
     world.act(Action::FreeDisk { server: follower }).unwrap();
@@ -170,7 +170,7 @@ fn a_server_refuses_a_corrupt_disk_until_it_is_repaired_or_wiped() {
     assert!(world.server(victim).unwrap().raft().is_some());
     assert_eq!(world.act(Action::Reload { server: victim }), Ok(Outcome::RefusedToStart));
     let State::Stopped(StopReason::Corrupt(corruption)) = world.server(victim).unwrap().state() else {
-        panic!("it has to refuse");
+        panic!("the server must refuse to start");
     };
     assert_eq!(&*corruption.cell, "state");
     assert_eq!(world.act(Action::Restart { server: victim }), Ok(Outcome::RefusedToStart));
@@ -192,7 +192,11 @@ fn a_server_refuses_a_corrupt_disk_until_it_is_repaired_or_wiped() {
         let other = world.members().iter().find(|id| ![leader, victim].contains(id)).unwrap();
         world.act(Action::Timeout { server: other }).unwrap();
         advance_ms(&mut world, 1000);
-        assert_eq!(world.server(victim).unwrap().kv().unwrap().get("x"), Some("4"), "it catches up");
+        assert_eq!(
+            world.server(victim).unwrap().kv().unwrap().get("x"),
+            Some("4"),
+            "the follower catches up"
+        );
     }
 }
 

@@ -38,7 +38,7 @@ pub fn follower(world: &World, leader: ServerId) -> ServerId {
 pub fn propose(world: &mut World, server: ServerId, command: &str) -> RequestId {
     match world.act(Action::Propose { server, command: command.into() }) {
         Ok(Outcome::Proposed { request, .. }) => request,
-        other => panic!("{server} did not take {command}: {other:?}"),
+        other => panic!("{server} did not accept {command}: {other:?}"),
     }
 }
 

@@ -88,7 +88,7 @@ fn run_continues_after_violations_and_keeps_at_most_64() {
             }
         }
         let end = world.now();
-        assert!(end >= Micros::from_millis(10_000), "seed {seed} went on until {end}");
+        assert!(end >= Micros::from_millis(10_000), "seed {seed} ran only until {end}");
         max_violations = max_violations.max(world.violations().len());
     }
     assert_eq!(max_violations, 64);

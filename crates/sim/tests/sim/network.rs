@@ -33,7 +33,11 @@ fn messages_arrive_or_are_lost_as_scheduled() {
             assert_eq!(flight.bytes as usize, raftglass_node::wire::encode(&flight.message).len());
             let end = flight.doomed.map_or((flight.arrives, false), |loss| (loss.at, true));
             assert!(end.0 >= world.now() && end.0 <= flight.arrives);
-            assert_eq!(*scheduled.entry(flight.id).or_insert(end), end, "it never changes");
+            assert_eq!(
+                *scheduled.entry(flight.id).or_insert(end),
+                end,
+                "the scheduled arrival or loss never changes"
+            );
         }
     }
     let share = lost * 100 / (delivered + lost);

@@ -80,7 +80,7 @@ fn replays_an_action_between_simultaneous_events() {
     while leader(&world).is_none() {
         world.step();
     }
-    assert_eq!(world.next_event_at(), Some(world.now()), "there is more to come at this instant");
+    assert_eq!(world.next_event_at(), Some(world.now()), "another event is due at the same time");
     let id = leader(&world).unwrap();
     world.act(Action::Crash { server: id }).unwrap();
     advance_ms(&mut world, 1000);

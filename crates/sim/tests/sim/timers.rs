@@ -17,7 +17,7 @@ fn election_timeouts_are_random_within_their_range() {
             lengths.insert(armed.fires);
         }
     }
-    assert!(lengths.len() > 95, "of a hundred nearly all differ");
+    assert!(lengths.len() > 95, "nearly all of the 100 timeouts differ");
 }
 
 #[test]

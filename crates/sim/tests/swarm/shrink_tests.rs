@@ -29,7 +29,7 @@ fn assert_shrinks(rules: Rules, wanted: Invariant, max_actions: usize) {
         shrunk.fault_actions,
         shrunk.original_actions
     );
-    assert!(shrunk.original_actions >= 2 * shrunk.fault_actions.max(1), "there was something to leave out");
+    assert!(shrunk.original_actions >= 2 * shrunk.fault_actions.max(1), "shrinking halves the actions");
     let replayed = script::parse(&text).unwrap().replay(shrunk.end).unwrap();
     assert!(replayed.violations().iter().any(|violation| violation.invariant == wanted), "the text replays");
     let remaining: Vec<_> = shrunk.record.actions().iter().cloned().collect();

@@ -7,7 +7,7 @@ use super::Label;
 pub struct Rule {
     /// The name of the rule's setting in a script.
     pub setting: &'static str,
-    /// The setting's value that turns the rule off.
+    /// The value of the rule's script setting that turns the rule off.
     pub off: &'static str,
     pub topic: Label,
     pub sentence: Label,
@@ -20,7 +20,7 @@ pub struct Rule {
 /// A common incorrect variant of a rule.
 #[derive(Clone, Copy, Debug)]
 pub struct WrongLine {
-    /// The setting's value that selects this variant.
+    /// The value of the rule's script setting that selects this variant.
     pub value: &'static str,
     pub sentence: Label,
 }

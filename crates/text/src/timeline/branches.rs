@@ -1,4 +1,5 @@
-//! Branches: their names, and the notices for a new branch, a switch, undo and redo.
+//! Branches (alternative histories of a run): their names, and the notices for a new branch, a switch, undo
+//! and redo.
 
 use crate::Label;
 use crate::units::seconds;
@@ -6,9 +7,9 @@ use raftglass_sim::Micros;
 
 pub const UNDO_IT: Label = label!("Undo it");
 pub const REDO_IT: Label = label!("Redo it");
-/// Label of the button that leaves a branch that was just created.
+/// Label of the button that undoes the action that has just started a new branch of the run.
 pub const WITHDRAW: Label = label!("Undo this");
-/// Label of the button that switches to the previous branch.
+/// Label of the button that switches back to the previous branch of the run.
 pub const GO_BACK: Label = label!("Go back");
 
 /// Returns a branch's name, or `branch N` if it has none.
@@ -20,7 +21,7 @@ pub fn branches_button(name: &str, count: usize) -> String {
     t!("Branches: {name}, of {count}", name, count)
 }
 
-/// Describes where a branch forks from its parent, and where it ends.
+/// Describes when a branch of the run forks from `parent` (`None`: the start of the run), and when it ends.
 pub fn leaves(parent: Option<&str>, at: Micros, end: Micros) -> String {
     match parent {
         Some(parent) => {
@@ -54,7 +55,8 @@ pub fn branch_opened(branch: &str, at: Micros) -> String {
     t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
 }
 
-/// Returns the notice after an undo, naming the branch `previous` if it is kept.
+/// Returns the notice that `action` was undone, naming the branch `previous` if the old history is kept in
+/// one.
 pub fn undone(action: &str, previous: Option<&str>) -> String {
     let kept = previous
         .map(|previous| t!(" The old timeline is kept as {left}.", left = previous))

@@ -10,7 +10,8 @@ pub fn same_until(at: Micros) -> String {
     t!("Identical up to {at}.", at = seconds(at.0))
 }
 
-/// Describes a branch's first action after the common prefix, with its time if that is later.
+/// Describes a branch's first action after it diverges from the other one, with its time if that is later.
+/// `None` means that it has no further action.
 pub fn then_in(branch: &str, first_action: Option<(String, Option<Micros>)>) -> String {
     match first_action {
         Some((action, None)) => t!("Then in {branch}: {action}.", branch, action),
@@ -21,7 +22,8 @@ pub fn then_in(branch: &str, first_action: Option<(String, Option<Micros>)>) -> 
     }
 }
 
-/// Appends the number of other differing servers to the description of the first difference.
+/// Appends to `first`, the description of one difference between two branches, that `more` other servers
+/// differ.
 pub fn differs(first: &str, more: usize) -> String {
     match more {
         0 => first.to_string(),
@@ -40,7 +42,7 @@ pub fn role_differs(server: ServerId, one: Label, other: Label) -> String {
     t!("{server} is {one} on the left and {other} on the right.", server, one, other)
 }
 
-/// States that a server is running in only one of two branches.
+/// States that a server is running in only one of two compared branches: the left one if `left` is set.
 pub fn runs_on_one_side(server: ServerId, left: bool) -> String {
     if left {
         t!("{server} runs on the left and is stopped on the right.", server)
@@ -61,7 +63,8 @@ pub fn service_differs(server: ServerId) -> String {
     t!("{server}: its key-value states differ.", server)
 }
 
-/// States that a server's state about its peers differs between two branches.
+/// States that a server's state about its peers, such as the votes it has received, differs between two
+/// branches.
 pub fn standing_differs(server: ServerId) -> String {
     t!("{server}: what it knows about the other servers differs.", server)
 }
@@ -81,7 +84,7 @@ pub fn entry(entry: EntryId) -> String {
     format!("{}:{}", entry.index, entry.term)
 }
 
-/// Formats an offset from the first difference, as an option of `LATER`.
+/// Formats how long after their first difference two branches are compared.
 pub fn later_by(time: Micros) -> String {
     if time == Micros::ZERO { AT_DIFFERENCE.to_string() } else { milliseconds(time.0) }
 }

@@ -1,26 +1,27 @@
-//! The marks on the timeline.
+//! Names and tooltips of the timeline's marks, the symbols for notable events.
 
 use crate::Label;
 use crate::units::{grouped, seconds};
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_sim::Micros;
 
-/// The kind of a timeline mark, in order of priority: if only one mark fits, the first kind wins.
+/// The kind of a mark (an event's symbol) on the timeline, in order of priority: if only one fits, the first
+/// kind wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
     Violation,
     Crash,
     Election,
-    /// A branch forks off or begins.
+    /// A branch (an alternative history of the run) forks off or begins.
     Branch,
     Restart,
-    /// An action of a user or a script.
+    /// An action of the user or a script, such as cutting a link.
     Action,
     Commit,
 }
 
 impl Kind {
-    /// All kinds, in order of priority.
+    /// All kinds of timeline marks, in order of priority.
     pub const ALL: [Kind; 7] = [
         Kind::Violation,
         Kind::Crash,
@@ -44,7 +45,7 @@ pub fn mark_kind(kind: Kind) -> &'static str {
     }
 }
 
-/// Returns the plural name of a kind of mark, as a heading.
+/// Returns the plural name of a kind of timeline event, such as “Crashes”, as a heading.
 pub fn mark_kinds(kind: Kind) -> &'static str {
     match kind {
         Kind::Violation => t!("Violations"),
@@ -60,13 +61,14 @@ pub fn mark_kinds(kind: Kind) -> &'static str {
 pub const MARK_BEFORE: Label = label!("‹");
 pub const MARK_AFTER: Label = label!("›");
 
-/// Returns the label of the button that seeks to the next or previous mark of a kind.
+/// Returns the label of the button that seeks to the next or previous timeline event of a kind.
 pub fn go_to(kind: Kind, forward: bool) -> String {
     let kind = mark_kind(kind);
     if forward { t!("Next {kind}", kind) } else { t!("Previous {kind}", kind) }
 }
 
-/// Returns the notice that there is no further mark in this direction.
+/// Returns the notice that the timeline has no further event of `kind` (`None`: of any kind) in this
+/// direction.
 pub fn no_more(kind: Option<Kind>, forward: bool) -> String {
     let kind = kind.map_or(t!("mark"), mark_kind);
     if forward {
@@ -76,7 +78,8 @@ pub fn no_more(kind: Option<Kind>, forward: bool) -> String {
     }
 }
 
-/// Returns the tooltip of a mark that represents `count` events, the first of which is described by `first`.
+/// Returns the tooltip of a timeline symbol that represents `count` events, the first of which is described
+/// by `first`.
 pub fn mark(first: &str, at: Micros, count: u32) -> String {
     let more = if count > 1 {
         t!(", and {others} more here", others = grouped(u64::from(count) - 1))
@@ -102,7 +105,7 @@ pub fn committed_up_to(index: Index) -> String {
     t!("index {index} is committed", index)
 }
 
-/// Describes the mark for a safety violation by `server`.
+/// Describes a safety violation by `server`, for its symbol on the timeline.
 pub fn broken(server: ServerId) -> String {
     t!("{server} violates a safety property", server)
 }

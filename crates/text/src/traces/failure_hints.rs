@@ -11,7 +11,8 @@ pub const OTHER_REASONS: Label = label!(
 const NO_ENTRY_HINT: Label =
     label!("The test failed, and no leader sent an entry. Check that Start appends the command.");
 
-/// Suggests what to look for if a test did not pass, but no step of its trace is wrong.
+/// Suggests what to look for if a test did not pass, but no step of its trace is wrong. Returns `None` in any
+/// other case, or without a suggestion.
 pub fn why_failed(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     let is_correct = judgement.first.is_none() && not_judged(trace, test, judgement).is_none();
     if !is_correct || test.failed == Some(false) || !test.hangs.is_empty() {

@@ -6,14 +6,14 @@ use crate::units::truncated;
 use raftglass_raft::{Command, Decision, ServerId, Term};
 use raftglass_trace::{Fault, Reply, Trace};
 
-/// Describes an error: what the server did, what Figure 2 requires, and the section. Uses the trace's server
-/// names.
+/// Describes an error in a trace: what the server did, what Figure 2 requires, and the section. Uses the
+/// trace's server names.
 pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
     let Sentence { sentence, section } = fault_here(fault);
     Sentence::new(section, trace.rename(&sentence))
 }
 
-/// Describes an error like [`fault`], with the page's server names.
+/// Describes an error in a trace with the page's server names (S1, S2, …) instead of the trace's.
 pub fn fault_here(fault: &Fault) -> Sentence {
     match fault {
         Fault::Answer { server, asked_by, vote, term, said, right, why } => {
@@ -194,7 +194,8 @@ pub fn fault_here(fault: &Fault) -> Sentence {
     }
 }
 
-/// Describes a [`Fault::Answer`].
+/// Describes a reply in a trace, `actual`, that differs from the correct one, `right`. `vote` is whether it
+/// answers a RequestVote, and `why` is a correct server's decision.
 fn wrong_reply(
     server: ServerId,
     asked_by: ServerId,

@@ -157,7 +157,7 @@ fn killed_process_may_hold_unrecorded_entries() {
     lines.event("start", 1);
     lines.vote(2, 0, 2, (3, 1), (2, true));
     lines.append((2, 1, 2), (3, 1), &[], 2, (2, true));
-    assert!(judged(&lines.text).0.is_some(), "calls with numbers have lines");
+    assert!(judged(&lines.text).0.is_some(), "call numbers rule out an unrecorded request");
     assert_eq!(judged(&without_numbers(&lines.text)).0, None);
 }
 
@@ -171,7 +171,7 @@ fn follower_may_refuse_vote_in_its_leaders_term() {
     assert_correct(&lines.text);
     lines.text = elected;
     lines.vote(0, 2, 1, (0, 0), (1, false));
-    assert_ne!(judged(&lines.text), (None, 0), "it has no leader, and has not voted");
+    assert_ne!(judged(&lines.text), (None, 0), "a server with no leader and no vote must not refuse");
 }
 
 /// The follower's log may match beyond the entries of a request, and some implementations report that in the

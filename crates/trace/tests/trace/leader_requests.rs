@@ -29,7 +29,7 @@ fn all_heartbeats_may_use_prev_index_minus_1() {
         lines.append((0, server, 1), (0, 0), &[], 0, (1, false));
         lines.change_last("\"PrevLogIndex\":0", "\"PrevLogIndex\":-1");
     }
-    assert!(judged(&lines.text).0.is_some(), "nothing is ever accepted");
+    assert!(judged(&lines.text).0.is_some(), "-1 is a fault while no AppendEntries has been accepted");
     lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
     assert_eq!(judged(&lines.text), (None, 4));
 }

@@ -66,7 +66,7 @@ fn partitions_are_aligned_from_ranks() {
         let trace = Trace::read(&read(trace)).expect("a trace");
         let placed = trace.tests.iter().find_map(|test| ranked(&notes).of_test(test));
         for (placed, note) in
-            placed.unwrap_or_else(|| panic!("{page} is not placed")).iter().zip(&notes.notes)
+            placed.unwrap_or_else(|| panic!("{page} matches no test")).iter().zip(&notes.notes)
         {
             let ((from, _), (actual, _)) = placed.time.zip(note.time).expect("times");
             let is_near = from.abs_diff(actual) < 1_000 || !note.text.starts_with("partition");

@@ -5,7 +5,7 @@ use super::keys::Command;
 use raftglass_sim::{Action, MessageId, Server, Span, State, StopReason, World};
 use raftglass_text::actions::{self as text, ActionText};
 
-/// Latency that the *slow disk* action adds to each write.
+/// Latency that the *slow disk* action adds to each disk write of a server.
 const SLOW_DISK_LATENCY: Span = Span::millis(50, 150);
 
 /// Generates `server_buttons` and `message_buttons` from a table with one row per button. Omitting a variant
@@ -28,7 +28,8 @@ macro_rules! action_buttons {
             shown(vec![$((Action::$on_server { $($server_fields)* }, $server_button)),+])
         }
 
-        /// Returns the buttons to show for a message in flight.
+        /// Returns the buttons to show for a message in flight: *Release* if the user is holding it,
+        /// otherwise *Hold*, and *Duplicate* and *Drop*.
         #[must_use]
         pub fn message_buttons($message: MessageId, $held: bool) -> Vec<ActionButton> {
             shown(vec![$((Action::$on_message { $($message_fields)* }, $message_button)),+])
@@ -120,11 +121,11 @@ impl ButtonRow {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
     Main,
-    /// Collapsed under *More*.
+    /// Buttons that are collapsed under the heading *More*.
     More,
-    /// Collapsed under *Disk faults*.
+    /// Buttons that inject a disk fault, collapsed under the heading *Disk faults*.
     DiskFault,
-    /// Visible as long as the disk has a fault.
+    /// Buttons that undo a disk fault, visible as long as the disk has that fault.
     DiskRepair,
 }
 

@@ -3,13 +3,13 @@
 use raftglass_embed::{Options, Parameter, Persist, ScriptSource};
 use raftglass_script::script::{Script, print_setup};
 use raftglass_sim::{Micros, Setup, World};
-use raftglass_text::markup;
+use raftglass_text::html_escaping;
 use std::rc::Rc;
 
 /// The content that an embedded page shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum EmbeddedContent {
-    /// A new cluster with the same setup.
+    /// A new cluster with the same settings as the open run.
     #[default]
     Cluster,
     /// The open run, starting at its current virtual time.
@@ -24,7 +24,7 @@ pub enum Form {
     /// An `<iframe>`, which every host accepts.
     #[default]
     Frame,
-    /// The custom element of `embed.js`.
+    /// The `<raft-glass>` custom element that `embed.js` defines.
     Element,
     Link,
 }
@@ -50,7 +50,7 @@ pub struct Source {
 }
 
 impl Source {
-    /// Captures the setup, record and current time of a simulated cluster.
+    /// Captures the setup, the recorded actions and the current virtual time of a simulated cluster.
     #[must_use]
     pub fn of(world: &World) -> Source {
         let record = Script::of(world.record()).to_string().into();
@@ -84,7 +84,8 @@ impl Source {
 pub struct Embedding {
     pub source: Rc<Source>,
     pub what: EmbeddedContent,
-    /// Speed, autoplay, panels, hidden parts, theme, language and persistence.
+    /// URL options of the embedded page: speed, autoplay, panels, hidden parts, theme, language and
+    /// persistence.
     pub options: Options,
     /// Width in CSS pixels; `None` for 100 %.
     pub width: Option<u32>,
@@ -93,9 +94,9 @@ pub struct Embedding {
 }
 
 impl Embedding {
-    /// The minimum and maximum of width and height, in CSS pixels.
+    /// The minimum and maximum of the embedded page's width and height, in CSS pixels.
     pub const SIDE: (u32, u32) = (160, 4_000);
-    /// Default height, in CSS pixels.
+    /// Default height of the embedded page, in CSS pixels.
     pub const HEIGHT: u32 = 580;
 
     /// Creates the default settings, which embed the run's script if it has one and a new cluster otherwise.
@@ -186,7 +187,7 @@ impl Embedding {
 
 /// Escapes HTML, and line breaks too, so that an attribute stays on one line.
 fn escaped(text: &str) -> String {
-    markup::escaped(text).replace('\n', "&#10;")
+    html_escaping::escaped(text).replace('\n', "&#10;")
 }
 
 #[cfg(test)]

@@ -2,7 +2,8 @@
 
 use std::f64::consts::FRAC_1_SQRT_2;
 
-/// A position or a size on the stage, in CSS pixels from its top left corner.
+/// A position or a size in CSS pixels. Positions are measured from the top left corner of the stage (the area
+/// in which the cluster is drawn).
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
     pub x: f64,
@@ -27,16 +28,17 @@ pub enum Caption {
     Hidden,
 }
 
-/// The layout of the servers and their captions for a given stage size.
+/// The positions of the servers and their captions on an ellipse that fits the drawing area. Lengths are in
+/// CSS pixels.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Ring {
     pub width: f64,
     pub height: f64,
-    /// The center of the ellipse.
+    /// The center of the ellipse on which the servers lie.
     pub center: Point,
-    /// The radius of a server's disc.
+    /// The radius of a server's disc, in CSS pixels.
     pub radius: f64,
-    /// The servers' centers, S1 at the top, clockwise.
+    /// The servers' centers, clockwise from S1, which is at the top (at the left if there are two servers).
     pub servers: Vec<Point>,
     pub captions: Vec<Caption>,
 }
@@ -44,37 +46,38 @@ pub struct Ring {
 /// Space for the timer arc around a server's disc, in CSS pixels.
 pub const TIMER_GAP: f64 = 6.0;
 
-/// The gap between a timer's arc and the caption.
+/// The gap between a server's timer arc and its caption, in CSS pixels.
 const CAPTION_GAP: f64 = 6.0;
 
-/// Returns the padding above and below the ring and its captions: little on a short stage, enough for a
-/// leader's halo on a tall one.
+/// Returns the padding above and below the ring of servers, in CSS pixels: little in a short drawing area,
+/// enough for a leader's halo in a tall one.
 fn padding(height: f64) -> f64 {
     ((height - 160.0) * 0.08).clamp(0.0, 24.0)
 }
 
-/// Desired minimum gap between two servers without captions.
+/// Desired minimum gap between two servers without captions, in CSS pixels.
 const MIN_GAP: f64 = 10.0;
 
-/// Size of a one-line caption.
+/// Width and height of a server's one-line caption, in CSS pixels.
 const ONE_LINE_CAPTION: Point = Point { x: 130.0, y: 18.0 };
 
-/// Size of a two-line caption.
+/// Width and height of a server's two-line caption, in CSS pixels.
 const TWO_LINE_CAPTION: Point = Point { x: 82.0, y: 32.0 };
 
 /// Distance by which a leader's halo extends beyond its disc, in CSS pixels.
 pub const HALO: f64 = 26.0;
 
-/// Distance from the timer arc to the center of a departing or arriving message, so that the message covers
-/// no text in the disc.
+/// Distance in CSS pixels from a server's timer arc to the center of a departing or arriving message, so that
+/// the message covers no text in the disc.
 const MESSAGE_GAP: f64 = 13.0;
 
-/// Offset of a message to the right of the line between two servers, so that requests and replies pass each
-/// other.
+/// Offset in CSS pixels of a message to the right of the line between two servers, so that requests and
+/// replies pass each other.
 const LANE_OFFSET: f64 = 7.0;
 
 impl Ring {
-    /// Lays out `count` servers (1 to 9) on a stage of the given size, with captions if they fit.
+    /// Lays out `count` servers (1 to 9) in an area of the given size in CSS pixels, with captions if they
+    /// fit.
     #[must_use]
     pub fn new(count: usize, width: f64, height: f64) -> Ring {
         let with = |caption| Ring::with_captions(caption, count, width, height);
@@ -174,7 +177,7 @@ impl Ring {
         (Point { x: left, y: top }, Point { x: left + size.x, y: top + size.y })
     }
 
-    /// Returns the smallest gap between two servers, which is negative if they overlap.
+    /// Returns the smallest gap between two servers in CSS pixels, which is negative if they overlap.
     fn smallest_gap(&self) -> f64 {
         let reach = self.radius + TIMER_GAP;
         let servers = self.servers.iter().enumerate();
@@ -189,7 +192,7 @@ impl Ring {
         self.smallest_gap() > -0.1
     }
 
-    /// Returns whether all captions are within the stage, and no servers or captions overlap.
+    /// Returns whether all captions are within the drawing area, and no servers or captions overlap.
     fn fits(&self) -> bool {
         let reach = self.radius + TIMER_GAP;
         let corners =
@@ -212,7 +215,7 @@ impl Ring {
             })
     }
 
-    /// Returns the scale factor for icons: from 1 up to 1.3 on a large stage.
+    /// Returns the scale factor for icons: from 1 up to 1.3 if the servers are drawn large.
     #[must_use]
     pub fn scale(&self) -> f64 {
         (self.radius / 36.0).clamp(1.0, 1.3)
@@ -256,12 +259,14 @@ fn extent(points: &[Point], along: fn(&Point) -> f64) -> (f64, f64) {
     points.iter().map(along).fold((start, start), |(min, max), at| (min.min(at), max.max(at)))
 }
 
-/// Returns the caption's side for a point on the unit circle, on a narrow stage.
+/// Places the caption above or below a server at the given point of the unit circle. Used in a narrow drawing
+/// area.
 fn up_or_down(at: &Point) -> Caption {
     if at.y < 0.0 { Caption::Above } else { Caption::Below }
 }
 
-/// Returns the caption's side for a point on the unit circle, on a wide stage.
+/// Places the caption on the outer side of a server at the given point of the unit circle. Used in a wide
+/// drawing area.
 fn outward(at: &Point) -> Caption {
     if at.x > 0.1 {
         Caption::Right

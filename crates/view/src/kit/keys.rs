@@ -12,7 +12,7 @@ pub enum Command {
     Back,
     NextEvent,
     PreviousEvent,
-    /// Go to the previous mark on the timeline.
+    /// Go to the previous mark (an election, a crash or the like) on the timeline.
     PreviousMark,
     NextMark,
     PreviousDecision,
@@ -28,10 +28,10 @@ pub enum Command {
     TimeOut,
     /// Crash the selected server, or restart it if it is stopped.
     CrashOrRestart,
-    /// Reload the selected server from its disk.
+    /// Crash the selected server and immediately restart it from its disk.
     Reload,
     Drop,
-    /// Hold the selected message, or release it.
+    /// Hold the selected message in the network, or release it.
     Hold,
     Duplicate,
     /// Continue the introduction, a lesson or a series of exam questions.
@@ -122,8 +122,8 @@ fn on_us_keyboard(code: &str, shift: bool) -> Option<char> {
     })
 }
 
-/// Returns the command for a key pressed with Control, or with Command on a Mac. An uppercase letter means
-/// that Shift is also held.
+/// Returns the command for a key pressed with Control, or with Command on a Mac; `None` if the key is
+/// unbound. An uppercase letter means that Shift is also held.
 #[must_use]
 pub fn command_with_control(key: &str) -> Option<Command> {
     Some(match key {
@@ -134,7 +134,8 @@ pub fn command_with_control(key: &str) -> Option<Command> {
     })
 }
 
-/// Returns the command for a key pressed with Shift, for keys whose value Shift does not change.
+/// Returns the command for a key pressed with Shift, or `None` if it is unbound. Only the left and right
+/// arrows differ from their commands without Shift.
 #[must_use]
 pub fn command_with_shift(key: &str) -> Option<Command> {
     match key {
@@ -187,7 +188,7 @@ pub const LIST: [(&[&str], text::Label); 28] = [
     (&["Space", "K"], text::KEY_PLAY),
     (&[".", "→"], text::KEY_STEP),
     (&[",", "←"], text::KEY_BACK),
-    (&["Shift →", "Shift ←"], text::hints::KEY_EVENT),
+    (&["Shift →", "Shift ←"], text::navigation_labels::KEY_EVENT),
     (&["[", "]", "J", "L"], text::KEY_MARK),
     (&["<", ">"], text::KEY_DECISION),
     (&["+"], text::KEY_FASTER),

@@ -11,9 +11,9 @@ use raftglass_text::{self as text, Label};
 /// width.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Knob {
-    /// Minimum latency of a message.
+    /// Minimum network latency of a message.
     Latency,
-    /// Width of the latency range.
+    /// Width of the network latency range: maximum minus minimum.
     Jitter,
     /// Probability that a message is lost.
     Loss,
@@ -21,21 +21,21 @@ pub enum Knob {
     Duplication,
     /// Minimum election timeout.
     ElectionTimeout,
-    /// Width of the election timeout range.
+    /// Width of the election timeout range: maximum minus minimum.
     ElectionRange,
     Heartbeat,
     /// Minimum latency of a disk write.
     Disk,
-    /// Width of the disk latency range.
+    /// Width of the disk latency range: maximum minus minimum.
     DiskRange,
 }
 
-/// The unit in which a knob is shown.
+/// The unit in which a knob (a simulation setting with a slider) is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
-    /// Values are microseconds.
+    /// Shown in milliseconds; the raw values are microseconds.
     Milliseconds,
-    /// Values are parts per million.
+    /// Shown in percent; the raw values are parts per million.
     Percent,
 }
 
@@ -116,8 +116,8 @@ impl Knob {
         }
     }
 
-    /// Returns the setting that results from turning the knob to `value`, clamped to the simulator's limits.
-    /// Moving the minimum of a range preserves its width where possible.
+    /// Returns the new simulation setting for a knob set to `value` (microseconds or parts per million),
+    /// clamped to the simulator's limits. Moving the minimum of a range preserves its width where possible.
     #[must_use]
     pub fn turned(self, dials: &Dials, value: u64) -> DialValue {
         let with_min = |span: Span| {
@@ -141,13 +141,13 @@ impl Knob {
         }
     }
 
-    /// Returns the minimum value that the simulator accepts.
+    /// Returns the minimum value that the simulator accepts, in microseconds or parts per million.
     #[must_use]
     pub fn least(self) -> u64 {
         if matches!(self, Knob::ElectionTimeout | Knob::Heartbeat) { Setup::MIN_TIMER.0 } else { 0 }
     }
 
-    /// Returns the maximum value that the simulator accepts.
+    /// Returns the maximum value that the simulator accepts, in microseconds or parts per million.
     #[must_use]
     pub fn most(self) -> u64 {
         match self.unit() {
@@ -162,7 +162,8 @@ impl Knob {
         self.stops().len() - 1
     }
 
-    /// Returns the value at a slider position, which is clamped to the last position.
+    /// Returns the value at a slider position, in microseconds or parts per million. The position is clamped
+    /// to the last one.
     #[must_use]
     pub fn at(self, position: usize) -> u64 {
         let stops = self.stops();
@@ -170,13 +171,14 @@ impl Knob {
         stops.get(position).or(stops.last()).map_or(0, |stop| scale * stop)
     }
 
-    /// Returns the slider position nearest to `value`.
+    /// Returns the slider position nearest to `value`, which is in microseconds or parts per million.
     #[must_use]
     pub fn position(self, value: u64) -> usize {
         (0..=self.last()).min_by_key(|position| self.at(*position).abs_diff(value)).unwrap_or_default()
     }
 
-    /// Formats a value in the knob's unit, without the unit symbol: `12.5`.
+    /// Formats a raw value (microseconds or parts per million) in milliseconds or percent, without the unit
+    /// symbol: `12.5`.
     #[must_use]
     pub fn number(self, value: u64) -> String {
         match self.unit() {
@@ -185,13 +187,14 @@ impl Knob {
         }
     }
 
-    /// Formats a value with its unit symbol: `12.5 ms`.
+    /// Formats a raw value (microseconds or parts per million) for display, with its unit symbol: `12.5 ms`.
     #[must_use]
     pub fn value_text(self, value: u64) -> String {
         format!("{} {}", self.number(value), self.unit().sign())
     }
 
-    /// Parses a number in the knob's unit without checking its bounds; a negative one becomes 0. See also [`Knob::typed`].
+    /// Parses a typed number of milliseconds or percent into microseconds or parts per million, or returns
+    /// `None` if it is invalid. Unlike [`Knob::typed`], checks no bounds; a negative number becomes 0.
     #[must_use]
     pub fn parse(self, number: &str) -> Option<u64> {
         // The cast saturates.
@@ -208,8 +211,8 @@ impl Knob {
     }
 }
 
-/// Returns the settings that change the dials from `now` back to `beginning`. Of loss and duplication, the
-/// one that decreases comes first, since their sum is limited.
+/// Returns the changes that restore the dials (network, timer and disk settings) from `now` to `beginning`.
+/// Of loss and duplication, the one that decreases comes first, since their sum is limited.
 #[must_use]
 pub fn reset_dials(now: &Dials, beginning: &Dials) -> Vec<DialValue> {
     let loss = (now.loss_ppm != beginning.loss_ppm).then_some(DialValue::Loss(beginning.loss_ppm));
@@ -245,7 +248,8 @@ mod tests {
     use super::*;
     use raftglass_sim::{Action, World};
 
-    /// Returns the dials of a new cluster after the given knobs are turned.
+    /// Returns the dials (network, timer and disk settings) of a new cluster after each knob is set to its
+    /// value.
     fn dials_after(turns: &[(Knob, u64)]) -> Dials {
         let mut world = World::new(Setup::new(1, 3)).expect("a usual setup");
         for (knob, value) in turns {

@@ -24,7 +24,7 @@ impl Names {
         Names(Some(replace))
     }
 
-    /// Replaces the server names in a sentence.
+    /// Replaces `S1`, `S2` and so on in a sentence with the servers' display names.
     #[must_use]
     pub fn say(&self, sentence: String) -> String {
         match &self.0 {

@@ -21,7 +21,8 @@ pub fn references(text: &str) -> impl Iterator<Item = (&str, Option<String>)> {
     })
 }
 
-/// Returns the URL of a cited section or figure. Sections that are not in the paper link to the thesis.
+/// Returns the URL of a cited section or figure of the Raft paper, or `None` if `word` cites neither.
+/// Sections that are not in the paper link to the thesis.
 fn citation_url(word: &str) -> Option<String> {
     let page = match word.split_once('§') {
         Some((_, section)) => match section {

@@ -13,8 +13,8 @@ pub enum Press {
     Leave,
 }
 
-/// Returns the presenter command for a `KeyboardEvent.key`. Remote controls send PageDown, PageUp, `b` or a
-/// full stop, F5 and Escape.
+/// Returns the presenter command for a `KeyboardEvent.key`, or `None` if the key is unbound. Remote controls
+/// send PageDown, PageUp, `b` or a full stop, F5 and Escape.
 #[must_use]
 pub fn press(key: &str) -> Option<Press> {
     Some(match key {

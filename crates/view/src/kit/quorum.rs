@@ -9,9 +9,9 @@ pub enum EntryPresence {
     OnDisk,
     /// The server has the entry, but not yet on disk.
     InMemory,
-    /// The server has an entry of another term at that index.
+    /// The server has an entry of another term at the given entry's index.
     Another,
-    /// The server's log ends before that index.
+    /// The server's log ends before the given entry's index.
     Nothing,
 }
 
@@ -23,7 +23,7 @@ pub struct Quorum {
     pub entry: EntryId,
     /// The presence of the entry on each server.
     pub holds: Vec<(ServerId, EntryPresence)>,
-    /// Number of servers that must have the entry on disk.
+    /// Size of a majority: the number of servers that must have the entry on disk for it to be committed.
     pub majority: usize,
     /// The servers that have the entry and whose commit index covers it.
     pub committed: ServerSet,

@@ -11,10 +11,10 @@ pub struct VisibleRows {
     pub below: f64,
 }
 
-/// The heights of a list's rows.
+/// The heights of a list's rows in CSS pixels, for virtual scrolling.
 #[derive(Clone, Debug)]
 pub struct Rows {
-    /// Heights of the first rows. All others have `default_height`.
+    /// Heights of the first rows, in CSS pixels. All others have `default_height`.
     heights: Vec<f64>,
     count: usize,
     default_height: f64,
@@ -55,13 +55,14 @@ impl Rows {
         known.iter().sum::<f64>() + (row - known.len()) as f64 * self.default_height
     }
 
-    /// Returns the rows that lie at least partly between two offsets.
+    /// Returns the rows that lie at least partly between two offsets, in CSS pixels from the top of the list.
     #[must_use]
     pub fn between(&self, top: f64, bottom: f64) -> Range<usize> {
         self.row_at(top)..(self.row_at(bottom) + 1).min(self.count)
     }
 
-    /// Returns the first row that ends below the offset `height`, or the number of rows if none does.
+    /// Returns the row at the offset `height`, in CSS pixels from the top of the list, or the number of rows
+    /// if the list ends above it.
     #[must_use]
     pub fn row_at(&self, height: f64) -> usize {
         let (mut first, mut end) = (0, self.count);
@@ -72,7 +73,7 @@ impl Rows {
         first
     }
 
-    /// Returns the rows to render for a scroll offset and a viewport height.
+    /// Returns the rows to render for a scroll offset and a viewport height, both in CSS pixels.
     #[must_use]
     pub fn in_sight(&self, scroll_top: f64, height: f64) -> VisibleRows {
         let visible = self.between(scroll_top, scroll_top + height);

@@ -1,6 +1,6 @@
 //! SVG shapes as values: the page renders them as elements, the animated picture as text.
 
-use raftglass_text::markup;
+use raftglass_text::html_escaping;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -108,7 +108,7 @@ impl fmt::Display for Shape {
 pub fn escaped(text: &str) -> String {
     // XML does not allow most control characters.
     let allowed: String = text.chars().filter(|letter| !letter.is_control()).collect();
-    markup::escaped(&allowed)
+    html_escaping::escaped(&allowed)
 }
 
 /// Wraps text into lines of at most `max_width` units, since SVG has no word wrap. The font is unknown, so an

@@ -23,8 +23,8 @@ pub use server_view::{RoleView, ServerView};
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
 use raftglass_sim::{Server, World};
 
-/// Returns the running leader with the latest term, and that term. A leader of an earlier term has been
-/// replaced but has not stepped down yet.
+/// Returns the running leader with the latest term, and that term, or `None` if there is no leader. A leader
+/// of an earlier term has been replaced but has not stepped down yet.
 #[must_use]
 pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     let leaders = world.servers().filter_map(|server| {
@@ -34,8 +34,8 @@ pub fn leader(world: &World) -> Option<(ServerId, Term)> {
     leaders.max_by_key(|(_, term)| *term)
 }
 
-/// Returns the views of all servers for the ring. A server is shown as following its leader only while that
-/// leader's messages can reach it.
+/// Returns the views of all servers for the ring (the drawing of the cluster). A server is shown as following
+/// its leader only while that leader's messages can reach it.
 pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
     let (members, disconnected, cut_off) = (world.members(), world.disconnected(), cut_off(world));
     world.servers().map(move |server| {

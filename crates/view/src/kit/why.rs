@@ -10,9 +10,10 @@ use raftglass_text::{self as text, Label, Rule, why_name as name};
 pub struct Compared {
     /// Name of the compared variable, as in the paper.
     pub name: String,
-    /// Value in the left column; see [`text::why_sides`].
+    /// The first of the two compared values, shown in the left column; see [`text::why_sides`] for the
+    /// headings.
     pub one: String,
-    /// The operator between the columns; empty if there is only one value.
+    /// The operator between the two values, such as `<`; empty if there is only one value.
     pub sign: &'static str,
     pub other: String,
     /// Whether this comparison determined the outcome.
@@ -32,7 +33,8 @@ pub struct Card {
 }
 
 impl Card {
-    /// Returns the card for a decision or a refused vote, or `None` for other happenings.
+    /// Returns the card that explains a server's decision or a refused vote, or `None` for other kinds of
+    /// events.
     #[must_use]
     pub fn of(kind: &HappeningKind) -> Option<Card> {
         match kind {
@@ -90,7 +92,7 @@ fn comparison_row<T: Ord + Copy + ToString>(name: impl ToString, one: T, other: 
     row(name, one, comparison_sign(one, other), other)
 }
 
-/// Returns rows that compare the number of `servers` with the majority and list them.
+/// Returns table rows that compare the number of `servers` with the majority, and list those servers.
 fn majority_rows(name: Label, servers: ServerSet, majority: usize) -> Vec<Compared> {
     let sign = if servers.len() >= majority { "≥" } else { "<" };
     vec![

@@ -5,8 +5,8 @@ use crate::kit::bookmark::{self, Bookmark};
 use raftglass_practice::{Learner, Series};
 use raftglass_run::share::undo_transport_encoding;
 use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::hints;
 use raftglass_text::lessons::Lesson;
+use raftglass_text::navigation_labels;
 use std::fmt;
 
 /// A learner's completed lessons, position in the last lesson, and solved challenges.
@@ -19,7 +19,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Parses the stored text. Unknown words are skipped.
+    /// Parses the space-separated text that `Display` produces for storage. Unknown words are skipped.
     #[must_use]
     pub fn read(text: &str) -> Progress {
         let mut progress = Progress::default();
@@ -106,7 +106,8 @@ impl Progress {
 }
 
 impl fmt::Display for Progress {
-    /// Formats the progress as in `first-election split-vote elect-s3*2 figure-8@4-2-0-1`.
+    /// Formats the progress as words: completed lessons (`first-election`), solved challenges with their
+    /// number of actions (`elect-s3*2`), and the current bookmark (`figure-8@4-2-0-1`).
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.done.join(" "))?;
         self.solved.iter().try_for_each(|(name, actions)| write!(f, " {name}*{actions}"))?;
@@ -116,7 +117,8 @@ impl fmt::Display for Progress {
 
 const LINK_PREFIX: &str = "learned=";
 
-/// A link that transfers progress to another browser: `#learned=first-election.elect-s3*2.elected~2~110`.
+/// A link that transfers a learner's progress to another browser. Its fragment lists lessons, challenges and
+/// exam skills, separated by dots: `#learned=first-election.elect-s3*2.elected~2~110`.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ProgressLink {
     pub progress: Progress,
@@ -149,15 +151,16 @@ pub fn link_fragment(progress: &Progress, learner: &Learner) -> String {
     format!("{LINK_PREFIX}{}", words.split_whitespace().collect::<Vec<_>>().join("."))
 }
 
-/// A note saved with a run that records its open task and the position in it, so that the task can be
-/// resumed.
+/// The lesson, challenge or exam that is open in a run, and the position in it. Saved with the run, so that
+/// the task can be resumed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TaskNote {
     Lesson(Bookmark),
     /// A custom lesson, whose script the URL names: the step, and the answers as in a [`Bookmark`].
     OwnLesson(usize, Vec<usize>),
     Challenge(&'static ChallengeCard),
-    /// The exam questions so far, the open one last, and the length of the series.
+    /// A series of exam questions: those asked so far, the open one last, and the planned number of
+    /// questions.
     Questions(Series, usize),
 }
 
@@ -182,16 +185,17 @@ impl TaskNote {
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
-            TaskNote::Lesson(mark) => Some(hints::lesson(&mark.lesson.title)),
-            TaskNote::Challenge(card) => Some(hints::challenge(&card.title)),
+            TaskNote::Lesson(mark) => Some(navigation_labels::lesson(&mark.lesson.title)),
+            TaskNote::Challenge(card) => Some(navigation_labels::challenge(&card.title)),
             TaskNote::OwnLesson(..) | TaskNote::Questions(..) => None,
         }
     }
 }
 
 impl fmt::Display for TaskNote {
-    /// Formats the note as in `figure-8@4-2-0-1`, `@4-2-0-1`, `elect-s3` or
-    /// `elected-2-71~1.3,committed-1-5*10`.
+    /// Formats the task for storage: a lesson as `figure-8@4-2-0-1` (name, step, answers), a custom lesson
+    /// without the name, a challenge as its name, and exam questions as the series followed by `*` and its
+    /// length.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             TaskNote::Lesson(mark) => mark.fmt(f),

@@ -19,13 +19,13 @@ pub struct Column {
     pub applied: Option<u64>,
 }
 
-/// A row of the table: a key and its value on each server.
+/// A row of the key-value table: a key and its value on each server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KeyRow {
     pub key: String,
-    /// The key's value on each server, in column order.
+    /// The key's value on each server, in column order; `None` if the server is stopped or lacks the key.
     pub values: Vec<Option<String>>,
-    /// Whether the running servers disagree.
+    /// Whether the running servers have different values for the key.
     pub differs: bool,
 }
 
@@ -44,7 +44,7 @@ pub struct ClientRequest {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
     pub columns: Vec<Column>,
-    /// Rows for the first keys, in sorted order.
+    /// Rows of the key-value table for the first keys, in sorted order.
     pub pairs: Vec<KeyRow>,
     /// Number of keys omitted from `pairs`.
     pub more_pairs: usize,
@@ -52,7 +52,7 @@ pub struct Clients {
     pub requests: Vec<Rc<ClientRequest>>,
     /// The most recent commands of the simulated clients, which retry until they get a reply; newest first.
     pub paths: Vec<Rc<CommandPath>>,
-    /// The messages in flight between clients and servers.
+    /// Descriptions of the messages in flight between clients and servers.
     pub messages: Vec<String>,
     /// The duplicate table of each server: the newest command of each client, and its answer.
     pub duplicates: Vec<(ServerId, Vec<(RequestTag, String)>)>,

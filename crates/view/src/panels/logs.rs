@@ -2,5 +2,9 @@
 //! and keyboard navigation.
 
 pub mod cell;
-pub mod walk;
+pub mod keyboard_navigation;
 pub mod window;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::keyboard_navigation as walk;

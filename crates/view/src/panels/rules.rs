@@ -1,5 +1,10 @@
-//! View models of the rules panel: Figure 2 with gaps, the progress of a search, and the chart of many runs.
+//! View models of the rules panel: Figure 2 with gaps, the progress of a search, and the histogram of a
+//! survey of many runs.
 
-pub mod chart;
 pub mod figure;
-pub mod progress;
+pub mod search_progress;
+pub mod survey_histogram;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{search_progress as progress, survey_histogram as chart};

@@ -1,11 +1,15 @@
 //! View models of the script panel: the editor, and the listing of a record or a playing script.
 
-pub mod editing;
+pub mod editor_geometry;
 
-/// The geometry of the listing of a record or a script.
+/// The geometry of the script panel's read-only listing, which shows a script or the run's recorded actions.
 pub mod listing {
     pub use crate::kit::rows::Rows as Lines;
 
-    /// The height of a line in CSS pixels.
+    /// The height of a line in the script panel's listing, in CSS pixels.
     pub const LINE: f64 = 20.0;
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::editor_geometry as editing;

@@ -12,9 +12,9 @@ pub struct Animations {
     last_frame: usize,
     /// The number of frames, including the pause at the end.
     frames: usize,
-    /// Index of the still frame; see `Recording::still`.
+    /// Index of the frame that is shown when animations are disabled.
     still: usize,
-    /// The keyframes of each animation, without duplicates: many elements share one.
+    /// The CSS keyframes of each animation, without duplicates: many elements share one.
     keyframes: Vec<String>,
 }
 
@@ -47,7 +47,8 @@ impl Animations {
         Animations { last_frame, frames: last_frame + pause, still, keyframes: Vec::new() }
     }
 
-    /// Renders a layer as SVG. The last frame stays visible during the final pause.
+    /// Renders a layer (SVG fragments with the frames in which each is visible) as animated SVG. The last
+    /// frame stays visible during the final pause.
     pub fn layer(&mut self, layer: &Layer) -> String {
         let mut svg = String::new();
         for LayerPart { class, svg: inside, frames } in &layer.0 {
@@ -79,8 +80,8 @@ impl Animations {
         (format!(" class=\"{class}{space}k{still_class}\""), self.animation(keyframes))
     }
 
-    /// Returns the `style` attribute that animates a property through `values`, one per frame. `declaration`
-    /// formats a value as CSS.
+    /// Returns the `style` attribute that animates a CSS property through `values`, one per frame,
+    /// interpolated to within `tolerance`. `declaration` formats a value as CSS.
     pub fn curve(&mut self, values: &[f64], tolerance: f64, declaration: fn(f64) -> String) -> String {
         let keyframe = |frame: usize| {
             // The last value holds during the pause.
@@ -92,7 +93,7 @@ impl Animations {
         self.animation(keyframes)
     }
 
-    /// Registers the keyframes, and returns the `style` attribute that applies them to an element.
+    /// Registers CSS keyframes, and returns the `style` attribute that applies them to an element.
     pub fn animation(&mut self, keyframes: String) -> String {
         let known = self.keyframes.iter().position(|known| *known == keyframes);
         let number = known.unwrap_or_else(|| {
@@ -102,12 +103,14 @@ impl Animations {
         format!(" style=\"animation-name:a{number}\"")
     }
 
-    /// Returns a frame's keyframe selector, as a percentage with at most two decimals.
+    /// Returns a frame's CSS keyframe selector: its position in the loop, as a percentage with at most two
+    /// decimals.
     pub fn percent(&self, frame: usize) -> String {
         self.percent_plus(frame, 0)
     }
 
-    /// Returns a frame's keyframe selector, shifted by `offset` hundredths of a percent.
+    /// Returns a frame's CSS keyframe selector (its position in the loop), shifted by `offset` hundredths of
+    /// a percent.
     pub fn percent_plus(&self, frame: usize, offset: isize) -> String {
         let hundredths = (frame * 10_000 / self.frames.max(1)).saturating_add_signed(offset);
         match (hundredths / 100, hundredths % 100) {

@@ -4,7 +4,7 @@ use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayError};
 use raftglass_text::picture as words;
 
-/// Frames per second.
+/// Frames per second of an exported animated SVG.
 pub const FPS: u64 = 50;
 
 /// Maximum playing time of an animated SVG, in seconds.

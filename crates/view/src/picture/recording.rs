@@ -9,24 +9,24 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
-/// The view models of all frames of a clip.
+/// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
 pub struct Recording {
     pub frames: Vec<Frame>,
     /// The messages, in the order in which they were sent.
     pub flights: Vec<Flight>,
-    /// Index of the frame shown for `prefers-reduced-motion`: the one in which the most important sentence
-    /// appears.
+    /// Index of the frame shown for `prefers-reduced-motion`: the one in which the narration's most important
+    /// sentence appears.
     pub still: usize,
 }
 
 /// The view models of one frame, except for the messages in flight.
 pub struct Frame {
     pub servers: Vec<ServerView>,
-    /// The remaining time of each server's timer, as a fraction of [`moving::WHOLE`].
+    /// The remaining time of each server's timer, from 0 to [`moving::WHOLE`] (a full arc).
     pub timers: Vec<u64>,
     pub logs: Vec<LogView>,
     pub leader: Option<(ServerId, Term)>,
-    /// The narrator's sentence; `None` before the first.
+    /// The sentence that narrates the latest notable event; `None` before the first.
     pub sentence: Option<Sentence>,
 }
 
@@ -34,9 +34,9 @@ pub struct Frame {
 pub struct Flight {
     id: MessageId,
     pub glyph: Glyph,
-    /// The positions of sender and receiver on the ring.
+    /// The zero-based indexes of sender and receiver among the servers.
     pub ends: (usize, usize),
-    /// Label for the number of entries that the message carries.
+    /// Label such as `×3` for the number of entries that the message carries; `None` for fewer than two.
     pub weight: Option<String>,
     /// Index of the first frame in which the message is visible.
     pub first: usize,

@@ -23,18 +23,18 @@ const STYLE: &str = include_str!("picture.css");
 /// The picture's width and its side margins, in CSS pixels.
 const WIDTH: i32 = 640;
 const SIDE_MARGIN: i32 = 20;
-/// Heights of the picture's parts, in CSS pixels.
+/// Height of the narration above the cluster. This and the following heights are in CSS pixels.
 const SENTENCE_HEIGHT: i32 = 60;
 const STAGE_HEIGHT: i32 = 290;
-/// Height of the stage with more than five servers.
+/// Height of the cluster's drawing with more than five servers, in CSS pixels.
 const LARGE_STAGE_HEIGHT: i32 = 340;
 const HEADER_HEIGHT: i32 = 22;
 const ROW_HEIGHT: i32 = 24;
 const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
 const PROGRESS_HEIGHT: i32 = 34;
-/// The width of the servers' names beside their logs.
+/// The width of the servers' names beside their logs, in CSS pixels.
 const NAMES_WIDTH: i32 = 36;
-/// Maximum width of a line of narration, in the units of `lines_of`.
+/// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
 const MAX_LINE_WIDTH: usize = 152;
 /// Length of the pause at the end, in frames, which leaves time to read the last sentence.
 const PAUSE_FRAMES: usize = 100;
@@ -138,8 +138,8 @@ struct SvgWriter<'a> {
 }
 
 impl SvgWriter<'_> {
-    /// Builds and renders a layer. `show` is called for each frame, with a callback that takes a class and an
-    /// SVG fragment.
+    /// Renders a part of the picture that changes between frames. `show` is called for each frame, with a
+    /// callback that takes a CSS class and an SVG fragment visible in that frame.
     fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
         let mut layer = Layer::default();
         for (number, frame) in self.recording.frames.iter().enumerate() {

@@ -20,7 +20,7 @@ wait until S4 commit 5";
 
 fn render(lines: &str, from: u64, to: u64) -> Picture {
     let script = Script::parse(lines).expect("a script");
-    let end = script::run(&script).expect("it can be played");
+    let end = script::run(&script).expect("the script runs");
     let clip = Clip { from: Micros(from), to: Micros(to), speed: Speed::START, title: None };
     picture(World::new(script.setup()).expect("a world"), end.record(), &clip).expect("a picture")
 }
@@ -46,7 +46,7 @@ fn commands_and_title_are_escaped() {
     let svg = render(BUSY_SCRIPT, 0, 200_000).svg;
     assert!(!svg.contains("<b>"));
     let script = Script::parse("elect S1").expect("a script");
-    let end = script::run(&script).expect("it can be played");
+    let end = script::run(&script).expect("the script runs");
     let title = Some("</title><script>\u{1}&".to_owned());
     let clip = Clip { from: Micros::ZERO, to: end.now(), speed: Speed::START, title };
     let begin = World::new(script.setup()).expect("a world");

@@ -13,7 +13,7 @@ pub struct FirstMinute {
     moment: Moment,
     /// Time for which the current step has been shown, in milliseconds of real time.
     shown_for: f64,
-    /// The next step, once it has occurred in the run.
+    /// The introduction's next step, once it has occurred in the run.
     next: Option<Moment>,
     /// Whether the current step was reached automatically, without a press of *Next*.
     automatic: bool,
@@ -33,23 +33,25 @@ pub enum Pace {
 /// Playback speed while messages are in flight, in millionths of real time. A message then takes one to three
 /// seconds.
 pub const FOLLOWED_BY_EYE: u32 = 5_000;
-/// Playback speed while only timers and disk writes are pending.
+/// Playback speed while only timers and disk writes are pending, in millionths of real time.
 const SPEED_BETWEEN_MESSAGES: u32 = 40_000;
-/// Playback speed while the sentence is still being read, although the next step has already occurred.
+/// Playback speed, in millionths of real time, while the user still reads the current step's sentence
+/// although the next step has occurred.
 const SPEED_WHILE_READING: u32 = 1_000;
-/// Delay after a decision until its effect is visible and its messages have left the server.
+/// Virtual time after a server's decision until its effect is visible and its messages have left the server.
 const VISIBLE_AFTER: Micros = Micros(1_500);
 /// Virtual time by which the introduction starts ahead of the first election: two and a half seconds of
 /// playback.
 pub const LEAD: Micros = Micros(100_000);
 
-/// Time allowed for noticing a new sentence.
+/// Time allowed for the user to notice a new sentence of the introduction, in milliseconds of real time.
 const NOTICE_MS: f64 = 1_000.0;
-/// Reading time per UTF-8 byte of a sentence. A Chinese character has three bytes.
+/// Reading time per UTF-8 byte of a sentence, in milliseconds. A Chinese character has three bytes.
 const READ_MS_PER_BYTE: f64 = 50.0;
-/// Time allowed for answering a question.
+/// Time allowed for the user to answer the introduction's question, in milliseconds of real time.
 const THINK_MS: f64 = 8_000.0;
-/// A press of *Next* within this time after an automatic step is attributed to the previous step.
+/// A press of *Next* within this many milliseconds after an automatic step is attributed to the previous
+/// step.
 const REACTION_MS: f64 = 700.0;
 
 impl Default for FirstMinute {
@@ -101,7 +103,8 @@ impl FirstMinute {
         })
     }
 
-    /// Returns the action needed to reach the next step, unless it has already been applied.
+    /// Returns the action (a command or a crash) that leads to the introduction's next step, or `None` if
+    /// none is needed or it has been applied.
     #[must_use]
     pub fn action(&self, world: &World) -> Option<Action> {
         match self.moment {
@@ -115,7 +118,7 @@ impl FirstMinute {
         }
     }
 
-    /// Checks whether the next step has occurred in the run.
+    /// Checks whether the introduction's next step has occurred in the run, and remembers it for `advance`.
     pub fn refresh(&mut self, world: &World) {
         self.next = self.next.or_else(|| self.next_moment(world));
     }
@@ -175,8 +178,8 @@ fn elected(world: &World) -> Option<(ServerId, ServerSet)> {
     })
 }
 
-/// Returns the election step for the first candidate with a term later than `after`, once a vote request is
-/// halfway to its receiver.
+/// Returns the introduction's election step for the first candidate with a term later than `after`, once a
+/// vote request is halfway to its receiver.
 fn election(world: &World, after: Term) -> Option<Moment> {
     let is_vote_request = |body: &Body| matches!(body, Body::RequestVote { .. });
     message_past_halfway(world, is_vote_request)?;
@@ -187,7 +190,8 @@ fn election(world: &World, after: Term) -> Option<Moment> {
     Some(Moment::Election(first.from, first.term))
 }
 
-/// Returns the first result of `select` over the visible decisions, newest first.
+/// Returns the first `Some` that `select` gives for the servers' decisions, newest first. Decisions whose
+/// effect is not drawn yet are skipped.
 fn find_decision<T>(world: &World, select: impl Fn(ServerId, &Decision) -> Option<T>) -> Option<T> {
     let mut visible =
         world.notable().rev().filter(|happening| world.now().since(happening.at) >= VISIBLE_AFTER);
@@ -239,7 +243,7 @@ mod tests {
                 }
                 Pace::GoOn if introduction.advance(true) => moments.push((introduction.moment(), 0.0)),
                 Pace::GoOn => match introduction.action(&world) {
-                    Some(action) => drop(world.act(action).expect("possible")),
+                    Some(action) => drop(world.act(action).expect("the action is valid")),
                     None => return (moments, world),
                 },
             }

@@ -8,8 +8,8 @@ mod search;
 use raftglass_node::kv;
 use raftglass_script::script::{CompletionContext, Line, Offer, OfferKind, Script, ScriptError, complete};
 use raftglass_text::faq::Question;
-use raftglass_text::hints::lesson;
 use raftglass_text::lessons::Lesson;
+use raftglass_text::navigation_labels::lesson;
 use raftglass_text::palette::command_explained;
 use raftglass_text::palette_synonyms;
 use search::{Index, MIN_PREFIX, QUESTION_WORDS, matches_all_words};
@@ -24,13 +24,13 @@ pub enum Row {
     Page(usize),
 }
 
-/// The searchable texts of a command, lesson or answer.
+/// The texts by which the command palette finds a page command, a lesson or an FAQ answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandName {
     pub name: String,
-    /// A description, or the answer to a question; may be empty.
+    /// A description, or the answer of an FAQ entry; may be empty.
     pub about: String,
-    /// Searched, but not shown.
+    /// Additional words that the search matches, but that are not shown.
     pub synonyms: &'static str,
 }
 
@@ -63,7 +63,7 @@ impl From<&Question> for CommandName {
 pub enum KeyResult {
     /// Only render again.
     Nothing,
-    /// Write the changed line into the `input`.
+    /// Write the changed line into the `<input>` element.
     Changed,
     /// Run this script line or client command.
     Run(String),
@@ -80,12 +80,12 @@ pub struct Palette {
     rows: Vec<Row>,
     active: Option<usize>,
     error: Option<ScriptError>,
-    /// Whether there is no match, so that the rows are only related to the input.
+    /// Whether nothing matches the whole input, so that the rows show only partial matches.
     related: bool,
     complete: bool,
     index: Rc<Index>,
     history: Vec<String>,
-    /// The line's index in the history, if it was recalled from there.
+    /// The input line's index in the history, if it was recalled from there.
     recalled: Option<usize>,
 }
 
@@ -158,7 +158,7 @@ impl Palette {
         &self.history
     }
 
-    /// Returns whether the line can be run or has matches.
+    /// Returns whether the input line can be run, or has suggestions that match all of it.
     #[must_use]
     pub fn has_found(&self) -> bool {
         self.complete || !self.rows.is_empty() && !self.related

@@ -2,13 +2,13 @@
 
 use raftglass_embed::Speed;
 
-/// The first digits of the speeds in a decade, times ten.
+/// The round speed factors within one power of ten, multiplied by ten: 1, 1.2, 1.5 … 8.
 const DECADE: [u32; 10] = [10, 12, 15, 20, 25, 30, 40, 50, 60, 80];
 
-/// Number of decades below real time, from 1/1000 to 1.
+/// Number of powers of ten that the speed slider covers below real time, from 1/1000 to 1.
 const DECADES_BELOW: u32 = 3;
 
-/// The slider's last position; the first is 0.
+/// The speed slider's last position; the first is 0.
 pub const LAST: u32 = (DECADES_BELOW + 1) * 10;
 
 /// Returns the playback speed at a slider position, which is clamped to [`LAST`].
@@ -38,7 +38,8 @@ pub fn position_of(speed: Speed) -> u32 {
     (0..=LAST).min_by_key(ratio).unwrap_or(LAST)
 }
 
-/// Returns the slider's next speed above or below `speed`, clamped to its range.
+/// Returns the slider's next speed above `speed` if `faster` is set, otherwise below it, clamped to the
+/// slider's range.
 #[must_use]
 pub fn beside(speed: Speed, faster: bool) -> Speed {
     if faster {
@@ -48,7 +49,7 @@ pub fn beside(speed: Speed, faster: bool) -> Speed {
     }
 }
 
-/// Returns ten times the round number that is `steps` slider steps above 1.
+/// Returns ten times the speed factor that is `steps` slider steps above 1: 10, 12, 15, 20 and so on.
 fn round_number(steps: u32) -> u32 {
     DECADE[(steps % 10) as usize] * 10_u32.pow(steps / 10)
 }

@@ -10,7 +10,7 @@ use std::mem;
 /// needed to read one aloud.
 pub const EVERY: f64 = 4_000.0;
 
-/// A summary of the events since the last announcement.
+/// A summary of the events since the last announcement to screen readers.
 #[derive(Clone, Debug, Default)]
 pub struct EventSummary {
     /// Number of elections won.
@@ -28,9 +28,9 @@ pub struct EventSummary {
     /// Servers that were disconnected.
     pub cut: ServerSet,
     pub connected: ServerSet,
-    /// The highest commit index.
+    /// The highest index committed since the last announcement, if any.
     pub committed: Option<Index>,
-    /// The last action on the network, a message or a disk.
+    /// The last action on the network, a message or a disk since the last announcement, if any.
     pub done: Option<Happening>,
 }
 
@@ -116,8 +116,9 @@ impl Speaker {
         self.has_played = true;
     }
 
-    /// Processes the happenings up to the number `now`, and returns an announcement if one is due. Pausing
-    /// announces the pending summary at once; going back in time discards it.
+    /// Processes the happenings (simulator notifications) up to the sequence number `now`, and returns an
+    /// announcement if one is due. When playback stops `running`, the pending summary is announced at once;
+    /// going back in time discards it.
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
         let last_happening = mem::replace(&mut self.last_happening, now);
         if now < last_happening {
@@ -163,7 +164,7 @@ mod tests {
     impl Run {
         fn new(lines: &str) -> Run {
             let script = Script::parse(lines).expect("a script");
-            let world = script::run(&script).expect("it can be played");
+            let world = script::run(&script).expect("the script runs");
             let mut run = Run { world, journal: Journal::default(), speaker: Speaker::default() };
             run.speak(false);
             run
@@ -182,7 +183,7 @@ mod tests {
         }
 
         fn act(&mut self, action: Action) {
-            self.world.act(action).expect("it is possible");
+            self.world.act(action).expect("the action is valid");
         }
     }
 

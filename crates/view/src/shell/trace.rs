@@ -3,12 +3,12 @@
 //! | topic | file |
 //! |---|---|
 //! | the servers at one event, and the event list | `event_view.rs` |
-//! | the timeline of a test, and the message diagram | `timeline_svg.rs`, `happenings.rs` |
+//! | the timeline of a test, and the message diagram | `timeline_svg.rs`, `event_conversion.rs` |
 //! | the same run on the simulated cluster | `replay.rs`, `actions.rs` |
 
 mod actions;
+mod event_conversion;
 mod event_view;
-mod happenings;
 mod replay;
 mod timeline_svg;
 
@@ -22,7 +22,7 @@ use raftglass_text::lessons::Lesson;
 use raftglass_text::{self as text, traces as words};
 use raftglass_trace::{Fault, Trace};
 
-/// A table of compared values.
+/// A two-column table of compared values that explains a fault in the trace of another Raft.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
     /// The headings of the two columns.
@@ -30,8 +30,8 @@ pub struct Comparison {
     pub lines: Vec<Compared>,
 }
 
-/// Returns the tables that explain a fault: the actual reply beside the correct one, and the values that
-/// determine it. Servers have their names from the trace.
+/// Returns the tables that explain a fault (a deviation from Raft in a trace): the actual reply beside the
+/// correct one, and the values that determine it. Servers have their names from the trace.
 #[must_use]
 pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
     let (server, why) = match fault {
@@ -48,7 +48,8 @@ pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
     all.map(|comparison| comparison.renamed(trace)).collect()
 }
 
-/// Returns a table of the server's reply beside the one that Figure 2 requires.
+/// Returns a table of the server's reply beside the one that Figure 2 requires, or `None` if the fault is not
+/// a wrong reply.
 fn reply_comparison(fault: &Fault) -> Option<Comparison> {
     let Fault::Answer { server, vote, said: actual, right: expected, .. } = fault else { return None };
     let agreed = if *vote { "voteGranted" } else { "success" };
@@ -84,7 +85,8 @@ impl Comparison {
     }
 }
 
-/// Returns the lesson that shows the consequences of a fault, if there is one.
+/// Returns the lesson that shows the consequences of a fault (a deviation from Raft in a trace), if there is
+/// one.
 #[must_use]
 pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
     Lesson::named(match fault {

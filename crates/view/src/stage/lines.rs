@@ -4,7 +4,8 @@ use crate::kit::geometry::{Point, Ring};
 use crate::kit::shape::Shape;
 use crate::kit::views::{ServerView, term_colour};
 
-/// Returns a line for each pair of servers. The lines of a server that is cut off from all others are dotted.
+/// Returns an SVG line for the network link between each pair of servers. The lines of a server that is cut
+/// off from all others are dotted.
 #[must_use]
 pub fn links(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
     let ends: Vec<(&ServerView, &Point)> = servers.iter().zip(&ring.servers).collect();

@@ -3,7 +3,7 @@
 use raftglass_raft::{Body, Message, ServerId};
 use raftglass_sim::{Armed, Dials, InFlight, Micros, Setup, World};
 
-/// The `pathLength` of a timer's full arc.
+/// The length of the full circular arc that shows a server's timer, as its SVG `pathLength`.
 pub const WHOLE: u64 = 1000;
 
 /// Returns a message's progress along its link, from 0 to 1. A held message does not move.

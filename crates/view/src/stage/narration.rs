@@ -4,8 +4,8 @@ use raftglass_raft::Decision;
 use raftglass_sim::{Happening, HappeningKind, Micros, World};
 pub use raftglass_sim::{Weight, weight};
 
-/// Returns whether stepping through the run should stop at a happening: an election, a vote, a crash, a
-/// commit, or an action from outside.
+/// Returns whether stepping through the run should stop at a happening (simulator notification): an election,
+/// a vote, a crash, a commit, or an action from outside.
 #[must_use]
 pub fn is_worth_telling(kind: &HappeningKind) -> bool {
     let vote = matches!(
@@ -15,8 +15,8 @@ pub fn is_worth_telling(kind: &HappeningKind) -> bool {
     vote || weight(kind) >= Weight::News
 }
 
-/// Returns the most important of the given happenings, preferring the newest on a tie. Ignores those that are
-/// more than `max_age` older than the newest.
+/// Returns the most important of the given happenings (simulator notifications), preferring the newest on a
+/// tie. Ignores those that are more than `max_age` older than the newest.
 #[must_use]
 pub fn weightiest<'a>(
     mut newest_first: impl Iterator<Item = &'a Happening>,
@@ -27,14 +27,16 @@ pub fn weightiest<'a>(
     Some(others.fold(newest, |one, other| if weight(&other.what) > weight(&one.what) { other } else { one }))
 }
 
-/// Selects the happening to narrate above the ring, and keeps it for long enough to be read.
+/// Selects the happening (simulator notification) that the sentence above the cluster describes, and keeps it
+/// for long enough to be read.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
     last_number: u64,
     current: Option<Happening>,
-    /// The most important happening since the current one; the newest on a tie.
+    /// The most important happening (simulator notification) since the one being narrated; the newest on a
+    /// tie.
     next: Option<Happening>,
-    /// Time for which the current happening has been shown, in milliseconds of real time.
+    /// Time for which the current sentence has been shown, in milliseconds of real time.
     shown_ms: f64,
 }
 
@@ -42,8 +44,8 @@ pub struct Narrator {
 /// milliseconds.
 const MIN_DISPLAY_MS: f64 = 900.0;
 
-/// Maximum age, relative to the newest happening, of a more important one that is narrated instead after a
-/// jump in time. The cluster also retains much older notable happenings.
+/// After a jump in time, an older but more important event is narrated instead of the newest if it is at most
+/// this much older. The limit is needed because the cluster also retains much older notable events.
 pub const LATELY: Micros = Micros::from_millis(100);
 
 impl Narrator {
@@ -57,13 +59,13 @@ impl Narrator {
         (self.current, self.next) = (None, None);
     }
 
-    /// Keeps the current sentence until a new happening occurs.
+    /// Discards the queued sentence, so that the current one stays until a new event occurs.
     pub fn stay(&mut self) {
         self.next = None;
     }
 
-    /// Updates the narration after `elapsed_ms` of real time. `notable` yields the non-routine happenings so
-    /// far, oldest first.
+    /// Updates the narration after `elapsed_ms` of real time. `running` is whether playback is on, and
+    /// `notable` yields the non-routine happenings (simulator notifications) so far, oldest first.
     ///
     /// During playback, a sentence stays for a minimum time unless a more important happening occurs. While
     /// paused, a new happening replaces it at once.
@@ -96,15 +98,15 @@ impl Narrator {
     }
 }
 
-/// The most recent notable happenings of a run.
+/// The short list of a run's most recent non-routine happenings (simulator notifications).
 #[derive(Clone, Copy, Debug)]
 pub struct RecentEvents;
 
 impl RecentEvents {
-    /// Maximum number of happenings listed.
+    /// Maximum number of events in the list.
     pub const LINES: usize = 14;
 
-    /// Returns the most recent notable happenings, newest first.
+    /// Returns the most recent non-routine happenings (simulator notifications), newest first.
     pub fn of(world: &World) -> impl Iterator<Item = &Happening> {
         world.notable().rev().take(RecentEvents::LINES)
     }

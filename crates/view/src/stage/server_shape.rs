@@ -27,7 +27,7 @@ pub const SHADES: &str = "<radialGradient id=\"sheen\" cx=\".35\" cy=\".25\" r=\
 /// SVG path of the icon for a disk that loses writes that it has reported as durable.
 pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
 
-/// SVG path of the icon for a disconnected server.
+/// SVG path of the icon for a server that is disconnected or cut off from all others.
 pub const UNPLUGGED: &str = "M-6 0H-2.5M-2.5-3V3M2.5-3V3M2.5 0H6";
 
 impl ServerShape<'_> {
@@ -40,7 +40,7 @@ impl ServerShape<'_> {
         format!("server {} term-{}{cut}{still}", view.class(), term_colour(view.term))
     }
 
-    /// Returns the radius of the server's timer arc.
+    /// Returns the radius of the server's timer arc, in pixels.
     #[must_use]
     pub fn ring(&self) -> i32 {
         self.radius + TIMER_GAP as i32
@@ -85,7 +85,8 @@ impl ServerShape<'_> {
         shapes
     }
 
-    /// Returns the caption text that follows the role, which may be empty.
+    /// Returns the status that follows the role in the server's caption, such as that it is paused or whom it
+    /// voted for; may be empty.
     #[must_use]
     pub fn status(&self) -> String {
         let view = self.view;
@@ -120,8 +121,8 @@ impl ServerShape<'_> {
         (0..needed).map(dot).collect()
     }
 
-    /// Returns the y offset of the server's name, which leaves space for a leader's crown above or a
-    /// candidate's votes below.
+    /// Returns the y offset of the server's name in pixels, which leaves space for a leader's crown above or
+    /// a candidate's votes below.
     fn name_baseline(&self) -> i32 {
         match self.view.standing {
             RoleView::Leader => 3,
@@ -165,7 +166,8 @@ impl ServerShape<'_> {
     }
 }
 
-/// Returns a badge at the edge of a server: on the right, or on the left if `ring` is negative.
+/// Returns a badge (small icon) on a server's timer arc, whose radius is `ring`: on the right, or on the left
+/// if `ring` is negative. `size` is an SVG scale factor.
 fn badge(class: &'static str, path: &'static str, ring: i32, size: &str) -> Shape {
     Shape::Group {
         class,

@@ -34,14 +34,14 @@ pub fn tree(nodes: &[BranchNode]) -> Vec<TreeLine> {
     lines
 }
 
-/// The part of an inactive branch after its fork, drawn as a line below the timeline strip.
+/// The part of an inactive branch after its fork, drawn as a line below the timeline's slider.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Lane {
     pub id: BranchId,
     /// Virtual time at which the branch diverges from the active one.
     pub from: Micros,
     pub to: Micros,
-    /// Row of the line, counted from 0 next to the strip.
+    /// Row of the line, counted from 0 next to the timeline's slider.
     pub row: usize,
 }
 

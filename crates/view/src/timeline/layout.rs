@@ -6,13 +6,13 @@ use super::window::Window;
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 
-/// The icon of one or more marks.
+/// An icon on the timeline, for one or more marks (notable events).
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Glyph {
-    /// Center of the icon, in CSS pixels from the strip's left edge.
+    /// Center of the icon, in CSS pixels from the timeline's left edge.
     pub x: f64,
     pub sign: Sign,
-    /// The first of the merged marks.
+    /// The first of the notable events that the icon represents.
     pub mark: Mark,
     pub count: u32,
 }
@@ -25,10 +25,10 @@ pub enum Sign {
     Elected(Term),
 }
 
-/// A segment of the band of terms.
+/// A segment of the coloured band on the timeline that shows the latest term.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Band {
-    /// Left edge of the segment, in CSS pixels from the strip's left edge.
+    /// Left edge of the segment, in CSS pixels from the timeline's left edge.
     pub x: f64,
     pub width: f64,
     pub term: Term,
@@ -36,10 +36,10 @@ pub struct Band {
     pub led: bool,
 }
 
-/// Width of a mark's icon, in CSS pixels.
+/// Width of an event's icon on the timeline, in CSS pixels.
 const GLYPH_WIDTH: f64 = 12.0;
 
-/// Width below which a band segment is merged with the next, in CSS pixels.
+/// Width below which a segment of the timeline's band of terms is merged with the next, in CSS pixels.
 const MIN_BAND_WIDTH: f64 = 1.0;
 
 fn visible(marks: &[Mark], window: Window) -> impl Iterator<Item = &Mark> {
@@ -47,8 +47,9 @@ fn visible(marks: &[Mark], window: Window) -> impl Iterator<Item = &Mark> {
     marks.iter().skip(first).take_while(move |mark| mark.place.at <= window.to)
 }
 
-/// Lays out the icons for marks, which are grouped by kind with the most important kind first. Where two
-/// icons would touch, the more important one represents both.
+/// Lays out the icons for marks (notable events) on a timeline `width` CSS pixels wide. `kinds` groups the
+/// marks by kind, the most important first. Where two icons would touch, the more important one represents
+/// both.
 #[must_use]
 pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, width: f64) -> Vec<Glyph> {
     let mut placed: Vec<Glyph> = Vec::new();
@@ -71,8 +72,8 @@ pub fn glyphs<'a>(kinds: impl IntoIterator<Item = &'a [Mark]>, window: Window, w
     placed
 }
 
-/// Returns the x coordinates of the visible marks in whole pixels, skipping those closer than `min_gap` to
-/// the previous one.
+/// Returns the x coordinates of the visible marks (notable events) on the timeline in whole pixels, skipping
+/// those closer than `min_gap` pixels to the previous one.
 #[must_use]
 pub fn ticks(marks: &[Mark], window: Window, width: f64, min_gap: i32) -> Vec<i32> {
     let mut ticks: Vec<i32> = Vec::new();
@@ -86,7 +87,8 @@ pub fn ticks(marks: &[Mark], window: Window, width: f64, min_gap: i32) -> Vec<i3
     ticks
 }
 
-/// Lays out the band of terms up to `end`. Segments narrower than a pixel are merged.
+/// Lays out the coloured band that shows the latest term up to `end`, on a timeline `width` CSS pixels wide.
+/// Segments narrower than a pixel are merged.
 #[must_use]
 pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band> {
     let all = spans.all();

@@ -4,7 +4,7 @@ use raftglass_raft::{Index, ServerId, Term};
 use raftglass_sim::Place;
 pub use raftglass_text::timeline::Kind;
 
-/// The server, log index or action that a timeline mark refers to.
+/// The server, log index or action that a notable event on the timeline refers to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkTarget {
     Nothing,
@@ -12,7 +12,7 @@ pub enum MarkTarget {
     Leader(ServerId, Term),
     /// The last index committed.
     Index(Index),
-    /// The number of an action in the record, from 0.
+    /// The zero-based index of an action in the run's list of actions.
     Action(usize),
 }
 
@@ -20,7 +20,7 @@ pub enum MarkTarget {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
     pub kind: Kind,
-    /// Position in the run, counting the mark's own event.
+    /// Position in the run: the virtual time, and the number of events processed including this one.
     pub place: Place,
     /// The subject of the event; for merged events, that of the first.
     pub about: MarkTarget,
@@ -35,14 +35,14 @@ impl Mark {
     }
 }
 
-/// Timeline marks of one kind, oldest first.
+/// The timeline's marks (notable events) of one kind, such as all crashes, oldest first.
 ///
 /// There are at most [`Marks::MAX_LEN`]. At that limit the time buckets double in length, and the marks of
 /// each bucket merge into one.
 #[derive(Clone, Debug)]
 pub struct Marks {
     marks: Vec<Mark>,
-    /// The length of a bucket in microseconds.
+    /// Length in virtual microseconds of the time buckets within which events are merged.
     bucket: u64,
 }
 
@@ -53,7 +53,7 @@ impl Default for Marks {
 }
 
 impl Marks {
-    /// Maximum number of marks kept, which exceeds the strip's width in pixels.
+    /// Maximum number of marks (notable events) kept, which exceeds the timeline's width in pixels.
     pub const MAX_LEN: usize = 2_048;
 
     #[must_use]
@@ -61,7 +61,8 @@ impl Marks {
         &self.marks
     }
 
-    /// Appends a mark, which must be the newest.
+    /// Appends a mark (notable event), which must be the newest, merging it with the previous one if they
+    /// share a time bucket.
     pub fn add(&mut self, mark: Mark) {
         if self.marks.len() >= Marks::MAX_LEN {
             let ends = self.marks.first().zip(self.marks.last());
@@ -82,7 +83,8 @@ impl Marks {
         }
     }
 
-    /// Returns the marks of the first `events` events, for a branch that forks there.
+    /// Returns the marks (notable events) among the first `events` simulation events, for a branch that forks
+    /// there.
     #[must_use]
     pub fn up_to(&self, events: u64) -> Marks {
         let shared = self.marks.iter().take_while(|mark| mark.place.events <= events);
@@ -90,8 +92,8 @@ impl Marks {
     }
 }
 
-/// Returns the first mark after `place` if `forward`, otherwise the last mark before it. `marks` must be
-/// sorted.
+/// Returns the first mark (notable event) after the run position `place` if `forward`, otherwise the last one
+/// before it; `None` if there is none. `marks` must be sorted.
 #[must_use]
 pub fn beside(marks: &[Mark], place: Place, forward: bool) -> Option<&Mark> {
     let key = |place: &Place| (place.events, place.at);

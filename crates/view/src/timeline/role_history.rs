@@ -21,8 +21,8 @@ pub struct Stretch {
     pub term: Term,
 }
 
-/// Returns the role change that a happening causes: the server, its new state, and its new term if the
-/// happening sets one.
+/// Returns the role change that a happening (simulator notification) causes, if any: the server, its new
+/// role, and its new term if the happening sets one.
 #[must_use]
 pub fn role_change(kind: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
     match kind {
@@ -68,7 +68,7 @@ pub struct RoleHistory {
 }
 
 impl RoleHistory {
-    /// Records the role change that a happening causes, if any.
+    /// Records the role change that a happening (simulator notification) causes, if any.
     pub fn hear(&mut self, happening: &Happening) {
         let Some((server, state, term)) = role_change(&happening.what) else { return };
         self.of_mut(server).record_change(happening.at, state, term);
@@ -96,7 +96,8 @@ impl RoleHistory {
         &mut self.servers[index]
     }
 
-    /// Returns a server's stretches, oldest first. The first begins with the run.
+    /// Returns a server's stretches (periods of constant role and term), oldest first. The first begins with
+    /// the run.
     #[must_use]
     pub fn of(&self, server: ServerId) -> &[Stretch] {
         self.servers.get(server.position()).map_or(&[], |stretches| &stretches.all)
@@ -129,12 +130,12 @@ impl RoleHistory {
     }
 }
 
-/// The stretches of one server, at most [`Stretches::MAX_LEN`]. At that limit the time buckets double in
-/// length, and only the last stretch of each is kept.
+/// One server's stretches (periods of constant role and term), at most [`Stretches::MAX_LEN`]. At that limit
+/// the time buckets double in length, and only the last stretch of each is kept.
 #[derive(Clone, Debug)]
 struct Stretches {
     all: Vec<Stretch>,
-    /// The length of a bucket in microseconds.
+    /// Length in virtual microseconds of the time buckets, each of which keeps only its last role change.
     bucket: u64,
 }
 
@@ -146,7 +147,8 @@ impl Default for Stretches {
 }
 
 impl Stretches {
-    /// Maximum number of stretches kept, which exceeds a drawing's width in pixels.
+    /// Maximum number of stretches (periods of constant role and term) kept, which exceeds a drawing's width
+    /// in pixels.
     const MAX_LEN: usize = 4_096;
 
     fn record_change(&mut self, at: Micros, state: State, term: Option<Term>) {

@@ -15,14 +15,15 @@ pub struct Span {
     pub led: bool,
 }
 
-/// The term spans of a run, oldest first. The first begins with the run.
+/// A run's spans (periods of one latest term, with or without a leader), oldest first. The first begins with
+/// the run.
 ///
 /// There are at most [`Spans::MAX_LEN`]. At that limit the time buckets double in length, and only the last
 /// span of each bucket is kept.
 #[derive(Clone, Debug)]
 pub struct Spans {
     spans: Vec<Span>,
-    /// The length of a bucket in microseconds.
+    /// Length in virtual microseconds of the time buckets within which periods are merged.
     bucket: u64,
 }
 
@@ -34,7 +35,7 @@ impl Default for Spans {
 }
 
 impl Spans {
-    /// Maximum number of spans kept, which exceeds the strip's width in pixels.
+    /// Maximum number of spans (periods of one term) kept, which exceeds the timeline's width in pixels.
     pub const MAX_LEN: usize = 2_048;
 
     #[must_use]
@@ -48,7 +49,8 @@ impl Spans {
         self.spans.last().map_or(Term::ZERO, |span| span.term)
     }
 
-    /// Starts a span, unless its term is older than the latest or nothing has changed.
+    /// Starts a new period at the run position `place`, in which `term` is the latest and has a leader if
+    /// `led` is set. Does nothing if the term is older than the latest or nothing has changed.
     pub fn add(&mut self, place: Place, term: Term, led: bool) {
         let known = self.spans.last().map_or((Term::ZERO, false), |span| (span.term, span.led));
         if term < known.0 || (term, led) == known {
@@ -71,7 +73,8 @@ impl Spans {
         }
     }
 
-    /// Returns the spans that begin in the first `events` events, for a branch that forks there.
+    /// Returns the spans (periods of one term) that begin in the first `events` simulation events, for a
+    /// branch that forks there.
     #[must_use]
     pub fn up_to(&self, events: u64) -> Spans {
         let shared = self.spans.iter().take_while(|span| span.place.events <= events);

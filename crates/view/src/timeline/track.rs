@@ -9,7 +9,8 @@ use raftglass_raft::{Decision, ServerId, Term};
 use raftglass_sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
 use std::collections::BTreeMap;
 
-/// The summary of a branch that the timeline and the diagram's overview draw.
+/// The summary of a branch that the timeline and the zoomed-out diagram draw: notable events, terms, roles
+/// and message counts.
 #[derive(Clone, Debug, Default)]
 pub struct Track {
     elections: Marks,
@@ -18,14 +19,15 @@ pub struct Track {
     commits: Marks,
     violations: Vec<Mark>,
     actions: Marks,
-    /// Number of recorded actions that have marks; `None` before the first call of `listen`.
+    /// Number of the run's actions that have been added to the timeline; `None` before the first call of
+    /// `listen`.
     marked_actions: Option<usize>,
     spans: Spans,
     role_history: RoleHistory,
     traffic: Traffic,
     leader: Option<(ServerId, Term)>,
     last_number: u64,
-    /// All events with a lower number have been processed.
+    /// The simulation events with a lower number than this have all been summarized.
     known_events: u64,
     until: Micros,
     /// The highest committed index so far.
@@ -34,15 +36,15 @@ pub struct Track {
 }
 
 impl Track {
-    /// Processes a branch's new happenings, as far as the journal has them in memory. Returns whether the
-    /// strip must be redrawn.
+    /// Adds a branch's new happenings (simulator notifications) to the summary, as far as the journal has
+    /// them in memory. `head` is the cluster's latest state. Returns whether the timeline must be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
         let mut changed = self.mark_violations(head) | self.mark_actions(head);
         if self.last_number + 1 < journal.first() {
             // The journal cannot replay the missing happenings, so start from the current state.
             self.last_number = journal.last();
             self.role_history.settle(head);
-            changed |= self.note_term(Place::of(head), views::latest_term(head));
+            changed |= self.record_term(Place::of(head), views::latest_term(head));
         }
         for happening in journal.since(self.last_number) {
             changed |= self.fold(happening);
@@ -54,7 +56,8 @@ impl Track {
         changed
     }
 
-    /// Processes the next happening, and returns whether the strip must be redrawn.
+    /// Adds the next happening (simulator notification) to the summary, and returns whether the timeline must
+    /// be redrawn.
     pub fn fold(&mut self, happening: &Happening) -> bool {
         (self.last_number, self.known_events, self.until) = (happening.number, happening.event, happening.at);
         self.role_history.hear(happening);
@@ -62,19 +65,19 @@ impl Track {
         self.mark_happening(happening)
     }
 
-    /// Returns the number of the last processed happening.
+    /// Returns the sequence number of the last happening (simulator notification) in the summary.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
     }
 
-    /// Returns the virtual time up to which the track is complete.
+    /// Returns the virtual time up to which the summary is complete.
     #[must_use]
     pub fn until(&self) -> Micros {
         self.until
     }
 
-    /// Returns whether there are unprocessed happenings that the journal must replay first.
+    /// Returns whether the summary lacks happenings (simulator notifications) that must be replayed first.
     #[must_use]
     pub fn is_behind(&self) -> bool {
         self.behind
@@ -89,7 +92,7 @@ impl Track {
         self.violations.len() > known
     }
 
-    /// Adds a mark for a safety violation by `server`.
+    /// Adds a timeline icon for a safety violation by `server` at the run position `place`.
     pub fn accuse(&mut self, place: Place, server: ServerId) {
         self.violations.push(Mark::new(Kind::Violation, place, MarkTarget::Server(server)));
     }
@@ -124,7 +127,7 @@ impl Track {
                 self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
                 // A preset or edited disk may hold a term for which no server has campaigned.
-                self.note_term(place, *term);
+                self.record_term(place, *term);
                 true
             }
             _ => false,
@@ -133,7 +136,7 @@ impl Track {
 
     fn mark_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
         match decision {
-            Decision::Campaign { term, .. } => self.note_term(place, *term),
+            Decision::Campaign { term, .. } => self.record_term(place, *term),
             Decision::BecomeLeader { term, .. } => {
                 self.elections.add(Mark::new(Kind::Election, place, MarkTarget::Leader(server, *term)));
                 self.leader = Some((server, *term));
@@ -150,7 +153,7 @@ impl Track {
         }
     }
 
-    fn note_term(&mut self, place: Place, term: Term) -> bool {
+    fn record_term(&mut self, place: Place, term: Term) -> bool {
         let newer = term > self.spans.term();
         if newer {
             self.spans.add(place, term, false);
@@ -158,7 +161,7 @@ impl Track {
         newer
     }
 
-    /// Ends this server's leadership, if it was the leader.
+    /// Ends this server's leadership on the timeline, and returns whether it was the leader.
     fn end_leadership(&mut self, place: Place, server: ServerId) -> bool {
         let led = self.leader.take_if(|(leader, _)| *leader == server);
         if let Some((_, term)) = led {
@@ -167,8 +170,8 @@ impl Track {
         led.is_some()
     }
 
-    /// Returns the marks of a kind, oldest first. The result is empty for [`Kind::Branch`], since branches
-    /// are stored in the history.
+    /// Returns the marks (notable events) of a kind, oldest first. The result is empty for [`Kind::Branch`],
+    /// since branches are stored in the history.
     #[must_use]
     pub fn marks(&self, kind: Kind) -> &[Mark] {
         match kind {
@@ -197,8 +200,8 @@ impl Track {
         &self.traffic
     }
 
-    /// Returns the prefix of the track that is shared by a branch forking at `fork`, and that covers
-    /// `last_number` happenings. The branch processes the event at the fork itself.
+    /// Returns the part of the summary that is shared by a branch forking at `fork`, and that covers
+    /// `last_number` happenings (simulator notifications). The branch processes the event at the fork itself.
     fn branch_off(&self, fork: Place, last_number: u64) -> Track {
         let Some(last) = fork.events.checked_sub(1) else { return Track::default() };
         let spans = self.spans.up_to(last);
@@ -233,8 +236,8 @@ impl Track {
 }
 
 impl Mark {
-    /// Returns the point at which a replay of `record` must stop to reach the mark, before any later action
-    /// at the same time.
+    /// Returns the point at which a replay of `record` (the run's list of actions) must stop to reach this
+    /// timeline event, before any later action at the same time.
     #[must_use]
     pub fn until(&self, record: &Record) -> ReplayEnd {
         let Place { at, events } = self.place;
@@ -247,7 +250,7 @@ impl Mark {
     }
 }
 
-/// The track of each branch.
+/// The track (summary for the timeline) of each branch.
 #[derive(Clone, Debug, Default)]
 pub struct Tracks {
     by_branch: BTreeMap<BranchId, Track>,
@@ -259,27 +262,28 @@ impl Tracks {
         self.by_branch.get(&branch)
     }
 
-    /// Updates a branch's track with [`Track::listen`], and returns whether the strip must be redrawn.
+    /// Adds a branch's new events to its timeline summary, as [`Track::listen`] does, and returns whether the
+    /// timeline must be redrawn.
     pub fn refresh(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
         self.by_branch.entry(branch).or_default().listen(journal, head)
     }
 
-    /// Returns the number of the happening that the journal must replay next, or `None` if the branch's track
-    /// is complete.
+    /// Returns the sequence number of the next happening (simulator notification) that must be replayed for
+    /// the branch's summary, or `None` if the summary is complete.
     #[must_use]
     pub fn missing(&self, branch: BranchId) -> Option<u64> {
         self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
     }
 
-    /// Starts a new branch's track with the prefix of `last_number` happenings that it shares with its
-    /// parent.
+    /// Starts the timeline summary of a new `branch` with the first `last_number` happenings (simulator
+    /// notifications), which it shares with `parent` up to `fork`.
     pub fn branch_off(&mut self, parent: BranchId, fork: Place, last_number: u64, branch: BranchId) {
         let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= fork.events);
         let track = shared.map(|track| track.branch_off(fork, last_number)).unwrap_or_default();
         self.by_branch.insert(branch, track);
     }
 
-    /// Retains only the tracks of the branches for which `known` returns `true`.
+    /// Retains only the timeline summaries of the branches for which `known` returns `true`.
     pub fn keep(&mut self, known: impl Fn(BranchId) -> bool) {
         self.by_branch.retain(|branch, _| known(*branch));
     }

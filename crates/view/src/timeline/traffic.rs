@@ -12,8 +12,8 @@ pub struct HeartbeatDetector {
 }
 
 impl HeartbeatDetector {
-    /// Returns whether a happening sends a heartbeat or the reply to one. Must be called for every happening,
-    /// in order.
+    /// Returns whether a happening (simulator notification) is the sending of a heartbeat or of the reply to
+    /// one. Must be called for every happening, in order.
     pub fn hear(&mut self, happening: &Happening) -> bool {
         match &happening.what {
             HappeningKind::Delivered(trip) if trip.gist == Gist::Heartbeat => {
@@ -57,7 +57,7 @@ impl Counts {
 pub struct Traffic {
     /// Counts indexed by server, S1 first, and then by bucket.
     servers: Vec<Vec<Counts>>,
-    /// Length of a bucket, in microseconds.
+    /// Length of a time bucket, in virtual microseconds.
     length: u64,
     heartbeats: HeartbeatDetector,
 }
@@ -72,7 +72,7 @@ impl Traffic {
     /// Maximum number of time buckets, which exceeds a drawing's width in pixels.
     pub const MAX_BUCKETS: usize = 4_096;
 
-    /// Counts the message that a happening sends or loses, if any.
+    /// Counts the message that a happening (simulator notification) reports as sent or lost, if any.
     pub fn hear(&mut self, happening: &Happening) {
         let routine = self.heartbeats.hear(happening);
         let (from, counts) = match &happening.what {
@@ -109,7 +109,8 @@ impl Traffic {
         Micros(self.length)
     }
 
-    /// Returns the start time and the counts of each of a server's buckets that overlaps `from..=to`.
+    /// Returns the start time and the message counts of each of a server's time buckets that overlaps
+    /// `from..=to`.
     pub fn of(&self, server: ServerId, from: Micros, to: Micros) -> impl Iterator<Item = (Micros, Counts)> {
         let buckets = self.servers.get(server.position()).map_or(&[][..], |buckets| buckets);
         let first = usize::try_from(from.0 / self.length).unwrap_or(usize::MAX);
@@ -119,7 +120,7 @@ impl Traffic {
         within.take_while(move |(at, _)| *at <= to)
     }
 
-    /// Returns the complete buckets before `at`, for a branch that forks there.
+    /// Returns the message counts of the complete time buckets before `at`, for a branch that forks there.
     #[must_use]
     pub fn up_to(&self, at: Micros) -> Traffic {
         let complete = usize::try_from(at.0 / self.length).unwrap_or(usize::MAX);

@@ -2,7 +2,7 @@
 
 use raftglass_sim::Micros;
 
-/// A visible range of virtual time, on the timeline strip or in the diagram.
+/// A visible range of virtual time, on the timeline or in the space-time diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Window {
     pub from: Micros,
@@ -10,8 +10,8 @@ pub struct Window {
     pub to: Micros,
 }
 
-/// Round lengths for the whole run's window, in tenths of a power of ten. The window grows rarely, and by at
-/// most half at a time.
+/// The round lengths that the timeline's time range can have, in tenths of a power of ten: 1, 1.5, 2 and so
+/// on. The range thus grows rarely, and by at most half at a time.
 const ROUND_LENGTHS: [u64; 8] = [10, 15, 20, 30, 40, 50, 60, 80];
 
 impl Default for Window {
@@ -21,9 +21,9 @@ impl Default for Window {
 }
 
 impl Window {
-    /// Minimum length of a window, at which individual events are distinguishable.
+    /// Shortest visible time range, at which individual events are distinguishable.
     pub const MIN_LENGTH: Micros = Micros::from_millis(10);
-    /// Length of the window for a run that has just begun, in microseconds.
+    /// Length of the visible time range for a run that has just begun, in virtual microseconds.
     const INITIAL_LENGTH: u64 = 1_000_000;
     /// Minimum distance between two axis ticks, in CSS pixels.
     const MIN_TICK_GAP: f64 = 84.0;
@@ -42,15 +42,15 @@ impl Window {
         self.to.since(self.from)
     }
 
-    /// Returns the x coordinate of a time on a strip of the given width. It lies outside the strip if the
-    /// time is not visible.
+    /// Returns the x coordinate of a virtual time on an axis `width` pixels wide. It lies outside `0..=width`
+    /// if the time is not visible.
     #[must_use]
     pub fn x(&self, at: Micros, width: f64) -> f64 {
         // Exact below 2^53 µs, which is 285 years.
         (at.0 as f64 - self.from.0 as f64) / self.length().0.max(1) as f64 * width
     }
 
-    /// Returns the time at `x` on a strip of the given width, clamped to the window.
+    /// Returns the virtual time at the pixel `x` on an axis `width` pixels wide, clamped to the window.
     #[must_use]
     pub fn at(&self, x: f64, width: f64) -> Micros {
         let share = if width > 0.0 { (x / width).clamp(0.0, 1.0) } else { 0.0 };
@@ -76,8 +76,8 @@ impl Window {
         Window::of_length(Micros(length), Micros(anchor.0.saturating_sub(before)), whole)
     }
 
-    /// Returns the window scrolled so that `at` is visible. If it has to move, `at` ends up a quarter of the
-    /// length from the edge.
+    /// Returns the window scrolled, within the range `whole`, so that `at` is visible. If it has to move,
+    /// `at` ends up a quarter of the length from the edge.
     #[must_use]
     pub fn following(&self, at: Micros, whole: Window) -> Window {
         if self.shows(at) {
@@ -97,7 +97,7 @@ impl Window {
         Window { from, to: from.plus(length) }
     }
 
-    /// Returns the times of the axis ticks on a strip of the given width: round times, far enough apart for
+    /// Returns the times of the ticks on an axis `width` CSS pixels wide: round times, far enough apart for
     /// labels.
     #[must_use]
     pub fn scale(&self, width: f64) -> Vec<Micros> {

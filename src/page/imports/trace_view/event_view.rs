@@ -6,7 +6,7 @@ use crate::page::message::{Msg, Selection};
 use crate::page::panels::logs::Logs;
 use crate::page::stage::ring::Stage;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::{on_click, on_event, part};
+use crate::page::widgets::memoized_component::{on_click, on_event, part};
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, Sentence, traces as words};
 use raftglass_trace::{Event, Judgement, Note, ServerState, Test, Trace, Verdict};
@@ -21,7 +21,7 @@ use yew::{Callback, Html, NodeRef, classes, html};
 const CONTEXT_ROWS: (usize, usize) = (7, 9);
 /// Number of events before and after the selected one for which server states are computed in one batch.
 const CACHE_WINDOW: (usize, usize) = (20, 60);
-/// The size of the ring's `viewBox`.
+/// The width and height of the `viewBox` in which the ring of servers is drawn.
 const STAGE_SIZE: (f64, f64) = (520.0, 300.0);
 
 /// The view of one selected event in a trace, with the surrounding events and the servers' states.

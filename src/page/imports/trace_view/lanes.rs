@@ -4,7 +4,7 @@
 use crate::page::dom::measure::SizeObserver;
 use crate::page::message::Msg;
 use crate::page::message::imports::TraceMsg;
-use crate::page::widgets::part::on_event;
+use crate::page::widgets::memoized_component::on_event;
 use raftglass_text::{self as text, traces as words};
 use raftglass_trace::Trace;
 use raftglass_view::panels::diagram::{MarkKind, legend_rows};
@@ -20,7 +20,7 @@ pub struct Props {
     pub timeline: Rc<TestTimeline>,
     /// The labels of the lanes.
     pub names: Html,
-    /// The selected time and the test's end, in milliseconds.
+    /// The selected time and the test's end, in milliseconds from the test's start.
     pub place: (u64, u64),
     pub on: Callback<Msg>,
 }

@@ -30,8 +30,8 @@ pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
             None,
             Speed::START,
         ) {
-            Some(order) => {
-                on.emit(order.into());
+            Some(request) => {
+                on.emit(request.into());
                 on.emit(TraceMsg::SetMode(TraceMode::Quiz).into());
             }
             None => on.emit(Msg::Notice(exams::NO_MOMENT.to_string())),

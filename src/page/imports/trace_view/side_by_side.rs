@@ -32,7 +32,7 @@ pub fn start_button(replay: Option<&ReplayScript>, on: &Callback<Msg>) -> Html {
     let on_start = move |_: MouseEvent| {
         let Ok(script) = Script::parse(&replay.script) else { return };
         let at = replay.until.since(LEAD_TIME);
-        on.emit(ScriptStart { at, ..ScriptStart::new(Rc::new(script), None) }.order().into());
+        on.emit(ScriptStart { at, ..ScriptStart::new(Rc::new(script), None) }.into_request().into());
         on.emit(TraceMsg::SetMode(TraceMode::SideBySide).into());
     };
     html! {

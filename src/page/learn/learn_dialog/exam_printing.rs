@@ -1,15 +1,15 @@
 //! The form that downloads a printable exam and its answer key.
 
 use crate::page::browser;
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::message::Msg;
 use crate::page::message::learning::{LearnMsg, PrintMsg};
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::download;
-use crate::page::widgets::part::on_event;
+use crate::page::widgets::memoized_component::on_event;
 use raftglass_exam::{Exam, key, sheet, sheets};
 use raftglass_practice::Seed;
-use raftglass_text::practising as words;
+use raftglass_text::practice_ui as words;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
@@ -26,7 +26,7 @@ impl Default for PrintableExam {
 }
 
 impl PrintableExam {
-    pub fn react(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
+    pub fn handle_message(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
         let save = |name: &str, text: String| {
             let content = Content::Text(text.into(), "text/html");
             if download::save(File { name: name.to_owned(), content }, on).is_none() {

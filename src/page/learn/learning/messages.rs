@@ -1,11 +1,11 @@
-//! Handles the messages of the task's card and of the script panel.
+//! Handles the messages of the script panel, and of the card of a lesson, challenge or exam question.
 
 use super::{Learning, OpenTask};
 use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::lesson_card::StepContent;
-use crate::page::learn::{orders, page_url, progress_storage};
+use crate::page::learn::{page_url, progress_storage, script_loading};
 use crate::page::message::learning::TaskMsg;
-use crate::page::message::order::{Order, RunSource};
+use crate::page::message::open_request::{OpenRequest, RunSource};
 use crate::page::message::script_start::{LoadedChallenge, ScriptStart};
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
@@ -15,7 +15,7 @@ use raftglass_view::learn::progress::TaskNote;
 use std::rc::Rc;
 
 impl Learning {
-    pub fn react(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
+    pub fn handle_message(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
         match (msg, &mut self.task) {
             (TaskMsg::Stop, _) => self.stop(run, timeline),
             (TaskMsg::Close, _) => self.close(run, timeline),
@@ -29,18 +29,19 @@ impl Learning {
             (TaskMsg::OpenPreviousRun, _) => self.open_previous_run(run),
             (TaskMsg::Recover(id), _) => self.needs_recovery |= run.session.run() == Some(id),
             (TaskMsg::ChallengeFetched(loaded), _) => self.set_challenge(loaded, run),
-            (msg, Some(OpenTask::Challenge(challenge))) => challenge.react(run, msg),
-            (msg, Some(OpenTask::Question(question))) => question.react(run, &mut self.focus, msg),
-            (msg, None) => self.react_in_lesson(run, timeline, msg),
+            (msg, Some(OpenTask::Challenge(challenge))) => challenge.handle_message(run, msg),
+            (msg, Some(OpenTask::Question(question))) => question.handle_message(run, &mut self.focus, msg),
+            (msg, None) => self.handle_lesson_message(run, timeline, msg),
         }
         self.recover_if_finished(run);
     }
 
-    /// Stops the script. If it belongs to a task, the cluster continues to run from the present.
+    /// Stops the script. If it belongs to a lesson, challenge or question, the cluster continues to run from
+    /// the present.
     fn stop(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         if self.is_teaching() {
             if run.session.is_past() {
-                timeline.react(run, &TimelineMsg::Now);
+                timeline.handle_message(run, &TimelineMsg::Now);
             }
             run.playback.playing = true;
             page_url::clear_task();
@@ -69,11 +70,15 @@ impl Learning {
     /// Opens the previous run. Without one, opens the challenge whose solution is shown.
     fn open_previous_run(&self, run: &RunState) {
         let Some(player) = &self.player else { return };
-        let saved =
-            player.start.previous_run.clone().map(|previous_run| Order::new(RunSource::Saved(previous_run)));
-        let order =
-            saved.or_else(|| Some(orders::challenge_start(player.solution_of()?.clone(), None).order()));
-        order.into_iter().for_each(|order| run.on.emit(order.into()));
+        let saved = player
+            .start
+            .previous_run
+            .clone()
+            .map(|previous_run| OpenRequest::new(RunSource::Saved(previous_run)));
+        let request = saved.or_else(|| {
+            Some(script_loading::challenge_start(player.solution_of()?.clone(), None).into_request())
+        });
+        request.into_iter().for_each(|request| run.on.emit(request.into()));
     }
 
     /// Sets the challenge whose file was fetched after a reload or a change of language. Does nothing if the
@@ -95,11 +100,11 @@ impl Learning {
     }
 
     /// Handles a message of a lesson's card, after returning the run to where the script left it.
-    fn react_in_lesson(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
+    fn handle_lesson_message(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
         if let TaskMsg::Restart = msg {
             if let Some(script) = self.script() {
                 let previous_run = run.session.run().cloned();
-                run.on.emit(ScriptStart::new(Rc::new(script), previous_run).order().into());
+                run.on.emit(ScriptStart::new(Rc::new(script), previous_run).into_request().into());
             }
             return;
         }
@@ -148,15 +153,16 @@ impl Learning {
         }
     }
 
-    /// Moves the timeline to a step of the history.
+    /// Moves the timeline to a lesson step that was shown before. `target` is the message that seeks to it.
     fn seek(&mut self, run: &mut RunState, timeline: &mut Timeline, target: &TimelineMsg) {
-        timeline.react(run, target);
+        timeline.handle_message(run, target);
         if let Some(player) = self.player.as_mut().filter(|_| !run.session.is_past()) {
             player.history.reach_present();
         }
     }
 
-    /// Moves forward from a revisited step. Returns `false` if no step is being revisited.
+    /// Moves to the next lesson step after the reader has gone back. Returns `false` if no earlier step is
+    /// being revisited.
     pub fn history_forward(&mut self, run: &mut RunState, timeline: &mut Timeline) -> bool {
         let Some(target) = self.player.as_mut().and_then(|player| player.history.forward()) else {
             return false;

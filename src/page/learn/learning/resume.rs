@@ -1,7 +1,7 @@
-//! Resumes the task of a saved run that is opened again.
+//! Resumes the lesson, challenge or exam question of a saved run that is opened again.
 
 use crate::page::dom::url::options;
-use crate::page::learn::{orders, progress_storage, question_orders};
+use crate::page::learn::{progress_storage, question_generation, script_loading};
 use crate::page::message::Msg;
 use crate::page::message::learning::TaskMsg;
 use crate::page::run_state::RunState;
@@ -15,18 +15,18 @@ use yew::Callback;
 
 /// Resumes the lesson, challenge or exam question that is stored with a run.
 pub(super) fn resume_task(id: &RunId, run: &mut RunState) {
-    let order = match progress_storage::unfinished_task(id) {
+    let request = match progress_storage::unfinished_task(id) {
         Some(TaskNote::Challenge(card)) => return reload_challenge(card, run.on),
         // If the URL asks for the Learn dialog, that stays open.
         _ if options().learn => return recover_if_abandoned(id, run),
-        Some(TaskNote::Lesson(mark)) => orders::open_lesson(mark, None, Some(id.clone())),
+        Some(TaskNote::Lesson(mark)) => script_loading::open_lesson(mark, None, Some(id.clone())),
         Some(TaskNote::Questions(series, length)) => {
-            question_orders::reopen_question(series, length, id.clone())
+            question_generation::reopen_question(series, length, id.clone())
         }
         _ => return recover_if_abandoned(id, run),
     };
     run.playback.playing = false;
-    run.on.emit(order.into());
+    run.on.emit(request.into());
 }
 
 /// Fetches a built-in challenge again, and sends it to the open run.
@@ -34,14 +34,14 @@ pub(super) fn reload_challenge(card: &'static ChallengeCard, on: &Callback<Msg>)
     let on = on.clone();
     spawn_local(async move {
         // Without the challenge's file, the run is an ordinary one.
-        if let Ok(loaded) = orders::fetch_challenge(card).await {
+        if let Ok(loaded) = script_loading::fetch_challenge(card).await {
             on.emit(TaskMsg::ChallengeFetched(loaded).into());
         }
     });
 }
 
-/// Restores the cluster of a resumed run without task metadata if it is an abandoned lesson or exam question,
-/// whose election timeouts take a minute.
+/// Restores normal operation if a reopened run without stored metadata is an abandoned lesson or exam
+/// question, whose election timeouts take a minute.
 fn recover_if_abandoned(id: &RunId, run: &RunState) {
     let world = run.session.world();
     if *run.session.open_result() != OpenResult::Resumed
@@ -54,7 +54,8 @@ fn recover_if_abandoned(id: &RunId, run: &RunState) {
     spawn_local(async move {
         for mark in progress_storage::progress().read_so_far() {
             let produced_record = |script: Script| script.is_prefix_of(mark.step, &record);
-            found = found || orders::fetch_script(&mark.lesson.path()).await.is_ok_and(produced_record);
+            found =
+                found || script_loading::fetch_script(&mark.lesson.path()).await.is_ok_and(produced_record);
         }
         if found {
             on.emit(TaskMsg::Recover(id).into());
@@ -62,8 +63,8 @@ fn recover_if_abandoned(id: &RunId, run: &RunState) {
     });
 }
 
-/// Returns whether a run is an exam question. Those of all versions, and no other runs, have this latency and
-/// disk time.
+/// Returns whether a run is an exam question, recognized by a latency of exactly 10 ms and a disk time of
+/// exactly 2 ms. The exam questions of all versions have these, and no other runs.
 fn is_exam_question(world: &World) -> bool {
     let dials = world.dials();
     let always = |millis| Span::always(Micros::from_millis(millis));

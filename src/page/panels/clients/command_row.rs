@@ -2,7 +2,7 @@
 
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::buttons::server_button;
-use crate::page::widgets::part::{Part, keyed_part, on_click};
+use crate::page::widgets::memoized_component::{Part, keyed_part, on_click};
 use raftglass_sim::LegOutcome;
 use raftglass_text as words;
 use raftglass_text::{CommandState, clients as text};

@@ -5,7 +5,7 @@ use super::legend::Legend;
 use crate::page::message::Msg;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::stage::narration_view::{Feed, FeedItem};
-use crate::page::widgets::part::part;
+use crate::page::widgets::memoized_component::part;
 use raftglass_sim::{ENGINE, Happening, Setup, World};
 use raftglass_text as text;
 use raftglass_view::kit::views::KvView;

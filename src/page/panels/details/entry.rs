@@ -62,7 +62,7 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
 }
 
 /// Renders which server proposed or committed the entry, when, and how long after `since`. Shows
-/// `placeholder` if `reached` is `None`.
+/// `placeholder` if that has not happened (`reached` is `None`).
 fn milestone(
     name: Label,
     reached: Option<Milestone>,

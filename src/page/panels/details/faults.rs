@@ -3,7 +3,7 @@
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::widgets::buttons::{Button, button_row};
-use crate::page::widgets::part::on_event;
+use crate::page::widgets::memoized_component::on_event;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros};
 use raftglass_text::actions::ActionText;
@@ -15,10 +15,10 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast as _, html};
 
-/// The timer field's placeholder and default, in milliseconds.
+/// The placeholder and default of the field that sets a server's timer, in milliseconds.
 const DEFAULT_TIMEOUT: &str = "20";
 
-/// The key field's placeholder and default.
+/// The placeholder and default of the field with the key to read from a server.
 const DEFAULT_KEY: &str = "x";
 
 /// Returns the buttons of those actions in `all` that belong to one of `groups`.
@@ -27,7 +27,8 @@ pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<
     in_groups.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
 }
 
-/// Returns a server's main action buttons, preceded by a button that focuses the command line.
+/// Returns a server's main action buttons, preceded by a button that focuses the input field for client
+/// commands. That one is enabled only if the server is `running`.
 pub fn main_buttons(server: ServerId, running: bool, all: &[ActionButton]) -> Vec<Button> {
     let send = Button {
         name: actions::PROPOSE.name(server).into(),
@@ -81,7 +82,7 @@ fn timer_form(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
         <div class="action-line">
             <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
                 onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
-            { line_button(actions::SET_TIMER, server, enabled, onclick) }
+            { action_button(actions::SET_TIMER, server, enabled, onclick) }
         </div>
     }
 }
@@ -99,7 +100,7 @@ fn transfer_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Ht
                     <option value={other.number().to_string()}>{ other.to_string() }</option>
                 }) }
             </select></label>
-            { line_button(actions::TRANSFER, server, enabled, onclick) }
+            { action_button(actions::TRANSFER, server, enabled, onclick) }
         </div>
     }
 }
@@ -115,7 +116,7 @@ fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
             <div class="action-line">
                 <label>{ text::READ_KEY }<input type="text" placeholder={DEFAULT_KEY} maxlength="40" spellcheck="false"
                     autocapitalize="off" autocorrect="off" onkeydown={click_on_enter()} autocomplete="off" aria-label={text::read_field(server)} /></label>
-                { line_button(actions::READ, server, enabled, onclick) }
+                { action_button(actions::READ, server, enabled, onclick) }
             </div>
             if let Some(answer) = &detail.read {
                 <p class="hint" role="status">{ answer }</p>
@@ -124,14 +125,14 @@ fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
     }
 }
 
-fn line_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callback<MouseEvent>) -> Html {
+fn action_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callback<MouseEvent>) -> Html {
     html! {
         <button type="button" aria-label={text.name(server)} title={text.tooltip}
             disabled={!enabled} {onclick}>{ text.label }</button>
     }
 }
 
-/// Returns a key handler that clicks the button of the same action line when Enter is pressed.
+/// Returns a key handler that clicks the button in the field's row when Enter is pressed.
 fn click_on_enter() -> Callback<KeyboardEvent> {
     Callback::from(|event: KeyboardEvent| {
         let enter = KeyPress::without_control(&event).filter(|press| press.key == "Enter" && !press.repeat);
@@ -150,7 +151,7 @@ fn value_or(field: &HtmlInputElement, default: &str) -> String {
     if typed.trim().is_empty() { default.to_owned() } else { typed.trim().to_owned() }
 }
 
-/// Returns the field in the same action line as the clicked button.
+/// Returns the input field in the same row as the clicked button.
 fn sibling_field<T: wasm_bindgen::JsCast>(event: &MouseEvent) -> Option<T> {
     let line = event.target_dyn_into::<Element>()?.closest(".action-line").ok()??;
     line.query_selector("input, select").ok()??.dyn_into().ok()

@@ -4,7 +4,7 @@ use super::{entry, link, server};
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::buttons::{Button, button_row, close_button};
 use crate::page::widgets::citation::citation;
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use crate::page::widgets::table::{Row, table};
 use raftglass_sim::World;
 use raftglass_text::{self as text, Sentence};

@@ -1,7 +1,7 @@
-//! The legend: the symbols for roles, messages, log entries and log marks.
+//! The legend: the symbols for roles, messages, log entries, and index markers such as commitIndex.
 
 use crate::page::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use raftglass_text::{self as text, Label};
 use raftglass_view::kit::glyph::Glyph;
 use raftglass_view::stage::server_shape::{LIES, UNPLUGGED};

@@ -37,7 +37,7 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
             { list(text::WAITING, &detail.waiting) }
             { followers(&detail.followers, changes) }
             { key_values(&detail.state) }
-            { disk_cells(detail) }
+            { disk_contents(detail) }
             <details class="more">
                 <summary>{ text::DISK_FAULTS }</summary>
                 { faults::action_row(detail, Group::DiskFault, on) }
@@ -46,8 +46,8 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
     }
 }
 
-/// Renders the contents of the server's disk, as stored in the browser.
-fn disk_cells(detail: &ServerDetail) -> Html {
+/// Renders the contents of the server's disk: each storage key with its value, as stored in the browser.
+fn disk_contents(detail: &ServerDetail) -> Html {
     let cell = |cell: &Cell| html! { <><h4>{ &cell.key }</h4><pre tabindex="0">{ &*cell.text }</pre></> };
     html! {
         <details class="cells">

@@ -5,7 +5,7 @@ use crate::page::dom::key_press::KeyPress;
 use crate::page::dom::wheel::WheelInput;
 use crate::page::message::Msg;
 use crate::page::message::panels::DiagramMsg;
-use crate::page::widgets::part::{Part, on_event};
+use crate::page::widgets::memoized_component::{Part, on_event};
 use raftglass_text::diagram as text;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -74,7 +74,8 @@ struct Pointers {
 }
 
 impl Pointers {
-    /// Returns the distance between the first two pointers and the x of their midpoint.
+    /// Returns the distance between the first two pressed pointers and the x of their midpoint, in CSS
+    /// pixels. Returns `None` if fewer are pressed.
     fn pinch_span(&self) -> Option<(f64, f64)> {
         match self.down.borrow().as_slice() {
             [(_, x, y), (_, other_x, other_y), ..] => {
@@ -138,8 +139,8 @@ impl Pointers {
     }
 }
 
-/// Returns the `.dg-field` element and the event's position in it. `current_target` cannot be used, because
-/// yew listens at the root of the page.
+/// Returns the diagram's container (`.dg-field`) and the event's x and y in it, in CSS pixels.
+/// `current_target` cannot be used, because yew listens at the root of the page.
 fn position(event: &PointerEvent) -> Option<(HtmlElement, f64, f64)> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let field: HtmlElement = target.closest(".dg-field").ok()??.dyn_into().ok()?;

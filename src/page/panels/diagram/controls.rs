@@ -1,11 +1,11 @@
-//! The diagram's toolbar, and the labels of its lanes.
+//! The diagram's toolbar, and the labels of its lanes (one row for each server).
 
 use super::RunState;
 use crate::page::message::panels::DiagramMsg;
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::buttons::icon_button;
 use crate::page::widgets::icons::icon;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, Term};
 use raftglass_text::{Label, diagram as text};
 use raftglass_view::kit::views::term_colour;
@@ -70,11 +70,11 @@ pub struct LaneLabel {
     class: &'static str,
     term: Term,
     selected: bool,
-    /// Whether the lane is only high enough for one line of text.
+    /// Whether the server's row in the diagram is only high enough for a one-line label.
     compact: bool,
 }
 
-/// Minimum lane height for a two-line label, in CSS pixels.
+/// Minimum height of a server's row in the diagram for a two-line label, in CSS pixels.
 const TWO_LINE_MIN_HEIGHT: f64 = 32.0;
 
 pub fn lane_labels(

@@ -2,7 +2,7 @@
 
 use super::{DiagramPanel, RunState};
 use crate::page::browser::yield_now;
-use crate::page::dom::file::{Content, File};
+use crate::page::dom::generated_file::{Content, File};
 use crate::page::message::Msg;
 use crate::page::timeline::Timeline;
 use crate::page::widgets::download;
@@ -18,7 +18,8 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, win
 const PNG_SCALE: u32 = 2;
 
 impl DiagramPanel {
-    /// Returns the exported SVG and its file name without extension.
+    /// Returns the diagram as SVG text, and its file name without extension. Returns `None` if the diagram is
+    /// not drawn yet.
     fn export_svg(&self, run: &RunState, timeline: &Timeline) -> Option<(String, String)> {
         let ((diagram, _), view) = (self.visible_diagram(run, timeline)?, self.view.as_ref()?);
         let world = run.session.world();
@@ -54,8 +55,8 @@ impl DiagramPanel {
     }
 }
 
-/// Rasterizes the SVG on a canvas. The SVG is loaded as a `data:` URL, which the content security policy must
-/// allow for images.
+/// Converts the SVG to a PNG on a canvas, or returns `None` if the browser cannot. The SVG is loaded as a
+/// `data:` URL, which the content security policy must allow for images.
 async fn rasterize(svg: &str) -> Option<Content> {
     let document = window()?.document()?;
     let image: HtmlImageElement = document.create_element("img").ok()?.dyn_into().ok()?;

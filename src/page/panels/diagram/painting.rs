@@ -21,9 +21,9 @@ use yew::Callback;
 
 /// Redraw throttle: during playback, the next redraw waits one millisecond for this many characters of SVG.
 const CHARS_PER_MS: f64 = 250.0;
-/// The overview is redrawn once time has advanced by this many pixels.
+/// The zoomed-out overview is redrawn once time has advanced by this many pixels.
 const OVERVIEW_REDRAW_PIXELS: f64 = 2.0;
-/// Maximum interval between redraws of the overview, in milliseconds, not counting the throttle.
+/// Maximum interval between redraws of the zoomed-out overview, in milliseconds, not counting the throttle.
 const OVERVIEW_MAX_WAIT_MS: f64 = 1_000.0;
 /// The time between updates of the `aria-label` during playback, in milliseconds.
 const LABEL_INTERVAL_MS: f64 = 1_000.0;
@@ -79,7 +79,7 @@ struct CanvasElements {
 }
 
 /// Input for painting one frame of the diagram.
-pub struct Scene<'a> {
+pub struct PaintInput<'a> {
     pub diagram: DiagramView<'a>,
     pub view: &'a Viewport,
     pub size: (f64, f64),
@@ -138,48 +138,48 @@ impl Painter {
     }
 
     /// Redraws if necessary, and translates the picture to the viewport.
-    pub fn paint(&mut self, run: &RunState, scene: &Scene) {
-        let Some(elements) = self.elements.as_ref().filter(|_| scene.size.0 > 0.0) else { return };
+    pub fn paint(&mut self, run: &RunState, input: &PaintInput) {
+        let Some(elements) = self.elements.as_ref().filter(|_| input.size.0 > 0.0) else { return };
         let clock = now_ms();
         let wanted = PaintedFrame {
-            range: drawn_range(scene.view),
-            length: scene.view.length(),
-            size: scene.size,
-            folds: scene.view.folds,
+            range: drawn_range(input.view),
+            length: input.view.length(),
+            size: input.size,
+            folds: input.view.folds,
             selected: match *run.selection {
                 Selection::Server(server) => Some(server),
                 _ => None,
             },
         };
         // In the overview a pixel is a long time.
-        let overview_wait = OVERVIEW_REDRAW_PIXELS * scene.view.length().0 as f64 / 1e3 / scene.size.0;
-        let wait = if scene.view.is_far() { overview_wait.min(OVERVIEW_MAX_WAIT_MS) } else { 0.0 };
+        let overview_wait = OVERVIEW_REDRAW_PIXELS * input.view.length().0 as f64 / 1e3 / input.size.0;
+        let wait = if input.view.is_far() { overview_wait.min(OVERVIEW_MAX_WAIT_MS) } else { 0.0 };
         let interval = wait + self.svg_length as f64 / CHARS_PER_MS;
         let due = !run.playback.playing || clock - self.drawn_at >= interval;
-        let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, scene.view));
+        let outdated = self.drawn.as_ref().is_none_or(|drawn| drawn.is_outdated(&wanted, input.view));
         if outdated || self.stale && due {
             self.stale = false;
             self.drawn_at = clock;
-            (self.svg_length, self.targets) = elements.draw(scene, &wanted);
+            (self.svg_length, self.targets) = elements.draw(input, &wanted);
             self.drawn = Some(wanted);
             (self.offsets, self.label_stale) = (None, true);
         }
-        self.move_picture(run, scene);
+        self.move_picture(run, input);
         if self.label_stale && (!run.playback.playing || clock - self.labelled_at >= LABEL_INTERVAL_MS) {
             (self.labelled_at, self.label_stale) = (clock, false);
             if let Some(elements) = &self.elements {
-                elements.set_label(scene);
+                elements.set_label(input);
             }
         }
-        self.paint_tooltip(run, scene);
+        self.paint_tooltip(run, input);
     }
 
-    fn move_picture(&mut self, run: &RunState, scene: &Scene) {
+    fn move_picture(&mut self, run: &RunState, input: &PaintInput) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
-        let width = scene.size.0;
+        let width = input.size.0;
         let tenths = |x: f64| (x * 10.0).round() as i64;
-        let left = tenths(scene.view.window.x(drawn.range.from, width));
-        let now = tenths(scene.view.window.x(run.session.now(), width).clamp(-20.0, width + 20.0));
+        let left = tenths(input.view.window.x(drawn.range.from, width));
+        let now = tenths(input.view.window.x(run.session.now(), width).clamp(-20.0, width + 20.0));
         let offsets = (left, now, run.session.is_past());
         if self.offsets == Some(offsets) {
             return;
@@ -192,31 +192,32 @@ impl Painter {
         elements.field.class_list().toggle_with_force("past", offsets.2).ok();
     }
 
-    /// Returns the item at a point given relative to the `.dg-field` element.
+    /// Returns the arrow or icon at a point, given in CSS pixels from the top left corner of the visible
+    /// diagram.
     pub fn item_at(&self, view: &Viewport, width: f64, (x, y): (f64, f64)) -> Option<Key> {
         let left = view.window.x(self.drawn.as_ref()?.range.from, width);
         self.targets.under((x - left, y))
     }
 
     /// Highlights the tooltip's item, or else the selected message, and writes the caption.
-    pub fn paint_tooltip(&mut self, run: &RunState, scene: &Scene) {
+    pub fn paint_tooltip(&mut self, run: &RunState, input: &PaintInput) {
         let (Some(elements), Some(drawn)) = (&self.elements, &self.drawn) else { return };
-        let (diagram, area) = (&scene.diagram, drawn.area(scene.diagram.lanes()));
+        let (diagram, area) = (&input.diagram, drawn.area(input.diagram.lanes()));
         let selected = || match (*run.selection, diagram) {
             (Selection::Message(id), DiagramView::Near(chart)) => chart.arrow(id).map(Item::Arrow),
             _ => None,
         };
-        let item = scene.tooltip.and_then(|tooltip| diagram.item(tooltip.key?, &area));
+        let item = input.tooltip.and_then(|tooltip| diagram.item(tooltip.key?, &area));
         let item = item.or_else(|| selected().map(DiagramItem::Near));
         let path = item.map(|item| diagram.outline(&area, &item)).unwrap_or_default();
         if path != self.highlight {
             elements.highlight.set_attribute("d", &path).ok();
             self.highlight = path;
         }
-        let caption = match scene.tooltip {
+        let caption = match input.tooltip {
             Some(tooltip) => Caption::Sentence(tooltip.text.clone()),
-            None if scene.loading => Caption::Hint(text::GATHERING.say()),
-            None if scene.view.is_far() => Caption::Hint(text::FAR_HINT.say()),
+            None if input.loading => Caption::Hint(text::GATHERING.say()),
+            None if input.view.is_far() => Caption::Hint(text::FAR_HINT.say()),
             None => Caption::Hint(text::HINT.say()),
         };
         if self.caption.as_ref() != Some(&caption) {
@@ -241,10 +242,10 @@ impl PaintedFrame {
 }
 
 impl CanvasElements {
-    /// Replaces the SVG content. Returns the length of the SVG and its hit targets.
-    fn draw(&self, scene: &Scene, wanted: &PaintedFrame) -> (usize, HitTargets) {
-        let area = wanted.area(scene.diagram.lanes());
-        let drawing = scene.diagram.draw(&area, wanted.folds, wanted.selected);
+    /// Replaces the SVG content. Returns the length of the SVG in bytes, and the clickable areas.
+    fn draw(&self, input: &PaintInput, wanted: &PaintedFrame) -> (usize, HitTargets) {
+        let area = wanted.area(input.diagram.lanes());
+        let drawing = input.diagram.draw(&area, wanted.folds, wanted.selected);
         self.content.set_inner_html(&drawing.svg);
         let (width, height) = (format!("{:.1}", area.width), format!("{:.0}", area.height));
         if self.picture.get_attribute("height").as_deref() != Some(&height) {
@@ -256,10 +257,10 @@ impl CanvasElements {
     }
 
     /// Sets the `aria-label`, and the attributes with the visible range.
-    fn set_label(&self, scene: &Scene) {
-        let Window { from, to } = scene.view.window;
-        let area = DrawingArea::new(scene.view.window, scene.size.0, scene.size.1, scene.diagram.lanes());
-        let summary = scene.diagram.summary(&area);
+    fn set_label(&self, input: &PaintInput) {
+        let Window { from, to } = input.view.window;
+        let area = DrawingArea::new(input.view.window, input.size.0, input.size.1, input.diagram.lanes());
+        let summary = input.diagram.summary(&area);
         self.picture.set_attribute("aria-label", &summary).ok();
         self.field.set_attribute("data-from-us", &from.0.to_string()).ok();
         self.field.set_attribute("data-to-us", &to.0.to_string()).ok();

@@ -2,7 +2,7 @@
 
 use super::{DiagramPanel, RunState};
 use crate::page::timeline::{Timeline, labels};
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use raftglass_text::{Sentence, diagram as text};
 use raftglass_view::panels::diagram::{DiagramItem, Key, tooltip};
 use std::rc::Rc;
@@ -11,14 +11,14 @@ use yew::{AttrValue, Html, html};
 const MAX_LINES: usize = 24;
 
 pub struct Tooltip {
-    /// The item to highlight; `None` for a lane.
+    /// The arrow or icon to highlight; `None` if the tooltip describes a server's row.
     pub key: Option<Key>,
     pub text: Sentence,
 }
 
 impl DiagramPanel {
-    /// Returns the tooltip of the item under the pointer, or else of the selected item, or else of the lane
-    /// under the pointer.
+    /// Returns the tooltip of the arrow or icon under the pointer, or else of the selected one, or else of
+    /// the server's row under the pointer.
     pub(super) fn find_tooltip(&self, run: &RunState, timeline: &Timeline) -> Option<Tooltip> {
         let (diagram, area) = self.visible_diagram(run, timeline)?;
         let key = self.pointer.and_then(|point| self.item_under(point)).or(self.selected_item);
@@ -31,8 +31,8 @@ impl DiagramPanel {
         Some(Tooltip { key: None, text: Sentence::new("", lane) })
     }
 
-    /// Returns descriptions of the latest visible items, newest first, or `None` unless the diagram has the
-    /// focus and the run is paused.
+    /// Returns descriptions of the latest visible arrows and icons for screen readers, newest first. Returns
+    /// `None` unless the diagram has the focus and the run is paused.
     pub(super) fn describe_latest(&self, run: &RunState, timeline: &Timeline) -> Option<Rc<[AttrValue]>> {
         if !self.focused || run.playback.playing {
             return None;

@@ -3,7 +3,7 @@
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
 use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use crate::page::widgets::why::reason;
 use raftglass_raft::ServerId;
 use raftglass_text::events as text;

@@ -4,7 +4,7 @@ use super::EventsPanel;
 use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
 use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::part::{on_click, on_event};
+use crate::page::widgets::memoized_component::{on_click, on_event};
 use raftglass_raft::ServerId;
 use raftglass_text::events as text;
 use raftglass_view::panels::events::Kind;

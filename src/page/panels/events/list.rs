@@ -26,12 +26,12 @@ pub struct EventList {
     size_observer: Option<SizeObserver>,
     scroll_top: f64,
     size: (f64, f64),
-    /// The measured heights of rows, by key.
+    /// The measured heights of rows in CSS pixels, by key.
     heights: BTreeMap<u64, f64>,
     follows: bool,
-    /// The scroll anchor: the first visible row's key, and the offset of its top.
+    /// The scroll anchor: the first visible row's key, and the offset of its top in CSS pixels.
     anchor: Option<(u64, f64)>,
-    /// Whether to scroll the row of the current moment into view.
+    /// Whether to scroll the row of the current event into view.
     reveal_pending: bool,
     /// The key of the row with the keyboard focus.
     focus: Option<u64>,
@@ -181,7 +181,7 @@ impl EventList {
         self.rows(model).in_sight(self.scroll_target(model), self.size.1)
     }
 
-    /// Returns the scroll position that the list should have.
+    /// Returns the scroll position that the list should have, in CSS pixels from the top.
     fn scroll_target(&self, model: &EventRows) -> f64 {
         let rows = self.rows(model);
         let total_height = rows.top(model.rows.len());

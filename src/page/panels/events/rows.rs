@@ -6,7 +6,7 @@ use crate::page::message::Msg;
 use crate::page::message::panels::EventsMsg;
 use crate::page::timeline::Past;
 use crate::page::widgets::citation::citation;
-use crate::page::widgets::part::on_click;
+use crate::page::widgets::memoized_component::on_click;
 use raftglass_sim::World;
 use raftglass_text::{Sentence, events as text, seconds};
 use raftglass_view::panels::events::{EventLine, Side};
@@ -18,25 +18,27 @@ use yew::{AttrValue, Callback, Html, classes, html};
 pub struct EventRows {
     /// The rows, in display order.
     pub rows: Rc<[Rc<EventLine>]>,
-    /// Index of the row of the current moment.
+    /// Index of the row of the current event, at the timeline's playhead.
     pub present: Option<usize>,
-    /// Number of the last happening up to the current moment. Later rows are in the future.
+    /// Number of the last happening (observer notification) up to the playhead. Rows with higher numbers are
+    /// in the future.
     pub now: u64,
     pub newest_first: bool,
-    /// Number of the first scanned happening. A change re-renders the list, which then requests more rows.
+    /// Number of the first happening (observer notification) that was searched for rows. A change re-renders
+    /// the list, which then requests more rows.
     from: u64,
     /// Whether the run has events before the first loaded row.
     pub has_older: bool,
     /// Whether the run has events after the last loaded row.
     pub has_newer: bool,
-    /// The event that the replay has reached, while more rows are loading.
+    /// The number of the event that the replay has reached, while more rows are loading.
     pub loading: Option<u64>,
-    /// Whether the current moment is the head of the branch.
+    /// Whether the playhead is at the end of the branch, rather than in the past.
     pub live: bool,
     empty_text: AttrValue,
     /// Incremented when the list is replaced, which resets its scroll position.
     pub generation: u32,
-    /// Incremented to scroll to the present row.
+    /// Incremented to scroll to the row of the current event.
     pub reveal: u32,
 }
 

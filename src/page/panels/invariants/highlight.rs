@@ -1,5 +1,5 @@
-//! Highlights a violation's servers and log entries with CSS classes, which keeps the stage and the logs
-//! independent of violations.
+//! Highlights a violation's servers and log entries with CSS classes, which keeps the drawings of the cluster
+//! and the logs independent of violations.
 
 use raftglass_raft::{Index, ServerId};
 use raftglass_view::panels::invariants::safety_status::Highlight;
@@ -11,7 +11,7 @@ const VIOLATOR_CLASS: &str = "accused";
 /// CSS class of a server that conflicts with the violating server.
 const WITNESS_CLASS: &str = "witness";
 
-/// Removes all highlights, then sets the given one.
+/// Removes the highlights of a safety violation from all servers and log entries, then sets the given one.
 pub fn set(highlight: Option<Highlight>) {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
     for class in [VIOLATOR_CLASS, WITNESS_CLASS] {

@@ -3,7 +3,7 @@
 use super::LogsMsg;
 use crate::page::dom::key_press::{self, KeyPress, has_keyboard_focus};
 use crate::page::message::{Msg, Selection};
-use crate::page::widgets::part::on_enter;
+use crate::page::widgets::memoized_component::on_enter;
 use raftglass_raft::{Index, ServerId};
 use raftglass_text as text;
 use wasm_bindgen::JsCast as _;

@@ -2,7 +2,7 @@
 
 use super::input;
 use crate::page::widgets::log_marks;
-use crate::page::widgets::part::Part;
+use crate::page::widgets::memoized_component::Part;
 use crate::page::widgets::shapes::shapes;
 use raftglass_raft::Index;
 use raftglass_text as text;
@@ -36,7 +36,7 @@ pub struct InspectedEntry {
     pub in_this_row: bool,
 }
 
-/// Height of the space below the entries, for marks and between two rows, in pixels.
+/// Height of the space below a row's entries, for the index markers and between two rows, in pixels.
 pub const MARK_AREA_HEIGHT: i32 = 8;
 
 /// Distance of the matchIndex and nextIndex marks from the row's lower edge, in pixels.
@@ -106,7 +106,7 @@ impl InspectedEntry {
     }
 }
 
-/// Renders the outline of an empty cell if the log has no entry at the inspected index.
+/// Renders the outline of a missing entry if the log has none at the hovered or selected index.
 fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
     if !window.shows(inspected.index) || inspected.presence != EntryPresence::Nothing {
         return Html::default();

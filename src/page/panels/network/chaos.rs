@@ -3,7 +3,7 @@
 use crate::page::message::Msg;
 use crate::page::message::panels::NetworkMsg;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::{Part, on_event};
+use crate::page::widgets::memoized_component::{Part, on_event};
 use raftglass_sim::chaos::Dose;
 use raftglass_text as text;
 use web_sys::HtmlInputElement;

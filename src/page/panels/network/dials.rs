@@ -6,7 +6,7 @@ use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::panels::NetworkMsg;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::{Part, on_event, part};
+use crate::page::widgets::memoized_component::{Part, on_event, part};
 use raftglass_sim::{DialValue, Dials};
 use raftglass_text as text;
 use raftglass_view::kit::knobs::{Knob, reset_dials};
@@ -51,7 +51,7 @@ impl Part for DialsPart {
 }
 
 impl DialsPart {
-    /// Returns the current dials, with the value of the slider that is being dragged.
+    /// Returns the current simulation settings, with the value of the slider that is being dragged.
     fn dials(&self) -> Dials {
         let mut dials = self.model.dials.clone();
         match self.preview.map(|(knob, value)| knob.turned(&self.model.dials, value)) {
@@ -66,7 +66,7 @@ impl DialsPart {
         dials
     }
 
-    /// Renders the timing warnings for `dials`, or a confirmation if there are none.
+    /// Renders the timing warnings for the settings `dials`, or a confirmation if there are none.
     fn hints(&self, dials: &Dials) -> Html {
         let servers = self.model.members.len();
         let hints = timing::hints(dials, servers);
@@ -85,8 +85,8 @@ impl DialsPart {
     }
 }
 
-/// A slider and its text field. It is a separate part so that half-typed text survives changes to other
-/// dials.
+/// The slider and the text field of one simulation setting, such as latency. It is memoized separately so
+/// that half-typed text survives changes to other settings.
 #[derive(PartialEq)]
 struct KnobPart {
     knob: Knob,
@@ -124,7 +124,8 @@ impl Part for KnobPart {
 }
 
 impl KnobPart {
-    /// Returns a handler that commits the text on blur or Enter. The field then shows the dial's value again.
+    /// Returns a handler that applies the typed text on blur or Enter. The field then shows the setting's
+    /// value again.
     fn on_commit(&self) -> Callback<Event> {
         let (knob, current) = (self.knob, self.value);
         on_event(&self.on, move |event: Event| {

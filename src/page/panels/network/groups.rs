@@ -4,7 +4,7 @@ use super::NetworkView;
 use crate::page::message::Msg;
 use crate::page::message::panels::NetworkMsg;
 use crate::page::widgets::buttons::Button;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Action;
 use raftglass_text as text;
@@ -15,7 +15,7 @@ use yew::{Callback, Html, html};
 #[derive(PartialEq)]
 pub struct GroupsPart {
     pub model: Rc<NetworkView>,
-    /// The servers that the planned partition moves to group B.
+    /// The servers that the planned partition, which is not applied yet, separates from the others.
     pub plan: ServerSet,
     pub on: Callback<Msg>,
 }

@@ -3,7 +3,7 @@
 use super::NetworkView;
 use crate::page::message::Msg;
 use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::ServerId;
 use raftglass_text as text;
 use raftglass_view::kit::views::LinkState;

@@ -1,10 +1,11 @@
-//! The overlay for drawing partitions on the stage: group letters, the stroke in progress, and the stage's buttons.
+//! The overlay for drawing partitions over the cluster: group letters, the line being drawn, and the buttons
+//! to partition and heal.
 
 use super::NetworkView;
-use super::links::{boundary_line, tints};
+use super::link_drawing::{boundary_line, tints};
 use crate::page::message::Msg;
 use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::part::{Part, on_click};
+use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Action;
 use raftglass_text as text;
@@ -18,7 +19,7 @@ pub struct PartitionOverlay {
     pub ring: Rc<Ring>,
     pub model: Rc<NetworkView>,
     pub stroke: Option<Stroke>,
-    /// Preview of the groups that the stroke or the plan would create.
+    /// Preview of the groups that the line being drawn, or the planned partition, would create.
     pub planned: Option<Groups>,
     pub draw_mode: bool,
     pub on: Callback<Msg>,

@@ -1,6 +1,6 @@
 //! The rules panel's state and view: Figure 2 with the chosen lines, the search, and the question form.
 
-use super::question::QuestionForm;
+use super::multi_run_statistics::QuestionForm;
 use super::worker::Workers;
 use crate::page::browser::yield_now;
 use crate::page::message::Msg;
@@ -10,14 +10,14 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::citation::citation;
 use crate::page::widgets::download;
-use crate::page::widgets::part::{Part, on_click, part};
+use crate::page::widgets::memoized_component::{Part, on_click, part};
 use raftglass_script::script::{CompletionContext, Script};
 use raftglass_script::search::{Breach, Goal, Search};
 use raftglass_sim::{Invariant, Setup, World};
 use raftglass_text::rules::{self as words, RULES, Rule};
 use raftglass_text::safety::rules_off;
 use raftglass_view::panels::rules::figure::Figure;
-use raftglass_view::panels::rules::progress::Progress;
+use raftglass_view::panels::rules::search_progress::Progress;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::spawn_local;
@@ -28,7 +28,7 @@ pub struct RulesPanel {
     model: RulesView,
     search_workers: Workers,
     question_workers: Workers,
-    /// Script that the user has asked to watch, until the toolbox takes it.
+    /// The script of a run that the user has asked to watch, until the toolbox takes and opens it.
     pending_script: Option<Script>,
 }
 
@@ -38,7 +38,7 @@ struct RulesView {
     figure: Figure,
     /// The rule whose choices are expanded.
     expanded: Option<usize>,
-    /// Whether the user tried to search while there were gaps.
+    /// Whether the user tried to search while some rules were not filled in.
     warns_of_gaps: bool,
     servers: u8,
     progress: Option<Progress>,
@@ -46,8 +46,8 @@ struct RulesView {
 }
 
 impl RulesPanel {
-    /// Takes the script that the user wants to watch instead of the open run, and the property that it
-    /// violates.
+    /// Takes the script that the user wants to watch instead of the open run, and the safety property that it
+    /// violates, if any. Returns `None` if no script is waiting.
     pub fn take_script(&mut self) -> Option<(Script, Option<Invariant>)> {
         let script = self.pending_script.take()?;
         let violated = match Breach::expected_by(&script) {
@@ -57,7 +57,8 @@ impl RulesPanel {
         Some((script, violated))
     }
 
-    /// Returns a setup with these script settings and the chosen lines of Figure 2.
+    /// Returns a setup with the chosen lines of Figure 2 and `settings` in script syntax, such as
+    /// `servers=3`. Returns `None` if they do not parse.
     fn setup_with(&self, settings: &str) -> Option<Setup> {
         let text = format!("raftglass {settings} {}", self.model.figure.settings().join(" "));
         Script::parse(&text).ok().map(|script| script.setup())
@@ -66,7 +67,7 @@ impl RulesPanel {
     fn search(&mut self, on: &Callback<Msg>) {
         self.model.warns_of_gaps = self.model.figure.gaps() > 0;
         if self.model.warns_of_gaps {
-            return self.go_to_gap(RULES.len());
+            return self.go_to_unfilled_rule(RULES.len());
         }
         // Three servers give the fastest search and the shortest runs. Without no-ops, a lost entry is a client's command.
         let Some(setup) = self.setup_with("servers=3 noop=off") else { return };
@@ -77,7 +78,7 @@ impl RulesPanel {
         self.model.progress = Some(Progress::new(self.search_workers.count()));
     }
 
-    /// Changes the figure and discards the search.
+    /// Applies `change` to the user's Figure 2, and discards the search for a failing run.
     fn edit_figure(&mut self, change: impl FnOnce(&mut Figure)) {
         self.search_workers.stop();
         (self.model.progress, self.model.expanded, self.model.warns_of_gaps) = (None, None, false);
@@ -86,7 +87,7 @@ impl RulesPanel {
     }
 
     /// Expands the next unfilled rule after the one at `index`, if there is one, and scrolls to it.
-    fn go_to_gap(&mut self, index: usize) {
+    fn go_to_unfilled_rule(&mut self, index: usize) {
         self.model.expanded = self.model.figure.gap_after(index);
         if self.model.expanded.is_some() {
             spawn_local(async {
@@ -96,7 +97,7 @@ impl RulesPanel {
         }
     }
 
-    fn react_to_question(&mut self, context: &PanelContext, msg: &QuestionMsg) {
+    fn handle_question_message(&mut self, context: &PanelContext, msg: &QuestionMsg) {
         let (question, on) = (&mut self.model.question, context.run.on);
         if !matches!(msg, QuestionMsg::Report(..) | QuestionMsg::Watch(_) | QuestionMsg::Save(_)) {
             self.question_workers.stop();
@@ -136,12 +137,12 @@ impl RulesPanel {
             }
             RulesMsg::Choose { index, choice } => {
                 self.edit_figure(|figure| figure.choose(*index, *choice));
-                self.go_to_gap(*index);
+                self.go_to_unfilled_rule(*index);
             }
-            RulesMsg::Write if self.model.figure != Figure::PAPER => self.go_to_gap(RULES.len()),
+            RulesMsg::Write if self.model.figure != Figure::PAPER => self.go_to_unfilled_rule(RULES.len()),
             RulesMsg::Write | RulesMsg::Clear => {
                 self.edit_figure(|figure| *figure = Figure::EMPTY);
-                self.go_to_gap(RULES.len());
+                self.go_to_unfilled_rule(RULES.len());
             }
             RulesMsg::Fill => self.edit_figure(|figure| *figure = Figure::PAPER),
             RulesMsg::Search => self.search(context.run.on),
@@ -167,13 +168,14 @@ impl RulesPanel {
                 self.pending_script =
                     found.map(|script| words::introduced(script, &rules_off(&script.setup())));
             }
-            RulesMsg::Question(msg) => self.react_to_question(context, msg),
+            RulesMsg::Question(msg) => self.handle_question_message(context, msg),
         }
     }
 }
 
 impl PanelState for RulesPanel {
-    /// Restores the last figure if it matches the run, and otherwise shows the rules of the run's servers.
+    /// Restores the user's last Figure 2 if it matches the run, and otherwise shows the rules of the run's
+    /// servers.
     fn new(world: &World) -> RulesPanel {
         let setup = world.setup();
         let saved = SAVED_FIGURE.with_borrow(Clone::clone);
@@ -199,11 +201,12 @@ impl PanelState for RulesPanel {
 }
 
 thread_local! {
-    /// The last figure, which outlives the run: watching a found run opens a new panel.
+    /// The user's last Figure 2, which outlives the run: watching a found run opens a new panel.
     static SAVED_FIGURE: RefCell<Option<Figure>> = const { RefCell::new(None) };
 }
 
-/// Scrolls a result into view after it is rendered. The focus follows only if it is on a button of this panel.
+/// Scrolls a result into view after it is rendered. With `with_focus`, also focuses it, if the focus is on a
+/// button of this panel.
 fn reveal(selector: &'static str, with_focus: bool) {
     spawn_local(async move {
         yield_now().await;

@@ -18,7 +18,7 @@ const TIME_SLICE_MS: f64 = 10.0;
 
 type Listener = Rc<dyn Fn(SearchProgress)>;
 
-/// The worker pool of one search; empty while idle.
+/// The Web Workers of one search through random runs; empty while idle.
 #[derive(Default)]
 pub struct Workers {
     jobs: Vec<Job>,
@@ -27,8 +27,8 @@ pub struct Workers {
 }
 
 impl Workers {
-    /// Starts a search, replacing the running one. `listener` receives the generation, the worker's index and
-    /// its report.
+    /// Starts searching `runs` random runs for `goal`, replacing the running search. `listener` receives the
+    /// search's sequence number, the worker's index and its report.
     pub fn start(&mut self, goal: &Goal, runs: u64, listener: impl Fn(u32, usize, SearchProgress) + 'static) {
         self.stop();
         let processors = window().map_or(1.0, |window| window.navigator().hardware_concurrency());

@@ -24,7 +24,7 @@ pub fn set(text: String) {
     TEXT.set(text);
 }
 
-/// Sets the text, and keeps the old one as [`previous`].
+/// Replaces the editor's draft, and keeps the old text as [`previous`].
 pub fn replace(new: String) {
     let old = text();
     if old != new && !old.trim().is_empty() {
@@ -33,7 +33,7 @@ pub fn replace(new: String) {
     set(new);
 }
 
-/// Returns the text that an example or a record last replaced.
+/// Returns the draft that was last replaced by an example or by the run's actions, if any.
 pub fn previous() -> Option<String> {
     PREVIOUS.with_borrow(Option::clone)
 }

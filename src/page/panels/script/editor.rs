@@ -9,7 +9,7 @@ use crate::page::message::script_start::PlayMode;
 use raftglass_input as typed;
 use raftglass_script::script::{self, Script, ScriptError};
 use raftglass_text::{Language, scripts as words};
-use raftglass_view::panels::script::editing::{self, ErrorMark, Size};
+use raftglass_view::panels::script::editor_geometry::{self, ErrorMark, Size};
 use std::borrow::Cow;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -38,7 +38,7 @@ pub struct Editor {
 
 pub enum EditorMsg {
     Input(String),
-    /// Loads an example by its index, or the previous text.
+    /// Loads the example with this index or, for `None`, the text that was last replaced.
     Load(Option<usize>),
     /// Selects an error or a warning by its index in the list.
     SelectError(usize),
@@ -137,7 +137,7 @@ impl Editor {
 
     fn select_error(&self, number: usize) {
         if let Some(error) = self.errors().iter().chain(&self.unitless).nth(number) {
-            let (from, to) = editing::selection(&self.text, error);
+            let (from, to) = editor_geometry::selection(&self.text, error);
             self.select(from, to - from);
         }
     }
@@ -183,7 +183,7 @@ impl Editor {
 
     fn text_area(&self, ctx: &Context<Editor>) -> Html {
         let Size { lines, columns } = Size::of(&self.text);
-        let marks = editing::error_marks(&self.text, self.errors());
+        let marks = editor_geometry::error_marks(&self.text, self.errors());
         // Include the hints in the width, so that they can be scrolled into view.
         let columns = marks.iter().map(ErrorMark::columns).fold(columns, usize::max);
         let link = ctx.link();

@@ -1,4 +1,5 @@
-//! The listing of a record or a script, with virtual scrolling: only the lines in the viewport are rendered.
+//! The listing of a run's actions or of a script, with virtual scrolling: only the lines in the viewport are
+//! rendered.
 
 use crate::page::dom::measure::{SizeObserver, spacer};
 use raftglass_script::script::{self, Line, Step};
@@ -88,14 +89,14 @@ impl Row {
 pub struct Props {
     pub source: Source,
     pub label: &'static str,
-    /// The line that is being executed.
+    /// The index of the script line that is being executed.
     #[prop_or_default]
     pub current: Option<usize>,
     #[prop_or_default]
     pub failed: bool,
 }
 
-/// The listing component. It follows the end of a record or the current line of a script until the user
+/// The listing component. It follows a run's latest action or the current line of a script until the user
 /// scrolls elsewhere.
 pub struct Listing {
     viewport: NodeRef,

@@ -2,7 +2,7 @@
 //! come and go in a second. A message has no tooltip here: a click opens it in the inspector. In the diagram
 //! it has one (`panels/diagram/tooltip.rs`).
 
-use super::{MESSAGE_ID, Scene};
+use super::{MESSAGE_ID, PaintInput};
 use raftglass_sim::{InFlight, MessageId, Micros};
 use raftglass_text as text;
 use raftglass_view::kit::glyph::Glyph;
@@ -19,7 +19,7 @@ const MAX_SPARE_ELEMENTS: usize = 12;
 
 pub struct Flights {
     layer: Element,
-    /// One pool for each of [`Glyph::ALL`].
+    /// One pool of SVG elements for each message icon, in the order of [`Glyph::ALL`].
     pools: Vec<ElementPool>,
     /// The messages currently drawn, sorted by id.
     sprites: Vec<Sprite>,
@@ -65,9 +65,9 @@ impl Flights {
         })
     }
 
-    pub fn paint(&mut self, scene: &Scene, reduced_motion: bool) {
+    pub fn paint(&mut self, input: &PaintInput, reduced_motion: bool) {
         self.frame += 1;
-        for flight in scene.world.in_flight() {
+        for flight in input.world.in_flight() {
             let index = match self.sprites.binary_search_by_key(&flight.id, |sprite| sprite.id) {
                 Ok(index) => index,
                 Err(index) => {
@@ -78,7 +78,7 @@ impl Flights {
             };
             let sprite = &mut self.sprites[index];
             sprite.frame = self.frame;
-            sprite.draw(flight, scene, reduced_motion, &mut self.buffer);
+            sprite.draw(flight, input, reduced_motion, &mut self.buffer);
         }
         let (frame, pools) = (self.frame, &mut self.pools);
         self.sprites.retain(|sprite| {
@@ -125,31 +125,31 @@ impl Flights {
 }
 
 impl Sprite {
-    fn draw(&mut self, flight: &InFlight, scene: &Scene, reduced_motion: bool, buffer: &mut String) {
-        let now = scene.world.now();
+    fn draw(&mut self, flight: &InFlight, input: &PaintInput, reduced_motion: bool, buffer: &mut String) {
+        let now = input.world.now();
         let exact = moving::share(flight, now);
         let progress = if reduced_motion { (exact * 3.0).floor().min(2.0) / 3.0 + 1.0 / 6.0 } else { exact };
         let (from, to) = (flight.message.from.position(), flight.message.to.position());
-        let Some(point) = scene.ring.on_the_way(from, to, progress) else { return };
+        let Some(point) = input.ring.on_the_way(from, to, progress) else { return };
         // If the stage is too small for the ring, clamp the message to the stage's edge.
         let position = ((point.x.max(0.0) * 10.0) as i64, (point.y.max(0.0) * 10.0) as i64);
         if replace(&mut self.position, position) != position {
             buffer.clear();
             let (x, y) = position;
-            if write!(buffer, "translate({}.{} {}.{}){}", x / 10, x % 10, y / 10, y % 10, scene.scale).is_ok()
+            if write!(buffer, "translate({}.{} {}.{}){}", x / 10, x % 10, y / 10, y % 10, input.scale).is_ok()
             {
                 self.element.set_attribute("transform", buffer).ok();
             }
         }
-        self.rotate_wake(scene.ring.direction(from, to));
+        self.rotate_wake(input.ring.direction(from, to));
         self.fade(flight, now);
         let element = &self.element;
-        toggle_class(element, "selected", &mut self.selected, scene.selected == Some(flight.id));
+        toggle_class(element, "selected", &mut self.selected, input.selected == Some(flight.id));
         toggle_class(element, "held", &mut self.held, flight.held.is_some());
     }
 
-    /// Rotates the wake, which shows where a message comes from and so distinguishes requests from replies on
-    /// one link.
+    /// Rotates the wake (the trail behind the message) to `direction`, in radians. It shows where a message
+    /// comes from, and so distinguishes requests from replies on one link.
     fn rotate_wake(&mut self, direction: Option<f64>) {
         let angle = direction.map(|direction| direction.to_degrees().round() as i16);
         if replace(&mut self.angle, angle) != angle
@@ -184,7 +184,7 @@ fn recycle(pools: &mut [ElementPool], sprite: &Sprite) {
     }
 }
 
-/// Creates the element that is cloned for each message with this glyph.
+/// Creates the SVG element that is cloned for each message with this icon.
 fn template(document: &Document, glyph: Glyph) -> Option<Element> {
     let create = |name: &str, attributes: &[(&str, &str)]| {
         let element = document.create_element_ns(SVG_NAMESPACE, name).ok()?;

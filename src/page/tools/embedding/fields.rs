@@ -2,7 +2,7 @@
 
 use crate::page::message::Msg;
 use crate::page::message::tools::EmbedMsg;
-use crate::page::widgets::part::on_event;
+use crate::page::widgets::memoized_component::on_event;
 use raftglass_embed::{Dock, Layout, Panel, Part, Persist, Theme};
 use raftglass_run::RunId;
 use raftglass_text::{self as text, Label, Language, embedding as words};

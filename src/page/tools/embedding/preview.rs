@@ -60,7 +60,8 @@ impl Component for Preview {
 }
 
 impl Preview {
-    /// Sizes and scales the iframe, and gives the container the scaled height.
+    /// Sizes and scales the iframe, and gives the container the scaled height. Returns `None` if they are not
+    /// laid out yet.
     fn fit(&self, props: &Props) -> Option<()> {
         let (container, frame) = (self.container.cast::<HtmlElement>()?, self.frame.cast::<HtmlElement>()?);
         let (width, height) = (f64::from(props.width.unwrap_or(DEFAULT_WIDTH)), f64::from(props.height));

@@ -6,7 +6,7 @@
 use super::ReadyEvent;
 use crate::page::dom::url::query;
 use crate::page::message::Msg;
-use crate::page::message::order::{Order, Outcome};
+use crate::page::message::open_request::{OpenRequest, Outcome};
 use crate::page::message::tools::HostMsg;
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect};
@@ -138,7 +138,7 @@ impl Channel {
         self.calls.borrow_mut().pop_front()
     }
 
-    /// Removes and returns the next call if it is a `reset` with a script.
+    /// Removes and returns the next queued call if it is a `reset` with a script; otherwise returns `None`.
     pub fn next_reset(&self) -> Option<Call> {
         let mut calls = self.calls.borrow_mut();
         let is_reset =
@@ -156,16 +156,16 @@ impl Channel {
         self.send(&[("call", call_id_to_js(call_id)), ("error", to_js(failure))]);
     }
 
-    /// Returns `order`, set up to reply to the call `call_id` once its run has opened, failed or been
-    /// replaced.
-    pub fn with_reply(self: &Rc<Channel>, call_id: u64, mut order: Order) -> Order {
+    /// Returns `request`, set up to reply to the host page's call `call_id` once its run has opened, failed
+    /// to open or been superseded.
+    pub fn with_reply(self: &Rc<Channel>, call_id: u64, mut request: OpenRequest) -> OpenRequest {
         let channel = self.clone();
-        order.options.reply = Some(Rc::new(move |outcome| match outcome {
+        request.options.reply = Some(Rc::new(move |outcome| match outcome {
             Outcome::Open(world) => channel.send_result(call_id, &ReadyEvent::of(world)),
             Outcome::Replaced => channel.send_error(call_id, &Failure::new("superseded by another reset")),
             Outcome::Failed(problem) => channel.send_error(call_id, &Failure::from(problem.clone())),
         }));
-        order
+        request
     }
 
     /// Sends an event to the host page.
@@ -173,7 +173,8 @@ impl Channel {
         self.send(&[("event", JsValue::from_str(event)), ("detail", to_js(detail))]);
     }
 
-    /// Sends an `error` event, with a flag that indicates that calls are still answered.
+    /// Sends the host page an `error` event because no run can be opened, with a flag that indicates that
+    /// calls are still answered.
     pub fn emit_open_error(&self, error: &Failure) {
         self.send(&[
             ("event", JsValue::from_str("error")),

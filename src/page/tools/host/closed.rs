@@ -4,7 +4,7 @@ use super::channel::{Channel, Failure, to_host};
 use super::pending_calls::parse_script;
 use super::starts_paused;
 use crate::page::empty_state::EmptyState;
-use crate::page::message::order::{Order, RunSource};
+use crate::page::message::open_request::{OpenRequest, RunSource};
 use crate::page::message::script_start::ScriptStart;
 use crate::page::message::{Msg, ScriptProblem};
 use raftglass_embed::{Call, Method};
@@ -13,7 +13,7 @@ use yew::Callback;
 
 /// Handles the host page while no run is open: sends it the error, answers queued calls, and returns the
 /// error. While a run is being opened, calls wait for it, except a `reset` with a script, which replaces it.
-pub fn closed(empty_state: &EmptyState, on: &Callback<Msg>) -> Option<ScriptProblem> {
+pub fn handle_no_run(empty_state: &EmptyState, on: &Callback<Msg>) -> Option<ScriptProblem> {
     let (problem, channel) = (empty_state.problem(), to_host(on));
     if let Some(channel) = channel {
         answer_calls(&channel, problem.clone().map(Failure::from), on);
@@ -45,19 +45,20 @@ fn answer_calls(channel: &Rc<Channel>, error: Option<Failure>, on: &Callback<Msg
     }
 }
 
-/// Starts opening a run if `call` is a `reset`. Returns `None` for any other call.
+/// Starts opening a run if `call` is a `reset`. Returns `None` for any other call, and `Some(Err(_))` if the
+/// reset's script is invalid.
 fn reset(channel: &Rc<Channel>, call: &Call, on: &Callback<Msg>) -> Option<Result<(), Failure>> {
     let Method::Reset { script } = &call.method else { return None };
-    let order = match script.as_deref().map(parse_script) {
+    let request = match script.as_deref().map(parse_script) {
         Some(Ok(script)) => {
             let start = ScriptStart::new(Rc::new(script), None);
-            ScriptStart { autoplay: !starts_paused(), ..start }.order()
+            ScriptStart { autoplay: !starts_paused(), ..start }.into_request()
         }
         Some(Err(failure)) => return Some(Err(failure)),
         // Retry the URL's run: a download that failed may succeed now.
-        None => Order::new(RunSource::Visit),
+        None => OpenRequest::new(RunSource::Visit),
     };
-    on.emit(channel.with_reply(call.number, order).into());
+    on.emit(channel.with_reply(call.number, request).into());
     Some(Ok(()))
 }
 

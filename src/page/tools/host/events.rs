@@ -7,11 +7,11 @@ use raftglass_embed::event::{Event, EventKind};
 use raftglass_embed::view::{View, ViolationView, Window, millis};
 use raftglass_sim::{ENGINE, Happening, Violation, World};
 use raftglass_text as text;
-use raftglass_view::shell::event_follower::FollowedEvent;
+use raftglass_view::shell::host_page_events::FollowedEvent;
 use serde::Serialize;
 use std::borrow::Cow;
 
-/// Payload of the `ready` event, and result of `hello` and `reset`.
+/// Payload of the `ready` event for the host page, and result of its calls `hello` and `reset`.
 #[derive(Serialize)]
 pub struct ReadyEvent {
     version: &'static str,
@@ -35,7 +35,7 @@ impl ReadyEvent {
     }
 }
 
-/// The result of `state`.
+/// The result of the host page's `state` call: the cluster's state and the playback settings.
 #[derive(Serialize)]
 pub struct State {
     #[serde(flatten)]
@@ -43,7 +43,7 @@ pub struct State {
     playing: bool,
     /// Playback speed: virtual time divided by real time.
     speed: f64,
-    /// Whether the page shows a moment in the past rather than the head of the run.
+    /// Whether the page shows a moment in the past rather than the run's latest state.
     past: bool,
 }
 
@@ -58,10 +58,10 @@ impl State {
     }
 }
 
-/// Payload of the `result` event: the score in a lesson, a challenge or exam questions.
+/// Payload of the `result` event for the host page: the score in a lesson, a challenge or exam questions.
 #[derive(Serialize)]
-pub struct ProgressEvent {
-    /// `lesson`, `challenge` or `practice`.
+pub struct ResultEvent {
+    /// The kind of activity: `lesson`, `challenge` or `practice`.
     pub kind: &'static str,
     /// Name of the built-in lesson or challenge, or the question filter; `null` for an external one or for
     /// unfiltered questions.
@@ -70,16 +70,16 @@ pub struct ProgressEvent {
     pub marks: Score,
 }
 
-/// Result of calls that return only the current time.
+/// Result of the host page's calls that return only the current virtual time.
 #[derive(Clone, Copy, Serialize)]
-pub struct MomentEvent {
+pub struct TimeResult {
     /// The virtual time in milliseconds.
     pub now: f64,
 }
 
-impl MomentEvent {
-    pub fn of(run: &RunState) -> MomentEvent {
-        MomentEvent { now: millis(run.session.now()) }
+impl TimeResult {
+    pub fn of(run: &RunState) -> TimeResult {
+        TimeResult { now: millis(run.session.now()) }
     }
 }
 
@@ -112,7 +112,8 @@ fn happening_event(happening: &Happening, kind: EventKind) -> Event {
     }
 }
 
-/// Payload of the `violation` event.
+/// Payload of the `violation` event for the host page: a violated safety property, its description and its
+/// section of the paper.
 #[derive(Serialize)]
 struct ViolationEvent {
     #[serde(flatten)]

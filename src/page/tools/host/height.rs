@@ -1,8 +1,8 @@
 //! Automatic height of an embedded frame: requests the preferred height from hosts that support resizing.
 //!
-//! The stage fills the space that the other parts leave. The requested height is therefore the current one,
-//! with the stage's height replaced by the preferred height for its width. Once the host grants it, no
-//! further request follows.
+//! The stage (the drawing of the cluster) fills the space that the other parts leave. The requested height is
+//! therefore the current one, with the stage's height replaced by the preferred height for its width. Once
+//! the host grants it, no further request follows.
 
 use super::channel::{Channel, object};
 use crate::page::dom::measure::SizeObserver;
@@ -12,9 +12,9 @@ use wasm_bindgen::JsValue;
 use web_sys::Window;
 use yew::Callback;
 
-/// Minimum frame width at which panels are beside the stage, in CSS pixels. Must match `www/frame.css`.
+/// Minimum iframe width at which panels are beside the cluster, in CSS pixels. Must match `www/frame.css`.
 const WIDE_LAYOUT_MIN_WIDTH: f64 = 720.0;
-/// Minimum frame height at which panels are beside the stage, in CSS pixels. Must match `www/frame.css`.
+/// Minimum iframe height at which panels are beside the cluster, in CSS pixels. Must match `www/frame.css`.
 const WIDE_LAYOUT_MIN_HEIGHT: f64 = 520.0;
 
 /// Minimum height at which a narrow frame shows panels, if they are needed, in CSS pixels. Must match
@@ -24,8 +24,8 @@ const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 /// Selector that matches if panels are needed: a lesson refers to the logs, or the host has named panels.
 const PANELS_NEEDED_SELECTOR: &str = ".page.embed:is(.with-panels, :has(.lesson-card:not(.practice))) .dock";
 
-/// Returns the preferred height of the stage: a clamped fraction of its width. An 800-pixel-wide page is then
-/// 580 pixels high in total.
+/// Returns the preferred height of the cluster's drawing, in CSS pixels: a clamped fraction of its width. An
+/// 800-pixel-wide page is then 580 pixels high in total.
 fn preferred_stage_height(stage_width: f64, page_width: f64) -> f64 {
     if page_width < WIDE_LAYOUT_MIN_WIDTH {
         (stage_width * 0.9).clamp(260.0, 400.0)
@@ -43,8 +43,8 @@ struct Size {
 }
 
 impl AutoHeight {
-    /// Observes the stage's size and requests a new frame height whenever the preferred one changes. Does
-    /// nothing until the stage is rendered.
+    /// Observes the size of the cluster's drawing, and requests a new iframe height from the host page
+    /// whenever the preferred one changes. Does nothing until the cluster is rendered.
     pub fn watch(&mut self, channel: &Rc<Channel>) {
         if self.0.is_some() {
             return;
@@ -58,7 +58,8 @@ impl AutoHeight {
     }
 }
 
-/// Requests a new frame height if the preferred one for a stage of this size differs from the last request.
+/// Requests a new iframe height from the host page, unless it is unchanged, given the size of the cluster's
+/// drawing in CSS pixels.
 fn request_height(channel: &Channel, window: &Window, (width, height): (f64, f64)) {
     let length = |length: Result<JsValue, JsValue>| length.ok().and_then(|length| length.as_f64());
     let (Some(frame_width), Some(frame_height)) =
@@ -92,7 +93,7 @@ fn request_height(channel: &Channel, window: &Window, (width, height): (f64, f64
     }
 }
 
-/// Sends the last requested height, if there is one.
+/// Sends the host page the last requested iframe height, if there is one.
 pub fn send_height(channel: &Channel) {
     if let (Some(height), Some(window)) = (channel.height.get(), web_sys::window()) {
         channel.emit("resize", &Size { height });

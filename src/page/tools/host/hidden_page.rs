@@ -6,7 +6,7 @@ use crate::page::message::tools::HostMsg;
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
-/// The interval of the check, in milliseconds.
+/// The interval between two checks of whether the page is hidden, in milliseconds.
 const CHECK_INTERVAL_MS: u32 = 200;
 
 /// Number of consecutive checks without an animation frame after which the page counts as hidden. Even a slow
@@ -15,7 +15,7 @@ const CHECKS_UNTIL_HIDDEN: u8 = 3;
 
 #[derive(Default)]
 pub struct HiddenPageCheck {
-    /// Checks since the last frame.
+    /// Number of checks since the last animation frame.
     checks: u8,
     timer: Option<Timeout>,
 }

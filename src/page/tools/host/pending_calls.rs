@@ -1,7 +1,7 @@
 //! The host page's calls that take several frames: `run` with script lines, and `seek` into the future.
 
 use super::channel::Failure;
-use super::events::MomentEvent;
+use super::events::TimeResult;
 use crate::page::dom::clock::now_ms;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
@@ -18,8 +18,8 @@ const SEEK_STEP: Micros = Micros::from_millis(100);
 /// Maximum time for which a seek blocks the page at once, in milliseconds.
 const TIME_SLICE_MS: f64 = 12.0;
 
-/// A call's id and its result.
-type CallResult = (u64, Result<MomentEvent, Failure>);
+/// The id of a host page's call, and its result.
+type CallResult = (u64, Result<TimeResult, Failure>);
 
 /// Queue of the host's long-running calls. `run` calls execute in order, and a `seek` fails all earlier
 /// calls.
@@ -32,7 +32,7 @@ pub struct PendingCalls {
     finished_scripts: Vec<ScriptPlayer>,
     /// Whether the next slice of a seek is scheduled.
     slice_scheduled: bool,
-    /// Whether queued lines are waiting for the run's own script.
+    /// Whether the host page's queued script lines are waiting for the run's own script to end or pause.
     held: bool,
 }
 
@@ -50,7 +50,8 @@ impl ActiveCall {
 }
 
 impl PendingCalls {
-    /// Queues script lines. If `held`, they wait until `release` is called.
+    /// Queues the script lines of the host page's call `call_id`. If `held`, they wait until `release` is
+    /// called.
     pub fn run(
         &mut self,
         run: &mut RunState,
@@ -67,7 +68,8 @@ impl PendingCalls {
         self.start_queued(run, timeline);
     }
 
-    /// Starts the held lines. Called when the run's own script has ended or is waiting.
+    /// Starts the queued script lines that were waiting for the run's own script. Called when that has ended
+    /// or is waiting.
     pub fn release(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         if mem::take(&mut self.held) {
             self.start_queued(run, timeline);
@@ -85,7 +87,7 @@ impl PendingCalls {
         self.start_queued(run, timeline);
     }
 
-    /// Fails all pending calls and starts a seek to `at`.
+    /// Fails all pending calls and starts a seek to the virtual time `at`.
     pub fn seek(&mut self, call_id: u64, at: Micros) {
         self.fail_all("interrupted by a seek");
         self.active = Some(ActiveCall::Seek { call_id, at });
@@ -154,12 +156,12 @@ impl PendingCalls {
         run.playback.playing = false;
         let head = timeline.past_access().head(run.session).now();
         if at <= head || scripted {
-            timeline.react(run, &TimelineMsg::SeekTime(at));
+            timeline.handle_message(run, &TimelineMsg::SeekTime(at));
         } else if !advance_towards(run, timeline, at) {
             return;
         }
         self.active = None;
-        self.results.push((call_id, Ok(MomentEvent::of(run))));
+        self.results.push((call_id, Ok(TimeResult::of(run))));
         self.start_queued(run, timeline);
     }
 
@@ -184,7 +186,8 @@ impl PendingCalls {
         mut runner: Box<LineRunner>,
         mut state: LineState,
     ) {
-        // Do not pause at notes or violations: notes are not for the host, and violations reach it as events.
+        // Do not pause at explanatory text or violations: the text is not for the host, and violations reach
+        // it as events.
         while matches!(state, LineState::Done) && runner.resume() {
             state = runner.start(run, timeline);
         }
@@ -197,7 +200,7 @@ impl PendingCalls {
             LineState::Failed(failure) => {
                 Err(Failure { message: failure.why.to_string(), line: Some(failure.line), column: None })
             }
-            LineState::Done => Ok(MomentEvent::of(run)),
+            LineState::Done => Ok(TimeResult::of(run)),
         };
         run.playback.playing &= runner.was_playing();
         self.finished_scripts.push(runner.player().clone());
@@ -209,7 +212,7 @@ impl PendingCalls {
 /// property is violated.
 fn advance_towards(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> bool {
     if run.session.is_past() {
-        timeline.react(run, &TimelineMsg::Now);
+        timeline.handle_message(run, &TimelineMsg::Now);
         run.playback.playing = false;
     }
     let deadline = now_ms() + TIME_SLICE_MS;
@@ -226,7 +229,8 @@ fn advance_towards(run: &mut RunState, timeline: &mut Timeline, at: Micros) -> b
     false
 }
 
-/// Parses lines for the open run: no setup line is allowed.
+/// Parses script lines for the open run. Returns the first syntax error, or an error for a setup line, which
+/// would start a new run.
 fn parse_lines(lines: &str) -> Result<Script, Failure> {
     let script = parse(lines)?;
     let is_setup = |line: &Line| matches!(line, Line::Setup(_));

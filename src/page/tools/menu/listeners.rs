@@ -5,7 +5,7 @@ use crate::page::message::tools::{MenuAnchor, MenuMsg};
 use crate::page::message::{Msg, Selection};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use raftglass_view::kit::menu::Area;
+use raftglass_view::kit::menu_placement::Area;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -20,7 +20,7 @@ const MOVE_TOLERANCE: i32 = 10;
 /// The side of the square that a link's menu opens beside, in CSS pixels.
 const LINK_ANCHOR_SIZE: f64 = 24.0;
 
-/// A long press in progress: the finger's position, and the timer that opens the menu.
+/// A long press in progress: the finger's x and y in the viewport, and the timer that opens the menu.
 #[derive(Default)]
 struct LongPress(RefCell<Option<(i32, i32, Timeout)>>);
 
@@ -85,8 +85,8 @@ pub fn selection_anchor(selection: Selection) -> Option<MenuAnchor> {
     Some(element_anchor(selection, find(&super::subject::selector(selection)?)?, None))
 }
 
-/// Returns the menu anchor for an element. A link is a long diagonal line, so its anchor is at the pointer,
-/// or else at its middle.
+/// Returns the position beside which the context menu of `element` opens. A link is a long diagonal line, so
+/// its menu opens at the pointer position `at`, or else at its middle.
 fn element_anchor(subject: Selection, element: Element, at: Option<(f64, f64)>) -> MenuAnchor {
     let bounds = element.get_bounding_client_rect();
     let area = if matches!(subject, Selection::Link(..)) {

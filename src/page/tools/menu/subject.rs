@@ -35,7 +35,8 @@ pub fn from_element(target: &Element) -> Option<(Selection, Element)> {
     Some((Selection::Entry(parse_server(&name)?, Index(index.parse().ok()?)), element))
 }
 
-/// Returns the CSS selector of the element that draws a subject on the stage.
+/// Returns the CSS selector of the element that draws a server, message or link in the cluster. Returns
+/// `None` for a log entry or no selection.
 pub fn selector(subject: Selection) -> Option<String> {
     match subject {
         Selection::Server(server) => Some(format!("[data-server={server}]")),

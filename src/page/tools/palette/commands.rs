@@ -9,7 +9,7 @@ use crate::page::open_run::introduction;
 use raftglass_embed::{Panel, Theme};
 use raftglass_practice::QuestionFilter;
 use raftglass_sim::Action;
-use raftglass_text::debugging::DEBUG;
+use raftglass_text::debug_dialog::DEBUG;
 use raftglass_text::embedding::EMBED;
 use raftglass_text::faq::QUESTIONS;
 use raftglass_text::first_minute::AGAIN;
@@ -17,8 +17,8 @@ use raftglass_text::lessons::{LEARN, LESSONS};
 use raftglass_text::palette::page_commands as names;
 use raftglass_text::write_raft::WRITE_RAFT;
 use raftglass_text::{
-    COMMAND_HINT, Label, Language, challenges, events, hints, palette as text, palette_synonyms as synonyms,
-    picture, practising,
+    COMMAND_HINT, Label, Language, challenges, events, navigation_labels, palette as text,
+    palette_synonyms as synonyms, picture, practice_ui,
 };
 use raftglass_view::kit::keys::Command;
 use raftglass_view::kit::presenter_keys::Press;
@@ -54,11 +54,11 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
         command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
-        command(hints::STEP_ON, ".", Msg::StepToNarration),
+        command(navigation_labels::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
         command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
-        command(hints::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
+        command(navigation_labels::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
@@ -84,7 +84,7 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         dialog(DEBUG, "", Dialog::Debug).synonyms(synonyms::DEBUG),
         dialog(WRITE_RAFT, "", Dialog::WriteRaft).synonyms(synonyms::WRITE_RAFT),
         command(challenges::TITLE, "", LearnMsg::ShowTab(LearnTab::Challenges)),
-        command(practising::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
+        command(practice_ui::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
             .synonyms(synonyms::PRACTICE),
         command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
         key(text::PRESENTER, "P", Command::Present),

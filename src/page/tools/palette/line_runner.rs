@@ -22,7 +22,7 @@ pub enum LineState {
     Failed(Failure),
 }
 
-/// The open run as a script's [`Stage`]. An action in the past starts a branch.
+/// The open run as the cluster that a script acts on (its [`Stage`]). An action in the past starts a branch.
 struct TimelineStage<'a, 'b> {
     run: &'a mut RunState<'b>,
     timeline: &'a mut Timeline,
@@ -72,7 +72,8 @@ impl LineRunner {
         &self.player
     }
 
-    /// Resumes after a note or a violation. Returns `false` if the script has ended.
+    /// Resumes after a pause at explanatory text or a safety violation. Returns `false` if the script has
+    /// ended.
     pub fn resume(&mut self) -> bool {
         self.player.resume();
         !self.player.is_over()

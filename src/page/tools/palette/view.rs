@@ -2,8 +2,8 @@
 
 use super::LineResult;
 use super::commands::PageCommand;
+use crate::page::dom::key_buffer;
 use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::type_ahead;
 use crate::page::message::Msg;
 use crate::page::message::tools::PaletteMsg;
 use crate::page::widgets::buttons::close_button;
@@ -45,14 +45,14 @@ impl PartialEq for Props {
 
 pub struct PaletteView {
     palette: Palette,
-    /// Results up to this number are about earlier input, and are not shown.
+    /// Results of script lines up to this sequence number are about earlier input, and are not shown.
     stale_result: u64,
     field: NodeRef,
     list: NodeRef,
 }
 
 pub enum PaletteViewMsg {
-    /// The new line, and the cursor in UTF-16 units.
+    /// The input's new text, and the cursor position in UTF-16 code units.
     Typed(String, usize),
     /// A key was pressed. Holds the `Palette` method that handles it.
     Key(fn(&mut Palette, &CompletionContext) -> KeyResult),
@@ -64,12 +64,12 @@ impl Component for PaletteView {
     type Properties = Props;
 
     fn create(ctx: &Context<PaletteView>) -> PaletteView {
-        let Props { around: surroundings, commands, line, result, .. } = ctx.props();
+        let Props { around: completion_context, commands, line, result, .. } = ctx.props();
         let history = HISTORY.with_borrow(Vec::clone);
-        let mut palette = Palette::new(&super::names(commands), history, surroundings);
-        let line = line.to_string() + &type_ahead::take();
+        let mut palette = Palette::new(&super::names(commands), history, completion_context);
+        let line = line.to_string() + &key_buffer::take();
         let end = line.len();
-        palette.typed(line, end, surroundings);
+        palette.typed(line, end, completion_context);
         PaletteView {
             palette,
             stale_result: result.number,
@@ -84,17 +84,17 @@ impl Component for PaletteView {
     }
 
     fn update(&mut self, ctx: &Context<PaletteView>, msg: PaletteViewMsg) -> bool {
-        let Props { around: surroundings, commands, result, on, .. } = ctx.props();
+        let Props { around: completion_context, commands, result, on, .. } = ctx.props();
         let key_result = match msg {
             PaletteViewMsg::Typed(line, _) if line == self.palette.line().0 => return false,
             PaletteViewMsg::Typed(line, units) => {
                 let cursor = byte_at(&line, units);
-                self.palette.typed(line, cursor, surroundings);
+                self.palette.typed(line, cursor, completion_context);
                 self.stale_result = result.number;
                 KeyResult::Nothing
             }
-            PaletteViewMsg::Key(handle) => handle(&mut self.palette, surroundings),
-            PaletteViewMsg::RowClicked(row) => self.palette.take(row, surroundings),
+            PaletteViewMsg::Key(handle) => handle(&mut self.palette, completion_context),
+            PaletteViewMsg::RowClicked(row) => self.palette.take(row, completion_context),
         };
         match key_result {
             KeyResult::Nothing => {}

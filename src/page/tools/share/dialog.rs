@@ -62,7 +62,7 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
             <div class="share-file">
                 { Button { class: save_class, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
                 { file_picker(text::OPEN_FILE, on) }
-                { Button::new(text::debugging::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
+                { Button::new(text::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
             </div>
             <h3>{ text::picture::MOVING }</h3>
             <p class="hint">{ text::picture::ABOUT }</p>
@@ -79,7 +79,8 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
 }
 
 pub fn banner(banner_text: &BannerText, on: &Callback<Msg>) -> Html {
-    let keep = Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::Keep.into()) };
+    let keep =
+        Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::SaveInBrowser.into()) };
     html! {
         <div class="notice arrived" role="status">
             <p>

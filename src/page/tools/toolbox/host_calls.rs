@@ -4,14 +4,14 @@ use super::{Toolbox, Tools as _};
 use crate::page::dom::clock::now_ms;
 use crate::page::learn::Player;
 use crate::page::message::Msg;
-use crate::page::message::order::{Order, OrderOptions, RunSource};
+use crate::page::message::open_request::{OpenOptions, OpenRequest, RunSource};
 use crate::page::message::script_start::ScriptStart;
 use crate::page::message::tools::HostMsg;
 use crate::page::panels::panel::PanelContext;
 use crate::page::run_state::RunState;
 use crate::page::timeline::emit_deferred;
 use crate::page::tools;
-use crate::page::tools::host::{self, Channel, Failure, MomentEvent, ReadyEvent, State};
+use crate::page::tools::host::{self, Channel, Failure, ReadyEvent, State, TimeResult};
 use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
 use raftglass_text as text;
 use std::mem;
@@ -25,7 +25,7 @@ const TIME_SLICE_MS: f64 = 50.0;
 const SIMULATED_FRAME_MS: f64 = 10.0;
 
 impl Toolbox {
-    pub(super) fn react_to_host(&mut self, context: &mut PanelContext, msg: HostMsg) {
+    pub(super) fn handle_host_message(&mut self, context: &mut PanelContext, msg: HostMsg) {
         match msg {
             HostMsg::Called => {}
             HostMsg::CheckVisibility => {
@@ -52,8 +52,8 @@ impl Toolbox {
         tools::advance(context, elapsed_ms, |context, event| self.handle(context, event));
     }
 
-    /// Runs the host's lines at maximum speed for one time slice. Used on a hidden page, which gets no
-    /// animation frames.
+    /// Runs the host page's script lines at maximum speed for one time slice. Used on a hidden page, which
+    /// gets no animation frames.
     fn run_while_hidden(&mut self, context: &mut PanelContext) {
         let speed = mem::replace(&mut context.run.playback.speed, Speed::MAX);
         let deadline = now_ms() + TIME_SLICE_MS;
@@ -101,8 +101,8 @@ impl Toolbox {
                 self.host.pending_calls.cancel(run, timeline, cancelled_id)
             }
             Method::Reset { script } => {
-                return match self.reset_order(run, script.as_deref()) {
-                    Ok(order) => run.on.emit(channel.with_reply(call_id, order).into()),
+                return match self.reset_request(run, script.as_deref()) {
+                    Ok(request) => run.on.emit(channel.with_reply(call_id, request).into()),
                     Err(failure) => channel.send_error(call_id, &failure),
                 };
             }
@@ -114,7 +114,7 @@ impl Toolbox {
         }
         // Send the resulting events before the reply.
         self.notify_host(context);
-        channel.send_result(call_id, &MomentEvent::of(context.run));
+        channel.send_result(call_id, &TimeResult::of(context.run));
     }
 
     /// Returns whether the run's own script is playing and not waiting for the user.
@@ -126,7 +126,8 @@ impl Toolbox {
                 .is_some_and(|play| !play.is_paused() && play.is_in_sync(run.session))
     }
 
-    /// Starts the host's held lines if the run's own script has ended or is waiting for the user.
+    /// Starts the host page's queued script lines if the run's own script has ended or is waiting for the
+    /// user.
     pub(super) fn release_held_lines(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext) {
         if !self.script_is_playing(run) {
             self.host.pending_calls.release(run, timeline);
@@ -139,23 +140,25 @@ impl Toolbox {
         safety.after_change(run);
     }
 
-    /// Returns the order that restarts the run, or that starts `script` if one is given.
-    fn reset_order(&self, run: &RunState, script: Option<&str>) -> Result<Order, Failure> {
+    /// Returns the request that restarts the run, or that starts `script` if one is given. Fails if the
+    /// script is invalid.
+    fn reset_request(&self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
         let script = script.map(host::parse_script).transpose()?;
         let watch = |script| ScriptStart::new(Rc::new(script), run.session.run().cloned());
         let start = script.map(watch).or_else(|| self.learning.player.as_ref().map(Player::restart_options));
         let plays = !host::starts_paused();
         Ok(match start {
-            Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.order(),
+            Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into_request(),
             None => {
                 let source = RunSource::New(Rc::new(run.session.world().setup().clone()));
-                Order { source, options: OrderOptions { autoplay: plays, ..OrderOptions::default() } }
+                OpenRequest { source, options: OpenOptions { autoplay: plays, ..OpenOptions::default() } }
             }
         })
     }
 }
 
-/// Changes one of the URL parameters that may change during a run.
+/// Changes one of the URL parameters that may change during a run: `speed`, `paused`, `panels`, `theme` or
+/// `lang`. Returns an error message for any other name or an invalid value.
 fn set_parameter(run: &mut RunState, name: &str, value: &str) -> Result<(), String> {
     let encoded = |text: &str| String::from(js_sys::encode_uri_component(text));
     let (options, problems) = embed::parse(&format!("{}={}", encoded(name), encoded(value)));

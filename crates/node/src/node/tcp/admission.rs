@@ -1,5 +1,6 @@
-//! Admission of a newcomer, a server with an empty data directory. A server that has run before has cast
-//! votes and stored entries on which the cluster relies, so it must not silently restart with empty state.
+//! Decides whether a *newcomer*, a server with an empty data directory, is *admitted*: allowed to join the
+//! cluster. A server that has run before has cast votes and stored entries on which the cluster relies, so it
+//! must not silently restart with empty state.
 //!
 //! The newcomer sends one line to each peer and receives one line in reply:
 //!
@@ -21,8 +22,8 @@ use super::member_file::format_servers;
 use super::reply::parse_server_id;
 use super::server_log::Level;
 use super::settings::Settings;
-use super::stream::{Stream, Wrapper};
 use super::time::instant_now;
+use super::wrapped_stream::{Stream, Wrapper};
 use raftglass_raft::{ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -32,40 +33,47 @@ use std::sync::Weak;
 use std::thread;
 use std::time::Duration;
 
-/// Prefix of a newcomer's handshake line.
+/// Prefix of the handshake line with which a newcomer (a server with an empty data directory) asks whether it
+/// may join.
 pub(super) const NEWCOMER_PREFIX: &str = "raftglass newcomer ";
 
 /// Timeout for connecting to a peer, and for its reply.
 const IO_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Delay between two rounds of requests.
+/// Delay between two rounds in which a server with an empty data directory asks its peers whether it may
+/// join.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Time after which the reason for waiting is logged.
+/// Time that a server with an empty data directory waits to join the cluster before it logs the reason.
 const WARNING_DELAY: Duration = Duration::from_secs(3);
 
-/// A server's reply to a newcomer.
+/// A peer's reply to a newcomer (a server with an empty data directory) that asks whether it may join the
+/// cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum MembershipReply {
-    /// The replying server is a newcomer too.
+    /// The replying server also has an empty data directory and has not joined the cluster yet.
     Newcomer,
-    /// The replying server is an admitted member, with its current term and the peers that it has met.
+    /// The replying server has already joined the cluster. `term` is its current term, and `met` holds the
+    /// peers from which it has ever accepted a connection, and thus possibly votes or entries.
     Member { term: Term, met: ServerSet },
 }
 
-/// The admission decision derived from the peers' replies.
+/// The decision, derived from the peers' replies, whether a server with an empty data directory may join the
+/// cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Verdict {
-    /// The server may start. If its disk was replaced, it abstains until the given term.
+    /// The server may join. If it replaces a lost disk, it must not vote until its log has an entry of the
+    /// given term.
     Admitted(Option<Term>),
-    /// The given peer has met this server, so this server's disk was lost.
+    /// The given peer has worked with this server before, so the empty data directory means that the disk was
+    /// lost.
     DiskLost(ServerId),
     /// No decision is possible yet, for the given reason.
     Undecided(String),
 }
 
-/// Decides from the peers' replies whether the server `me` may start. `replace` declares that its disk is
-/// permanently lost.
+/// Decides from the peers' replies whether the server `me`, whose data directory is empty, may join the
+/// cluster. `replace` declares that its disk is permanently lost.
 ///
 /// A replaced disk has no entries and no record of its votes. Any server that requested its vote is in that
 /// term or a later one, so it resumes in a term after the latest reported. Every later leader is elected
@@ -107,8 +115,12 @@ fn decide(
     }
 }
 
-/// Polls all peers until the admission of this server is decided. On success, the result holds the term until
-/// which a replaced disk must abstain. Returns `None` if the caller has dropped `waiter`.
+/// Polls all peers until it is decided whether this server, whose data directory is empty, may join the
+/// cluster.
+///
+/// Returns `Ok(None)` for a new server, `Ok(Some(term))` for one that replaces a lost disk and must not vote
+/// until its log reaches `term`, and an error if its disk was lost but not declared replaced. The outer
+/// `None` means that the caller has cancelled by dropping the `Arc` behind `waiter`.
 pub(super) fn await_admission(
     identity: &Identity,
     settings: &Settings,
@@ -170,7 +182,8 @@ fn query_peer(
 /// Separator between the membership reply and the handshake in a reply line.
 const SEPARATOR: &str = " | ";
 
-/// Formats the reply line for a newcomer.
+/// Formats the line that answers a server which asks to join: `reply`, then ` | `, then the replying server's
+/// handshake.
 pub(super) fn format_reply(reply: MembershipReply, handshake: &Handshake) -> String {
     format!("{reply}{SEPARATOR}{}", handshake.text())
 }
@@ -291,7 +304,7 @@ mod tests {
     #[test]
     fn replaced_disk_resumes_after_the_highest_term() {
         assert_eq!(verdict(&[member(4, &[1]), member(9, &[1, 2])], true), Verdict::Admitted(Some(Term(10))));
-        assert_eq!(verdict(&[member(4, &[1])], true), Verdict::Admitted(Some(Term(5))), "one of two");
+        assert_eq!(verdict(&[member(4, &[1])], true), Verdict::Admitted(Some(Term(5))), "a cluster of two");
         for undecided in [[member(4, &[1]), None], [member(4, &[1]), NEW]] {
             assert!(matches!(verdict(&undecided, true), Verdict::Undecided(_)), "{undecided:?}");
         }

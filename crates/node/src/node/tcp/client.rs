@@ -8,8 +8,8 @@ use super::frames::{
 use super::identity::ClusterName;
 use super::reply::Reply;
 use super::service::READ_PREFIX;
-use super::stream::{Stream, Wrapper};
 use super::time::{deadline_after, instant_now};
+use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::{ClientId, NoAnswer, REGISTER, RequestTag, Stale};
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader};
@@ -124,8 +124,8 @@ pub struct LineClient {
     servers: Vec<String>,
     /// The cluster's name, once a server has reported it.
     cluster: Option<ClusterName>,
-    /// Whether `servers` is assumed to be in ID order. Cleared when a server redirects to its own position in
-    /// the list.
+    /// Whether `servers` is assumed to be in ID order, so that a redirect to S2 means its second address.
+    /// Cleared when a redirect disproves that.
     in_order: bool,
     /// Index in `servers` of the server to try next.
     server_index: usize,
@@ -211,7 +211,8 @@ impl LineClient {
         })
     }
 
-    /// Returns the status line of the currently selected server.
+    /// Returns the status line of the server that the client would try next: its ID, role, term and last
+    /// applied index, such as `S1 leader term 4 applied 17`, and further details.
     ///
     /// # Errors
     /// Returns an error if the connection fails, or if no status arrives within one second.

@@ -17,10 +17,11 @@ pub(super) enum Event {
     Read(PendingRequest),
     /// A client's request for the server's status.
     Status(PendingRequest),
-    /// A newcomer's request for the current term. The reply is `None` if this server is a newcomer too.
+    /// A request for the current term, on behalf of a peer that asks to join the cluster. The reply is `None`
+    /// if this server has not joined yet either.
     TermRequest(SyncSender<Option<Term>>),
-    /// The result of this server's admission check. Contains the term until which it must abstain if its disk
-    /// was replaced.
+    /// The decision whether this server, whose data directory was empty, may join the cluster.
+    /// `Ok(Some(term))` means that it replaces a lost disk and must not vote until its log reaches that term.
     Admission(Result<Option<Term>, Failure>),
     /// A write has completed, resulting in this durable state.
     Durable(Durable),

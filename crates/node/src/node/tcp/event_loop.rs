@@ -6,8 +6,8 @@ use super::host::Host;
 use super::identity::{ClusterName, Identity};
 use super::listener::ListenerHandle;
 use super::member_file::{self, Member, MemberFile};
-use super::memory;
-use super::node_event::{NodeEvent, Watcher};
+use super::memory_usage;
+use super::observer::{NodeEvent, Watcher};
 use super::panics::catch_panic;
 use super::reply::Reply;
 use super::server_log::Level;
@@ -22,16 +22,17 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
 use std::time::Duration;
 
-/// Maximum number of events handled before a turn. They are batched into one write.
+/// Maximum number of events handled in one iteration of the event loop. They are batched into one disk write.
 const MAX_EVENTS_PER_TURN: usize = 128;
 
 /// Maximum time to wait for an event.
 const MAX_SLEEP: Duration = Duration::from_secs(1);
 
-/// Time budget for answering queries in one turn, well below any heartbeat interval.
+/// Time budget for answering read-only queries in one iteration of the event loop, well below any heartbeat
+/// interval.
 const READ_TIME_BUDGET: Duration = Duration::from_millis(10);
 
-/// The event loop of an admitted server.
+/// The event loop of a TCP server that has joined its cluster.
 pub(super) struct EventLoop<S: TextService> {
     // Dropped first, to unblock threads that are waiting for space in the queue.
     events: Receiver<Event>,
@@ -40,7 +41,7 @@ pub(super) struct EventLoop<S: TextService> {
     settings: Settings,
     identity: Arc<Identity>,
     member: Arc<Member>,
-    /// Confirmed reads that are ready to be answered.
+    /// Linearizable reads that may now be answered from the service's state.
     ready_reads: VecDeque<PendingRequest>,
     /// The last term in which this server proposed a cluster name.
     name_proposed_in: Term,
@@ -48,7 +49,7 @@ pub(super) struct EventLoop<S: TextService> {
     regressed_followers: ServerSet,
     /// Deadline for stopping, set when a leader is asked to stop.
     stop_deadline: Option<Duration>,
-    /// Whether the warning about the log's size has been logged.
+    /// Whether the warning that the Raft log is outgrowing the memory has been logged.
     warned_about_memory: bool,
 }
 
@@ -184,8 +185,8 @@ impl<S: TextService> EventLoop<S> {
             self.warned_about_memory = true;
             self.log(Level::Warn, format_args!(
                 "loading the log at startup needs {}, more than half of the memory ({}). The log is never compacted: move to a new log soon",
-                memory::format_megabytes(log),
-                memory::format_megabytes(memory)
+                memory_usage::format_megabytes(log),
+                memory_usage::format_megabytes(memory)
             ));
         }
     }
@@ -278,8 +279,8 @@ impl<S: TextService> EventLoop<S> {
         Ok(())
     }
 
-    /// Returns the status line: `S1 leader term 4 applied 17`, followed by the service's status and the
-    /// memory needed to load the log.
+    /// Returns the status line: ID, role, term and last applied index, such as `S1 leader term 4 applied 17`,
+    /// followed by the service's status and the memory needed to load the log.
     fn status(&self) -> String {
         let raft = self.node.raft();
         let role = match raft.role() {
@@ -290,7 +291,7 @@ impl<S: TextService> EventLoop<S> {
         let (id, term, applied) = (raft.id(), raft.term(), raft.last_applied());
         let service = catch_panic(|| self.node.service().service.status());
         let service = service.unwrap_or_else(|panic| panic.to_string());
-        let log = memory::format_megabytes(self.node.service().log_bytes);
+        let log = memory_usage::format_megabytes(self.node.service().log_bytes);
         let words = [&format!("{id} {role} term {term} applied {applied}"), &*service, &format!("log {log}")];
         words.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
     }

@@ -26,8 +26,8 @@ pub enum Failure {
     Corrupt(PathBuf, Corruption),
     /// This log file belongs to another server, whose ID is given.
     Foreign(PathBuf, ServerId),
-    /// This `member` file is missing or invalid, or does not match the server's ID, members or cluster. The
-    /// string gives the details.
+    /// This `member` file, which records the server and cluster that own the data directory, is missing or
+    /// invalid, or does not match this server. The string gives the details.
     Member(PathBuf, String),
     /// A write to this data directory failed.
     Disk(PathBuf, StorageError),

@@ -2,7 +2,7 @@
 
 use super::disk::Disk;
 use super::frames::MAX_FRAME_BYTES;
-use super::node_event::{NodeEvent, Watcher};
+use super::observer::{NodeEvent, Watcher};
 use super::peer_link::Link;
 use super::settings::Settings;
 use super::time::{now, random_duration, random_number};

@@ -11,14 +11,14 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Prefix of a peer's handshake line.
 pub const PEER_PREFIX: &str = "raftglass peer ";
 
-/// Version of the peer protocol. Later versions are appended to the handshake. Version 1 is omitted, because
-/// earlier releases could not parse it.
+/// Version of the peer protocol. A handshake states the version only if it is above 1, because earlier
+/// releases cannot parse that suffix.
 const VERSION: u32 = 1;
 
 /// Text that precedes the version number in a handshake.
 const VERSION_PREFIX: &str = " version ";
 
-/// The reply that accepts a peer's handshake.
+/// The line with which a server accepts a peer's handshake.
 pub(super) const WELCOME: &str = "welcome";
 
 /// Maximum size of a handshake line in bytes, enough for 63 members.
@@ -67,7 +67,7 @@ pub(super) struct Identity {
     members: ServerSet,
     /// The committed cluster name, or 0 if it is not known yet.
     name: AtomicU64,
-    /// The first cluster name received in a peer's handshake, or 0. Used until `name` is known.
+    /// The first cluster name received in a peer's handshake, or 0. Used until the committed name is known.
     provisional_name: AtomicU64,
 }
 
@@ -255,7 +255,7 @@ mod tests {
     #[test]
     fn rejects_a_later_protocol_version() {
         let current = identity(1, 3, 7).handshake(id(2));
-        assert!(!current.line().contains("version"), "earlier releases understand it");
+        assert!(!current.line().contains("version"), "earlier releases can parse the line");
         let later = Handshake { version: 2, ..current };
         let parsed = Handshake::parse(&later.text());
         assert_eq!(parsed.as_ref(), Some(&later));

@@ -13,7 +13,7 @@ use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
-use super::stream::{Stream, Wrapper};
+use super::wrapped_stream::{Stream, Wrapper};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::io::{self, BufRead as _, BufReader, ErrorKind};
@@ -143,8 +143,9 @@ impl<S: TextService + 'static> Acceptor<S> {
         })
     }
 
-    /// Replies to a newcomer with this server's term and the peers that it has met, from which the newcomer
-    /// determines whether it has run before.
+    /// Replies to a server that has an empty data directory and asks to join. The reply holds this server's
+    /// term and the peers from which it has ever accepted a connection, which shows the asker whether it has
+    /// run before.
     fn serve_newcomer(&self, handshake: &str, stream: &mut Stream) -> io::Result<()> {
         let handshake = self.check_handshake(handshake, stream)?;
         let (term_sender, term) = sync_channel(1);
@@ -233,7 +234,8 @@ impl<S: TextService + 'static> Acceptor<S> {
     }
 
     /// Waits for a client's next request. Returns `false` if the client closes the connection or is idle for
-    /// too long.
+    /// too long. `has_asked` is whether the client has already made a request, in which case it gets a
+    /// shorter timeout near the client limit.
     fn wait_for_request(&self, stream: &mut BufReader<Stream>, has_asked: bool) -> io::Result<bool> {
         let is_near_limit = || self.clients.load(Ordering::Relaxed) > self.max_clients / 7 * 6;
         let use_short_timeout = has_asked && is_near_limit();

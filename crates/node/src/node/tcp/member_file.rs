@@ -2,6 +2,9 @@
 //! started on another server's directory could vote twice in a term, and one with a different member list
 //! would compute a different majority.
 //!
+//! Its lines hold the server's ID and all members, the cluster's name, and the peers from which the server
+//! has never accepted a connection:
+//!
 //! ```text
 //! S2 of S1 S2 S3
 //! cluster 52b0c6a1f3d94e77
@@ -19,37 +22,39 @@ use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// Name of the member file.
+/// Name of the file in a data directory that records the server and cluster to which the directory belongs.
 pub(super) const FILE_NAME: &str = "member";
 
-/// Prefix of the line with the cluster's name. The line is absent until the cluster has had a leader.
+/// Prefix of the member file's line with the cluster's name. The line is absent until the cluster has had a
+/// leader.
 const CLUSTER_PREFIX: &str = "cluster ";
 
-/// The line that marks a server as not yet admitted by its peers. See [`admission`](super::admission).
+/// The member file's line that marks a server which its peers have not yet allowed to join. See
+/// [`admission`](super::admission).
 const NEW_LINE: &str = "new";
 
-/// Prefix of the line that lists the peers from which this server has never received a vote or
-/// acknowledgement. Older versions omit the line, which means that the server may have met all peers.
+/// Prefix of the member file's line that lists the peers from which this server has never accepted a
+/// connection. Older versions omit the line, which means that it may have worked with all peers.
 const UNMET_PREFIX: &str = "not met ";
 
-/// Prefix of the line that keeps a server with a replaced disk from voting. See
+/// Prefix of the member file's line that keeps a server with a replaced disk from voting. See
 /// [`Node::abstain`](crate::node::Node::abstain).
 const ABSTAIN_PREFIX: &str = "no votes before term ";
 
-/// The contents of the member file after its first line.
+/// A server's persistent membership state: the contents of its `member` file after the first line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct MemberFile {
     pub(super) cluster: Option<ClusterName>,
-    /// Whether the server still has to be admitted by its peers.
+    /// Whether the server started with an empty data directory and its peers have not yet allowed it to join.
     pub(super) is_new: bool,
-    /// Peers from which this server has never accepted a packet.
+    /// Peers from which this server has never accepted a connection.
     pub(super) unmet: ServerSet,
     /// If set, the server abstains from elections until its log has an entry of this term or a later one.
     pub(super) abstain_until: Option<Term>,
 }
 
 impl MemberFile {
-    /// Parses the lines after the first.
+    /// Parses the lines of a `member` file that follow its first line.
     ///
     /// # Errors
     /// Returns the first invalid line.
@@ -99,18 +104,20 @@ pub(super) fn format_servers(servers: ServerSet) -> String {
     servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// The open member file of a running server, shared between its threads.
+/// A running server's `member` file, which records the server and cluster that own the data directory. Shared
+/// between the server's threads.
 pub(super) struct Member {
     data: PathBuf,
-    /// The file's first line, such as `S2 of S1 S2 S3`.
+    /// The file's first line: this server's ID and all members, such as `S2 of S1 S2 S3`.
     header: String,
     peers: ServerSet,
     state: Mutex<MemberFile>,
 }
 
 impl Member {
-    /// Opens the member file and checks that the directory belongs to this server. Claims the directory if it
-    /// is new or `unused`.
+    /// Opens the `member` file and checks that the data directory belongs to this server. `is_new` means that
+    /// the directory was never written to, and `unused` that it holds no vote or entry. A new directory, or
+    /// an unused one whose file does not match, is claimed for this server.
     ///
     /// # Errors
     /// Returns [`Failure::Member`] if the file does not match, or [`Failure::Directory`] on an I/O error.
@@ -140,7 +147,8 @@ impl Member {
         Ok(member)
     }
 
-    /// Parses the file's text, and checks that its first line matches this server.
+    /// Parses the `member` file's text, which is `None` if the file is missing. Returns an error message if
+    /// it is missing or invalid, or if its first line does not match this server.
     fn parse_contents(&self, found: Option<&str>) -> Result<MemberFile, String> {
         let expected = &self.header;
         let missing = |problem| {
@@ -166,14 +174,16 @@ impl Member {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the peers from which this server may have received votes or acknowledgements.
+    /// Returns the peers from which this server has ever accepted a connection, and thus possibly votes or
+    /// acknowledgements.
     pub(super) fn met(&self) -> ServerSet {
         let unmet = self.state().unmet;
         self.peers.iter().filter(|peer| !unmet.contains(*peer)).collect()
     }
 
-    /// Durably records that this server has met `peer`. Must be called before any packet from `peer` is
-    /// processed. A server that is not admitted yet records it only in memory.
+    /// Durably records that this server has accepted a connection from `peer`. Must be called before any
+    /// packet from `peer` is processed. A server that has not joined the cluster yet records it only in
+    /// memory.
     ///
     /// # Errors
     /// Returns an error if the file cannot be written.
@@ -187,9 +197,9 @@ impl Member {
         if is_recorded { Ok(()) } else { self.update(|state| _ = state.unmet.remove(peer)) }
     }
 
-    /// Records that the peers have admitted this server, either as a new server or with a replaced disk that
-    /// abstains until the given term. That term is valid only in the peers' cluster, so a replaced disk is
-    /// bound to `cluster`.
+    /// Durably records that this server may join the cluster. `abstain_until` is `None` for a new server. For
+    /// one that replaces a lost disk, it is the term that its log must reach before it votes again. That term
+    /// is valid only in the peers' cluster, so `cluster` is then stored too.
     ///
     /// # Errors
     /// Returns an error if the file cannot be written.
@@ -202,14 +212,15 @@ impl Member {
         })
     }
 
-    /// Applies `change`, flushes the new file, and only then updates the contents in memory.
+    /// Applies `change` to a copy of the contents, writes and flushes the file, and only then updates the
+    /// contents in memory.
     ///
     /// # Errors
     /// Returns an error if the file cannot be written.
-    pub(super) fn update(&self, update: impl FnOnce(&mut MemberFile)) -> io::Result<()> {
+    pub(super) fn update(&self, change: impl FnOnce(&mut MemberFile)) -> io::Result<()> {
         let mut state = self.state();
         let mut changed = state.clone();
-        update(&mut changed);
+        change(&mut changed);
         write_atomically(&self.data, &format!("{}\n{}", self.header, changed.lines()))?;
         *state = changed;
         Ok(())

@@ -4,8 +4,8 @@
 use super::frames::{append_frame, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, WELCOME};
 use super::server_log::{Journal, Level};
-use super::stream::{Stream, Wrapper};
 use super::time::instant_now;
+use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::Packet;
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader, ErrorKind, Write as _};
@@ -142,7 +142,7 @@ impl SenderThread {
     }
 
     /// Sends `first`, or a keep-alive frame if it is `None`, followed by a batch of queued packets.
-    /// Reconnects if necessary.
+    /// Reconnects if necessary, and fails if connecting or writing does.
     fn send_batch(&mut self, first: Option<Packet>) -> io::Result<()> {
         let mut bytes = Vec::new();
         append_frame(first.as_ref(), &mut bytes);

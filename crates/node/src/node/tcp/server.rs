@@ -144,8 +144,8 @@ impl<S: TextService + 'static> Server<S> {
         }
     }
 
-    /// Waits for admission by the peers if the data directory is new. For a replaced disk, also persists the
-    /// term in which the server resumes.
+    /// Waits until the peers allow this server to join, if its data directory is new. For a replaced disk,
+    /// also persists the term in which the server resumes.
     fn join_cluster(&mut self) -> Result<(), Failure> {
         if self.member.state().is_new {
             let term = self.await_admission()?;
@@ -179,8 +179,9 @@ impl<S: TextService + 'static> Server<S> {
         Ok(())
     }
 
-    /// Runs the admission check in a thread, and answers requests as a newcomer meanwhile. Returns the term
-    /// until which the server must abstain if its disk was replaced.
+    /// Blocks while a thread asks the peers whether this server, whose data directory is empty, may join.
+    /// Clients are redirected meanwhile. Returns `None` for a new server or, for a replaced disk, the term
+    /// that its log must reach before it votes again.
     fn await_admission(&self) -> Result<Option<Term>, Failure> {
         let waiter = Arc::new(());
         let (identity, settings) = (self.identity.clone(), self.settings.clone());

@@ -27,8 +27,8 @@ pub trait TextService: Service {
         String::new()
     }
 
-    /// Returns an error message if the service has failed. The server checks this after each turn, and stops
-    /// if it is `Some`.
+    /// Returns an error message if the service has failed. The server checks this after each iteration of its
+    /// event loop, and stops if it is `Some`. Default: `None`.
     fn failure(&self) -> Option<String> {
         None
     }

@@ -1,8 +1,8 @@
 //! Wraps the user's service to extract the cluster's name from the log and to catch panics.
 
 use super::identity::ClusterName;
-use super::memory;
-use super::node_event::{NodeEvent, Watcher};
+use super::memory_usage;
+use super::observer::{NodeEvent, Watcher};
 use super::panics::{Panicked, catch_panic};
 use crate::node::Service;
 use raftglass_raft::{Apply, Entry, Payload};
@@ -39,10 +39,10 @@ impl<S: Service> ServiceAdapter<S> {
         ServiceAdapter { service, name: None, watcher, keeps_state, fatal_panic: None, log_bytes: 0 }
     }
 
-    /// Adds the entry to `log_bytes`. If it names the cluster, records the name and returns a no-op to apply
-    /// in its place.
+    /// Adds the entry's memory cost to `self.log_bytes`. If the entry assigns the cluster's name, records the
+    /// name and returns a no-op to apply in its place. Otherwise returns `None`.
     fn intercept(&mut self, apply: &Apply) -> Option<Apply> {
-        self.log_bytes += memory::entry_bytes(&apply.entry);
+        self.log_bytes += memory_usage::entry_bytes(&apply.entry);
         let Payload::Command(command) = &apply.entry.payload else { return None };
         self.name.get_or_insert(ClusterName::from_command(command)?);
         Some(Apply { index: apply.index, entry: Entry::noop(apply.entry.term) })

@@ -1,9 +1,9 @@
 //! Configuration of a TCP server.
 
-use super::memory;
-use super::node_event::{NodeEvent, Watcher};
+use super::memory_usage;
+use super::observer::{NodeEvent, Watcher};
 use super::server_log::Journal;
-use super::stream::Wrapper;
+use super::wrapped_stream::Wrapper;
 use raftglass_raft::{Index, ServerId, ServerSet};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -80,7 +80,7 @@ impl Settings {
             election_timeout: Duration::from_millis(500)..=Duration::from_millis(1000),
             heartbeat: Duration::from_millis(100),
             clients: 448,
-            memory: memory::available(),
+            memory: memory_usage::available(),
             wrapper: None,
             journal: Journal::default(),
             watcher: None,
@@ -93,8 +93,8 @@ impl Settings {
         self.watcher = Some(Watcher(Arc::new(callback)));
     }
 
-    /// Returns the effective heartbeat interval: at least 1 ms, and otherwise below the minimum election
-    /// timeout, so that followers do not depose a healthy leader.
+    /// Returns the effective heartbeat interval: the configured one or, if that is not below the minimum
+    /// election timeout, half of that timeout. The result is at least 1 ms.
     pub(super) fn heartbeat_interval(&self) -> Duration {
         let shortest = *self.election_timeout.start();
         let interval = if self.heartbeat < shortest { self.heartbeat } else { shortest / 2 };

@@ -8,8 +8,9 @@ use serde::de::DeserializeOwned;
 use std::fmt;
 use std::marker::PhantomData;
 
-/// A [`StateMachine`] with typed commands, queries and replies, subject to the same rules. Wrap it in
-/// [`Json`] to obtain a `StateMachine`, and send requests with a [`TypedClient`]. See `examples/account.rs`.
+/// A deterministic replicated state machine whose commands, queries and replies are Rust types instead of
+/// bytes. Wrap it in [`Json`] to obtain a [`StateMachine`], and send requests with a [`TypedClient`]. See
+/// `examples/account.rs`.
 pub trait TypedStateMachine {
     /// A command that changes the state. Every version of the service must be able to parse all commands in
     /// the log: upgrade all servers before a client sends a new variant, and never remove a variant.

@@ -1,4 +1,4 @@
-//! Maps between cell keys and file names.
+//! Maps between storage keys and file names.
 
 use super::super::key::STATE;
 use std::sync::Arc;
@@ -6,10 +6,11 @@ use std::sync::Arc;
 /// Name of the file that a process locks while it uses the directory.
 pub(super) const LOCK: &str = "lock";
 
-/// Prefix of a block's file name, followed by the index of its first entry.
+/// Prefix of the name of a file that holds a block of log entries. The index of the block's first entry
+/// follows.
 const BLOCK_FILE_PREFIX: &str = "log-";
 
-/// Prefix of a block's cell key, followed by the index of its first entry.
+/// Prefix of the storage key of a block of log entries. The index of the block's first entry follows.
 const BLOCK_KEY_PREFIX: &str = "log/";
 
 /// Suffix of a temporary file, which is renamed into place once it is complete.
@@ -17,7 +18,7 @@ const TEMP_SUFFIX: &str = ".new";
 
 /// The kind of a file in a data directory.
 pub(super) enum FileKind {
-    /// A cell with this key. Recovery checks whether the cell is valid.
+    /// A file that holds the value of this storage key. Recovery checks whether the value is valid.
     Cell(Arc<str>),
     /// A temporary file left by an interrupted write, which was never committed.
     Temporary,
@@ -37,7 +38,7 @@ pub(super) fn classify(file: &str) -> FileKind {
     }
 }
 
-/// Returns the file name for a cell, or `None` if `key` is not a valid cell key.
+/// Returns the file name for a storage key, such as `log-65` for `log/65`, or `None` if the key is invalid.
 pub(super) fn file_name_of(key: &str) -> Option<String> {
     if key == STATE {
         return Some(STATE.into());

@@ -7,10 +7,10 @@
 //! term 1 vote S1 last 1@1 from 186 #a7639f71
 //! ```
 //!
-//! A write appends its new entries and then a state line with the term, the vote, the last entry and the
-//! offset at which the write begins. It then flushes the file once. An entry replaces any existing entry with
-//! the same index, and all entries after that one. Each line ends with a checksum over its text and the
-//! previous line's checksum.
+//! A write appends a line for each new entry (index, term, payload) and then a state line with the term, the
+//! vote, the last entry as `index@term`, and the byte offset at which the write begins. It then flushes the
+//! file once. An entry replaces any existing entry with the same index, and all entries after that one. Each
+//! line ends with a checksum over its text and the previous line's checksum.
 //!
 //! The header line holds the owner, if set with [`LogFile::set_owner`], and the number of bytes known to be
 //! flushed. It is overwritten after each flush and becomes durable with the next one. A file that has lost
@@ -21,8 +21,8 @@
 //! and reports no further error. So a failed write is truncated immediately, and the file is read from the
 //! disk rather than the page cache.
 //!
-//! A marker file `state` lies next to `log`. Older versions that know only the cell format reject it, instead
-//! of starting with an empty disk.
+//! A marker file `state` lies next to `log`. Older versions that know only the format of `FileStore` reject
+//! it, instead of starting with an empty disk.
 
 mod format;
 mod torn_write;
@@ -39,7 +39,8 @@ use std::io;
 use std::mem;
 use std::path::{Path, PathBuf};
 
-/// Contents of the marker file `state` next to a log file.
+/// Contents of the file `state` next to a log file. Older versions reject it as an unknown format, instead of
+/// starting with an empty disk.
 const STATE_MARKER: &str = "raftglass disk 2\nThis server's disk is the file `log`. A version that does not know it must not start here.\n";
 
 /// Error message for a server whose state does not derive from the contents of its disk.
@@ -82,11 +83,11 @@ pub struct LogFile<D = OsDirectory> {
     end: Option<End>,
     /// Whether the next write must first rewrite the file in the current format.
     needs_rewrite: bool,
-    /// Whether the header records the flushed length.
+    /// Whether the file's header records the number of bytes known to be flushed. Format version 1 does not.
     has_flushed_length: bool,
-    /// The owner recorded in the header.
+    /// The server that owns the file, as recorded in its header.
     owner: Option<ServerId>,
-    /// The owner to record when the file is next rewritten.
+    /// The server to record as the file's owner when the file is next rewritten.
     next_owner: Option<ServerId>,
     is_new: bool,
     foreign: Vec<String>,
@@ -103,7 +104,8 @@ impl LogFile {
         LogFile::with_directory(OsDirectory::open(path)?).map_err(|error| error.in_directory(path))
     }
 
-    /// Returns the path of the file that holds `cell`, as named in a [`Corruption`].
+    /// Returns the path of the file to which the storage key `cell` of a [`Corruption`] refers, for use in
+    /// error messages.
     #[must_use]
     pub fn path_of(&self, cell: &str) -> PathBuf {
         self.directory.path().join(file_name_of(cell).as_deref().unwrap_or(LOG))
@@ -152,8 +154,8 @@ impl<D: Directory> LogFile<D> {
         Ok(file)
     }
 
-    /// Opens a directory without a log file, which is either new or in the older format with one file per
-    /// cell.
+    /// Opens a directory without a log file, which is either new or in the older `FileStore` format with one
+    /// file per storage key.
     fn open_cell_format(directory: D) -> Result<LogFile<D>, OpenError> {
         let files = FileStore::with_directory(directory)?;
         let recovered = recover(&files);
@@ -296,8 +298,8 @@ impl<D: Directory> LogFile<D> {
         Ok(())
     }
 
-    /// Updates the flushed length in the header. Errors are ignored: the old header stays valid and merely
-    /// covers less.
+    /// Overwrites the file's header to record that it is flushed up to `end`. Errors are ignored: the old
+    /// header stays valid and merely covers less.
     fn update_header(&mut self, end: End) {
         if self.has_flushed_length {
             let _ = self.directory.overwrite(LOG, header_line(self.owner, end.offset).as_bytes());
@@ -322,7 +324,8 @@ impl<D: Directory> LogFile<D> {
         Ok(())
     }
 
-    /// Writes the current state to a temporary file and atomically renames it to `log`.
+    /// Writes the current state to a temporary file and atomically renames it to `log`. Returns the end of
+    /// the new file.
     fn create(&mut self) -> io::Result<End> {
         let current = &self.current;
         let write = Write {
@@ -343,8 +346,9 @@ impl<D: Directory> LogFile<D> {
         Ok(end)
     }
 
-    /// Marks the directory as used, and replaces any files of the cell format with the marker file. All of
-    /// this is flushed before returning, so that no version can continue from the outdated files.
+    /// Flags the directory as having held a server's state, and replaces any files of the older `FileStore`
+    /// format with a marker file that older versions reject. All of this is flushed before returning, so that
+    /// no version can continue from the outdated files.
     fn finish_migration(&mut self) -> io::Result<()> {
         if !self.directory.used()? {
             self.directory.mark_used(true)?;
@@ -366,13 +370,15 @@ impl<D: Directory> LogFile<D> {
     }
 }
 
-/// Returns whether the file `state` is the marker that accompanies a log file.
+/// Returns whether the file `state` is the placeholder that accompanies a log file, rather than data in the
+/// older `FileStore` format.
 fn has_marker(directory: &impl Directory) -> bool {
     directory.read(STATE).is_ok_and(|text| text == STATE_MARKER.as_bytes())
 }
 
-/// Parses a log file and checks it against a `state` file left over from the cell format. If an older version
-/// has since continued from that file, the two histories have diverged and the log is rejected.
+/// Parses a log file's `bytes` and checks them against a `state` file left over from the older `FileStore`
+/// format. `names` lists the directory's files. The outer error is an I/O error. The inner one means that the
+/// log is corrupt, or that an older version has since continued from `state`, so that the two have diverged.
 fn read_and_cross_check(
     directory: &impl Directory,
     names: &[String],

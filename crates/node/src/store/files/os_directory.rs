@@ -6,14 +6,15 @@ use std::fs::{self, File, TryLockError};
 use std::io::{self, ErrorKind, Seek as _, SeekFrom, Write as _};
 use std::path::{self, Path, PathBuf};
 
-/// Contents of the file `lock` once the directory has held a disk. Only its being non-empty matters.
+/// Contents of the file `lock` once the directory has held a server's state. Only its being non-empty
+/// matters.
 const USED_MARKER: &str =
     "This directory has held a disk. If its other files are gone, its server does not start.\n";
 
 /// A [`Directory`] on the real file system, locked exclusively until it is dropped or the process exits.
 ///
 /// The operating system's file locks are taken on the directory itself and on its file `lock`. That file is
-/// never removed, and is empty until the directory has held a disk.
+/// never removed, and is empty until the directory has held a server's state.
 #[derive(Debug)]
 pub struct OsDirectory {
     path: PathBuf,
@@ -21,7 +22,7 @@ pub struct OsDirectory {
     /// Handle to the directory itself, which stays valid if the directory is moved. `None` on systems that
     /// cannot open directories.
     handle: Option<File>,
-    /// Name and handle of the most recently used append file.
+    /// Name and handle of the file most recently modified in place, kept open for the next write.
     open_file: Option<(String, File)>,
 }
 

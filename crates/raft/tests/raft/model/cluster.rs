@@ -2,7 +2,7 @@
 
 use crate::raft::harness::Server;
 use crate::raft::safety::SafetyProperty;
-use crate::raft::scripted_run::Run;
+use crate::raft::scripted_cluster::Run;
 use raftglass_node::wire;
 use raftglass_raft::*;
 use stateright::{Model, Property};
@@ -94,7 +94,7 @@ impl Cluster {
         for position in 0..start.nodes.len() {
             start.observe(position);
         }
-        assert_eq!(start.violated, None, "the start is sound");
+        assert_eq!(start.violated, None, "the initial state must be safe");
         Cluster { start, options, rules }
     }
 

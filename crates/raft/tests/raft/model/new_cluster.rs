@@ -1,7 +1,7 @@
 //! Model checks that start from three new servers.
 
 use super::cluster::{Budgets, COVERAGE, Cluster, SAFETY};
-use crate::raft::scripted_run::Run;
+use crate::raft::scripted_cluster::Run;
 use raftglass_raft::*;
 use stateright::{Checker, Model};
 

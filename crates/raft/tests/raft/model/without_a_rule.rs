@@ -1,9 +1,9 @@
-//! Model checks that start from situations in the paper and the lessons. Turning off a safety rule yields a
-//! counterexample, and the same bounds yield none with all rules on.
+//! Model checks that start from situations in the paper and the lessons (L8 is lesson 8). Turning off a
+//! safety rule yields a counterexample, and the same bounds yield none with all rules on.
 
 use super::cluster::{Budgets, Cluster, SAFETY, State};
 use crate::raft::safety::SafetyProperty::{self, *};
-use crate::raft::scripted_run::Run;
+use crate::raft::scripted_cluster::Run;
 use raftglass_raft::*;
 use stateright::{Checker, HasDiscoveries, Model};
 
@@ -40,7 +40,7 @@ impl Situation {
         let found = checked.discovery(SAFETY).map(|path| {
             let steps = path.clone().into_actions().len();
             let last: &State = path.last_state();
-            (last.violated.expect("something broke"), steps)
+            (last.violated.expect("a counterexample ends in a violation"), steps)
         });
         (found, checked.unique_state_count())
     }
@@ -50,14 +50,14 @@ impl Situation {
         assert!(off.modified());
         let (violation, states) = self.search(Rules::default());
         assert_eq!(violation, None, "{} with all rules", self.name);
-        let (violation, until) = self.search(off);
-        let (promise, steps) =
-            violation.unwrap_or_else(|| panic!("{}: {until} states, nothing breaks", self.name));
+        let (violation, states_without_rule) = self.search(off);
+        let (property, steps) =
+            violation.unwrap_or_else(|| panic!("{}: {states_without_rule} states, no violation", self.name));
         println!(
-            "{}: {states} states with all rules; {promise:?} after {steps} steps, {until} states",
+            "{}: {states} states with all rules; {property:?} after {steps} steps, {states_without_rule} states",
             self.name
         );
-        assert_eq!(promise, expected, "{} without the rule", self.name);
+        assert_eq!(property, expected, "{} without the rule", self.name);
     }
 }
 
@@ -81,7 +81,7 @@ fn figure_8() {
             run.exchange(1, 2);
         },
         budgets: || Budgets { elections: vec![0, 0, 0, 0, 1], ..Budgets::default() },
-        // The counterexample has 9.
+        // The counterexample has 9 steps.
         depth: Some(12),
     };
     situation.assert_violates(Rules { commit_only_current_term: false, ..on() }, LeaderCompleteness);
@@ -167,7 +167,7 @@ fn an_acknowledged_entry_must_not_be_forgotten() {
     situation.assert_violates(Rules { persist_entries_before_ack: false, ..on() }, LeaderCompleteness);
 }
 
-/// L11: two AppendEntries from the same place, the shorter one late.
+/// L11: two AppendEntries with the same prevLogIndex, of which the shorter arrives late.
 #[test]
 fn a_late_append_must_not_truncate() {
     let situation = Situation {
@@ -228,7 +228,7 @@ fn entries_must_follow_what_is_there() {
     situation.assert_violates(Rules { check_prev_log: CheckPrevLog::Never, ..on() }, LogMatching);
 }
 
-/// L13: S1's second entry is not the leader's, whatever leaderCommit is.
+/// L13: S1's second entry differs from the leader's, so S1 must not commit it whatever leaderCommit is.
 #[test]
 fn the_minimum_with_the_last_new_entry() {
     let situation = Situation {
@@ -245,7 +245,7 @@ fn the_minimum_with_the_last_new_entry() {
     situation.assert_violates(Rules { commit_to_last_new_entry: false, ..on() }, StateMachineSafety);
 }
 
-/// L14: an AppendEntries that is refused carries a leaderCommit all the same.
+/// L14: a follower must not use the leaderCommit of an AppendEntries that it refuses.
 #[test]
 fn a_refusal_does_nothing_else() {
     let situation = Situation {
@@ -265,7 +265,7 @@ fn a_refusal_does_nothing_else() {
     situation.assert_violates(Rules { reply_false_at_once: false, ..on() }, StateMachineSafety);
 }
 
-/// L15: an acknowledgement of S1's first term comes in its second one.
+/// L15: an acknowledgement from S1's first term as leader arrives in its second one.
 #[test]
 fn an_old_acknowledgement_does_not_count() {
     let situation = Situation {

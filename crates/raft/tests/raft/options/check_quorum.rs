@@ -78,7 +78,7 @@ fn slow_disks_do_not_depose_a_connected_leader() {
     run.propose(1, "y");
     for _ in 0..3 {
         run.at(1).timeout(Timer::Election);
-        assert!(run.leads(1), "all hear it");
+        assert!(run.leads(1), "all followers have replied");
         for _ in 0..2 {
             run.timeout(1);
             for follower in [2, 3] {
@@ -101,10 +101,10 @@ fn a_tail_that_was_cut_is_not_acknowledged() {
     let mut follower = Server::new(2, 3, disk, options, Rules::default());
     follower.receive(1, 2, append(id(1, 1), &[2], 0));
     follower.receive(1, 2, append(id(2, 2), &[], 0));
-    assert!(follower.sendable().is_empty(), "a disk may take as long as a heartbeat");
+    assert!(follower.sendable().is_empty(), "no early acknowledgement before the second heartbeat");
     follower.receive(1, 2, append(id(2, 2), &[], 0));
     let answers: Vec<_> = follower.sendable().iter().map(|message| match_of(&message.body)).collect();
-    assert_eq!(answers, [Some(0)], "it is there, and more is not known");
+    assert_eq!(answers, [Some(0)], "only the empty prefix is known to be durable");
     let answers: Vec<_> = follower.sent().iter().map(|message| match_of(&message.body)).collect();
     assert_eq!(answers, [Some(2); 3]);
 }

@@ -34,7 +34,7 @@ fn a_read_is_served_when_a_majority_is_still_in_the_term() {
     run.exchange(1, 3);
     assert_eq!(outcomes(&mut run, 1), [(7, Some(2))]);
     run.exchange(1, 2);
-    assert_eq!(outcomes(&mut run, 1), [], "once");
+    assert_eq!(outcomes(&mut run, 1), [], "a read is served only once");
 }
 
 /// "If the leader has not yet marked an entry from its current term committed, it waits until it has done so."
@@ -45,7 +45,7 @@ fn a_new_leader_serves_nothing_before_an_entry_of_its_term_is_committed() {
     read(&mut run, 1, 1).expect("a leader");
     run.exchange(1, 2);
     run.exchange(1, 3);
-    assert_eq!(outcomes(&mut run, 1), [], "it does not know that entry 1 is committed");
+    assert_eq!(outcomes(&mut run, 1), [], "no entry of the leader's term is committed");
     run.propose(1, "x");
     run.exchange(1, 2);
     assert_eq!(outcomes(&mut run, 1), [(1, Some(2))]);
@@ -71,7 +71,7 @@ fn a_deposed_leader_serves_nothing() {
     run.propose(2, "y");
     run.exchange(2, 3);
     assert_eq!(run.at(2).commit(), 3);
-    read(&mut run, 1, 1).expect("it thinks that it leads");
+    read(&mut run, 1, 1).expect("S1 still has the leader role");
     run.deliver(1, 3);
     run.deliver(3, 1);
     assert!(!run.leads(1));
@@ -89,7 +89,7 @@ fn an_old_confirmation_does_not_serve_a_new_read() {
     run.exchange(1, 2);
     assert_eq!(outcomes(&mut run, 1), [(1, Some(2))]);
     run.elect(2, &[3]);
-    read(&mut run, 1, 2).expect("it thinks that it leads");
+    read(&mut run, 1, 2).expect("S1 still has the leader role");
     run.arrive(old);
     assert_eq!(outcomes(&mut run, 1), []);
 }
@@ -110,7 +110,7 @@ fn one_confirmation_serves_all_reads_before_it() {
     assert_eq!(
         kinds(&run, 1, 3).iter().filter(|kind| **kind == Kind::ConfirmTerm).count(),
         1,
-        "the one before"
+        "no request is added after the reads are served"
     );
 }
 

@@ -65,7 +65,7 @@ fn a_batch_is_accepted_or_refused_as_a_whole() {
 #[test]
 fn no_commands_at_all_are_refused() {
     let mut leader = leader(3, &[]);
-    propose(&mut leader).expect("there is room");
+    propose(&mut leader).expect("the limit is not reached");
     let before = leader.raft.clone();
     let nothing = leader.raft.propose_all(std::iter::empty::<Vec<u8>>(), &mut leader.output);
     assert_eq!((nothing, &leader.raft), (Err(Refusal::NO_COMMANDS), &before));

@@ -8,9 +8,9 @@ fn sample_text() -> String {
     world.advance_to(raftglass_sim::Micros::from_millis(500));
     let server = ServerId::new(1).unwrap();
     world.act(raftglass_sim::Action::Crash { server }).unwrap();
-    let mut gathering = Export::new(("", &world), [], Some(Place::of(&world)), View::default()).unwrap();
-    assert!(gathering.advance(u64::MAX).unwrap());
-    to_link_text(&gathering.into_run())
+    let mut export = Export::new(("", &world), [], Some(Place::of(&world)), View::default()).unwrap();
+    assert!(export.advance(u64::MAX).unwrap());
+    to_link_text(&export.into_run())
 }
 
 fn pack_and_decode(text: &str) -> Result<SharedRun, ShareError> {

@@ -23,7 +23,7 @@ fn a_failing_disk_stops_its_server_once() {
     assert!(matches!(world.server(other).unwrap().state(), State::Stopped(StopReason::DiskFailed)));
     act(&mut world, Action::Restart { server: other });
     advance_ms(&mut world, 3000);
-    assert!(world.servers().all(|server| server.running().is_some()), "it fails once");
+    assert!(world.servers().all(|server| server.running().is_some()), "only one write fails");
     assert_replays(&world);
 }
 
@@ -65,7 +65,7 @@ fn lying_disk_loses_reported_writes_in_a_crash() {
     act(&mut world, Action::Crash { server: liar });
     assert!(!world.take_disk_changes().is_empty(), "disk changes are reported");
     act(&mut world, Action::Restart { server: liar });
-    assert_eq!(persistent_state(&world, liar), kept, "as it was when the lying began");
+    assert_eq!(persistent_state(&world, liar), kept, "writes after `Lie` are lost");
     assert!(lost_durable_state(&world), "the checker reports the loss");
 }
 

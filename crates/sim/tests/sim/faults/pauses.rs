@@ -16,7 +16,7 @@ fn paused_leader_processes_deferred_events_on_resume() {
     let server = world.server(first).unwrap();
     assert!(server.paused() && *server.raft().unwrap() == before && server.disk().pending().len() > 0);
     let second = leader(&world).unwrap();
-    assert_ne!(second, first, "the others have elected another");
+    assert_ne!(second, first, "the other servers have elected a new leader");
     assert_eq!(
         expect_rejected(&mut world, Action::Pause { server: first }),
         ActionError::NothingToDo { server: first }
@@ -34,13 +34,16 @@ fn paused_leader_processes_deferred_events_on_resume() {
     while world.next_event_at() == Some(resumed) {
         world.step();
     }
-    assert!(world.server(first).unwrap().raft().unwrap().term() > before.term(), "it adopts the new term");
+    assert!(
+        world.server(first).unwrap().raft().unwrap().term() > before.term(),
+        "the old leader adopts the new term"
+    );
     assert_eq!(
         expect_rejected(&mut world, Action::Resume { server: first }),
         ActionError::NothingToDo { server: first }
     );
     advance_ms(&mut world, 2000);
-    assert!(world.in_flight().all(|flight| flight.arrives >= world.now()), "nothing is left behind");
+    assert!(world.in_flight().all(|flight| flight.arrives >= world.now()), "no deferred message remains");
     assert_replays(&world);
 }
 

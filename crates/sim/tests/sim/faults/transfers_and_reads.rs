@@ -44,7 +44,11 @@ fn a_read_is_answered_when_a_majority_has_confirmed_the_leader() {
     let ReadResult::Answered { value, at, .. } = result(&world, present) else { panic!("no answer") };
     assert!(value.as_deref() == Some("1") && at <= world.now());
     assert!(matches!(result(&world, missing), ReadResult::Answered { value: None, .. }));
-    assert_eq!(world.server(leader).unwrap().raft().unwrap().log().last_index(), before, "no entry");
+    assert_eq!(
+        world.server(leader).unwrap().raft().unwrap().log().last_index(),
+        before,
+        "a read appends no entry"
+    );
     let other = follower(&world, leader);
     let elsewhere = expect_rejected(&mut world, Action::Read { server: other, key: "x".into() });
     assert_eq!(elsewhere, ActionError::NotLeader { server: other, leader: Some(leader) });
@@ -61,7 +65,7 @@ fn read_on_an_isolated_or_crashed_leader_is_lost() {
     act(&mut world, Action::Disconnect { server: first });
     let alone = read(&mut world, first, "x");
     advance_ms(&mut world, 1000);
-    assert_eq!(result(&world, alone), ReadResult::Pending, "others may have written since");
+    assert_eq!(result(&world, alone), ReadResult::Pending, "an isolated leader cannot serve reads");
     act(&mut world, Action::Connect { server: first });
     advance_ms(&mut world, 500);
     assert!(matches!(result(&world, alone), ReadResult::Lost { .. }));

@@ -27,7 +27,7 @@ fn wiping_a_majority_of_disks_violates_committed_on_majority() {
     let others: Vec<ServerId> = world.members().iter().filter(|id| *id != leader).collect();
     act(&mut world, Action::Crash { server: others[0] });
     act(&mut world, Action::Wipe { server: others[0] });
-    assert_eq!(violated(&world), [], "two of three disks hold it");
+    assert_eq!(violated(&world), [], "two of three disks still hold the entry");
     act(&mut world, Action::Crash { server: others[1] });
     act(&mut world, Action::Wipe { server: others[1] });
     assert_eq!(violated(&world), [CommittedOnMajority]);

@@ -36,7 +36,7 @@ impl Knob {
         if within { Ok(value as u64) } else { Err(InvalidNumber::OutOfRange { least, most }) }
     }
 
-    /// Parses to microseconds or parts per million, without checking bounds.
+    /// Parses typed text to microseconds or parts per million, without checking bounds.
     pub(super) fn parse_unbounded(self, text: &str) -> Result<f64, InvalidNumber> {
         let text: String = text.trim().chars().map(to_ascii).collect();
         let number = text.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
@@ -59,7 +59,8 @@ impl Knob {
         }
     }
 
-    /// Returns the knob's maximum given the other dials, since two knobs may share a limit.
+    /// Returns the knob's maximum given the other settings, in microseconds or parts per million. Two knobs
+    /// may share a limit, such as loss and duplication.
     #[must_use]
     pub fn most_beside(self, dials: &Dials) -> u64 {
         let other = match self {

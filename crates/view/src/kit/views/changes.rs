@@ -13,7 +13,7 @@ pub struct Changes {
     followers: Vec<(ServerId, Option<u64>, Option<u64>)>,
     /// Position in the run at the last refresh: the numbers of events and of actions.
     position: (u64, usize),
-    /// Number of refreshes for which the changes have been shown.
+    /// Number of view refreshes for which the changes have been highlighted.
     age: u32,
 }
 

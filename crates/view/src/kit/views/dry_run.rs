@@ -11,7 +11,8 @@ pub struct Expected {
     pub decisions: Vec<Sentence>,
     /// Sentence that describes how a leader would update the sender's matchIndex and nextIndex.
     pub noted: Option<String>,
-    /// The replies, each with its title and its fields under their names in the paper.
+    /// The replies that the receiver would send, each with its title and its fields as name (from the paper)
+    /// and value.
     pub answers: Vec<(&'static str, Vec<(&'static str, String)>)>,
     /// Whether the receiver would write to disk, which delays its reply.
     pub waits: bool,

@@ -16,9 +16,9 @@ pub struct EntryDetail {
     /// The server at which the entry was proposed, and the time. `None` if the entry was on a disk before the
     /// run, or was edited into one.
     pub proposed: Option<Milestone>,
-    /// The server that committed the entry first, and the time.
+    /// The server that committed the entry first, and the virtual time; `None` if no commit is known.
     pub committed: Option<Milestone>,
-    /// Status text of the client request that created the entry.
+    /// Status text of the client request that created the entry; `None` if no such request is known.
     pub request: Option<String>,
     /// The last index of the server's log.
     pub last: Index,

@@ -5,10 +5,10 @@ use raftglass_raft::Index;
 use raftglass_text as text;
 use std::rc::Rc;
 
-/// Maximum number of pairs shown per server.
+/// Maximum number of key-value pairs shown per server.
 const MAX_PAIRS: usize = 50;
 
-/// Maximum number of pairs in the summary beside the logs.
+/// Maximum number of key-value pairs in the one-line summary beside a server's log.
 const MAX_SUMMARY_PAIRS: usize = 8;
 
 /// A snapshot of the first pairs in a server's key-value store.
@@ -54,7 +54,8 @@ impl KvView {
         self.count > 0 || self.key.1 > Index(1)
     }
 
-    /// Returns whether the view is still up to date for the given incarnation and store.
+    /// Returns whether the view is still up to date for a server's incarnation (number of starts) and
+    /// key-value store.
     #[must_use]
     pub fn is_of(&self, incarnation: u32, store: Option<&KvStore>) -> bool {
         self.key == KvView::key(incarnation, store)

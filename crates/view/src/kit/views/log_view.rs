@@ -18,7 +18,7 @@ pub enum EntryState {
     OnDisk,
     /// The entry is not yet on disk, so a crash of the server would lose it.
     InMemory,
-    /// The entry is from a trace, which does not show whether it is on disk.
+    /// The entry is from the trace of another Raft, which does not show whether it is on disk.
     InLog,
 }
 
@@ -31,7 +31,7 @@ pub struct LogView {
     /// The log, which shares its entries with the server's. For a stopped server, the log on its disk.
     pub log: Log,
     pub commit_index: Index,
-    /// The last index on disk; `None` in a trace.
+    /// The last index on disk; `None` for the trace of another Raft, which does not show it.
     pub on_disk: Option<Index>,
     pub last_applied: Index,
     /// Last index up to which the log equals the leader's; the log's last index if there is no leader.
@@ -97,7 +97,8 @@ impl LogView {
     }
 }
 
-/// Returns the nextIndex and matchIndex for `follower`, or `None` unless `raft` is a leader.
+/// Returns the leader's nextIndex and matchIndex for `follower`, or `None` if `raft` is not a leader or has
+/// no such follower.
 pub(super) fn marks(raft: &Raft, follower: ServerId) -> Option<Marks> {
     let Role::Leader(leader) = raft.role() else { return None };
     let progress = leader.progress(follower)?;
@@ -121,7 +122,7 @@ pub fn common_prefix(one: &Log, other: &Log) -> Index {
     Index(same)
 }
 
-/// Returns the number of a term's colour. Eight colours repeat, and term 0 has a ninth.
+/// Returns the palette index of a term's colour: 0 to 7, repeating, and 8 for term 0.
 #[must_use]
 pub fn term_colour(term: Term) -> u64 {
     if term == Term::ZERO { 8 } else { term.0 % 8 }

@@ -42,8 +42,8 @@ pub struct FollowerLine {
     pub replication: Replication,
     /// Number of AppendEntries messages in flight to the follower, and the total number of entries in them.
     pub on_the_way: (usize, usize),
-    /// Time since the leader last received a message from the follower, if that is among the recent
-    /// happenings.
+    /// Virtual time since the leader last received a message from the follower; `None` if that was too long
+    /// ago to be remembered.
     pub heard: Option<Micros>,
 }
 
@@ -61,9 +61,10 @@ pub struct ServerDetail {
     pub waiting: Vec<String>,
     pub followers: Vec<FollowerLine>,
     pub state: KvView,
-    /// The most relevant cells of the disk: the first one, and the last block of the log.
+    /// The key-value pairs shown of the server's disk: the first (`state`) and the last, usually the newest
+    /// block of log entries.
     pub cells: Vec<Cell>,
-    /// Total number of cells on the disk.
+    /// Total number of key-value pairs on the server's disk.
     pub cell_count: usize,
     pub buttons: Vec<ActionButton>,
     pub others: Vec<ServerId>,
@@ -72,8 +73,8 @@ pub struct ServerDetail {
 }
 
 impl ServerDetail {
-    /// Builds the inspector's view of `server`. `view` and `state` are passed in because other parts of the
-    /// page have already computed them.
+    /// Builds the inspector's view of `server`. Its summary `view` and key-value store `state` are passed in
+    /// because other parts of the page have already computed them.
     #[must_use]
     pub fn new(server: &Server, world: &World, view: ServerView, state: KvView) -> ServerDetail {
         let now = world.now();

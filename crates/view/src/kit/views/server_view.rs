@@ -13,12 +13,12 @@ pub enum RoleView {
     },
     Leader,
     Stopped,
-    /// The trace has not revealed the role yet.
+    /// The server is from the trace of another Raft, which has not revealed its role yet.
     Unknown,
 }
 
-/// The state of a server as the ring shows it. For a stopped server, `term`, `vote` and `last` are those on
-/// its disk.
+/// The state of a server as the ring (the drawing of the cluster) shows it. For a stopped server, `term`,
+/// `vote` and `last` are those on its disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServerView {
     pub id: ServerId,
@@ -26,8 +26,8 @@ pub struct ServerView {
     pub standing: RoleView,
     pub term: Term,
     pub vote: Option<ServerId>,
-    /// The server's current leader. `None` if it has none, and on the ring also if the leader cannot reach
-    /// it.
+    /// The server's current leader. `None` if it has none; `on_the_ring` also sets `None` if the leader
+    /// cannot reach the server.
     pub follows: Option<ServerId>,
     /// The commit index; 0 for a stopped server.
     pub commit_index: Index,

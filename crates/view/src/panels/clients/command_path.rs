@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The outcome of a log entry that holds a client's command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryFate {
-    /// In a log, not committed yet.
+    /// The entry is in a server's log, but not committed yet.
     Waits,
     /// Committed as the first entry with its serial number, and executed.
     Done,
@@ -63,7 +63,7 @@ pub struct CommandPath {
     pub omitted: u32,
     pub deliveries: Vec<Delivery>,
     pub state: CommandState,
-    /// The answer, or why there is none.
+    /// Text with the command's answer, or with the reason why there is none.
     pub outcome: String,
     /// Sentence that states how often the command was sent and committed, if either happened more than once.
     pub repeated: Option<String>,
@@ -173,7 +173,8 @@ impl<'a> CommandEntries<'a> {
     }
 }
 
-/// Parses the client and serial number at the start of a command, as in `c7#1 incr x`.
+/// Parses the client (`c7`) and serial number (`1`) at the start of a command such as `c7#1 incr x`. Returns
+/// `None` if it has none.
 fn parse_tag(command: &str) -> Option<RequestTag> {
     // Most commands have no tag, so skip parsing them.
     command.contains('#').then(|| command.parse().ok()).flatten().and_then(|proposal: Proposal| proposal.tag)

@@ -12,12 +12,13 @@ pub use crate::timeline::{State, Stretch};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lane {
     pub server: ServerId,
-    /// The server's states and terms, oldest first; never empty.
+    /// The periods in which the server's role and term are constant, oldest first; never empty.
     pub stretches: VecDeque<Stretch>,
 }
 
 impl Lane {
-    /// Returns the stretch that contains `moment`, or the first stretch for an earlier time.
+    /// Returns the stretch (period of constant role and term) that contains the virtual time `moment`, or the
+    /// first stretch for an earlier time.
     #[must_use]
     pub fn at(&self, moment: Micros) -> Option<&Stretch> {
         let after = self.stretches.partition_point(|stretch| stretch.from <= moment);
@@ -39,7 +40,7 @@ pub enum End {
 pub struct Arrow {
     pub trip: MessageSummary,
     pub sent: Micros,
-    /// Number of the event that sent the message; `None` if it was sent before the chart starts.
+    /// Number of the simulation event that sent the message; `None` if it was sent before the chart starts.
     pub event: Option<u64>,
     /// The planned time of arrival.
     pub arrives: Micros,
@@ -76,7 +77,7 @@ impl Arrow {
     }
 }
 
-/// The kind of event that an icon on a lane represents.
+/// The kind of event that an icon on a server's lane in the space-time diagram represents.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum MarkKind {
     /// A safety property was violated.
@@ -91,10 +92,11 @@ pub enum MarkKind {
     Refused,
     /// A leader or candidate stepped down, because of a newer term or for lack of a majority.
     Deposed,
-    /// A server was cut off, or its disk changed.
+    /// A server was disconnected from the network, or an action edited, wiped, repaired, filled or freed its
+    /// disk. Both use the same icon.
     CutOff,
     Connected,
-    /// An action on the whole cluster.
+    /// An action that is not shown on one server's lane, such as a partition or a held message.
     Done,
     /// A client's command was appended to the log.
     Proposed,
@@ -125,18 +127,19 @@ impl MarkKind {
     ];
 }
 
-/// An icon on a lane.
+/// An icon in the space-time diagram for an event other than a message, such as a crash or a commit.
 #[derive(Clone, Debug)]
 pub struct Mark {
-    /// Number of the marked happening. A violation found by the checker has a number that no happening uses.
+    /// Sequence number of the marked happening (simulator notification). A safety violation has a number that
+    /// no happening uses.
     pub number: u64,
     pub at: Micros,
-    /// Number of the event in which, or right after which, the marked happening occurred.
+    /// Number of the simulation event during which, or right after which, the marked change occurred.
     pub event: u64,
     /// The server whose lane has the mark; `None` for the whole cluster.
     pub server: Option<ServerId>,
     pub sign: MarkKind,
-    /// The new commit index, for a commit.
+    /// The new commit index if the mark is for a commit, otherwise `None`.
     pub index: Option<Index>,
     pub subject: MarkSubject,
 }
@@ -156,42 +159,44 @@ impl Mark {
     }
 }
 
-/// The happening or violation that a mark represents.
+/// The happening (simulator notification) or safety violation that an icon in the diagram represents.
 #[derive(Clone, Debug)]
 pub enum MarkSubject {
     Happening(HappeningKind),
     Violation(Violation),
 }
 
-/// Lanes, arrows and marks of a time range. Its size is bounded: the oldest items are dropped.
+/// The contents of the space-time diagram for a time range: a lane per server, arrows for messages, and marks
+/// (icons) for other events. Its size is bounded: the oldest items are dropped.
 #[derive(Clone, Debug)]
 pub struct Chart {
     /// One lane per server, S1 first.
     pub lanes: Vec<Lane>,
-    /// Arrows in the order in which the messages were sent.
+    /// The messages' arrows, in the order in which the messages were sent.
     pub(super) arrows: VecDeque<Arrow>,
-    /// Marks, oldest first.
+    /// The marks (icons for events other than messages), oldest first.
     pub(super) marks: VecDeque<Mark>,
     pub(super) violations: Vec<Mark>,
     /// Start of the time range `from..=to` in which the chart is complete.
     pub from: Micros,
     pub to: Micros,
-    /// The longest latency of a message.
+    /// The longest latency of any message so far, which bounds the search for arrows in a time range.
     pub(super) max_latency: Micros,
 }
 
 impl Chart {
-    /// The maximum number of arrows.
+    /// The maximum number of arrows (messages) that a chart keeps.
     pub const ARROWS: usize = 16_000;
-    /// The maximum number of marks, and of stretches in a lane.
+    /// The maximum number of marks (event icons) that a chart keeps, and of role changes per server.
     pub const MARKS: usize = 16_000;
 
-    /// Returns the stretch with a server's state and term at the given time.
+    /// Returns the stretch (period of constant role and term) of a server at the given virtual time.
     pub(super) fn stretch(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         self.lanes.get(server.position())?.at(at)
     }
 
-    /// Returns the arrows that overlap a time range, in the order in which they were sent.
+    /// Returns the arrows of the messages in flight during a time range, in the order in which they were
+    /// sent.
     pub fn arrows(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Arrow> {
         // A message sent before this has ended by `from`.
         let earliest = Micros(from.0.saturating_sub(self.max_latency.0));
@@ -200,7 +205,7 @@ impl Chart {
         self.arrows.range(first..last.max(first)).filter(move |arrow| arrow.over(self.to) >= from)
     }
 
-    /// Returns the marks in a time range, oldest first, followed by the violations.
+    /// Returns the marks (event icons) in a time range, oldest first, followed by those of safety violations.
     pub fn marks(&self, from: Micros, to: Micros) -> impl DoubleEndedIterator<Item = &Mark> {
         let first = self.marks.partition_point(|mark| mark.at < from);
         let last = self.marks.partition_point(|mark| mark.at <= to);
@@ -218,7 +223,7 @@ impl Chart {
         self.arrows.get_mut(position)
     }
 
-    /// Returns whether the chart has reached its limit of arrows or marks.
+    /// Returns whether the chart has reached its limit of arrows (messages) or marks (event icons).
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.arrows.len() >= Chart::ARROWS || self.marks.len() >= Chart::MARKS

@@ -8,15 +8,15 @@ use raftglass_sim::{
 };
 use std::collections::VecDeque;
 
-/// First number for the marks of violations, above all happening numbers. Two violations at the same time
-/// need distinct keys.
+/// First sequence number for the icons of safety violations, above those of all happenings (simulator
+/// notifications). Two violations at the same time need distinct keys.
 const FIRST_VIOLATION_NUMBER: u64 = 1 << 63;
 
-/// Builds a [`Chart`] incrementally from happenings.
+/// Builds the [`Chart`] of the space-time diagram incrementally from happenings (simulator notifications).
 #[derive(Clone, Debug)]
 pub struct ChartBuilder {
     chart: Chart,
-    /// The number of the last happening in the chart.
+    /// Sequence number of the last happening (simulator notification) added to the chart.
     last_number: u64,
     heartbeats: HeartbeatDetector,
 }
@@ -46,7 +46,7 @@ impl ChartBuilder {
         builder
     }
 
-    /// Creates a builder that starts at `now` with the given lanes and no messages.
+    /// Creates a builder that starts at `now` with the given lanes (one per server) and no messages.
     #[must_use]
     pub fn of(lanes: Vec<Lane>, now: Micros) -> ChartBuilder {
         let chart = Chart {
@@ -61,7 +61,8 @@ impl ChartBuilder {
         ChartBuilder { chart, last_number: 0, heartbeats: HeartbeatDetector::default() }
     }
 
-    /// Adds a mark that flags `happening` as a violation of Raft by `server`.
+    /// Adds an icon to the lane of `server` that flags `happening` (a simulator notification) as a violation
+    /// of Raft.
     pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
         self.chart.violations.push(Mark::new(happening, Some(server), MarkKind::Violation));
     }
@@ -71,14 +72,14 @@ impl ChartBuilder {
         &self.chart
     }
 
-    /// Returns the number of the last happening added to the chart.
+    /// Returns the sequence number of the last happening (simulator notification) added to the chart.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
     }
 
-    /// Adds the happenings up to `until` that the journal has in memory, and returns whether the chart
-    /// changed. `head` is the latest state of the branch.
+    /// Adds the happenings (simulator notifications) up to the virtual time `until` that the journal has in
+    /// memory, and returns whether the chart changed. `head` is the cluster's latest state on the branch.
     pub fn catch_up(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
         let before = (self.last_number, self.chart.to);
         let mut complete = self.last_number >= journal.last();
@@ -97,7 +98,7 @@ impl ChartBuilder {
         self.add_violations(head) || before != (self.last_number, self.chart.to)
     }
 
-    /// Adds the next happening to the chart.
+    /// Updates the chart with the next happening (simulator notification), such as a sent message or a crash.
     pub fn fold(&mut self, happening: &Happening) {
         let routine = self.heartbeats.hear(happening);
         let transition = role_change(&happening.what);
@@ -131,7 +132,7 @@ impl ChartBuilder {
         !found.is_empty()
     }
 
-    /// Applies Hold and Release to a message's arrow.
+    /// Pauses or resumes a message's arrow if `action` holds or releases that message.
     fn apply_hold(&mut self, action: &Action, at: Micros) {
         match action {
             Action::Hold { message } => {
@@ -213,7 +214,8 @@ impl ChartBuilder {
         self.chart.marks.push_back(Mark::new(happening, server, kind));
     }
 
-    /// Records a server's state from `at` on, and its term if given. Returns the previous state.
+    /// Records a server's role from `at` on, and its term if given. Returns the previous role, or `None` for
+    /// an unknown server.
     fn set_state(&mut self, server: ServerId, at: Micros, state: State, term: Option<Term>) -> Option<State> {
         let lane = self.chart.lanes.get_mut(server.position())?;
         let last = lane.stretches.back_mut()?;

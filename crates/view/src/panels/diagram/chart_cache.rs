@@ -16,7 +16,7 @@ pub struct ChartCache {
     earliest: Micros,
 }
 
-/// The minimum margin on each side of the visible range.
+/// The virtual time that the chart covers in addition on each side of the visible range.
 const MARGIN: Micros = Micros::from_millis(40);
 
 impl ChartCache {
@@ -25,15 +25,15 @@ impl ChartCache {
         self.current.as_ref().or(self.next.as_ref()).map(ChartBuilder::chart)
     }
 
-    /// Returns the number of the next happening that the journal must load, or `None` if the chart is
-    /// complete.
+    /// Returns the sequence number of the next happening (simulator notification) that must be replayed for
+    /// the chart, or `None` if the chart is complete.
     #[must_use]
     pub fn missing(&self) -> Option<u64> {
         self.missing
     }
 
-    /// Extends the chart over a time range, as far as the journal has it in memory. Returns whether the chart
-    /// changed.
+    /// Extends the chart over a time range, as far as the journal (cache of simulator notifications) has it
+    /// in memory. Returns whether the chart changed.
     pub fn update(&mut self, journal: &Journal, source: Source<'_>, (from, to): (Micros, Micros)) -> bool {
         let Source { branch, head, .. } = source;
         if self.branch != Some(branch) {
@@ -69,7 +69,7 @@ impl ChartCache {
             let mut world = history?.snapshot_before(branch, ReplayEnd::Time(from))?.clone();
             world.disregard_invariants();
             world.watch_disks(false);
-            // A checkpoint is never far, so the replay needs no step limit.
+            // A snapshot is never far before `from`, so the replay needs no step limit.
             head.record().advance_world(&mut world, ReplayEnd::Time(from), u64::MAX).ok()?;
             Some(world)
         };

@@ -17,7 +17,7 @@ use raftglass_text::diagram as text;
 pub enum DiagramView<'a> {
     /// Zoomed in: every message is drawn.
     Near(&'a Chart),
-    /// Zoomed out: the overview.
+    /// Zoomed out: roles and message histograms are drawn instead of single messages.
     Far(Overview<'a>),
 }
 
@@ -29,7 +29,7 @@ pub enum DiagramItem<'a> {
 }
 
 impl DiagramItem<'_> {
-    /// Returns whether the item is visible in `window`. See [`Item::is_within`].
+    /// Returns whether any part of the item is in the time range `window`. A message in flight ends at `now`.
     #[must_use]
     pub fn is_within(&self, window: Window, now: Micros) -> bool {
         match self {
@@ -53,7 +53,7 @@ pub struct Drawing {
     /// The content of an `<svg>`.
     pub svg: String,
     pub targets: HitTargets,
-    /// The kinds of marks drawn, for the legend.
+    /// The kinds of event icons drawn, for the legend.
     pub signs: Vec<MarkKind>,
     /// Whether lost messages are drawn, for the legend.
     pub loses: bool,

@@ -12,13 +12,13 @@ use std::fmt::{self, Write as _};
 
 /// The width of a term's label, in CSS pixels.
 const TERM_WIDTH: f64 = 52.0;
-/// The width of a commit index's label.
+/// The width of a commit index's label, in CSS pixels.
 const INDEX_WIDTH: f64 = 22.0;
-/// Axis labels closer than this to an edge are aligned inward, so that they are not clipped.
+/// Axis labels closer to an edge than this many CSS pixels are aligned inward, so that they are not clipped.
 const AXIS_LABEL_MARGIN: f64 = 28.0;
-/// Distance between the repeated term labels on a leader's bar.
+/// Distance between the repeated term labels on a leader's bar, in CSS pixels.
 const TERM_LABEL_SPACING: f64 = 320.0;
-/// The width of the crown in a leader's bar.
+/// The width of the crown icon in a leader's bar, in CSS pixels.
 const CROWN_WIDTH: f64 = 22.0;
 /// CSS classes of arrows, in drawing order. The arrowheads of a class share one path.
 const ARROW_CLASSES: [&str; 6] =
@@ -36,7 +36,8 @@ pub fn content(
     content_with(chart, area, visible, selected, text::tick)
 }
 
-/// Renders the diagram like [`content`], with `label` formatting the times on the axis.
+/// Renders the content of the diagram's `<svg>`, as [`content`] does, but formats the times on the axis with
+/// `label`.
 #[must_use]
 pub fn content_with(
     chart: &Chart,
@@ -91,7 +92,7 @@ pub(super) fn write_axis(
     Ok(())
 }
 
-/// Highlights the lane if its server is selected.
+/// Writes a rectangle that highlights the server's lane, if the server is selected.
 pub(super) fn write_highlight(
     svg: &mut String,
     area: &DrawingArea,
@@ -108,7 +109,8 @@ pub(super) fn write_highlight(
     )
 }
 
-/// Returns the visible stretches of a lane, each with its left and right x.
+/// Returns the visible stretches (periods of constant role and term) of a server's lane, each with its left
+/// and right x in CSS pixels.
 fn visible_stretches<'a>(
     chart: &'a Chart,
     area: &'a DrawingArea,
@@ -298,7 +300,8 @@ fn write_marks(svg: &mut String, chart: &Chart, area: &DrawingArea, visible: &Vi
     Ok(())
 }
 
-/// Writes a mark's icon in the colour of `term`.
+/// Writes the SVG icon of an event on the lane of `server`, or across all lanes for `None`, in the colour of
+/// `term`.
 pub(super) fn write_mark_icon(
     svg: &mut String,
     area: &DrawingArea,
@@ -318,7 +321,7 @@ pub(super) fn write_mark_icon(
     )
 }
 
-/// Returns the CSS class of a mark's icon and its SVG path, centered on the origin.
+/// Returns the CSS class of an event's icon and its SVG path, centered on the origin.
 pub(super) fn mark_icon(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
         MarkKind::Violation => ("violation", "M0-8 8 0 0 8-8 0ZM0-4V1M0 3V4"),
@@ -341,7 +344,7 @@ pub(super) fn mark_icon(kind: MarkKind) -> (&'static str, &'static str) {
     }
 }
 
-/// Returns the SVG path that highlights an arrow or a mark.
+/// Returns the SVG path that highlights a message's arrow or an event's icon.
 #[must_use]
 pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
     match item {
@@ -353,7 +356,7 @@ pub fn outline(chart: &Chart, area: &DrawingArea, item: &Item) -> String {
     }
 }
 
-/// Returns the SVG path of the circle that highlights a mark.
+/// Returns the SVG path of the circle that highlights an event's icon.
 pub(super) fn mark_outline(
     area: &DrawingArea,
     at: Micros,

@@ -9,14 +9,16 @@ use raftglass_raft::ServerId;
 use raftglass_text::timeline as words;
 use std::fmt::{self, Write as _};
 
-/// Half the height of a role bar, which is thin so that the histogram behind it stays visible.
+/// Half the height of a leader's or candidate's bar, in CSS pixels. The bar is thin so that the histogram
+/// behind it stays visible.
 const BAR_HALF_HEIGHT: f64 = 5.0;
-/// The minimum width of a leader's bar that gets a crown.
+/// The minimum width of a leader's bar that gets a crown icon, in CSS pixels.
 const MIN_CROWN_BAR_WIDTH: f64 = 20.0;
 /// The minimum height of a column of lost messages, in CSS pixels.
 const MIN_LOST_HEIGHT: f64 = 2.0;
 
-/// Writes the time axis, each server's message histogram and roles, and the marks.
+/// Writes the zoomed-out diagram as SVG: the time axis, each server's message histogram and roles, and the
+/// event icons.
 pub(super) fn write(
     svg: &mut String,
     overview: &Overview,

@@ -15,7 +15,7 @@ pub struct DrawingArea {
     pub lanes: usize,
 }
 
-/// The end points of a message's arrow.
+/// The end points of a message's arrow, as x and y in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct MessageLine {
     pub from: (f64, f64),
@@ -23,55 +23,56 @@ pub struct MessageLine {
 }
 
 impl DrawingArea {
-    /// The height of the time axis, below the lanes.
+    /// The height of the time axis below the servers' lanes, in CSS pixels.
     pub const AXIS: f64 = 24.0;
-    /// The minimum height of a lane.
+    /// The minimum height of a lane (a server's row in the diagram), in CSS pixels.
     pub const LANE: f64 = 24.0;
-    /// Half the height of a candidate's or leader's bar.
+    /// Half the height of a candidate's or leader's bar, in CSS pixels.
     pub const BAR: f64 = 8.0;
-    /// The margin above the first lane.
+    /// The margin above the first server's lane, in CSS pixels.
     const TOP: f64 = 8.0;
-    /// The gap between an arrowhead and its lane.
+    /// The gap between an arrowhead and the receiver's lane, in CSS pixels.
     const HEAD_GAP: f64 = 4.0;
 
-    /// Creates a drawing area, raising `height` to the minimum that the lanes need.
+    /// Creates a drawing area of the given size in CSS pixels, raising `height` to the minimum that `lanes`
+    /// servers need.
     #[must_use]
     pub fn new(window: Window, width: f64, height: f64, lanes: usize) -> DrawingArea {
         let min_height = DrawingArea::LANE * lanes as f64 + DrawingArea::AXIS + DrawingArea::TOP;
         DrawingArea { window, width: width.max(1.0), height: height.max(min_height), lanes }
     }
 
-    /// Returns the x coordinate of a virtual time.
+    /// Returns the x coordinate of a virtual time, in CSS pixels.
     #[must_use]
     pub fn x(&self, at: Micros) -> f64 {
         self.window.x(at, self.width)
     }
 
-    /// Returns the virtual time at an x coordinate.
+    /// Returns the virtual time at an x coordinate in CSS pixels.
     #[must_use]
     pub fn at(&self, x: f64) -> Micros {
         self.window.at(x, self.width)
     }
 
-    /// Returns the y coordinate of the bottom of the last lane.
+    /// Returns the y coordinate of the bottom of the last server's lane, in CSS pixels.
     #[must_use]
     pub fn bottom(&self) -> f64 {
         self.height - DrawingArea::AXIS
     }
 
-    /// Returns the height of one lane.
+    /// Returns the height of one lane (a server's row in the diagram), in CSS pixels.
     #[must_use]
     pub fn lane(&self) -> f64 {
         (self.bottom() - DrawingArea::TOP) / self.lanes.max(1) as f64
     }
 
-    /// Returns the y coordinate of the center of a server's lane.
+    /// Returns the y coordinate of the center of a server's lane, in CSS pixels.
     #[must_use]
     pub fn y(&self, server: ServerId) -> f64 {
         DrawingArea::TOP + self.lane() * (server.position() as f64 + 0.5)
     }
 
-    /// Returns the server whose lane contains the y coordinate.
+    /// Returns the server whose lane contains the y coordinate in CSS pixels, or `None` outside of the lanes.
     #[must_use]
     pub fn server(&self, y: f64) -> Option<ServerId> {
         let number = ((y - DrawingArea::TOP) / self.lane()).floor();
@@ -94,7 +95,7 @@ impl DrawingArea {
         }
     }
 
-    /// Returns the position of a mark's icon. A mark without a server is at the top.
+    /// Returns the x and y of an event's icon, in CSS pixels. An icon without a server is at the top.
     #[must_use]
     pub fn sign(&self, sign: MarkKind, at: Micros, server: Option<ServerId>) -> (f64, f64) {
         let above = match sign {
@@ -121,7 +122,7 @@ fn end_of(arrow: &Arrow) -> (Micros, f64) {
     }
 }
 
-/// Returns how far a server's role bar extends from the center of its lane at the given time.
+/// Returns how many CSS pixels a server's role bar extends from the center of its lane at the given time.
 fn bar_half_height(chart: &Chart, server: ServerId, at: Micros) -> f64 {
     let state = chart.stretch(server, at).map(|stretch| stretch.state);
     if matches!(state, Some(State::Leader | State::Candidate)) { DrawingArea::BAR } else { 0.0 }

@@ -9,7 +9,7 @@ use raftglass_raft::Term;
 use raftglass_sim::Micros;
 use raftglass_text::diagram as text;
 use raftglass_text::diagram::Key;
-use raftglass_text::markup::escaped;
+use raftglass_text::html_escaping::escaped;
 use std::fmt::{self, Write as _};
 
 /// The footer of an exported diagram, which identifies its run.
@@ -17,11 +17,11 @@ use std::fmt::{self, Write as _};
 pub struct Origin {
     /// Text with the run's seed and its numbers of servers and actions.
     pub run: String,
-    /// Warning text if the cluster's rules deviate from Raft.
+    /// Warning text if the cluster's rules deviate from Raft, otherwise `None`.
     pub modified: Option<String>,
 }
 
-/// The drawing's width, its margins and the heights of the parts, in CSS pixels.
+/// The width of the exported diagram without its margins. This and the following sizes are in CSS pixels.
 const WIDTH: f64 = 1_200.0;
 const LEFT_MARGIN: f64 = 72.0;
 const TOP_MARGIN: f64 = 56.0;

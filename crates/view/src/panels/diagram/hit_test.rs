@@ -10,7 +10,7 @@ use raftglass_sim::{MessageId, Micros};
 /// An item's identity, ordered by time: its start time, whether it is a message, and its number.
 pub type Key = (Micros, bool, u64);
 
-/// A selectable item of the detailed chart.
+/// A selectable item of the zoomed-in diagram: a message's arrow or an event's icon.
 #[derive(Clone, Copy, Debug)]
 pub enum Item<'a> {
     Arrow(&'a Arrow),
@@ -56,7 +56,7 @@ impl Chart {
     }
 }
 
-/// The hit radius of a mark and of an arrow, in CSS pixels.
+/// Maximum distance of the pointer from an event's icon (and, below, from an arrow) for a hit, in CSS pixels.
 const MARK_RADIUS: f64 = 10.0;
 const ARROW_RADIUS: f64 = 7.0;
 
@@ -86,7 +86,8 @@ impl HitTargets {
         HitTargets { marks: marks.iter().map(merged).collect(), arrows: Vec::new() }
     }
 
-    /// Returns the nearest mark within the hit radius of a point, or else the nearest such arrow.
+    /// Returns the nearest event icon within the hit radius of a point, or else the nearest such arrow, or
+    /// `None`.
     #[must_use]
     pub fn under(&self, (x, y): (f64, f64)) -> Option<Key> {
         let marks = self.marks.iter().map(|((mark_x, mark_y), key)| ((mark_x - x).hypot(mark_y - y), *key));
@@ -110,7 +111,8 @@ pub fn all<'a>(visible: &VisibleItems<'a>) -> Vec<Item<'a>> {
     items
 }
 
-/// Returns the item after (`forward`) or before `key`, or the last item if `key` is `None`.
+/// Returns the drawn item that follows `key` in time if `forward` is set, otherwise the one that precedes it;
+/// `None` at either end. Without `key`, returns the last item.
 #[must_use]
 pub fn beside<'a>(visible: &VisibleItems<'a>, key: Option<Key>, forward: bool) -> Option<Item<'a>> {
     let items = all(visible);

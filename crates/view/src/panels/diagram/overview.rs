@@ -17,10 +17,10 @@ pub struct Overview<'a> {
     pub now: Micros,
 }
 
-/// A drawn mark that represents `count` similar ones.
+/// An event icon in the zoomed-out diagram, which represents `count` similar events.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct OverviewMark {
-    /// The first of the merged marks.
+    /// The first of the merged events.
     pub mark: Mark,
     pub sign: MarkKind,
     /// The server whose lane has the mark; `None` for the whole cluster.
@@ -36,7 +36,7 @@ impl OverviewMark {
     }
 }
 
-/// A segment of an overview lane, between two x coordinates.
+/// A segment of a server's lane in the zoomed-out diagram, between two x coordinates in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LanePiece {
     /// The state and term to draw. Of several states within one pixel, the most important.
@@ -45,20 +45,21 @@ pub struct LanePiece {
     pub to: f64,
 }
 
-/// A column of a server's message histogram, between two x coordinates.
+/// A column of a server's message histogram, between two x coordinates in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Column {
     pub from: f64,
     pub to: f64,
-    /// Mean number of messages sent per time bucket of the track.
+    /// Mean number of messages that the server sent per time bucket within this column.
     pub messages: f64,
-    /// The part of `messages` that was lost.
+    /// Mean number of lost messages per time bucket, which are included in `messages`.
     pub lost: f64,
 }
 
 /// Width in CSS pixels up to which adjacent time buckets are merged into one column.
 const COLUMN_MERGE_WIDTH: f64 = 2.0;
-/// The minimum distance of two marks of one kind on a lane, and of two commits, in CSS pixels.
+/// The minimum distance between two event icons of one kind on a lane (and, below, between two commits), in
+/// CSS pixels.
 const MARK_GAP: f64 = 12.0;
 const COMMIT_GAP: f64 = 3.0;
 
@@ -67,21 +68,21 @@ impl Overview<'_> {
         (1..=self.servers).filter_map(|number| ServerId::new(u8::try_from(number).ok()?))
     }
 
-    /// Returns the end of the summarized part of the run, which is before `now` while the record is still
-    /// being replayed.
+    /// Returns the virtual time up to which the run has been summarized. It is before the run's end while the
+    /// run is still being replayed.
     #[must_use]
     pub fn known(&self) -> Micros {
         if self.track.is_behind() { self.track.until().min(self.now) } else { self.now }
     }
 
-    /// Returns the stretch with a server's state and term at the given time.
+    /// Returns the stretch (period of constant role and term) of a server at the given virtual time.
     #[must_use]
     pub fn at(&self, server: ServerId, at: Micros) -> Option<&Stretch> {
         self.track.role_history().at(server, at)
     }
 
-    /// Returns the end of the server's stretch that contains `at`, or the end of the summarized part if it is
-    /// the last stretch.
+    /// Returns the time of the server's next change of role or term after `at`, or the end of the summarized
+    /// part of the run if there is none.
     #[must_use]
     pub fn until(&self, server: ServerId, at: Micros) -> Micros {
         let all = self.track.role_history().of(server);
@@ -146,7 +147,7 @@ impl Overview<'_> {
         columns.into_iter().map(mean).collect()
     }
 
-    /// Returns the visible marks, oldest first. Similar marks that would overlap are merged.
+    /// Returns the visible event icons, oldest first. Similar icons that would overlap are merged.
     #[must_use]
     pub fn marks(&self, area: &DrawingArea) -> Vec<OverviewMark> {
         let mut marks: Vec<OverviewMark> = Vec::new();
@@ -174,7 +175,8 @@ impl Overview<'_> {
         marks
     }
 
-    /// Returns the server whose lane has a mark. Commits are drawn on the leader's lane.
+    /// Returns the server on whose lane an event is drawn, or `None` for the whole cluster. Commits are drawn
+    /// on the leader's lane.
     fn lane(&self, mark: &Mark) -> Option<ServerId> {
         match mark.about {
             MarkTarget::Server(server) | MarkTarget::Leader(server, _) => Some(server),
@@ -190,7 +192,8 @@ impl Overview<'_> {
     }
 }
 
-/// The timeline's mark kinds that the overview shows, each with its icon; the most important last.
+/// The kinds of timeline events that the zoomed-out diagram shows, each with its icon; the most important
+/// last.
 const MARK_KINDS: [(Kind, MarkKind); 6] = [
     (Kind::Commit, MarkKind::Commit),
     (Kind::Action, MarkKind::Done),

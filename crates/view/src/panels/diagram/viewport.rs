@@ -22,7 +22,8 @@ impl Viewport {
     pub const NEAR: Micros = Micros::from_millis(20_000);
     /// The initial width of a millisecond in CSS pixels: arrows are neither steep nor flat.
     const INITIAL_SCALE: f64 = 4.0;
-    /// The position of the current time while following, in percent of the width.
+    /// The x position at which the current time is kept during auto-scrolling, in percent of the diagram's
+    /// width.
     const NOW_POSITION_PERCENT: u64 = 94;
 
     /// Creates the initial viewport for a drawing that is `width` CSS pixels wide.
@@ -72,8 +73,8 @@ impl Viewport {
         }
     }
 
-    /// Scales the time range to `percent`, up to [`Self::longest`]. The time `anchor` keeps its position on
-    /// screen.
+    /// Scales the visible time range to `percent` of its length, up to [`Self::longest`] for a run that ends
+    /// at `end`. The time `anchor` keeps its position on screen.
     pub fn zoom(&mut self, percent: u64, anchor: Micros, end: Micros) {
         self.whole = false;
         let length = self.length().0.saturating_mul(percent) / 100;
@@ -94,7 +95,7 @@ impl Viewport {
         self.scroll_to(Micros(from.min(latest)));
     }
 
-    /// Zooms to the whole run.
+    /// Zooms so that the whole run, which ends at `end`, is visible.
     pub fn fit(&mut self, end: Micros) {
         let whole = end.0.saturating_mul(100).div_ceil(Viewport::NOW_POSITION_PERCENT);
         let length = Micros(whole.max(Viewport::MIN_LENGTH.0 * 50));

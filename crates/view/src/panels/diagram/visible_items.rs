@@ -12,12 +12,13 @@ pub struct MergedItem<'a, T> {
     pub count: u32,
 }
 
-/// The arrows and marks to draw for a time range, after merging.
+/// The arrows (messages) and marks (event icons) to draw for a time range, after merging those that would
+/// overlap.
 #[derive(Clone, Debug)]
 pub struct VisibleItems<'a> {
     /// Arrows in the order in which the messages were sent.
     pub arrows: Vec<MergedItem<'a, Arrow>>,
-    /// Marks, oldest first.
+    /// The event icons, oldest first.
     pub marks: Vec<MergedItem<'a, Mark>>,
 }
 
@@ -25,8 +26,8 @@ pub struct VisibleItems<'a> {
 const MAX_ARROWS: usize = 400;
 
 impl<'a> VisibleItems<'a> {
-    /// Selects and merges the items of a time range. With `hide_heartbeats`, marks for the heartbeat timer
-    /// replace the arrows of heartbeats.
+    /// Selects and merges the diagram's items in a time range. With `hide_heartbeats`, icons for the
+    /// heartbeat timer replace the arrows of heartbeats.
     #[must_use]
     pub fn new(
         chart: &'a Chart,
@@ -51,7 +52,7 @@ impl<'a> VisibleItems<'a> {
     }
 }
 
-/// Returns the minimum distance between two marks of one kind on a lane, in CSS pixels.
+/// Returns the minimum distance between two event icons of one kind on a lane, in CSS pixels.
 fn min_gap(kind: MarkKind) -> f64 {
     match kind {
         MarkKind::Commit => 3.0,

@@ -14,7 +14,7 @@ pub struct Filter {
     pub server: Option<ServerId>,
     /// The search text. A line must contain all of its words, ignoring case.
     pub words: String,
-    /// Whether only servers' decisions are listed.
+    /// Whether only the decisions of servers, such as granting a vote, are listed.
     pub decisions: bool,
 }
 
@@ -25,7 +25,8 @@ impl Default for Filter {
 }
 
 impl Filter {
-    /// Returns a filter for the decisions of one server, or of all, except those about heartbeats.
+    /// Returns a filter for the Raft decisions (votes, commits …) of `server`, or of all servers for `None`.
+    /// Heartbeats are excluded.
     #[must_use]
     pub fn decisions_of(server: Option<ServerId>) -> Filter {
         Filter { server, decisions: true, ..Filter::default() }

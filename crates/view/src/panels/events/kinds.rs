@@ -4,7 +4,7 @@ use raftglass_raft::{self as raft, Decision, Ignored, ServerId, ServerSet, Timer
 use raftglass_sim::{Happening, HappeningKind, LossReason, MessageSummary};
 pub use raftglass_text::events::Kind;
 
-/// A bit set of [`Kind`]s.
+/// A bit set of event categories ([`Kind`]), for filtering the event list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Kinds(u8);
 
@@ -28,14 +28,15 @@ impl Kinds {
     }
 }
 
-/// Pairs each happening with its kind. The slice must contain whole events, since a reply to a heartbeat is
-/// recognized only by its request.
+/// Pairs each happening (simulator notification) with its category. The slice must contain all happenings of
+/// each simulation event, since a reply to a heartbeat is recognized only by its request.
 pub fn classified<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
     let events = happenings.chunk_by(|one, other| one.event == other.event);
     events.flat_map(|event| event.iter().map(move |happening| (classify(&happening.what, event), *happening)))
 }
 
-/// Classifies a happening. `event` holds all happenings of the same event.
+/// Returns the category of a happening (simulator notification). `event` holds all happenings of the same
+/// simulation event.
 fn classify(happening_kind: &HappeningKind, event: &[&Happening]) -> Kind {
     match happening_kind {
         HappeningKind::Decided { decision, .. } => classify_decision(decision, event),
@@ -112,8 +113,8 @@ fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a MessageSum
     })
 }
 
-/// Returns the server that acts in a happening, and the other servers involved. Actions, client events and
-/// reloads have neither.
+/// Returns the server that acts in a happening (simulator notification), and the other servers involved.
+/// Actions, client events and reloads have neither.
 #[must_use]
 pub fn about(happening_kind: &HappeningKind) -> (Option<ServerId>, ServerSet) {
     let (actor, others) = match happening_kind {

@@ -19,7 +19,8 @@ pub enum Occurrence {
 /// A line of the event list.
 #[derive(Clone, Debug)]
 pub struct EventLine {
-    /// Number of the happening; for a violation, that of the preceding line.
+    /// Sequence number of the line's happening (simulator notification); for a safety violation, that of the
+    /// preceding line.
     pub number: u64,
     /// Number of events processed up to and including this line's event.
     pub event: u64,
@@ -29,7 +30,7 @@ pub struct EventLine {
 }
 
 impl PartialEq for EventLine {
-    /// Compares by key and time, since happening numbers are unique within a branch.
+    /// Compares by key and virtual time, which identify a line within a branch.
     fn eq(&self, other: &EventLine) -> bool {
         self.key() == other.key() && self.at == other.at
     }
@@ -84,7 +85,8 @@ impl EventLine {
     }
 }
 
-/// A position in the journal: the number of a happening and that of its event.
+/// A position in a run's stream of happenings (simulator notifications): a happening's sequence number, and
+/// the number of the simulation event that produced it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct JournalPosition {
     pub number: u64,
@@ -97,15 +99,15 @@ impl JournalPosition {
     }
 }
 
-/// An end of an [`EventWindow`].
+/// The older or the newer end of the loaded part of the event list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
     Older,
     Newer,
 }
 
-/// The filtered lines for a contiguous range of a branch's happenings. Beyond [`Self::MAX_LINES`], new lines
-/// at one end evict those at the other.
+/// The loaded part of the event list: the filtered lines for a contiguous range of happenings (simulator
+/// notifications). Beyond [`Self::MAX_LINES`], new lines at one end evict those at the other.
 #[derive(Clone, Debug)]
 pub struct EventWindow {
     filter: Filter,
@@ -116,12 +118,14 @@ pub struct EventWindow {
 
 impl EventWindow {
     pub const MAX_LINES: usize = 1_500;
-    /// Number of happenings that a new window scans.
+    /// Number of happenings (simulator notifications) that a new window scans for lines.
     const INITIAL_BATCH: usize = 256;
-    /// Number of happenings scanned per step, which takes a few milliseconds.
+    /// Number of happenings (simulator notifications) scanned per call of `grow`, which takes a few
+    /// milliseconds.
     const BATCH_SIZE: usize = 2_000;
 
-    /// Creates a window that ends at the happening with the number `now`.
+    /// Creates a window of the event list that ends at the happening (simulator notification) with the
+    /// sequence number `now`.
     #[must_use]
     pub fn at(journal: &Journal, now: u64, filter: Filter) -> EventWindow {
         let event = journal.before(now + 1).next().map_or(0, |last| last.event);
@@ -142,25 +146,26 @@ impl EventWindow {
         &self.lines
     }
 
-    /// Returns the position of the oldest scanned happening.
+    /// Returns the position of the oldest scanned happening (simulator notification).
     #[must_use]
     pub fn from(&self) -> JournalPosition {
         self.from
     }
 
-    /// Returns the position of the newest scanned happening.
+    /// Returns the position of the newest scanned happening (simulator notification).
     #[must_use]
     pub fn to(&self) -> JournalPosition {
         self.to
     }
 
-    /// Returns whether the happening with this number is in the scanned range.
+    /// Returns whether the happening (simulator notification) with this sequence number is in the scanned
+    /// range.
     #[must_use]
     pub fn covers(&self, number: u64) -> bool {
         (self.from.number..=self.to.number).contains(&number)
     }
 
-    /// Returns whether the run has more happenings beyond the given end of the window.
+    /// Returns whether the run has more events beyond the given end of the window.
     #[must_use]
     pub fn has_more(&self, side: Side, journal: &Journal) -> bool {
         match side {
@@ -169,8 +174,8 @@ impl EventWindow {
         }
     }
 
-    /// Returns the number of the nearest happening beyond the given end that the journal does not have in
-    /// memory.
+    /// Returns the sequence number of the nearest happening (simulator notification) beyond the given end
+    /// that the journal does not have in memory and must replay.
     #[must_use]
     pub fn missing(&self, side: Side, journal: &Journal) -> u64 {
         match side {
@@ -184,8 +189,8 @@ impl EventWindow {
         }
     }
 
-    /// Scans another batch of happenings at the given end. Returns `false` if the journal does not have them
-    /// in memory.
+    /// Extends the window at the given end by another batch of happenings (simulator notifications). Returns
+    /// `false` if the journal does not have them in memory.
     pub fn grow(&mut self, side: Side, journal: &Journal) -> bool {
         match side {
             Side::Older => self.grow_older(journal, EventWindow::BATCH_SIZE),
@@ -233,7 +238,8 @@ impl EventWindow {
     }
 }
 
-/// Returns the lines for the happenings that pass the filter, oldest first.
+/// Returns the event list's lines for the happenings (simulator notifications) that pass the filter, oldest
+/// first.
 fn filtered_lines(happenings: &[&Happening], filter: &Filter) -> Vec<Rc<EventLine>> {
     let lines = classified(happenings).map(|(kind, happening)| EventLine::new(kind, happening));
     lines.filter(|line| filter.admits(line)).map(Rc::new).collect()

@@ -57,8 +57,8 @@ pub struct Highlight {
 }
 
 impl Highlight {
-    /// Returns the highlight for the most serious violation of the last event. The properties of Figure 3
-    /// rank first.
+    /// Returns the highlight for the most serious violation of the last event, or `None` if there is no
+    /// violation. The properties of Figure 3 rank first.
     #[must_use]
     pub fn at(violations: &[Violation]) -> Option<Highlight> {
         let &Violation { server, others, index, .. } = Violation::gravest(violations)?;
@@ -84,14 +84,14 @@ mod tests {
         let mut world = script.world().unwrap();
         let mut status = SafetyStatus::default();
         assert!(!status.refresh(&world));
-        let mut performance = ScriptPlayer::new(&script);
+        let mut player = ScriptPlayer::new(&script);
         let mut changes = 0;
-        while performance.run(1, &mut world) {
+        while player.run(1, &mut world) {
             changes += usize::from(status.refresh(&world));
         }
         assert!(changes >= 2, "{changes}");
         assert!(!status.refresh(&world), "nothing new");
-        let own_term = status.of(Invariant::CommitOwnTerm).expect("it is broken first");
+        let own_term = status.of(Invariant::CommitOwnTerm).expect("the first violated property");
         assert_eq!(own_term.first, world.violations()[0]);
         assert_eq!(status.of(Invariant::ElectionSafety), None);
         let times: usize = status.broken.iter().map(|broken| broken.times).sum();
@@ -102,9 +102,9 @@ mod tests {
     fn highlights_most_serious_violation_of_last_event() {
         let script = Script::parse(SCRIPT).unwrap();
         let mut world = script.world().unwrap();
-        let mut performance = ScriptPlayer::new(&script);
+        let mut player = ScriptPlayer::new(&script);
         while world.violations().is_empty() {
-            assert!(performance.run(1, &mut world));
+            assert!(player.run(1, &mut world));
         }
         let highlight = Highlight::at(world.violations()).unwrap();
         let (s1, s5) = (ServerId::new(1).unwrap(), ServerId::new(5).unwrap());

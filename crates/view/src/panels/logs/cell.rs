@@ -5,33 +5,34 @@ use crate::kit::views::{EntryState, LogView, term_colour};
 use raftglass_raft::{Entry, Index, Payload, Term};
 use raftglass_text as text;
 
-/// Horizontal gap between two cells, in CSS pixels.
+/// Horizontal gap between the boxes of two log entries, in CSS pixels.
 pub const GAP: i32 = 4;
 
 /// Default width of a character in a command, in CSS pixels.
 pub const LETTER: f64 = 7.3;
 
-/// The padding of a term or a command.
+/// The horizontal padding around an entry's term or command, in CSS pixels.
 const PADDING: f64 = 8.0;
 
-/// The size of a cell, in CSS pixels.
+/// The size of a cell (the box that shows one log entry), in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Cell {
     pub column: f64,
     pub height: i32,
-    /// Width of a character, which depends on the browser's minimum font size.
+    /// Width of a character in CSS pixels, which depends on the browser's minimum font size.
     pub letter: f64,
 }
 
 impl Cell {
-    /// Returns whether the cell is tall enough for two lines, with the command below the term as in the
-    /// paper.
+    /// Returns whether the entry's box is tall enough for two lines, with the command below the term as in
+    /// the paper.
     #[must_use]
     pub fn is_high(&self) -> bool {
         f64::from(self.height) >= 3.8 * self.letter
     }
 
-    /// Returns the column width needed for a command of `letters` characters and the given term.
+    /// Returns the column width in CSS pixels that a log entry needs for its term and a command of `letters`
+    /// characters.
     #[must_use]
     pub fn column_for(&self, letters: usize, term: Term) -> f64 {
         let command = letters as f64 * self.letter + PADDING;
@@ -40,8 +41,8 @@ impl Cell {
         (inside + f64::from(GAP)).ceil()
     }
 
-    /// Returns the width of a term's label. Its bold digits are slightly wider than the characters of a
-    /// command.
+    /// Returns the width of a term's label in CSS pixels. Its bold digits are slightly wider than the
+    /// characters of a command.
     fn term_width(&self, term: Term) -> f64 {
         term.0.to_string().len() as f64 * self.letter * 1.15 + PADDING
     }
@@ -74,7 +75,8 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     format!("entry {state} term-{}{conflicts}", term_colour(entry.term))
 }
 
-/// Returns the shapes that draw an entry. If the command does not fit, only the term is drawn.
+/// Returns the shapes that draw a log entry, underlined if it `conflicts` with the leader's log. If the
+/// command does not fit, only the term is drawn.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
     let (width, height) = (cell.column as i32 - GAP, cell.height - 2);

@@ -6,7 +6,7 @@ use raftglass_raft::Index;
 /// Default width of an entry's column, in CSS pixels.
 pub const COLUMN: f64 = 72.0;
 
-/// Minimum column width, which fits only the term.
+/// Minimum width of a log entry's column in CSS pixels, which fits only the term.
 const MIN_COLUMN: f64 = 22.0;
 
 /// Returns the column width for logs that end at `last_index`, in a viewport `view` pixels wide. The width
@@ -25,7 +25,7 @@ const SPARE_COLUMNS: u64 = 1;
 /// Fraction of the first empty column that is kept visible, since nextIndex is drawn in its middle.
 const NEXT_COLUMN_FRACTION: f64 = 0.58;
 
-/// The largest scroll position: browsers limit it to about 17 million pixels.
+/// The largest scroll position, in CSS pixels: browsers limit it to about 17 million.
 const MAX_SCROLL: f64 = 8_000_000.0;
 
 /// The range of log columns that is visible at a scroll position.
@@ -53,12 +53,12 @@ impl Window {
     }
 }
 
-/// The yew keys of the columns. A column keeps its key while it is visible. After a jump to entirely different columns
-/// the keys are reused, since new DOM elements cost far more.
+/// The yew keys (DOM element identities) of the log columns. A column keeps its key while it is visible.
+/// After a jump to entirely different columns the keys are reused, since new DOM elements cost far more.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct ColumnKeys {
     window: Window,
-    /// The index whose key is 0, modulo 2⁶⁴.
+    /// The log index whose key is 0, modulo 2⁶⁴.
     origin: u64,
     /// Whether the last change of the window was a jump that reused the keys.
     pub reused: bool,
@@ -80,7 +80,7 @@ impl ColumnKeys {
     }
 }
 
-/// The scroll range of the logs.
+/// The horizontal scroll range of the logs panel.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Extent {
     /// The viewport's width, in pixels.
@@ -104,7 +104,7 @@ impl Extent {
         (self.last_index as f64 - entries).max(0.0) * self.column
     }
 
-    /// Returns the scroll position at which the newest entry is visible.
+    /// Returns the scroll position, in CSS pixels, at which the newest entry is visible.
     #[must_use]
     pub fn end(&self) -> f64 {
         self.max_offset().min(MAX_SCROLL)
@@ -115,7 +115,7 @@ impl Extent {
         (self.max_offset() / MAX_SCROLL).max(1.0)
     }
 
-    /// Returns the visible columns at a scroll position.
+    /// Returns the visible log columns at a scroll position in CSS pixels.
     #[must_use]
     pub fn window(&self, scrolled: f64) -> Window {
         let left = scrolled.min(self.end()) * self.scroll_ratio();
@@ -129,7 +129,8 @@ impl Extent {
         }
     }
 
-    /// Returns the scroll position that makes `index` visible, or `None` if it is already visible.
+    /// Returns the scroll position in CSS pixels that makes the log entry at `index` visible, or `None` if it
+    /// is already visible at the position `scrolled`.
     #[must_use]
     pub fn towards(&self, index: u64, scrolled: f64) -> Option<f64> {
         let left = scrolled.min(self.end()) * self.scroll_ratio();

@@ -67,8 +67,8 @@ impl Groups {
         self.groups.iter().position(|group| group.contains(server)).unwrap_or_default()
     }
 
-    /// Returns the groups between which boundaries are drawn. A server in `cut_off` needs no boundary, so it
-    /// joins the group of the next server on the ring.
+    /// Returns the groups between which partition boundaries are drawn. An isolated server (in `cut_off`)
+    /// needs no boundary, so it joins the group of the next server on the ring.
     #[must_use]
     pub fn drawn(&self, cut_off: ServerSet) -> Groups {
         let members: ServerSet = self.iter().flat_map(ServerSet::iter).collect();

@@ -36,7 +36,7 @@ pub enum TimingWarning {
 /// A duration, and the election timeout that it should stay well below.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct TimeoutConflict {
-    /// The worst-case duration.
+    /// The worst-case duration of an election, or of the gap between two heartbeats.
     pub takes: Micros,
     /// The longest election timeout if the warning is fatal, otherwise the shortest.
     pub timeout: Micros,
@@ -57,7 +57,8 @@ impl TimingWarning {
 /// s, in microseconds.
 const MIN_ELECTION_INTERVAL_MICROS: f64 = 30_000_000.0;
 
-/// Returns the timing warnings for the dials, most severe first. A single server has none.
+/// Returns the timing warnings for the network, timer and disk settings, most severe first. A single server
+/// has none.
 #[must_use]
 pub fn hints(dials: &Dials, servers: usize) -> Vec<TimingWarning> {
     if servers < 2 {
@@ -165,7 +166,8 @@ mod tests {
         dials
     }
 
-    /// Returns the latest term after ten seconds with these dials, averaged over ten seeds.
+    /// Returns the latest term after ten seconds of virtual time with these settings, averaged over ten
+    /// seeds.
     fn mean_terms(dials: &Dials) -> f64 {
         let terms = (1..=10).map(|seed| {
             let mut world = World::new(Setup { dials: dials.clone(), ..Setup::new(seed, 5) })

@@ -5,13 +5,14 @@ use raftglass_sim::Setup;
 use raftglass_text::rules::RULES;
 use raftglass_text::safety::rules_off;
 
-/// Figure 2 as the user has filled it in. Rules are indexed as in [`RULES`].
+/// Figure 2 of the Raft paper as the user has filled it in, by choosing a line (a correct or a wrong wording)
+/// for each rule. Rules are indexed as in [`RULES`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Figure {
-    /// The line chosen for each rule, indexed as in [`Rule::line`](raftglass_text::rules::Rule::line); `None`
-    /// for a gap.
+    /// The wording chosen for each rule, indexed as in [`Rule::line`](raftglass_text::rules::Rule::line),
+    /// where 0 is the paper's; `None` if the rule is unfilled.
     lines: [Option<usize>; RULES.len()],
-    /// Indexes of the rules whose chosen lines cause the violation that the last search found.
+    /// Indexes of the rules whose chosen wordings cause the safety violation that the last search found.
     causes: Vec<usize>,
 }
 
@@ -33,7 +34,7 @@ impl Figure {
         figure
     }
 
-    /// Returns whether every rule in `setup` follows either this figure's line or the paper.
+    /// Returns whether every rule in `setup` follows either the wording chosen in this figure or the paper.
     #[must_use]
     pub fn fits(&self, setup: &Setup) -> bool {
         let wrong = self.settings();
@@ -52,7 +53,7 @@ impl Figure {
         }
     }
 
-    /// Returns the first unfilled rule after `index`, wrapping around.
+    /// Returns the first unfilled rule after `index`, wrapping around, or `None` if all are filled.
     #[must_use]
     pub fn gap_after(&self, index: usize) -> Option<usize> {
         (index + 1..RULES.len()).chain(0..=index).find(|index| self.line(*index).is_none())
@@ -64,8 +65,8 @@ impl Figure {
         self.lines.iter().filter(|line| line.is_none()).count()
     }
 
-    /// Returns the script settings that make servers follow the chosen lines. Unfilled rules follow the
-    /// paper.
+    /// Returns the script settings, such as `up-to-date=length-only`, that make servers follow the chosen
+    /// wordings. Unfilled rules follow the paper.
     #[must_use]
     pub fn settings(&self) -> Vec<String> {
         let lines = RULES.iter().zip(self.lines);
@@ -73,15 +74,15 @@ impl Figure {
         wrong.map(|(rule, wrong)| format!("{}={}", rule.setting, wrong.value)).collect()
     }
 
-    /// Records the wrong lines that cause a violation. `found` is the setup of the violating run, which the
-    /// search has reduced to the rule changes that it needs.
+    /// Records which wrong wordings cause a safety violation. `found` is the setup of the violating run,
+    /// which the search has reduced to the rule changes that it needs.
     pub fn broken_by(&mut self, found: &Setup) {
         let needed = Figure::of(found);
         self.causes = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0)).collect();
     }
 
-    /// Returns `Some` if the rule's chosen line contributes to the violation found, with `true` if it is the
-    /// only cause.
+    /// Returns `Some` if the wording chosen for the rule at `index` contributes to the safety violation
+    /// found, with `true` if it is the only cause.
     #[must_use]
     pub fn breaks(&self, index: usize) -> Option<bool> {
         self.causes.contains(&index).then_some(self.causes.len() == 1)

@@ -2,7 +2,8 @@
 
 use super::CommandName;
 
-/// Minimum length at which a prefix matches a word, and ranks page commands before script completions.
+/// Minimum number of characters at which a typed prefix matches a word, and ranks page commands before script
+/// completions.
 pub(super) const MIN_PREFIX: usize = 3;
 
 const STOP_WORDS: &[&str] = &[
@@ -33,15 +34,15 @@ struct Entry {
     words: [Vec<String>; 3],
 }
 
-/// The weight of a match in the name, the synonyms and the description.
+/// The weight of a search match in an entry's name, synonyms and description.
 const WEIGHTS: [f64; 3] = [1.0, 1.0, 0.4];
-/// Bonus if the query contains all words of the name, scaled down if it contains only some.
+/// Score bonus if the query contains all words of an entry's name, scaled down if it contains only some.
 const WHOLE_NAME_BONUS: f64 = 0.2;
-/// Answers rank above other entries with the same words.
+/// Score bonus that ranks FAQ answers above other search results with the same words.
 const ANSWER_BONUS: f64 = 0.1;
-/// Minimum score of a related entry. A query that is matched entirely scores 1.
+/// Minimum score at which a partial match is listed as related. A query that is matched entirely scores 1.
 const MIN_SCORE: f64 = 0.4;
-/// Minimum score of a related entry, as a fraction of the best score.
+/// Minimum score at which a partial match is listed as related, as a fraction of the best score.
 const MIN_SHARE_OF_BEST: f64 = 0.6;
 const MAX_RELATED: usize = 8;
 
@@ -101,7 +102,8 @@ impl Entry {
         Entry { name: texts[0].to_lowercase(), words: texts.map(|text| tokenize(&text.to_lowercase())) }
     }
 
-    /// Returns the weight of the best field that contains `word`, or 0 if none does.
+    /// Returns the search weight of the best field (name, synonyms or description) that contains `word`, or 0
+    /// if none does.
     fn weight(&self, word: &str) -> f64 {
         let has = |words: &[String]| words.iter().any(|own| word_matches(word, own));
         self.words.iter().zip(WEIGHTS).find(|(words, _)| has(words)).map_or(0.0, |(_, weight)| weight)
@@ -118,7 +120,7 @@ pub(super) fn matches_all_words(query: &str, texts: [&str; 3]) -> bool {
 struct Query {
     /// Each token with its rarity (inverse document frequency).
     words: Vec<(String, f64)>,
-    /// The sum of the rarities.
+    /// The sum of the tokens' rarities (inverse document frequencies), which normalizes scores.
     total_rarity: f64,
 }
 

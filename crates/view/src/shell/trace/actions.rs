@@ -1,17 +1,17 @@
 //! Converts the client commands, faults and timeouts of a trace into actions for the simulated cluster.
 
-use super::happenings::{Converter, Step, page_id, steps};
+use super::event_conversion::{Converter, Step, page_id, steps};
 use raftglass_raft::{Body, Decision, Index, Message, Payload, ServerId, ServerSet, Term};
-use raftglass_sim::{Action, Happening, HappeningKind as Happens, Micros};
+use raftglass_sim::{Action, Happening, HappeningKind, Micros};
 use raftglass_trace::{Event, Request, Test};
 use std::collections::BTreeMap;
 
 /// Duration for which a link is cut to lose a vote request or its reply, in microseconds.
 const VOTE_CUT_MICROS: u64 = 10_000;
-/// Commands are truncated to this many characters.
+/// Client commands from a trace are truncated to this many characters for the replay.
 const MAX_COMMAND_CHARS: usize = 60;
 
-/// Returns whether the leaders in a test append no-op entries.
+/// Returns whether the leaders in a traced test append no-op entries.
 #[must_use]
 pub fn has_noops(test: &Test) -> bool {
     test.calls().any(|(_, call)| match &call.request {
@@ -22,7 +22,8 @@ pub fn has_noops(test: &Test) -> bool {
     })
 }
 
-/// Returns the actions that reproduce a test, each with its time in the trace, sorted by time.
+/// Returns the simulator actions that reproduce a traced test, each with its time in the trace in
+/// microseconds, sorted by time.
 #[must_use]
 pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     let elections = elections(test, members);
@@ -31,7 +32,7 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     let mut actions = Vec::new();
     for (time, event, step) in steps(test, 0..test.events.len()) {
         for Happening { what, .. } in converter.convert(test, event, step, Micros(time)) {
-            if let Happens::Decided { server, decision: Decision::Campaign { term, .. } } = what {
+            if let HappeningKind::Decided { server, decision: Decision::Campaign { term, .. } } = what {
                 let election = elections.get(&(server, term)).copied().unwrap_or_default();
                 for (from, to) in election.lossy_links(server, members) {
                     actions.push((time, Action::Cut { from, to }));
@@ -90,13 +91,13 @@ fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), El
     elections
 }
 
-fn to_action(kind: &Happens) -> Option<Action> {
+fn to_action(kind: &HappeningKind) -> Option<Action> {
     Some(match *kind {
-        Happens::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
-        Happens::Crashed { server } => Action::Crash { server },
-        Happens::Started { server, incarnation: 2.., .. } => Action::Restart { server },
-        Happens::Disconnected { server } => Action::Disconnect { server },
-        Happens::Connected { server } => Action::Connect { server },
+        HappeningKind::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
+        HappeningKind::Crashed { server } => Action::Crash { server },
+        HappeningKind::Started { server, incarnation: 2.., .. } => Action::Restart { server },
+        HappeningKind::Disconnected { server } => Action::Disconnect { server },
+        HappeningKind::Connected { server } => Action::Connect { server },
         _ => return None,
     })
 }

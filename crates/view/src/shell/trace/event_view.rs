@@ -18,7 +18,8 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// Builds the views of the servers from their `states` just before an event.
+    /// Builds the views of the servers from their `states` just before the trace event with the index
+    /// `event`.
     #[must_use]
     pub fn before(test: &Test, event: usize, states: &[ServerState]) -> Moment {
         let members: ServerSet = states.iter().map(|state| state.server).collect();
@@ -117,8 +118,8 @@ pub fn is_listed(event: &Event, filter: Option<ServerId>) -> bool {
     filter.is_none() || participants.contains(&filter)
 }
 
-/// Formats the fields of a call's request and reply under their names in Figure 2. Returns `None` for other
-/// events.
+/// Formats the fields of a traced RequestVote or AppendEntries call and its reply, under their names in
+/// Figure 2. Returns `None` for other events.
 #[must_use]
 pub fn message_fields(event: &Event) -> Option<String> {
     let call = event.call()?;

@@ -2,7 +2,7 @@
 //! election timeouts, and finds where the two runs diverge.
 
 use super::actions::{actions, has_noops};
-use super::happenings::{Step, page_id, steps};
+use super::event_conversion::{Step, page_id, steps};
 use raftglass_raft::{Raft, Role, ServerId, ServerSet};
 use raftglass_script::script::{Script, print_action};
 use raftglass_sim::{Action, Micros, Server, Setup, World};
@@ -11,23 +11,25 @@ use raftglass_trace::{Condition, Event, Fault, Judgement, ServerState, Test, Tra
 use std::collections::VecDeque;
 use std::fmt::Write as _;
 
-/// The interval at which the two runs are compared, in microseconds like all times here.
+/// The interval at which a trace is compared with its replay on the simulated cluster, in microseconds.
 const COMPARE_INTERVAL: u64 = 100_000;
-/// Number of consecutive comparisons that must find the same difference for it to count, since messages may
-/// be in flight.
+/// Number of consecutive comparisons of a trace and its replay that must find the same difference for it to
+/// count, since messages may be in flight.
 const REQUIRED_REPEATS: usize = 3;
-/// Maximum duration of the compared part of a test.
+/// Maximum duration of the replayed and compared part of a traced test, in microseconds.
 const MAX_DURATION: u64 = 120_000_000;
-/// Time allowed for the simulated cluster's own reply to the faulty event.
+/// Time allowed for the simulated cluster's own reply to the trace's faulty event, in microseconds.
 const REPLY_TIME: u64 = 20_000;
-/// Delay between the timeout of a candidate that cannot win and that of a server that can.
+/// Delay in a replay between the timeout of a candidate that cannot win and that of a server that can, in
+/// microseconds.
 const ELECTION_DELAY: u64 = 50_000;
 
-/// A script that replays a test up to the first divergence.
+/// A script that replays a traced test of another Raft on the simulated cluster, up to the first point at
+/// which the two runs differ.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReplayScript {
     pub script: String,
-    /// The time at which the script ends.
+    /// The virtual time at which the script ends.
     pub until: Micros,
     pub divergence: Divergence,
 }
@@ -92,7 +94,8 @@ impl ReplayScript {
     }
 }
 
-/// Returns the servers of a test in the order of their ids on the page. These count from 1, so S0 comes last.
+/// Returns the servers of a traced test in the order of their ids in the simulator. These count from 1, so a
+/// server named S0 comes last.
 #[must_use]
 pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     let mut members: Vec<ServerId> = test.members().iter().collect();
@@ -102,7 +105,8 @@ pub fn members(trace: &Trace, test: &Test) -> Vec<ServerId> {
     members
 }
 
-/// Returns a trace without tests, which serves only to rename the servers to their ids on the page.
+/// Returns a trace without tests, whose `rename` method replaces the traced servers' names with their ids in
+/// the simulator.
 #[must_use]
 pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
     let members = members(trace, test);
@@ -110,7 +114,8 @@ pub fn names_on_page(trace: &Trace, test: &Test) -> Trace {
     Trace::with_names(names.collect())
 }
 
-/// Returns the page id and the trace name of the first server for which the two differ.
+/// Returns the simulator's id and the trace's name of the first server for which the two differ, or `None` if
+/// all agree.
 #[must_use]
 pub fn first_renamed(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
     let members = members(trace, test);
@@ -119,14 +124,14 @@ pub fn first_renamed(trace: &Trace, test: &Test) -> Option<(ServerId, String)> {
     names.into_iter().find(|(id, name)| id.to_string() != *name)
 }
 
-/// The simulated cluster of a replay, and the script of the actions applied to it.
+/// The simulated cluster on which a trace is replayed, and the script of the actions applied to it.
 struct Replay<'a> {
     members: &'a [ServerId],
     world: World,
     script: String,
-    /// The sum of the script's `wait` lines.
+    /// The total duration of the script's `wait` lines.
     waited: Micros,
-    /// The remaining actions, with the trace's times.
+    /// The actions not yet applied, each with its time in the trace in microseconds.
     actions: VecDeque<(u64, Action)>,
     start_time: u64,
     end: u64,
@@ -157,8 +162,9 @@ impl<'a> Replay<'a> {
         })
     }
 
-    /// Schedules a timeout of `server`, which can win and which Figure 2 requires to time out, shortly after
-    /// the next timeout of a candidate that cannot. Returns the scheduled time.
+    /// Schedules an election timeout of `server`, which can win and which Figure 2 requires to time out,
+    /// shortly after the next timeout of a candidate that cannot. Returns the scheduled trace time in
+    /// microseconds, or `None` if no timeout follows `after`.
     fn start_election(&mut self, server: ServerId, after: u64) -> Option<u64> {
         let is_later_timeout =
             |(time, action): &&(u64, Action)| *time > after && matches!(action, Action::Timeout { .. });
@@ -201,8 +207,9 @@ impl<'a> Replay<'a> {
         at
     }
 
-    /// Replays until `end`, comparing the runs. At the first lasting difference, truncates the script to
-    /// where the difference began, and returns that time and a description.
+    /// Replays until the trace time `end` in microseconds, comparing the runs. At the first lasting
+    /// difference, truncates the script to where the difference began, and returns that time and a
+    /// description.
     fn compare_until(&mut self, test: &Test, end: u64) -> Option<(Micros, String)> {
         let intervals = end.saturating_sub(self.start_time) / COMPARE_INTERVAL;
         let times: Vec<u64> =
@@ -228,7 +235,8 @@ impl<'a> Replay<'a> {
         None
     }
 
-    /// Describes how a server of the trace differs from its simulated counterpart, if it is one of `senders`.
+    /// Describes how a server of the trace differs from its simulated counterpart. Returns `None` if they
+    /// agree, or if the server is not among `senders`, whose current state the trace reveals.
     fn difference(&self, state: &ServerState, senders: ServerSet) -> Option<String> {
         let server = state.server;
         let raft =
@@ -262,7 +270,7 @@ impl<'a> Replay<'a> {
         let _ = writeln!(self.script, "{line}");
     }
 
-    /// Ends the script with a note.
+    /// Ends the script at the time `at` with a `>` line that shows `note` to the reader.
     fn end_with_note(&mut self, at: Micros, note: &str) {
         self.write(at, &format!("> {note}"));
     }
@@ -272,8 +280,8 @@ fn end_time(event: &Event) -> u64 {
     event.call().and_then(|call| call.handled()).map_or(event.time, |(end, _)| end)
 }
 
-/// Returns, for each interval, the servers that sent a request or a reply. For the other servers, the trace
-/// reveals only an earlier state.
+/// Returns, for each comparison interval from `start_time` on, the servers that sent a request or a reply.
+/// For the other servers, the trace reveals only an earlier state.
 fn senders(test: &Test, members: &[ServerId], start_time: u64, intervals: usize) -> Vec<ServerSet> {
     let mut senders = vec![ServerSet::EMPTY; intervals];
     for (time, event, step) in steps(test, 0..test.events.len()) {

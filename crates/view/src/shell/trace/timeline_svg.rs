@@ -1,7 +1,7 @@
 //! Draws a test of a trace as SVG with the page's own timeline and space-time diagram.
 
+use super::event_conversion::{Converter, Step, page_id, step_of, steps};
 use super::event_view::is_listed;
-use super::happenings::{Converter, Step, page_id, step_of, steps};
 use crate::panels::diagram::{
     ChartBuilder, DiagramView, DrawingArea, Item, Lane, MarkKind, Overview, VisibleItems, content_with,
     outline,
@@ -20,13 +20,15 @@ use std::fmt::Write as _;
 const TIMELINE_LANE_HEIGHT: f64 = 32.0;
 /// The height of a lane in the message diagram, in CSS pixels.
 const DIAGRAM_LANE_HEIGHT: f64 = 48.0;
-/// The distance between two steps in the diagram, in CSS pixels.
+/// The distance in the message diagram between two steps (such as the sending and the arrival of a request),
+/// in CSS pixels.
 const STEP_WIDTH: f64 = 14.0;
-/// The distance between two steps on the diagram's artificial time axis, in microseconds.
+/// The distance between two steps (such as the sending and the arrival of a request) on the diagram's
+/// artificial time axis, in microseconds.
 const STEP_MICROS: u64 = 1_000;
-/// Number of steps drawn on each side of the selected one.
+/// Number of steps (sendings, arrivals and other events) drawn on each side of the selected trace event.
 const CONTEXT_STEPS: u64 = 60;
-/// Number of events on each side of the selected one from which steps are taken.
+/// Number of trace events before and after the selected one that are considered for the message diagram.
 const CONTEXT_EVENTS: usize = 40;
 
 /// The timeline of one test in a trace, with a lane for each server.
@@ -49,13 +51,15 @@ pub struct MessageDiagram {
     /// The children of an `<svg>` element.
     pub svg: String,
     pub size: (i32, i32),
-    /// The event of each step, from left to right.
+    /// For each step drawn (a sending, an arrival or another event), from left to right, the index of its
+    /// trace event.
     events: Vec<usize>,
     middle: usize,
 }
 
 impl TestTimeline {
-    /// Builds the timeline of a test. `notes` are the tester's checks and injected faults.
+    /// Builds the timeline of a traced test. `notes` are the test harness's annotations: its checks and
+    /// injected faults.
     #[must_use]
     pub fn new(test: &Test, judgement: &Judgement, notes: Vec<Note>) -> TestTimeline {
         let members: Vec<ServerId> = test.members().iter().collect();
@@ -89,7 +93,8 @@ impl TestTimeline {
         Micros(time.saturating_sub(self.start))
     }
 
-    /// Returns the page id of the server whose fault becomes visible in this step.
+    /// Returns the displayed id of the server whose deviation from Raft becomes visible in this phase of a
+    /// trace event, if any.
     fn faulty_server(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
         let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
             return None;
@@ -127,6 +132,7 @@ impl TestTimeline {
     }
 
     /// Renders the whole test at the given width. Returns the children of an `<svg>` element, and its height.
+    /// Sizes are in CSS pixels.
     #[must_use]
     pub fn draw(&self, width: i32) -> (String, i32) {
         let lanes = self.members.len() + usize::from(self.has_notes());
@@ -148,13 +154,15 @@ impl TestTimeline {
         (svg, area.height as i32)
     }
 
-    /// Returns whether there are tester's notes, which get their own lane below the servers.
+    /// Returns whether the test harness left annotations (checks and injected faults), which get their own
+    /// lane below the servers.
     #[must_use]
     pub fn has_notes(&self) -> bool {
         !self.notes.is_empty()
     }
 
-    /// Writes the tester's lane, with injected faults in the upper half and checks in the lower.
+    /// Writes the lane of the test harness's annotations as SVG, with injected faults in the upper half and
+    /// checks in the lower.
     fn write_notes(&self, svg: &mut String, area: &DrawingArea) {
         let half = area.lane() / 2.0;
         let top = area.bottom() - 2.0 * half;
@@ -174,7 +182,8 @@ impl TestTimeline {
         }
     }
 
-    /// Returns the tester's notes whose time range contains an event.
+    /// Returns the texts of the test harness's annotations whose time range contains the trace event with the
+    /// index `event`.
     #[must_use]
     pub fn notes_at(&self, test: &Test, event: usize) -> Vec<&str> {
         let Some(event) = test.events.get(event) else { return Vec::new() };
@@ -189,7 +198,8 @@ impl TestTimeline {
         (at.min(self.length.0) / 1_000, self.window().to.0 / 1_000)
     }
 
-    /// Returns the listed event nearest to a time in milliseconds from the test's start.
+    /// Returns the index of the event nearest to a time in milliseconds from the test's start, among those
+    /// that the event list shows.
     #[must_use]
     pub fn nearest(&self, test: &Test, millis: u64) -> Option<usize> {
         let wanted = self.start.saturating_add(millis.saturating_mul(1_000));
@@ -197,9 +207,9 @@ impl TestTimeline {
         listed.min_by_key(|(_, event)| event.time.abs_diff(wanted)).map(|(number, _)| number)
     }
 
-    /// Renders the message diagram around an event, or returns `None` if the event has no step. Steps are
-    /// evenly spaced, not to scale, because the pause between two heartbeats is longer than a hundred
-    /// messages take.
+    /// Renders the message diagram around a trace event, or returns `None` if that event is not drawn.
+    /// Sendings and arrivals are evenly spaced, not to scale, because the pause between two heartbeats is
+    /// longer than a hundred messages take.
     #[must_use]
     pub fn messages(&self, test: &Test, judgement: &Judgement, event: usize) -> Option<MessageDiagram> {
         let listed = |number: &usize| test.events.get(*number).is_some_and(|event| is_listed(event, None));
@@ -260,7 +270,7 @@ impl TestTimeline {
     }
 }
 
-/// Returns the tooltip of a mark, or `None` for kinds that do not occur in traces.
+/// Returns the tooltip of an event's icon, or `None` for kinds that do not occur in traces.
 fn tooltip(kind: MarkKind) -> Option<&'static str> {
     Some(match kind {
         MarkKind::Violation => words::WRONG.say(),
@@ -284,7 +294,7 @@ fn tooltip(kind: MarkKind) -> Option<&'static str> {
 }
 
 impl MessageDiagram {
-    /// Returns the event drawn `pixels` CSS pixels to the right of the diagram's center.
+    /// Returns the index of the trace event drawn `pixels` CSS pixels to the right of the diagram's center.
     #[must_use]
     pub fn event_at(&self, pixels: f64) -> Option<usize> {
         let index = self.middle as f64 + (pixels / STEP_WIDTH).round();
@@ -293,13 +303,14 @@ impl MessageDiagram {
     }
 }
 
-/// Returns the index of the step that represents an event: its reply if it has one, otherwise its first step.
+/// Returns the index in `steps` at which the diagram of a trace event is centered: the sending of its reply
+/// if it has one, otherwise its first step.
 fn middle(steps: &[(u64, usize, Step)], event: usize) -> Option<usize> {
     let of = |wanted: Step| steps.iter().position(|(_, number, step)| *number == event && *step == wanted);
     of(Step::ReplySent).or_else(|| steps.iter().position(|(_, number, _)| *number == event))
 }
 
-/// Returns the height of a drawing, including its axis.
+/// Returns the height in CSS pixels of a drawing with `lanes` rows of the height `lane`, including its axis.
 fn height(lanes: usize, lane: f64) -> f64 {
     lane * lanes as f64 + 8.0 + DrawingArea::AXIS
 }

@@ -4,7 +4,7 @@ use raftglass_sim::{Action, History, Progress, Setup, Source};
 
 const BRANCH: BranchId = BranchId(1);
 
-/// Runs ten seconds with faults, updating a track after each `every` changes.
+/// Simulates ten seconds with faults, updating a track (the timeline's summary) after each `every` changes.
 fn tracked(every: u32) -> (World, Track) {
     let (mut track, mut journal, mut changes) = (Track::default(), Journal::default(), 0_u32);
     let world = run_with_faults(40, |world| {

@@ -43,8 +43,8 @@ impl End {
     }
 }
 
-/// Encodes a write, with its entries from index `from` on, for appending at the given end. Returns the text
-/// and the new end.
+/// Encodes a write, with its entries from index `from` on, as lines to append to a log file that ends at byte
+/// `offset` with checksum `sum`. Returns the text and the file's new end.
 pub(super) fn encode_write(write: &Write, from: Index, End { offset, mut sum }: End) -> (String, End) {
     let mut text = String::new();
     for (index, entry) in write.log.iter_from(from) {
@@ -66,16 +66,17 @@ pub(super) struct Content {
     pub(super) durable: Durable,
     /// End of the last complete write.
     pub(super) end: End,
-    /// Whether the header records the flushed length. Version 1 does not.
+    /// Whether the header records the number of bytes known to be flushed. Format version 1 does not.
     pub(super) has_flushed_length: bool,
-    /// The owner, if the header records one.
+    /// The server that owns the file, if the header records one.
     pub(super) owner: Option<ServerId>,
-    /// Whether the file's history includes the state `other` passed to `parse_file`, or a successor of it.
+    /// Whether the file has reached or passed the state found in leftover files of the older `FileStore`
+    /// format. `true` if there are no such files.
     pub(super) covers_other: bool,
 }
 
-/// Parses a log file, ignoring a torn last write. `other` is the server's state according to a leftover file
-/// of the cell format.
+/// Parses a log file, ignoring a last write that a crash left incomplete. `other` is the server's state
+/// according to a leftover file of the older `FileStore` format, if there is one.
 pub(super) fn parse_file(bytes: &[u8], other: Option<DurableId>) -> Result<Content, Corruption> {
     let header = Header::parse(bytes)?;
     let mut valid_end = End::after_header(header.length);
@@ -186,7 +187,8 @@ fn found_content(rest: &[u8]) -> FoundContent {
     end.map_or(FoundContent::Nothing, |end| FoundContent::text(&String::from_utf8_lossy(&rest[..end])))
 }
 
-/// Parses a line and verifies its checksum against `previous`. Returns the row and the line's checksum.
+/// Parses a log file's line and verifies its checksum, which is chained to `previous`, that of the line
+/// before. Returns the row and its checksum, or `None` if the line is invalid.
 pub(super) fn parse_row(line: &str, previous: Checksum) -> Option<(Row, Checksum)> {
     let (text, sum) = Checksum::split(line).filter(|(text, sum)| previous.chain(text) == *sum)?;
     if let Some((state, _)) = parse_state(text) {
@@ -196,7 +198,8 @@ pub(super) fn parse_row(line: &str, previous: Checksum) -> Option<(Row, Checksum
     Some((Row::Entry(line.id.index, line.entry()?), sum))
 }
 
-/// Parses a state line without its checksum. Returns the state and the offset at which its write begins.
+/// Parses a state line without its checksum, such as `term 1 vote S1 last 1@1 from 186`. Returns the term,
+/// vote and last entry, and the byte offset at which the line's write begins, or `None` if it is malformed.
 pub(super) fn parse_state(text: &str) -> Option<(DurableId, usize)> {
     let (term, rest) = text.strip_prefix("term ")?.split_once(" vote ")?;
     let (vote, rest) = rest.split_once(" last ")?;

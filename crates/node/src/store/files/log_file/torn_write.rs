@@ -8,8 +8,9 @@ use std::ops::Range;
 /// Size in bytes of the unit that a disk writes atomically.
 const SECTOR_BYTES: usize = 512;
 
-/// Returns whether the write that begins at offset `start`, and whose lines are valid up to `offset`, was
-/// torn by a crash:
+/// Returns whether the invalid end of a log file's `bytes` is a write torn by a crash, rather than
+/// corruption. The write begins at byte `start`, and its lines are valid up to byte `offset`. `previous` is
+/// the checksum of the last valid line.
 ///
 /// ```text
 /// 7 1 set x 5 #0a1b2c3d      start: a complete line
@@ -24,7 +25,8 @@ pub(super) fn is_torn_write(bytes: &[u8], start: usize, offset: usize, previous:
         && !has_later_write(rest, start + 1..bytes.len())
 }
 
-/// Returns whether the last line is incomplete, as opposed to complete with a corrupted newline.
+/// Returns whether the last line of `rest` is incomplete, as opposed to complete with a corrupted newline.
+/// `previous` is the checksum of the line before `rest`.
 fn is_truncated(rest: &[u8], previous: Checksum) -> bool {
     let Some((last, line)) = rest.split_last() else { return false };
     let is_complete = || str::from_utf8(line).is_ok_and(|line| parse_row(line, previous).is_some());
@@ -37,8 +39,9 @@ fn has_zeroed_sector(write: &[u8], start: usize) -> bool {
     is_zero(first) || others.chunks(SECTOR_BYTES).any(is_zero)
 }
 
-/// Returns whether `rest` contains the state line of a write that begins within `offsets`. The offset
-/// distinguishes it from a client's command that looks like a state line.
+/// Returns whether `rest` contains the closing line of a write whose stated start, a byte offset in the log
+/// file, is within `offsets`. That offset distinguishes it from a client's command that looks like such a
+/// line.
 fn has_later_write(rest: &[u8], offsets: Range<usize>) -> bool {
     let lines = rest.split(|byte| matches!(byte, 0 | b'\n')).filter_map(|line| str::from_utf8(line).ok());
     let mut ends = lines.filter_map(|line| parse_state(Checksum::split(line)?.0));

@@ -36,14 +36,14 @@ fn duplicate_entry_is_executed_once() {
     let [path] = &paths[..] else { panic!("{paths:?}") };
     let known = |number: u8, reason, index, fate| (number, reason, Some((index, fate)));
     let with_entry: Vec<_> = summary(path).into_iter().filter(|(.., entry)| entry.is_some()).collect();
-    let second = path.deliveries.last().expect("it was asked");
+    let second = path.deliveries.last().expect("the command was delivered");
     assert_eq!(with_entry.first(), Some(&known(1, WhyAsked::SentOn, 2, EntryFate::Done)));
     assert_eq!(with_entry.last(), Some(&known(2, second.reason, 4, EntryFate::Suppressed)));
     assert_eq!(path.state, CommandState::Done);
     assert!(path.outcome.ends_with(": 1"), "{}", path.outcome);
     assert!(path.repeated.as_ref().is_some_and(|text| text.contains("2 times in the log, executed once")));
-    let first = path.deliveries.iter().find(|one| one.entry.is_some()).expect("S1 took it");
-    assert!(matches!(first.fate, LegOutcome::Taken { .. }), "S1 is gone and has never answered");
+    let first = path.deliveries.iter().find(|one| one.entry.is_some()).expect("S1 appended the command");
+    assert!(matches!(first.fate, LegOutcome::Taken { .. }), "S1 crashed before it replied");
     assert_eq!(first.entry.and_then(|entry| entry.holder), Some(id(1)), "its disk has it");
     assert_eq!(second.reply_received, Some(true));
 }
@@ -93,8 +93,9 @@ fn reports_in_flight_lost_and_replaced_commands() {
     // Only S1 has the entry, and another entry is then committed at its index.
     let cut = format!("{prelude}partition S1 | S2 S3\nask c1 \"incr x\"\nwait until S1 durable 2\n");
     let waiting = world(&cut);
-    let entry =
-        |world: &World| paths(world)[0].deliveries.iter().find_map(|one| one.entry).expect("S1 took it");
+    let entry = |world: &World| {
+        paths(world)[0].deliveries.iter().find_map(|one| one.entry).expect("S1 appended the command")
+    };
     assert_eq!((entry(&waiting).fate, entry(&waiting).holder), (EntryFate::Waits, Some(id(1))));
     let replaced = world(&format!("{cut}elect S2\nwait until S2 commit 2\nheal-all\nwait 1s"));
     assert_eq!(entry(&replaced).fate, EntryFate::Gone);

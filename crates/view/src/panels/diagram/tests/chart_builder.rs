@@ -14,7 +14,7 @@ fn each_message_is_one_arrow_from_sending_to_receipt() {
     run.advance(300);
     let arrows = run.arrows();
     let ids: Vec<u64> = arrows.iter().map(|arrow| arrow.trip.id.0).collect();
-    assert_eq!(ids, (1..=ids.len() as u64).collect::<Vec<_>>(), "one for each that was ever sent");
+    assert_eq!(ids, (1..=ids.len() as u64).collect::<Vec<_>>(), "one arrow per sent message");
     let flying: Vec<_> = run.world.in_flight().map(|flight| flight.id).collect();
     let latency = Micros::from_millis(5)..=Micros::from_millis(15);
     for arrow in &arrows {
@@ -174,7 +174,10 @@ fn marks_each_violation() {
     assert_eq!(run.marks(MarkKind::Violation).len(), run.world.violations().len());
     // Two violations at the same time can be selected separately.
     let marks = run.marks(MarkKind::Violation);
-    assert!(marks.windows(2).any(|pair| pair[0].at == pair[1].at), "no two are at one moment: {marks:?}");
+    assert!(
+        marks.windows(2).any(|pair| pair[0].at == pair[1].at),
+        "no two violations are simultaneous: {marks:?}"
+    );
     for mark in &marks {
         let found = run.chart().item(super::super::Item::Mark(mark).key());
         assert_eq!(format!("{found:?}"), format!("Some(Mark({mark:?}))"));

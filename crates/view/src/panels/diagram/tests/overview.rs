@@ -6,7 +6,7 @@ use crate::timeline::{Counts, Track, Window};
 use raftglass_raft::ServerId;
 use raftglass_sim::{BranchId, Journal, Micros, Source};
 
-/// Returns the timeline's track of a run, limited to its first `steps` steps.
+/// Returns the timeline's summary of a run, limited to its first `steps` replay steps.
 fn track_of(run: &Run, steps: u64) -> Track {
     let (mut track, mut journal) = (Track::default(), Journal::default());
     let source = Source { history: None, branch: BranchId(1), head: &run.world };

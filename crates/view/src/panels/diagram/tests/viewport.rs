@@ -95,7 +95,8 @@ fn every_message_is_drawn_and_hit_when_zoomed_in() {
         let line = area.line(drawn.what, run.chart());
         assert_eq!(line.from.1, area.y(drawn.what.trip.from));
         let point = (line.from.0 * 0.4 + line.to.0 * 0.6, line.from.1 * 0.4 + line.to.1 * 0.6);
-        let found = targets.under(point).and_then(|key| run.chart().item(key)).expect("something is there");
+        let found =
+            targets.under(point).and_then(|key| run.chart().item(key)).expect("an item is under the pointer");
         assert!(found.is_within(area.window, run.world.now()));
         if let Item::Arrow(arrow) = found {
             assert!(area.line(arrow, run.chart()).distance(point) < 0.01);

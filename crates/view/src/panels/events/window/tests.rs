@@ -4,7 +4,8 @@ use crate::kit::test_fixture::{run_with_faults, setup};
 use raftglass_raft::ServerId;
 use raftglass_sim::{History, Progress, Source, World};
 
-/// A run of twenty seconds with faults, and the kind and number of each of its happenings.
+/// Test fixture: a twenty-second simulation with faults. `all` holds the category and sequence number of
+/// every happening (simulator notification).
 struct Run {
     world: World,
     history: History,
@@ -40,7 +41,7 @@ impl Run {
         more
     }
 
-    /// Returns the numbers of the happenings that the window must list when filtered by `kinds`.
+    /// Returns the sequence numbers of the lines that the window must list when filtered by `kinds`.
     fn expected(&self, kinds: Kinds, window: &EventWindow) -> Vec<u64> {
         let listed = self.all.iter().filter(|(kind, number)| kinds.has(*kind) && window.covers(*number));
         listed.map(|(_, number)| *number).collect()

@@ -4,7 +4,7 @@ use super::{Groups, midpoint};
 use crate::kit::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 
-/// Distance by which a boundary extends beyond the ring, in CSS pixels.
+/// Distance by which a partition's boundary line extends beyond the ring of servers, in CSS pixels.
 const OVERHANG: f64 = 72.0;
 
 /// Returns the end points of the boundary lines, one line for each sequence of neighbours on the ring that
@@ -30,7 +30,8 @@ pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
     pairs.iter().filter_map(|(one, other)| line_through(ring, *one, *other)).collect()
 }
 
-/// Returns the line through two gaps of the ring.
+/// Returns the end points of the line through two gaps between neighbouring servers. Gap n follows the server
+/// at position n.
 fn line_through(ring: &Ring, one: usize, other: usize) -> Option<(Point, Point)> {
     let (start, end) = (gap_center(ring, one)?, gap_center(ring, other)?);
     let (dx, dy) = (end.x - start.x, end.y - start.y);

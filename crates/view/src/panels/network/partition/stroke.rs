@@ -5,7 +5,7 @@ use crate::kit::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 use std::rc::Rc;
 
-/// A drag gesture in progress on the stage.
+/// A drag gesture in progress that partitions the network, by drawing a line or by dragging a server.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Stroke {
     ring: Rc<Ring>,
@@ -37,7 +37,7 @@ impl Stroke {
         }
     }
 
-    /// Returns the groups that result from the gesture, or `None` if it changes nothing.
+    /// Returns the partition groups that result from the gesture, or `None` if it changes nothing.
     #[must_use]
     pub fn groups(&self, before: &Groups) -> Option<Groups> {
         let after = match self.server {
@@ -47,7 +47,8 @@ impl Stroke {
         (after != *before).then_some(after)
     }
 
-    /// Returns whether the line has servers on both sides, or the dragged server has left its disc.
+    /// Returns whether the drawn line has servers on both sides, or the dragged server has been moved out of
+    /// its disc.
     #[must_use]
     pub fn divides(&self) -> bool {
         match self.server {

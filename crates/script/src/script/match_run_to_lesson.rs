@@ -1,0 +1,41 @@
+//! Checks whether a recorded run starts with the actions of a lesson.
+
+use super::lines::{Line, Script};
+use super::runner::run;
+use raftglass_sim::{Placed, Record};
+
+impl Script {
+    /// Returns whether `record` has this script's setup and starts with the actions that the script performs
+    /// before lesson step `step`.
+    ///
+    /// A lesson step is a paragraph of notes (`>` narration lines) or a question, counted from 1. If there is
+    /// no such step, the whole script is used. The timing of actions is ignored. Returns `false` if those
+    /// lines fail or perform no action.
+    #[must_use]
+    pub fn is_prefix_of(&self, step: usize, record: &Record) -> bool {
+        let mut steps = 0;
+        let mut is_prose = false;
+        let until = self.lines.iter().position(|line| {
+            let was_prose = std::mem::replace(&mut is_prose, matches!(line, Line::Prose(_)));
+            steps += usize::from(is_prose && !was_prose || matches!(line, Line::Question(_)));
+            steps >= step
+        });
+        let lines = self.lines[..until.unwrap_or(self.lines.len())].to_vec();
+        let Ok(world) = run(&Script { lines }) else { return false };
+        let own = world.record();
+        let same = |(one, other): (&Placed, &Placed)| one.action == other.action;
+        let action_count = own.actions().len();
+        action_count > 0
+            && own.setup() == record.setup()
+            && record.actions().len() >= action_count
+            && own.actions().iter().zip(record.actions().iter()).all(same)
+    }
+}
+
+// Names from earlier releases.
+impl Script {
+    #[doc(hidden)]
+    pub fn led_to(&self, step: usize, record: &Record) -> bool {
+        self.is_prefix_of(step, record)
+    }
+}

@@ -1,0 +1,145 @@
+//! Checks that servers persist their state before replying: "Updated on stable storage before responding to
+//! RPCs" (Figure 2, State).
+
+use super::event::{Call, Event, EventKind, Request, Test, last_entry_id};
+use super::facts::Facts;
+use super::verdict::Fault;
+use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
+use std::collections::BTreeMap;
+use std::iter;
+use std::ops::Range;
+
+/// Finds granted votes and accepted new entries with no save event (write of persistent state) between the
+/// start and the end of the handler. Returns each fault with its event index.
+///
+/// Any save in that interval counts, since its contents are not recorded. Nothing is reported unless some
+/// running server saves at all, and the trace is known to have no malformed or missing line.
+pub(super) fn check(facts: &Facts<'_>) -> Vec<(usize, Fault)> {
+    let test = facts.test;
+    let uptimes = uptimes(test);
+    let uptime_at = |server: ServerId, time: u64| {
+        let uptimes = uptimes.get(&server)?;
+        uptimes.iter().find(|uptime| uptime.contains(&time))
+    };
+    let mut saves: BTreeMap<ServerId, Vec<u64>> = BTreeMap::new();
+    for event in &test.events {
+        // The tester also saves when it stops a server. Ignore saves made while the server is down.
+        if let EventKind::Save(server) = event.what
+            && uptime_at(server, event.time).is_some()
+        {
+            saves.entry(server).or_default().push(event.time);
+        }
+    }
+    if saves.is_empty() || test.torn > 0 || !facts.knows_gaps || facts.complete_until != u64::MAX {
+        return Vec::new();
+    }
+    saves.values_mut().for_each(|times| times.sort_unstable());
+    let evidence = log_evidence(facts);
+    let entries = evidence.values().flat_map(|evidence| new_entries(evidence));
+    let acknowledged = sole_votes(facts).into_values().flatten().chain(entries);
+    let unsaved = acknowledged.filter_map(|event_index| {
+        let event = test.events.get(event_index)?;
+        let (call, message) = message(event)?;
+        let (end, _) = call.handled().filter(|(_, reply)| reply.agreed)?;
+        // The reply of a server that is stopped mid-handler is never delivered.
+        uptime_at(message.to, event.time).filter(|uptime| uptime.contains(&end))?;
+        let times = saves.get(&message.to).map(Vec::as_slice).unwrap_or_default();
+        let next = times.get(times.partition_point(|time| *time < event.time));
+        if next.is_some_and(|time| *time <= end) {
+            return None;
+        }
+        let entry = match &message.body {
+            Body::AppendEntries { prev_log, entries, .. } => Some(last_entry_id(*prev_log, entries)),
+            _ => None,
+        };
+        let Message { from, to, term, .. } = message;
+        Some((event_index, Fault::NotSaved { server: *to, asked_by: *from, term: *term, entry }))
+    });
+    unsaved.collect()
+}
+
+/// Returns the intervals, in microseconds, in which each server is up, cut off at the end of the test. Every
+/// server counts as up from time 0 until its first start or crash.
+fn uptimes(test: &Test) -> BTreeMap<ServerId, Vec<Range<u64>>> {
+    let test_end = test.end.unwrap_or(u64::MAX);
+    let mut uptimes: BTreeMap<ServerId, Vec<Range<u64>>> =
+        test.members().iter().map(|server| (server, iter::once(0..test_end).collect())).collect();
+    for event in &test.events {
+        let (EventKind::Start(server) | EventKind::Crash(server)) = event.what else { continue };
+        let uptimes = uptimes.entry(server).or_default();
+        if let Some(uptime) = uptimes.last_mut() {
+            uptime.end = event.time.min(uptime.end);
+        }
+        if matches!(event.what, EventKind::Start(_)) {
+            uptimes.push(event.time..test_end);
+        }
+    }
+    uptimes
+}
+
+fn message(event: &Event) -> Option<(&Call, &Message)> {
+    let EventKind::Call(call) = &event.what else { return None };
+    if let Request::Message(message) = &call.request { Some((call, message)) } else { None }
+}
+
+/// Returns the event index of the vote that each server granted in each term, or `None` if it granted more
+/// than one. A repeated vote needs no save, so such terms are not checked.
+fn sole_votes(facts: &Facts<'_>) -> BTreeMap<(ServerId, Term), Option<usize>> {
+    let mut votes = BTreeMap::new();
+    for (event_index, event) in facts.test.events.iter().enumerate() {
+        if let Some((call, Message { to, term, body: Body::RequestVote { .. }, .. })) = message(event)
+            && call.handled().is_some_and(|(_, reply)| reply.agreed)
+            // A candidate has already saved its own vote, so a second vote is not a persistence fault.
+            && !facts.elections.contains(&(*to, *term))
+        {
+            votes.entry((*to, *term)).and_modify(|first| *first = None).or_insert(Some(event_index));
+        }
+    }
+    votes
+}
+
+/// Evidence that a server may hold a log entry: start and end of the RPC at that server in microseconds, the
+/// entry, and the event index if the server received a non-empty AppendEntries.
+type LogEvidence = (u64, u64, EntryId, Option<usize>);
+
+/// Returns, for each server, the last entry of every AppendEntries and snapshot that it sent or handled (even
+/// if rejected), sorted by start time.
+fn log_evidence(facts: &Facts<'_>) -> BTreeMap<ServerId, Vec<LogEvidence>> {
+    let mut evidence: BTreeMap<_, Vec<LogEvidence>> = BTreeMap::new();
+    for (event_index, event) in facts.test.events.iter().enumerate() {
+        let EventKind::Call(call) = &event.what else { continue };
+        let (from, to, last, has_entries) = match &call.request {
+            Request::Message(Message {
+                from,
+                to,
+                body: Body::AppendEntries { prev_log, entries, .. },
+                ..
+            }) => (*from, *to, last_entry_id(*prev_log, entries), !entries.is_empty()),
+            Request::Snapshot { from, to, last, .. } => (*from, *to, *last, false),
+            _ => continue,
+        };
+        evidence.entry(from).or_default().push((call.sent, call.sent, last, None));
+        if let Some((end, _)) = call.handled() {
+            evidence.entry(to).or_default().push((event.time, end, last, has_entries.then_some(event_index)));
+        }
+    }
+    evidence.values_mut().for_each(|all| all.sort_unstable());
+    evidence
+}
+
+/// Returns the event indexes of the requests with entries that the server cannot have had: their last index,
+/// or their last term, exceeds that of all other evidence that starts before the handler ends.
+fn new_entries(evidence: &[LogEvidence]) -> Vec<usize> {
+    let (mut max_index, mut max_term) = (Index::ZERO, Term::ZERO);
+    let mut new = Vec::new();
+    for ((_, end, last, event_index), after) in evidence.iter().zip(1..) {
+        let overlapping =
+            evidence.get(after..).unwrap_or_default().iter().take_while(|(start, ..)| start <= end);
+        let overlapping = || overlapping.clone().map(|(_, _, other, _)| other);
+        let is_new = last.index > max_index && overlapping().all(|other| last.index > other.index)
+            || last.term > max_term && overlapping().all(|other| last.term > other.term);
+        new.extend(event_index.filter(|_| is_new));
+        (max_index, max_term) = (max_index.max(last.index), max_term.max(last.term));
+    }
+    new
+}

@@ -1,0 +1,173 @@
+//! Branching: acting in the past, undo and redo, switching, importing and saving branches.
+
+use super::{Timeline, labels};
+use crate::page::browser::PageSession;
+use crate::page::message::timeline::TimelineMsg;
+use crate::page::run_state::RunState;
+use raftglass_run::Refused;
+use raftglass_run::travel::BranchSwitch;
+use raftglass_script::script::print_action;
+use raftglass_sim::{Action, BranchId, Outcome, Place, ReplayEnd, World};
+use raftglass_text::timeline as text;
+
+impl Timeline {
+    /// Applies an action. In the past, this starts a new branch.
+    ///
+    /// # Errors
+    /// Returns [`Refused`] if the action is rejected, in which case nothing has changed.
+    pub fn act(&mut self, run: &mut RunState, action: Action) -> Result<Outcome, Refused> {
+        let (outcome, switch) = self.access.act(run.session, action)?;
+        self.on_switch(run, switch);
+        self.report_jumps(run);
+        Ok(outcome)
+    }
+
+    /// Continues the run from the position `place` on `branch`, after its first `actions` actions. Returns
+    /// `false` if that is not possible.
+    pub fn return_to(&mut self, run: &mut RunState, branch: BranchId, place: Place, actions: usize) -> bool {
+        let travel = self.access.travel_mut();
+        let switch = travel.and_then(|travel| travel.return_to(run.session, branch, place, actions));
+        self.on_switch(run, switch);
+        self.report_jumps(run);
+        switch.is_some()
+    }
+
+    /// Shows a notification if the run has switched to another branch.
+    pub(super) fn on_switch(&mut self, run: &mut RunState, switch: Option<BranchSwitch>) {
+        let Some(switch) = switch else { return };
+        let before = self.active;
+        let origin = self.branches_changed(run, Some(switch));
+        let Some(travel) = self.access.travel() else { return };
+        let name = labels::branch_name(travel, switch.branch);
+        let (sentence, button, msg) = match origin {
+            Some((parent, fork)) => {
+                let sentence = text::branch_begins(&name, fork.at, &labels::branch_name(travel, parent));
+                (sentence, text::WITHDRAW, TimelineMsg::DiscardBranch { begun: switch.branch, left: parent })
+            }
+            None => {
+                (text::branch_opened(&name, run.session.now()), text::GO_BACK, TimelineMsg::Activate(before))
+            }
+        };
+        self.notify(sentence, button, msg);
+    }
+
+    /// Updates the branch summaries and the fork lines after the set of branches or the viewed branch has
+    /// changed. If `switch` created a branch, returns its parent and the fork position.
+    pub(super) fn branches_changed(
+        &mut self,
+        run: &RunState,
+        switch: Option<BranchSwitch>,
+    ) -> Option<(BranchId, Place)> {
+        let travel = self.access.travel()?;
+        let history = travel.history();
+        let origin =
+            switch.filter(|switch| switch.begun).and_then(|switch| history.branch(switch.branch)?.parent());
+        if let (Some((parent, fork)), Some(switch)) = (origin, switch) {
+            let until =
+                fork.events.checked_sub(1).map(|events| ReplayEnd::Steps { events, actions: usize::MAX });
+            let before = until.and_then(|until| travel.world_at(parent, until));
+            let last_number = before.map_or(0, |world| world.happening_count());
+            self.tracks.branch_off(parent, fork, last_number, switch.branch);
+        }
+        self.tracks.keep(|branch| history.branch(branch).is_some());
+        let viewed = travel.viewed();
+        let others = history.branches().map(|branch| branch.id()).filter(|branch| *branch != viewed);
+        let divergence = |other: BranchId| {
+            let end = Place::of(travel.head(run.session, other)?);
+            let shared = end.min(Place::of(travel.head(run.session, viewed)?));
+            Some((other, history.first_difference(viewed, other).unwrap_or(shared), end.at))
+        };
+        self.other_branches = others.filter_map(divergence).collect();
+        self.stale = true;
+        self.active = travel.active();
+        origin
+    }
+
+    pub(super) fn undo(&mut self, run: &mut RunState) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        let action = run.session.world().record().actions().last().map(|last| print_action(&last.action));
+        let (Some(switch), Some(action)) = (travel.undo(run.session), action) else { return };
+        let parent = self.branches_changed(run, Some(switch));
+        let Some(travel) = self.access.travel() else { return };
+        let parent = parent.filter(|(parent, _)| travel.history().branch(*parent).is_some());
+        let parent = parent.map(|(parent, _)| labels::branch_name(travel, parent));
+        self.notify(text::undone(&action, parent.as_deref()), text::REDO_IT, TimelineMsg::Redo);
+    }
+
+    pub(super) fn redo(&mut self, run: &mut RunState) {
+        let Some(switch) = self.access.travel_mut().and_then(|travel| travel.redo(run.session)) else {
+            return;
+        };
+        self.branches_changed(run, Some(switch));
+        let Some(travel) = self.access.travel() else { return };
+        self.notify(
+            text::redone(&labels::branch_name(travel, switch.branch)),
+            text::UNDO_IT,
+            TimelineMsg::Undo,
+        );
+    }
+
+    pub(super) fn activate(&mut self, run: &mut RunState, branch: BranchId) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        let switch = travel.activate(run.session, branch);
+        run.playback.playing = false;
+        match switch {
+            Some(_) => self.on_switch(run, switch),
+            None => drop(self.branches_changed(run, None)),
+        }
+    }
+
+    /// Deletes the newly created branch `created` and returns to `parent`.
+    pub(super) fn discard_new_branch(&mut self, run: &mut RunState, created: BranchId, parent: BranchId) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        travel.activate(run.session, parent);
+        travel.delete(run.session, created);
+        self.notice = None;
+        run.playback.playing = false;
+        self.branches_changed(run, None);
+    }
+
+    /// Returns the name and the latest cluster state of every branch, the viewed one first.
+    pub fn branch_heads<'a>(&'a self, session: &'a PageSession) -> Vec<(&'a str, &'a World)> {
+        self.access
+            .travel()
+            .map_or_else(|| vec![("", session.world())], |travel| travel.branch_heads(session))
+    }
+
+    /// Adds the branches of a shared run and seeks to its shared position. Does nothing until the history is
+    /// ready.
+    pub(super) fn import_shared_branches(&mut self, run: &mut RunState) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        let Some(metadata) = self.pending_import.take() else { return };
+        let active = travel.active();
+        travel.add_branches(&metadata.name, &metadata.others);
+        if let Some(place) = metadata.shown {
+            run.jumped |=
+                travel.visit_after(run.session, active, place, metadata.view.done.unwrap_or(usize::MAX));
+            run.playback.playing = metadata.view.playing;
+        }
+    }
+
+    /// Saves the other branches if they have changed. Shows a notice when they stop fitting into the storage.
+    pub(super) fn save_branches(&mut self, run: &mut RunState) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        let fit = travel.save_branches(run.session);
+        if self.branches_fit && !fit {
+            run.notice(text::BRANCHES_NOT_SAVED.to_string());
+        }
+        self.branches_fit = fit;
+    }
+
+    /// Calls `act` with the run at its latest state, then returns to the viewed position in the past.
+    pub fn at_head(&mut self, run: &mut RunState, act: impl FnOnce(&mut RunState)) {
+        let Some(travel) = self.access.travel_mut().filter(|_| run.session.is_past()) else {
+            return act(run);
+        };
+        let (viewed, place) = (travel.viewed(), Place::of(run.session.world()));
+        let action_count = run.session.world().record().actions().len();
+        travel.to_head(run.session);
+        act(run);
+        travel.visit_after(run.session, viewed, place, action_count);
+        self.jumps = travel.jumps();
+    }
+}
