@@ -19,11 +19,11 @@ mod observer;
 #[path = "../tests/swarm/plan.rs"]
 mod plan;
 #[cfg(not(target_arch = "wasm32"))]
+#[path = "../tests/swarm/recovery.rs"]
+mod recovery;
+#[cfg(not(target_arch = "wasm32"))]
 #[path = "../tests/swarm/report.rs"]
 mod report;
-#[cfg(not(target_arch = "wasm32"))]
-#[path = "../tests/swarm/recovery.rs"]
-mod reset_faults;
 #[cfg(not(target_arch = "wasm32"))]
 #[path = "../tests/swarm/run.rs"]
 mod run;
