@@ -9,9 +9,9 @@
 
 mod open;
 mod options;
-mod result;
 mod run;
 pub mod search;
+mod student_result;
 pub mod trace;
 
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
@@ -27,8 +27,8 @@ mod listeners;
 pub use bindings::{Cluster, check_result, read_trace, search_runs};
 pub use open::{OpenError, open};
 pub use options::{BadOption, OptionValue, setup};
-pub use result::ResultView;
 pub use run::{MAX_EVENTS_PER_CALL, RewindError, Run};
+pub use student_result::ResultView;
 
 // Names from earlier releases.
 #[doc(hidden)]

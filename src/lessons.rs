@@ -5,7 +5,7 @@
     reason = "`Uncheckable` is a released type, so its variants cannot be boxed"
 )]
 
-use raftglass_run::result_code::{Reached, Uncheckable, check_named};
+use raftglass_run::student_result::{Reached, Uncheckable, check_named};
 use raftglass_script::script::Script;
 
 include!(concat!(env!("OUT_DIR"), "/lessons.rs"));

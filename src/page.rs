@@ -16,6 +16,7 @@
 
 mod app;
 pub(crate) mod browser;
+mod cached_view_models;
 mod command_input;
 mod controls;
 mod debug_dialog;
@@ -42,7 +43,6 @@ mod resize_handle;
 mod run_state;
 mod safety_stop;
 mod saved_runs;
-mod snapshot;
 mod stage;
 mod style_sheet;
 mod theme;

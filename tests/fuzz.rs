@@ -11,7 +11,7 @@ mod disk;
 mod disk_files;
 mod engine;
 mod frames;
-mod invariants;
+mod invariant_checker;
 mod links;
 mod message_generators;
 mod mutation;

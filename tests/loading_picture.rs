@@ -12,7 +12,7 @@ use raftglass::ui::kit::geometry::{Caption, Point, Ring};
 use raftglass::ui::kit::names::Names;
 use raftglass::ui::kit::shape::{Shape, escaped};
 use raftglass::ui::kit::views::{self, ServerView};
-use raftglass::ui::stage::lines;
+use raftglass::ui::stage::lines_between_servers;
 use raftglass::ui::stage::server_shape::{SHADES, ServerShape};
 
 /// Name, width and height of the stage on a wide screen, a small screen and a phone.
@@ -77,6 +77,6 @@ fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
     let drawn: String = servers.iter().zip(&ring.servers).zip(&ring.captions).map(server).collect();
     format!(
         "<svg class=\"ring {name}\" viewBox=\"0 0 {width} {height}\">\n<g class=\"links\">{}</g>\n{drawn}</svg>\n",
-        concat(&lines::links(&ring, servers))
+        concat(&lines_between_servers::links(&ring, servers))
     )
 }

@@ -7,13 +7,13 @@ use super::errors::{
 };
 use super::listeners::{Listeners, to_js};
 use super::open::{OpenError, open};
-use super::result::ResultView;
 use super::run::{MAX_EVENTS_PER_CALL, Run};
+use super::student_result::ResultView;
 use super::{search, trace};
 use crate::lessons;
 use raftglass_embed::view::{View, millis};
-use raftglass_run::result_code::{self, Uncheckable};
 use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::student_result::{self, Uncheckable};
 use raftglass_script::search::Question;
 use raftglass_sim::SetupError;
 use raftglass_text as text;
@@ -61,9 +61,9 @@ pub fn read_trace(source: &JsValue) -> Result<JsValue, JsValue> {
 /// another script.
 #[wasm_bindgen(js_name = checkResult)]
 pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
-    if let Some(series) = result_code::series(code) {
+    if let Some(series) = student_result::series(code) {
         let (correct, total) = series.map_err(|error| result_error(&text::result_error(&error)))?.marks();
-        return to_js(&ResultView::from(result_code::Reached::Answers(correct, total)));
+        return to_js(&ResultView::from(student_result::Reached::Answers(correct, total)));
     }
     if let Some(checked) = script.as_string().and_then(|name| lessons::check(&name, code)) {
         return to_js(&ResultView::from(checked.map_err(|error| result_error(&text::result_error(&error)))?));
@@ -74,7 +74,7 @@ pub fn check_result(script: &JsValue, code: &str) -> Result<JsValue, JsValue> {
         Err(error) => Err(open_error(&OpenError::Share(error))),
     }?;
     let reached =
-        result_code::check(&script, code).map_err(|error| result_error(&text::result_error(&error)))?;
+        student_result::check(&script, code).map_err(|error| result_error(&text::result_error(&error)))?;
     to_js(&ResultView::from(reached))
 }
 

@@ -25,7 +25,9 @@ pub struct FoundView {
     pub script: String,
 }
 
-/// Searches up to `runs` runs of `setup` for a safety violation, starting at its seed.
+/// Searches up to `runs` runs of `setup` with random faults, starting at its seed, for one that violates a
+/// safety property or in which a healthy majority elects no leader. Returns a script that reproduces it, if
+/// one is found.
 ///
 /// # Errors
 /// Returns an error if the setup is invalid.

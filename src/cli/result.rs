@@ -13,7 +13,7 @@ use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use grading::Assignment;
-use raftglass_run::result_code::is_code;
+use raftglass_run::student_result::is_code;
 use raftglass_text::{self as text, cli as words};
 use table::Table;
 

@@ -6,7 +6,7 @@ mod open_requests;
 mod update;
 
 use super::empty_state::EmptyState;
-use super::imports::inbox::Inbox;
+use super::imports::dropped_and_pasted::Inbox;
 use super::imports::{self};
 use super::lazy::{self, Views};
 use super::loading::Loading;

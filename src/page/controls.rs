@@ -28,7 +28,7 @@ impl Part for Controls {
         html! {
             <div class="transport" role="group" aria-label={text::TIME_CONTROLS}>
                 { play_pause_button("play", playback.playing, on) }
-                { icon_button("step", text::navigation_labels::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
+                { icon_button("step", text::status_and_search_labels::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { icon_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
                 <input class="dial" type="range" min="0" max={speed_slider::LAST.to_string()} step="1"
                     value={speed_slider::position_of(playback.speed).to_string()}

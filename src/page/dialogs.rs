@@ -12,7 +12,7 @@ use crate::page::widgets::memoized_component::part;
 use raftglass_embed::Layout;
 use raftglass_text as text;
 use raftglass_text::first_minute::AGAIN;
-use raftglass_view::kit::keys;
+use raftglass_view::shared_models::keys;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, NodeRef, TargetCast as _, html};

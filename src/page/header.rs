@@ -8,7 +8,7 @@ use crate::page::widgets::icons;
 use crate::page::widgets::memoized_component::Part;
 use raftglass_text::first_minute::SKIP;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::leadership::Leadership;
+use raftglass_view::shared_models::leadership::Leadership;
 use yew::{AttrValue, Callback, Html, html};
 
 #[derive(PartialEq)]

@@ -1,8 +1,8 @@
 //! Imports runs and traces from links in the URL and from files.
 
 mod browser_history;
+pub mod dropped_and_pasted;
 mod http_traces;
-pub mod inbox;
 mod log_output_view;
 mod trace_view;
 pub mod traces;

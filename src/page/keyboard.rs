@@ -5,7 +5,7 @@ use crate::page::dom::key_buffer;
 use crate::page::dom::key_press::{self, KeyPress, has_keyboard_focus, is_field, is_in};
 use crate::page::message::Msg;
 use gloo_events::{EventListener, EventListenerOptions};
-use raftglass_view::kit::keys::{Command, command, command_with_control, command_with_shift};
+use raftglass_view::shared_models::keys::{Command, command, command_with_control, command_with_shift};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;

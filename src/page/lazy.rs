@@ -14,7 +14,7 @@
 
 use super::dialogs::{self, DialogProps};
 use super::empty_state::EmptyState;
-use super::imports::{inbox, traces};
+use super::imports::{dropped_and_pasted, traces};
 use super::saved_runs::{self, SavedRun};
 use super::tools::{Tools, handle_no_run, toolbox};
 use super::{opening, style_sheet, write_raft};
@@ -62,7 +62,7 @@ browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
 browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
 browser::fetched_with!(later, read_address(options: Options) -> Fetching { script_loading::read(&options) });
 browser::fetched_with!(later, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
-    inbox::open(source, ticket, on)
+    dropped_and_pasted::open(source, ticket, on)
 });
 browser::fetched_with!(trace, fetch_trace() -> traces::TraceReader { traces::read });
 browser::fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });

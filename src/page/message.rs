@@ -14,7 +14,7 @@ use raftglass_raft::{Index, ServerId};
 use raftglass_run::RunId;
 use raftglass_sim::{Action, MessageId};
 use raftglass_text::{Label, Language};
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::keys::Command;
 use std::rc::Rc;
 use yew::AttrValue;
 

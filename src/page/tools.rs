@@ -22,8 +22,8 @@ use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
 use raftglass_sim::HappeningKind;
-use raftglass_view::kit::geometry::Ring;
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::geometry::Ring;
+use raftglass_view::shared_models::keys::Command;
 use std::rc::Rc;
 use yew::{Callback, Html};
 

@@ -10,6 +10,6 @@ pub use raftglass_run::{
     AlwaysPermit as Alone, FoundCells, Header, HeaderError, HeaderLine, ImportMetadata as Arrival, Lease,
     MemoryOnlyReason as WhyMemory, OpenError, OpenResult as How, OpenResult, Opening, Pace, Permit,
     Persistence as Keeping, Progress, RecordText, Refused, Reserve, Rewritten, RunId, Saved, Session,
-    StoredRun, Travel, Unreadable, delete, last, read_cells, remember, result_code as result, share,
-    stored_runs, travel,
+    StoredRun, Travel, Unreadable, delete, last, read_cells, remember, share, stored_runs,
+    student_result as result, travel,
 };

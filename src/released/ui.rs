@@ -1,7 +1,9 @@
 //! The released paths of `raftglass::ui`: the crate `raftglass-view`, the entry points of the page, and the names of earlier
 //! releases. A module that is defined here shadows the one of the same name that a glob imports.
 
-pub use self::kit::{embedding, first_things, geometry, glyph, keys, knobs, menu, quorum, views, why};
+pub use self::kit::{
+    embedding, first_things, geometry, keys, knobs, menu, message_icons as glyph, quorum, views, why,
+};
 pub use self::panels::invariants::promises;
 pub use self::panels::logs::{keyboard_navigation as entry_walk, window as log_window};
 pub use self::panels::network::{partition, timing};
@@ -14,44 +16,46 @@ pub use self::stage::narration;
 pub use raftglass_view::*;
 
 pub mod kit {
-    pub use raftglass_view::kit::*;
+    pub use raftglass_view::shared_models::*;
 
     pub mod embedding {
-        pub use raftglass_view::kit::embedding::{EmbeddedContent as What, *};
+        pub use raftglass_view::shared_models::embedding::{EmbeddedContent as What, *};
     }
 
     pub mod first_things {
-        pub use raftglass_view::kit::onboarding::{Checklist as Tried, *};
+        pub use raftglass_view::shared_models::onboarding::{Checklist as Tried, *};
     }
 
     pub mod keys {
-        pub use raftglass_view::kit::keys::{normalized_key as meant, *};
+        pub use raftglass_view::shared_models::keys::{normalized_key as meant, *};
     }
 
     pub mod knobs {
-        pub use raftglass_view::kit::knobs::{InvalidNumber as NotTaken, reset_dials as as_it_began, *};
+        pub use raftglass_view::shared_models::knobs::{
+            InvalidNumber as NotTaken, reset_dials as as_it_began, *,
+        };
     }
 
     pub mod menu {
-        pub use raftglass_view::kit::menu_placement::{MenuPlace as Place, *};
+        pub use raftglass_view::shared_models::menu_placement::{MenuPlace as Place, *};
     }
 
     pub mod quorum {
-        pub use raftglass_view::kit::quorum::{EntryPresence as Holds, *};
+        pub use raftglass_view::shared_models::quorum::{EntryPresence as Holds, *};
     }
 
     pub mod rows {
-        pub use raftglass_view::kit::rows::{VisibleRows as Sight, *};
+        pub use raftglass_view::shared_models::virtual_scrolling::{VisibleRows as Sight, *};
     }
 
     pub mod views {
-        pub use raftglass_view::kit::views::{
+        pub use raftglass_view::shared_models::views::{
             LinkState as Way, MemoryAndDisk as Line, RoleView as Standing, *,
         };
     }
 
     pub mod names {
-        pub use raftglass_view::kit::names::*;
+        pub use raftglass_view::shared_models::names::*;
 
         pub trait Rename {
             fn rename(&self, sentence: &str) -> String;
@@ -130,8 +134,8 @@ pub mod panels {
         }
 
         pub mod learn {
-            pub use raftglass_view::kit::bookmark::Bookmark;
             pub use raftglass_view::learn::progress::Progress;
+            pub use raftglass_view::shared_models::lesson_bookmark::Bookmark;
         }
     }
 }
@@ -198,7 +202,7 @@ pub mod shell {
 pub mod stage {
     pub use raftglass_view::stage::*;
 
-    pub use raftglass_view::kit::geometry;
+    pub use raftglass_view::shared_models::geometry;
 
     pub mod moving {
         pub use raftglass_view::stage::moving::{opacity as seen, *};

@@ -1,7 +1,7 @@
 //! Fuzzes a `Node` with arbitrary peer messages and client requests, on a disk with delayed writes.
 
 use super::engine::check;
-use super::invariants::check_sent;
+use super::invariant_checker::check_sent;
 use super::message_generators::{BodySpec, Number, Overlap};
 use bolero::TypeGenerator;
 use raftglass::node::*;

@@ -1,7 +1,7 @@
 //! Fuzzes the Raft core with arbitrary messages from members and non-members, with any terms and indices.
 
 use super::engine::check;
-use super::invariants::{InvariantChecker, check_sent};
+use super::invariant_checker::{InvariantChecker, check_sent};
 use super::message_generators::{BodySpec, Number, Overlap};
 use bolero::TypeGenerator;
 use raftglass::raft::*;

@@ -5,7 +5,7 @@
 mod allocations;
 mod checking_state_machine;
 mod cluster;
-mod disk;
+mod in_memory_disk;
 mod log_length;
 mod measure;
 mod member;

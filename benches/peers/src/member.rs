@@ -5,7 +5,7 @@ pub mod raft_rs;
 pub mod raftglass;
 
 use crate::checking_state_machine::{Commands, Service};
-use crate::disk::Disk;
+use crate::in_memory_disk::Disk;
 use std::mem;
 
 /// Maximum number of entries in one message, for all libraries.

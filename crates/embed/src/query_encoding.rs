@@ -1,6 +1,6 @@
 //! Splitting and percent-encoding of URL query strings.
 
-use raftglass_run::percent::url_decode;
+use raftglass_run::percent_decoding::url_decode;
 
 /// Returns the decoded name-value pairs of a URL query string in order, omitting tracking parameters such as
 /// `utm_source`. A name without `=` has no value.

@@ -22,7 +22,7 @@ mod gift;
 mod json;
 mod moodle;
 mod print;
-mod question_form;
+mod question_subtype;
 mod solve;
 mod table;
 mod trace_sheet;
@@ -38,7 +38,7 @@ pub use table::{Table, state};
 pub use trace_sheet::{traced_key, traced_sheet};
 pub use user_study::{study_key, study_sheet};
 
-use question_form::Form;
+use question_subtype::Form;
 use raftglass_practice::{Kind, Level, Name, Question, Seed, Study};
 
 /// Parameters from which an exam is generated.

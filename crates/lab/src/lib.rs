@@ -10,7 +10,7 @@
 //! | topic | files |
 //! |---|---|
 //! | the list of tests | `suite.rs` |
-//! | the scenarios | `elections.rs`, `agreement.rs`, `disconnections.rs`, `limits.rs`, `persistence.rs`, `churn.rs` |
+//! | the scenarios | `elections.rs`, `agreement.rs`, `disconnection_scenarios.rs`, `rpc_count_scenarios.rs`, `persistence.rs`, `churn.rs` |
 //! | the API for scenarios | `harness.rs`, `tasks.rs` |
 //! | the interface that a Raft implements | `servers.rs` |
 //! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs` |
@@ -27,17 +27,17 @@ mod agreement;
 mod answer;
 mod churn;
 mod cluster;
-mod disconnections;
+mod disconnection_scenarios;
 mod elections;
 mod event_log;
 mod event_queue;
 mod harness;
-mod limits;
 pub mod linearizability;
 pub mod maelstrom;
 mod network;
 mod persistence;
 mod program;
+mod rpc_count_scenarios;
 mod safety;
 mod servers;
 mod suite;

@@ -61,9 +61,9 @@ mod escape;
 #[cfg(not(target_arch = "wasm32"))]
 mod files;
 mod key;
-mod key_values;
 mod log_line;
 mod log_suffix;
+mod memory_storage;
 mod recovery;
 mod repair;
 mod state;
@@ -77,8 +77,8 @@ pub(crate) use files::storage_error;
 pub use files::{Directory, FileStore, LogFile, OpenError, OsDirectory};
 #[doc(hidden)]
 pub use key::STATE;
-pub use key_values::KeyValues;
 pub use log_line::Checksum;
+pub use memory_storage::KeyValues;
 #[doc(hidden)]
 pub use recovery::may_be_whole;
 pub use recovery::recover;

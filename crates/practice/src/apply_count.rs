@@ -2,11 +2,11 @@
 //! (Figure 2), so a server that restarts applies its log again.
 
 use super::misconception::Misconception;
+use super::narrated_events::{Story, StoryEvent};
 use super::question::{Answer, Answers, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{expect, random_server};
 use super::scene::Scene;
-use super::story::{Story, StoryEvent};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_script::script::{Comparison, Fact, Number};
 use raftglass_sim::Generator;

@@ -28,7 +28,7 @@
 //! | questions and their marking | `question.rs`, `scene.rs`, `simulator_check.rs`, `misconception.rs` |
 //! | showing a question in the simulated cluster | `demonstration.rs`, `story_replay.rs` |
 //! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `question_filter.rs` |
-//! | driving a cluster into an interesting state | `scenario.rs`, `story.rs`, `cluster.rs` |
+//! | driving a cluster into an interesting state | `scenario.rs`, `narrated_events.rs`, `instant_delivery_cluster.rs` |
 //! | questions about a state | `election_winners.rs`, `committed_entries.rs`, `possible_logs.rs`, `true_statements.rs` |
 //! | questions about a message or an election | `message_handling.rs`, `election_timing.rs` |
 //! | questions about a story | `story_outcome.rs`, `safety_violation.rs`, `apply_count.rs` |
@@ -50,14 +50,15 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod apply_count;
-mod cluster;
 mod committed_entries;
 mod demonstration;
 mod election_timing;
 mod election_winners;
+mod instant_delivery_cluster;
 mod learner;
 mod message_handling;
 mod misconception;
+mod narrated_events;
 mod possible_logs;
 mod question;
 mod question_filter;
@@ -70,7 +71,6 @@ mod shuffle;
 mod simulator_check;
 mod solve;
 mod statement;
-mod story;
 mod story_outcome;
 mod story_replay;
 mod trace_questions;
@@ -85,6 +85,7 @@ pub use election_winners::Elected;
 pub use learner::{Learner, NextQuestion, Skill};
 pub use message_handling::{IncomingMessage, Outcome, Refusals};
 pub use misconception::Misconception;
+pub use narrated_events::{Forgotten, StoryEvent};
 pub use possible_logs::{Flaw, Possible};
 pub use question::{Answer, Answers, Choice, Claim, Prompt, Question};
 pub use question_filter::{FilterError, QuestionFilter};
@@ -94,7 +95,6 @@ pub use scene::{Scene, ServerInScene};
 pub use series::{ParseSeriesError, Series, WeakKind};
 pub use solve::Existence;
 pub use statement::{EvaluatedStatement, Evidence, Statement};
-pub use story::{Forgotten, StoryEvent};
 pub use story_outcome::AfterStory;
 pub use trace_questions::Traced;
 pub use user_study::Study;

@@ -1,7 +1,7 @@
 //! Generates questions about how a server handles a message (Figure 2), and about log backtracking. The
 //! messages are captured from a running cluster.
 
-use super::cluster::{Cluster, HandledMessage};
+use super::instant_delivery_cluster::{Cluster, HandledMessage};
 use super::misconception::Misconception;
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};

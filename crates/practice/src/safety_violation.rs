@@ -2,12 +2,12 @@
 //! changed or a server loses state. The simulator's safety check determines the answer.
 
 use super::misconception::Misconception;
+use super::narrated_events::{Forgotten, Story, StoryEvent};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Kind, Level, Name};
 use super::scenario::{random_server, step};
 use super::scene::Scene;
 use super::shuffle::shuffle;
-use super::story::{Forgotten, Story, StoryEvent};
 use raftglass_raft::{Backtracking, CheckPrevLog, Options, Rules, ServerId, ServerSet, UpToDate};
 use raftglass_script::script::{self, Condition, Fact, Line, Script, ServerSelector, ServerStatus, Step};
 use raftglass_sim::{Generator, Invariant, Violation};

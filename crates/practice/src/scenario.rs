@@ -1,7 +1,7 @@
 //! Scenarios that drive a cluster into an interesting state through leader changes and partitions, and record
 //! the equivalent script.
 
-use super::cluster::{Cluster, Election};
+use super::instant_delivery_cluster::{Cluster, Election};
 use super::scene::{Scene, ServerInScene, command_name, header};
 use raftglass_raft::{Durable, EntryId, Options, Raft, Rules, ServerId, ServerSet, Term};
 use raftglass_script::script::{Condition, Fact, Line, ServerSelector, ServerStatus, Step, Wait};

@@ -1,6 +1,6 @@
 //! The snapshot of the servers that a question shows.
 
-use super::cluster::Cluster;
+use super::instant_delivery_cluster::Cluster;
 use raftglass_raft::{Durable, Entry, EntryId, Index, Log, Options, ServerId, ServerSet, Term};
 use raftglass_script::script::{DiskState, Header, Line, LogEntry, Step};
 use raftglass_sim::{Action, Micros, Setup, Span};

@@ -2,11 +2,11 @@
 //! lead next (§5.1 to §5.4).
 
 use super::misconception::Misconception;
+use super::narrated_events::{Story, StoryEvent};
 use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{Scenario, act, expect, random_server, step, timeouts, wait};
 use super::scene::Scene;
-use super::story::{Story, StoryEvent};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use raftglass_script::script::{
     Comparison, Condition, Fact, LogEntry, Number, ServerSelector, ServerStatus, Step,

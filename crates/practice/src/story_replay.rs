@@ -1,9 +1,9 @@
 //! Replays a story (the events that a question narrates) in the simulator: finds each event's script line,
 //! and the servers' state after it.
 
+use super::narrated_events::StoryEvent;
 use super::question::Question;
 use super::scene::{Scene, ServerInScene};
-use super::story::StoryEvent;
 use raftglass_raft::{Index, Raft, Role};
 use raftglass_script::script::{Line, Runner, Script, Step};
 use raftglass_sim::{Action, Server, World};

@@ -10,8 +10,8 @@
 //! | reopening a stored run | `open_stored_run.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
 //! | names and keys of stored runs | `catalog.rs` |
 //! | sharing runs as links and files | `share.rs` and its folder |
-//! | result codes of lessons and challenges | `result_code.rs` |
-//! | percent-decoding of URLs | `percent.rs` |
+//! | result codes of lessons and challenges | `student_result.rs` |
+//! | percent-decoding of URLs | `percent_decoding.rs` |
 //! | converting wall time to virtual time | `pace.rs` |
 //! | allowing only one tab to write a run | `lease.rs` |
 //!
@@ -47,17 +47,17 @@ mod lease;
 mod mirror;
 mod open_stored_run;
 mod pace;
+mod panic_backup;
 #[doc(hidden)]
-pub mod percent;
+pub mod percent_decoding;
 mod record_blocks;
-mod record_text;
 mod recovery;
 mod reserve;
-pub mod result_code;
 #[doc(hidden)]
 pub mod saved_run;
 mod session;
 pub mod share;
+pub mod student_result;
 pub mod travel;
 
 pub use catalog::{RunId, StoredRun, delete, last, remember, run_names, stored_runs};
@@ -66,7 +66,7 @@ pub use lease::Lease;
 pub use mirror::Rewritten;
 pub use open_stored_run::{OpenError, Opening, Progress};
 pub use pace::Pace;
-pub use record_text::RecordText;
+pub use panic_backup::RecordText;
 pub use reserve::Reserve;
 pub use saved_run::{FoundCells, Saved, Unreadable, read_cells};
 pub use session::{
@@ -80,5 +80,5 @@ pub use self::OpenResult as How;
 #[doc(hidden)]
 pub use self::{
     AlwaysPermit as Alone, ImportMetadata as Arrival, MemoryOnlyReason as WhyMemory, Persistence as Keeping,
-    result_code as result, saved_run as saved,
+    saved_run as saved, student_result as result,
 };

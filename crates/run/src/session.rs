@@ -1,8 +1,8 @@
 //! The open run: a simulated cluster and its copy in storage.
 
+mod driven_by_script;
 mod imported;
 mod random_faults;
-mod script_stage;
 
 pub use imported::ImportMetadata;
 pub(super) use imported::all_cells_as_changes;
@@ -10,8 +10,8 @@ pub(super) use imported::all_cells_as_changes;
 use super::catalog::RunId;
 use super::mirror::Mirror;
 use super::pace::Pace;
+use super::panic_backup::RecordText;
 use super::record_blocks::RecordBlocks;
-use super::record_text::RecordText;
 use super::share::Agreement;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_raft::ServerId;

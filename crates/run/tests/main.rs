@@ -2,7 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../script/tests/strategies.rs"]
+#[path = "../../script/tests/proptest_generators.rs"]
 #[allow(dead_code, reason = "the tests of the script crate use the rest")]
 mod any;
 #[path = "../../../tests/links/outcome.rs"]

@@ -91,7 +91,9 @@ mod condition;
 mod condition_eval;
 mod condition_syntax;
 mod corrections;
+mod driven_cluster;
 mod entries;
+mod execution_transcript;
 mod failure;
 mod failure_cause;
 mod goal_blockers;
@@ -105,7 +107,6 @@ mod message;
 mod normalize_command;
 mod parser_expectations;
 mod pasted;
-mod playback_target;
 mod player;
 mod quiz;
 mod quote;
@@ -116,7 +117,6 @@ mod setting_value;
 mod setup;
 mod step;
 mod suggestions;
-mod trace;
 mod trace_format;
 
 #[doc(hidden)]
@@ -128,7 +128,9 @@ pub use client_results::{Asker, ClientOutcome};
 pub use comparison::{Comparison, Operator};
 pub use complete::{CompletionContext, Offer, OfferKind, complete};
 pub use condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
+pub use driven_cluster::Stage;
 pub use entries::{DiskState, LogEntry};
+pub use execution_transcript::trace;
 pub use failure::{Failure, WhyFailed};
 pub use failure_cause::Cause;
 pub use goal_blockers::Blocker;
@@ -140,7 +142,6 @@ pub use message::{MessageName, Pattern};
 pub use normalize_command::command;
 #[doc(hidden)]
 pub use pasted::strip_paste_artifacts;
-pub use playback_target::Stage;
 pub use player::{PlayerState, ScriptPlayer};
 pub use quiz::QuizQuestion;
 #[doc(hidden)]
@@ -149,7 +150,6 @@ pub use record_format::{ScriptError, parse, print};
 pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, print_setup};
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};
-pub use trace::trace;
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -31,20 +31,20 @@
 //! | fault injection, and the definition of a failure | `fault_injection.rs`, `breach.rs` |
 //! | running one script with many seeds | `multi_seed_survey.rs` |
 //! | requests to search workers, and their progress reports | `request.rs` |
-//! | replaying and shrinking a failing run | `trial.rs`, `shrink.rs` |
+//! | replaying and shrinking a failing run | `shrink_candidate.rs`, `shrink.rs` |
 
 mod breach;
 mod fault_injection;
 mod multi_seed_survey;
 mod request;
 mod shrink;
-mod trial;
+mod shrink_candidate;
 
 pub use breach::Breach;
 pub use multi_seed_survey::{Answer, Question, Sample, csv};
 pub use request::{Goal, SearchProgress, SearchRequest, SearchTask};
 pub use shrink::Shrinker;
-pub use trial::Trial;
+pub use shrink_candidate::Trial;
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -3,6 +3,6 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod parsing;
+mod proptest_generators;
 mod scripts;
 mod search;
-mod strategies;

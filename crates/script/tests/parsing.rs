@@ -1,6 +1,6 @@
 //! Tests of line, setup and record parsing: round trips, error positions and lenient spelling.
 
-use crate::strategies::{any_placed, any_record, any_setup};
+use crate::proptest_generators::{any_placed, any_record, any_setup};
 use proptest::prelude::*;
 use raftglass_raft::UpToDate;
 use raftglass_script::script::{self, Expected, FoundText, LineError, Script};

@@ -42,7 +42,7 @@ mod block_list;
 pub mod chaos;
 mod client;
 mod commit_times;
-mod detect_denied_votes;
+mod denied_vote_notification;
 mod digest;
 mod disk;
 mod happening;
@@ -63,7 +63,7 @@ mod server;
 mod setup;
 mod state_machine_harness;
 mod time;
-mod wasm_memory;
+mod wasm_preallocation;
 mod world;
 
 pub use action::{Action, ActionError, Outcome};
@@ -73,7 +73,7 @@ pub use client::{
     LegOutcome, WhyGaveUp,
 };
 pub use commit_times::Milestone;
-pub use detect_denied_votes::{refuses_vote, vote_refused};
+pub use denied_vote_notification::{refuses_vote, vote_refused};
 pub use digest::Digest;
 pub use disk::{Disk, DiskChange, PendingWrite};
 pub use happening::{Gist, Happening, HappeningKind, MessageSummary};

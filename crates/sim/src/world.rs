@@ -24,7 +24,7 @@ use super::request::{Request, Requests};
 use super::server::{Server, State, StopReason};
 use super::setup::{Dials, Setup, SetupError};
 use super::time::{Micros, Span};
-use super::wasm_memory::reserve_memory;
+use super::wasm_preallocation::reserve_memory;
 use raftglass_raft::{EntryId, Index, Output, ServerId, ServerSet};
 use std::collections::VecDeque;
 use std::mem;

@@ -1,6 +1,7 @@
 //! Tests of the simulated cluster: time, randomness, disks, network, clients and replay.
 
 mod client_retries;
+mod counting_observer;
 mod crash_points;
 mod custom_state_machine;
 mod disks;
@@ -9,7 +10,6 @@ mod helpers;
 mod history;
 mod invariants;
 mod network;
-mod observer_helper;
 mod replay;
 mod request_outcomes;
 mod safety;

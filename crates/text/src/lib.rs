@@ -74,7 +74,6 @@ pub mod lessons;
 mod log_comparisons;
 mod messages;
 mod misconceptions;
-pub mod navigation_labels;
 mod network;
 mod notices;
 mod option_feedback;
@@ -95,6 +94,7 @@ mod servers;
 mod share;
 mod shortcuts;
 mod sim_events;
+pub mod status_and_search_labels;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod timeline;
@@ -155,8 +155,8 @@ pub use why_card::*;
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    announcements as spoken, display_width as letters, faq as questions, navigation_labels as finding,
-    safety as promises, set_language as speak,
+    announcements as spoken, display_width as letters, faq as questions, safety as promises,
+    set_language as speak, status_and_search_labels as finding,
 };
 #[doc(hidden)]
 pub use self::{

@@ -5,8 +5,8 @@ use super::errors::{replay_error, script_error};
 use super::units::{grouped, seconds, truncated};
 use crate::Label;
 use raftglass_node::store::StorageError;
-use raftglass_run::result_code::Uncheckable;
 use raftglass_run::share::{Agreement, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES, ShareError};
+use raftglass_run::student_result::Uncheckable;
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
 

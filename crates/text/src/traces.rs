@@ -2,16 +2,16 @@
 
 mod code_hints;
 mod failure_hints;
-mod faults;
 mod hangs;
 mod inconclusive;
+mod rule_violations;
 
 pub use code_hints::place_in_code;
 pub use failure_hints::{OTHER_REASONS, why_failed};
-use faults::short_command;
-pub use faults::{fault, fault_here};
 pub use hangs::hang;
 pub use inconclusive::not_judged;
+use rule_violations::short_command;
+pub use rule_violations::{fault, fault_here};
 
 use super::servers::server_list;
 use super::units::grouped;

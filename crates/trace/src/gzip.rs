@@ -83,7 +83,7 @@ async fn inflate(
 
 #[cfg(test)]
 mod tests {
-    use super::super::pause::block_on;
+    use super::super::cooperative_yield::block_on;
 
     /// "hello\n", compressed with `gzip -n`.
     const HELLO: &[u8] = b"\x1f\x8b\x08\0\0\0\0\0\0\x03\xcbH\xcd\xc9\xc9\xe7\x02\0 0:6\x06\0\0\0";

@@ -18,9 +18,9 @@
 
 use super::check_leaders::KnownCommit;
 use super::check_replies::ReplyChecker;
+use super::cooperative_yield::{Pause, block_on};
 use super::event::{Event, EventKind, Test, Unread};
 use super::facts::{Facts, is_unparsed_call};
-use super::pause::{Pause, block_on};
 use super::verdict::{Fault, FaultPlace, Judgement, Verdict};
 use super::{
     check_applies, check_double_votes, check_leader_logs, check_leaders, check_liveness,

@@ -20,7 +20,7 @@
 //! | splitting a trace into tests | `split_tests.rs`, `unjudgeable.rs` |
 //! | etcd's TLA+ traces | `etcd.rs` |
 //! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs` |
-//! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `align_tester_page.rs` |
+//! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `html_report_times.rs` |
 //! | the judge and its assumptions | `judge.rs` |
 //! | inferences from a whole test | `facts.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
 //! | tracking a server's state | `possible_state.rs`, `server_timeline.rs`, `transitions.rs`, `infer_sender_state.rs` |
@@ -28,13 +28,12 @@
 //! | checking leaders | `check_leaders.rs`, `check_leader_logs.rs` |
 //! | checking applies and liveness | `check_applies.rs`, `check_liveness.rs` |
 //! | server states at a given time | `server_states.rs` |
-//! | hints at why a test failed | `stale_vote_counting.rs`, `no_entries_replicated.rs`, `slow_replication.rs` |
-//! | yielding during long work | `pause.rs` |
+//! | hints at why a test failed | `stale_vote_counting.rs`, `no_entries_replicated.rs`, `heartbeat_only_replication.rs` |
+//! | yielding during long work | `cooperative_yield.rs` |
 //! | writing a trace | `write.rs` |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod align_tester_page;
 mod check_applies;
 mod check_double_votes;
 mod check_leader_logs;
@@ -44,12 +43,15 @@ mod check_replies;
 mod check_save_before_reply;
 mod clock;
 mod clock_skew;
+mod cooperative_yield;
 mod etcd;
 mod event;
 mod facts;
 mod field_inference;
 mod field_samples;
 mod gzip;
+mod heartbeat_only_replication;
+mod html_report_times;
 mod index_base;
 mod infer_sender_state;
 #[allow(missing_docs, reason = "its items are hidden from the documentation")]
@@ -63,13 +65,11 @@ mod name_heuristics;
 mod no_entries_replicated;
 mod parse_calls;
 mod parse_hangs;
-mod pause;
 mod possible_state;
 mod read;
 mod server_id_column;
 mod server_states;
 mod server_timeline;
-mod slow_replication;
 mod split_tests;
 mod stale_reply_terms;
 mod stale_vote_counting;
@@ -79,15 +79,15 @@ mod unjudgeable;
 mod verdict;
 pub mod write;
 
+pub use cooperative_yield::Pause;
 pub use event::{
     Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Test, Trace, Unread, Waiting,
 };
+pub use heartbeat_only_replication::Pace;
 #[doc(hidden)]
 pub use json::{Field, Json, quoted};
-pub use pause::Pause;
 pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
 pub use server_states::{Condition, ServerState};
-pub use slow_replication::Pace;
 pub use stale_vote_counting::{OldVote, old_vote};
 pub use test_output::{Note, Notes, Source};
 pub use verdict::{Fault, FaultPlace, Judgement, Verdict};

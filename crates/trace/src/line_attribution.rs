@@ -92,7 +92,8 @@ struct Mention {
     number: u64,
     /// Whether no other word precedes this number and its `word` in the line.
     is_first: bool,
-    /// Whether the mention is a role field, such as `candidate=2`, which probably refers to another server.
+    /// Whether the number follows `candidate=`, `leader=` or `follower=`. Such a number probably names a
+    /// server other than the one that printed the line, so it is used only as a last resort.
     is_role: bool,
 }
 

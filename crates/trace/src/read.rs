@@ -1,6 +1,7 @@
 //! Entry points that decode a file and parse it into tests and events.
 
 use super::clock::{Clock, TimestampStats, time_of};
+use super::cooperative_yield::{Pause, block_on};
 use super::etcd;
 use super::event::{Event, EventKind, Trace, Unread};
 use super::gzip;
@@ -9,7 +10,6 @@ use super::json_scan::scan_objects;
 use super::log_envelopes::strip_envelopes;
 use super::parse_calls::{CallParser, Survey, command};
 use super::parse_hangs::parse_hang;
-use super::pause::{Pause, block_on};
 use super::split_tests::TestSplitter;
 use super::test_output::Notes;
 use super::unjudgeable::unjudgeable_reason;

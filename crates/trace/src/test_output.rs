@@ -3,9 +3,9 @@
 //!
 //! Notes are displayed verbatim, with server and time where these can be recognized. They are never judged.
 
+use super::cooperative_yield::Pause;
 use super::json::Json;
 use super::line_attribution::{self, LineAttributor};
-use super::pause::Pause;
 use raftglass_input as typed;
 use raftglass_raft::{ServerId, ServerSet};
 
@@ -212,7 +212,7 @@ fn annotation((annotation, line): (&Json<'_>, usize)) -> Option<Note> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::pause::block_on;
+    use super::super::cooperative_yield::block_on;
     use super::*;
 
     fn read(text: &str) -> Option<Notes> {

@@ -1,6 +1,5 @@
 //! Tests of reading and judging traces of other Raft implementations.
 
-mod align_tester_page;
 mod builder;
 mod clock_skew;
 mod clocks;
@@ -11,6 +10,7 @@ mod faults;
 mod field_names;
 mod formats;
 mod hangs;
+mod html_report_times;
 mod inconclusive;
 mod leader_requests;
 mod recorded;

@@ -12,17 +12,21 @@
 //! | [`learn`] | a learner's progress |
 //! | [`timeline`] | time travel: marks and branches |
 //! | [`stage`] | the ring: servers, links, messages, and the narration |
-//! | [`kit`] | shared views of a cluster, shapes and keys |
+//! | [`shared_models`] | shared views of a cluster, shapes and keys |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 #![allow(missing_docs, reason = "the crate is not public API")]
 
-pub mod kit;
 pub mod learn;
 pub mod panels;
 pub mod picture;
 #[cfg(test)]
 mod sentence_tests;
+pub mod shared_models;
 pub mod shell;
 pub mod stage;
 pub mod timeline;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::shared_models as kit;

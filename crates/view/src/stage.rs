@@ -1,6 +1,10 @@
 //! View models of the stage: the ring of servers, the messages in flight, and the narration above them.
 
-pub mod lines;
+pub mod lines_between_servers;
 pub mod moving;
 pub mod narration;
 pub mod server_shape;
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::lines_between_servers as lines;

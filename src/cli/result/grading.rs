@@ -4,8 +4,8 @@ use crate::cli::host::Host;
 use crate::cli::lesson_names::{not_found_message, strip_kind_prefix};
 use crate::cli::outcome::Outcome;
 use crate::lessons;
-use raftglass_run::result_code::{self, Reached, Uncheckable};
 use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::student_result::{self, Reached, Uncheckable};
 use raftglass_script::script::Script;
 use raftglass_text::lessons::questions_right;
 use raftglass_text::{self as text, cli as words};
@@ -85,7 +85,7 @@ impl Assignment {
                 lessons::check(name, code).unwrap_or(Err(Uncheckable::Other)).map(Grade::from)
             }
             Assignment::Custom { file, script } => {
-                result_code::check_named(result_code::name_of_file(file), script, code).map(Grade::from)
+                student_result::check_named(student_result::name_of_file(file), script, code).map(Grade::from)
             }
         }
     }
@@ -93,7 +93,7 @@ impl Assignment {
 
 /// Grades a result code for practice questions. The grade's remark lists the questions.
 fn grade_practice(code: &str) -> Result<Grade, Uncheckable> {
-    let series = result_code::series(code).unwrap_or(Err(Uncheckable::Other))?;
+    let series = student_result::series(code).unwrap_or(Err(Uncheckable::Other))?;
     let (points, total) = series.marks();
     let questions: Vec<String> = series.given().map(|(name, _)| name.to_string()).collect();
     let remark = questions.join(", ");

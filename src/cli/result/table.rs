@@ -4,7 +4,7 @@ use super::grading::Grade;
 use crate::cli::outcome::Outcome;
 use csv::{ReaderBuilder, StringRecord, WriterBuilder};
 use raftglass_input as typed;
-use raftglass_run::result_code::{Uncheckable, is_code, is_continuation};
+use raftglass_run::student_result::{Uncheckable, is_code, is_continuation};
 use raftglass_text::{cli as words, result_error};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -9,7 +9,7 @@ use crate::page::widgets::dialog;
 use crate::page::{browser, languages, opening, preferences};
 use raftglass_embed as embed;
 use raftglass_text::{self as text, Catalogue, Language};
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::keys::Command;
 use yew::Context;
 
 impl App {

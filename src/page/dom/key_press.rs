@@ -1,7 +1,7 @@
 //! Keyboard events, normalized for layouts, input methods (IME) and macOS.
 
 use js_sys::{JsString, Reflect};
-use raftglass_view::kit::keys::normalized_key;
+use raftglass_view::shared_models::keys::normalized_key;
 use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, Event, KeyboardEvent};

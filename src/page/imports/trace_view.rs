@@ -15,7 +15,7 @@ use crate::page::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
 use raftglass_text::traces as words;
 use raftglass_trace::{Judgement, Note, Notes, Source, Test, Trace};
-use raftglass_view::kit::names::Names;
+use raftglass_view::shared_models::names::Names;
 use raftglass_view::shell::trace::{ReplayScript, first_renamed, names_on_page};
 use std::rc::Rc;
 use web_sys::window;

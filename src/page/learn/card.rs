@@ -10,7 +10,7 @@ use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
 use raftglass_text::challenges::{self, ChallengeCard};
 use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{self as text, navigation_labels};
+use raftglass_text::{self as text, status_and_search_labels};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element, HtmlElement, window};
 use yew::{AttrValue, Callback, Classes, Html, KeyboardEvent, classes, html};
@@ -154,7 +154,7 @@ pub fn shows_links() -> bool {
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(navigation_labels::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
+    Button::new(status_and_search_labels::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
 }
 
 pub fn next_challenge_button(card: &'static ChallengeCard) -> Button {

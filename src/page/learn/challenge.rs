@@ -16,7 +16,7 @@ use raftglass_sim::{Action, Micros, ReplayEnd, World};
 use raftglass_text::actions::{self, ActionText};
 use raftglass_text::challenges::{self as words, ChallengeCard};
 use raftglass_text::timeline;
-use raftglass_view::kit::views;
+use raftglass_view::shared_models::views;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

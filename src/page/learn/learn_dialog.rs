@@ -22,8 +22,8 @@ use raftglass_text::lessons::{self as words, LESSONS, Lesson, Part};
 use raftglass_text::{
     self as text, Label, debug_dialog, practice, practice_ui, rules, user_study_quiz, write_raft,
 };
-use raftglass_view::kit::bookmark::Bookmark;
 use raftglass_view::learn::progress::{Progress, ProgressLink, link_fragment};
+use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use wasm_bindgen::JsValue;
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, html};

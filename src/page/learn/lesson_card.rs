@@ -10,7 +10,7 @@ use raftglass_script::script::Failure;
 use raftglass_text::challenges::{self, ChallengeCard};
 use raftglass_text::lessons::{self, Lesson};
 use raftglass_text::{first_minute, practice, scripts as words};
-use raftglass_view::kit::why::Card as Why;
+use raftglass_view::shared_models::why::Card as Why;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 

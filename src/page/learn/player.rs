@@ -13,7 +13,7 @@ use raftglass_run::share::performance_at;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
 use raftglass_sim::{BranchId, Invariant, Micros, Place};
 use raftglass_text::lessons::Lesson;
-use raftglass_view::kit::bookmark::Bookmark;
+use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use std::rc::Rc;
 use std::sync::Arc;
 

@@ -9,8 +9,8 @@ use crate::page::run_state::RunState;
 use crate::page::timeline::emit_deferred;
 use raftglass_practice::{Answer, Answers, Question, Series, WeakKind};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
-use raftglass_view::kit::keys::Command;
 use raftglass_view::learn::progress::TaskNote;
+use raftglass_view::shared_models::keys::Command;
 use std::rc::Rc;
 
 /// The state of the open exam question and its series.

@@ -2,7 +2,7 @@
 //! teacher can check it.
 
 use raftglass_practice::Series;
-use raftglass_run::result_code::{code_of_lesson, code_of_run, code_of_series};
+use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
 use raftglass_script::script::Judgement;
 use raftglass_sim::World;
 use raftglass_text::lessons as words;

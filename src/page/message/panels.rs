@@ -6,7 +6,7 @@ use raftglass_script::script::Script;
 use raftglass_script::search::{Answer, SearchProgress};
 use raftglass_sim::chaos::Dose;
 use raftglass_text::events::Kind;
-use raftglass_view::kit::knobs::Knob;
+use raftglass_view::shared_models::knobs::Knob;
 use std::rc::Rc;
 
 /// A message for the space-time diagram.

@@ -8,7 +8,7 @@ use raftglass_run::RunId;
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_sim::{Invariant, Micros};
 use raftglass_text::challenges::ChallengeCard;
-use raftglass_view::kit::bookmark::Bookmark;
+use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use std::rc::Rc;
 
 /// A script with the options for starting it in a new run.

@@ -3,7 +3,7 @@
 use raftglass_run::travel::Stride;
 use raftglass_sim::{BranchId, Micros, ReplayEnd};
 use raftglass_text::timeline::Kind;
-use raftglass_view::kit::geometry::{Point, Ring};
+use raftglass_view::shared_models::geometry::{Point, Ring};
 use std::rc::Rc;
 
 /// A message for the timeline. Widths and `x` are in CSS pixels from the left edge of its strip (the seek

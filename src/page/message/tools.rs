@@ -6,10 +6,10 @@ use crate::page::browser::RunSlot;
 use crate::page::dom::clipboard::CopyResult;
 use crate::page::dom::generated_file::File;
 use raftglass_node::store::StorageError;
-use raftglass_view::kit::embedding::Embedding;
-use raftglass_view::kit::menu_placement::Area;
-use raftglass_view::kit::onboarding::FirstThing;
-use raftglass_view::kit::presenter_keys::Press;
+use raftglass_view::shared_models::embedding::Embedding;
+use raftglass_view::shared_models::menu_placement::Area;
+use raftglass_view::shared_models::onboarding::FirstThing;
+use raftglass_view::shared_models::presenter_keys::Press;
 use std::rc::Rc;
 use web_sys::Element;
 

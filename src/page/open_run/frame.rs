@@ -7,7 +7,7 @@ use crate::page::stage::motion::{PaintInput, Painter};
 use crate::page::tools::{self, RunEvent};
 use crate::page::{opening, resize_handle};
 use raftglass_run::Pace;
-use raftglass_view::kit::geometry::Ring;
+use raftglass_view::shared_models::geometry::Ring;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;

@@ -11,7 +11,7 @@ use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Action, Micros, RequestOutcome};
 use raftglass_text::first_minute as text;
 use raftglass_text::first_minute::Moment;
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::keys::Command;
 use raftglass_view::shell::first_minute::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace};
 use std::mem;
 use std::rc::Rc;

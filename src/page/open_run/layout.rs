@@ -18,9 +18,9 @@ use raftglass_raft::Term;
 use raftglass_sim::{Happening, HappeningKind};
 use raftglass_text as text;
 use raftglass_text::safety::not_raft;
-use raftglass_view::kit::leadership::Leadership;
-use raftglass_view::kit::names::Names;
-use raftglass_view::kit::quorum::Quorum;
+use raftglass_view::shared_models::leadership::Leadership;
+use raftglass_view::shared_models::names::Names;
+use raftglass_view::shared_models::quorum::Quorum;
 use std::rc::Rc;
 use yew::{AttrValue, Html, html};
 

@@ -11,9 +11,9 @@ use raftglass_raft::ServerId;
 use raftglass_run::Refused;
 use raftglass_script::script;
 use raftglass_sim::{Action, Micros, Outcome, Place};
-use raftglass_view::kit::actions::{message_buttons, server_buttons};
-use raftglass_view::kit::keys::Command;
-use raftglass_view::kit::views;
+use raftglass_view::shared_models::actions::{message_buttons, server_buttons};
+use raftglass_view::shared_models::keys::Command;
+use raftglass_view::shared_models::views;
 use raftglass_view::shell::speed_slider;
 use raftglass_view::stage::narration::is_worth_telling;
 

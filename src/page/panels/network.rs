@@ -19,10 +19,10 @@ use crate::page::widgets::memoized_component::part;
 use raftglass_raft::ServerSet;
 use raftglass_sim::chaos::{FaultInjector, healing_actions};
 use raftglass_sim::{Action, Dials, Micros, World};
-use raftglass_view::kit::geometry::Ring;
-use raftglass_view::kit::knobs::{self, Knob};
-use raftglass_view::kit::views::{self, LinkState, LinkView};
 use raftglass_view::panels::network::partition::{Groups, Stroke};
+use raftglass_view::shared_models::geometry::Ring;
+use raftglass_view::shared_models::knobs::{self, Knob};
+use raftglass_view::shared_models::views::{self, LinkState, LinkView};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, html};
 

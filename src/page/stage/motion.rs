@@ -6,7 +6,7 @@ use flights::Flights;
 use raftglass_raft::ServerId;
 use raftglass_sim::{MessageId, World};
 use raftglass_text as text;
-use raftglass_view::kit::geometry::Ring;
+use raftglass_view::shared_models::geometry::Ring;
 use raftglass_view::stage::moving::{WHOLE, timer};
 use web_sys::{Element, MediaQueryList, Window};
 

@@ -33,7 +33,7 @@ impl Part for Narration {
                 </div>
                 if let Some(shown) = self.reason_expanded {
                     <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::ToggleWhy)}>
-                        { text::navigation_labels::ASK_WHY }
+                        { text::status_and_search_labels::ASK_WHY }
                     </button>
                 }
             </section>

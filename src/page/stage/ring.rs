@@ -9,11 +9,11 @@ use crate::page::widgets::shapes::shapes;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
 use raftglass_text as text;
-use raftglass_view::kit::geometry::{Caption, Point, Ring};
-use raftglass_view::kit::names::Names;
-use raftglass_view::kit::quorum::{EntryPresence, Quorum};
-use raftglass_view::kit::views::{ServerView, term_colour};
-use raftglass_view::stage::lines::{self, px};
+use raftglass_view::shared_models::geometry::{Caption, Point, Ring};
+use raftglass_view::shared_models::names::Names;
+use raftglass_view::shared_models::quorum::{EntryPresence, Quorum};
+use raftglass_view::shared_models::views::{ServerView, term_colour};
+use raftglass_view::stage::lines_between_servers::{self, px};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, NodeRef, PointerEvent, TargetCast as _, html};
@@ -82,8 +82,8 @@ impl Part for Stage {
                 <svg class="ring" viewBox={view_box.clone()} role="group" aria-label={text::CLUSTER}>
                     { gradients() }
                     <g class="links">
-                        { overlay.as_ref().map_or_else(|| shapes(&lines::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
-                        <g class="following" aria-hidden="true">{ shapes(&lines::following(ring, servers)) }</g>
+                        { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
+                        <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
                     </g>
                     { for servers.iter().zip(&ring.servers).zip(&ring.captions).map(node) }
                     { quorum.as_ref().map(|quorum| entry_marks(quorum, ring)).unwrap_or_default() }

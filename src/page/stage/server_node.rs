@@ -4,9 +4,9 @@ use crate::page::message::{Msg, Selection};
 use crate::page::widgets::memoized_component::{Part, on_click, on_press};
 use crate::page::widgets::shapes::shapes;
 use raftglass_text as text;
-use raftglass_view::kit::geometry::Caption;
-use raftglass_view::kit::names::Names;
-use raftglass_view::kit::views::ServerView;
+use raftglass_view::shared_models::geometry::Caption;
+use raftglass_view::shared_models::names::Names;
+use raftglass_view::shared_models::views::ServerView;
 use raftglass_view::stage::server_shape::ServerShape;
 use yew::{Callback, Html, html};
 

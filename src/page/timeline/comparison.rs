@@ -9,7 +9,7 @@ use raftglass_run::travel::Difference;
 use raftglass_script::script::print_action;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use raftglass_text::{self as words, Label, timeline as text};
-use raftglass_view::kit::views::term_colour;
+use raftglass_view::shared_models::views::term_colour;
 use raftglass_view::timeline::{Column, Row, rows};
 use web_sys::HtmlSelectElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};

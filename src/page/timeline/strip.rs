@@ -2,7 +2,7 @@
 //! a band, markers of notable events above it, and commits and other branches below.
 
 use super::drawing::Drawing;
-use super::painting::{AHEAD, BEYOND_END, PLAYHEAD};
+use super::playhead_updates::{AHEAD, BEYOND_END, PLAYHEAD};
 use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
@@ -10,7 +10,7 @@ use crate::page::widgets::memoized_component::{Part, on_event};
 use raftglass_run::travel::Stride;
 use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
-use raftglass_view::kit::views::term_colour;
+use raftglass_view::shared_models::views::term_colour;
 use raftglass_view::timeline::{Band, Glyph, Kind, Lane, Sign};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};

@@ -12,7 +12,7 @@ use fields::Fields;
 use preview::Preview;
 use raftglass_embed::{Layout, Options, ScriptSource, Speed};
 use raftglass_text::embedding as words;
-use raftglass_view::kit::embedding::{Embedding, Form, Site, Source};
+use raftglass_view::shared_models::embedding::{Embedding, Form, Site, Source};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

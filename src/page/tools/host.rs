@@ -4,8 +4,8 @@
 //! `channel` receives the host's messages, and [`embed`](raftglass_embed) validates them. Calls that take
 //! several frames wait in `pending_calls`.
 
+mod calls_without_open_run;
 mod channel;
-mod closed;
 mod events;
 mod expectations;
 mod height;
@@ -18,8 +18,8 @@ use crate::page::message::Msg;
 use crate::page::message::tools::HostMsg;
 use crate::page::run_state::RunState;
 use crate::page::timeline::{Timeline, emit_deferred};
+pub use calls_without_open_run::handle_no_run;
 pub use channel::{Channel, Failure};
-pub use closed::handle_no_run;
 pub use events::{ReadyEvent, State, TimeResult};
 use expectations::ExpectationReporter;
 use height::AutoHeight;

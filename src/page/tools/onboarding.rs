@@ -9,8 +9,8 @@ use crate::page::widgets::icons::icon;
 use raftglass_embed::Panel;
 use raftglass_sim::{Action, World};
 use raftglass_text::{self as text, palette};
-use raftglass_view::kit::onboarding::{Checklist, FirstThing, partition, two_groups};
-use raftglass_view::kit::views;
+use raftglass_view::shared_models::onboarding::{Checklist, FirstThing, partition, two_groups};
+use raftglass_view::shared_models::views;
 use yew::{Callback, Html, html};
 
 pub struct Onboarding {

@@ -15,7 +15,7 @@ use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_run::Pace;
 use raftglass_sim::Micros;
 use raftglass_text::{palette as text, timeline as words};
-use raftglass_view::kit::presenter_keys::{Press, press};
+use raftglass_view::shared_models::presenter_keys::{Press, press};
 use raftglass_view::stage::narration::is_worth_telling;
 use std::cell::Cell;
 use wasm_bindgen::JsCast as _;

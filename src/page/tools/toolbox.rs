@@ -29,8 +29,8 @@ use crate::page::widgets::why;
 use crate::page::{browser, saved_runs};
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
-use raftglass_view::kit::geometry::Ring;
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::geometry::Ring;
+use raftglass_view::shared_models::keys::Command;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

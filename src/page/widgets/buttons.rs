@@ -5,8 +5,8 @@ use super::memoized_component::on_click;
 use crate::page::message::{Msg, Selection};
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::actions::ActionButton;
-use raftglass_view::kit::keys::Command;
+use raftglass_view::shared_models::actions::ActionButton;
+use raftglass_view::shared_models::keys::Command;
 use yew::{AttrValue, Callback, Html, html};
 
 /// A text button. `name` is its accessible name, for screen readers.

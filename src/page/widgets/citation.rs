@@ -1,6 +1,6 @@
 //! References to the paper, as links to its pages.
 
-use raftglass_view::kit::paper::references;
+use raftglass_view::shared_models::paper::references;
 use yew::{Html, html};
 
 /// Renders a reference such as `§5.2` with links into the paper. An empty reference gives an empty `span`.

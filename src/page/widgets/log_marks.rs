@@ -2,9 +2,9 @@
 
 use raftglass_raft::Index;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::names::Names;
-use raftglass_view::kit::quorum::Quorum;
-use raftglass_view::kit::views::LogView;
+use raftglass_view::shared_models::names::Names;
+use raftglass_view::shared_models::quorum::Quorum;
+use raftglass_view::shared_models::views::LogView;
 use yew::{Html, html};
 
 pub struct Mark {

@@ -1,6 +1,6 @@
 //! Renders [`Shape`]s as SVG elements.
 
-use raftglass_view::kit::shape::Shape;
+use raftglass_view::shared_models::shape::Shape;
 use yew::{Html, html};
 
 pub fn shapes(shapes: &[Shape]) -> Html {

@@ -3,7 +3,7 @@
 use super::citation::citation;
 use raftglass_sim::HappeningKind;
 use raftglass_text::events as text;
-use raftglass_view::kit::why::{Card, Compared};
+use raftglass_view::shared_models::why::{Card, Compared};
 use yew::{Html, classes, html};
 
 /// Renders the card that explains the rule behind a decision, or nothing if `event` is not a decision.

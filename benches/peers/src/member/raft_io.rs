@@ -2,7 +2,7 @@
 
 use super::{Host, MAX_ENTRIES, Member};
 use crate::checking_state_machine::Commands;
-use crate::disk::Disk;
+use crate::in_memory_disk::Disk;
 use raft_io::{
     Action, Event, HardState, Index, LogEntry, MemoryLog, Message, RaftConfig, RaftLog, RaftNode, Result,
     Term,

@@ -2,7 +2,7 @@
 
 use super::{Host, MAX_BYTES, Member};
 use crate::checking_state_machine::Commands;
-use crate::disk::Disk;
+use crate::in_memory_disk::Disk;
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

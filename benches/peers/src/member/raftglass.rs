@@ -2,7 +2,7 @@
 
 use super::{Host, MAX_BYTES, MAX_ENTRIES, Member};
 use crate::checking_state_machine::Commands;
-use crate::disk::Disk;
+use crate::in_memory_disk::Disk;
 use raftglass::raft::{
     Command, Durable, Message, Options, Output, Payload, Raft, Role, Rules, ServerId, ServerSet, Timer,
 };

@@ -42,7 +42,8 @@ fn tokenize(text: &str) -> Vec<Token> {
     tokens
 }
 
-/// Returns whether the lowercased `text` contains any of `words` as a substring.
+/// Returns whether `text` contains any of `words` as a substring, ignoring the case of `text`. `words` must
+/// be lowercase.
 pub(super) fn contains_any(text: &str, words: &[&str]) -> bool {
     let text = text.to_lowercase();
     words.iter().any(|word| text.contains(word))

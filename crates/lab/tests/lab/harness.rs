@@ -1,9 +1,9 @@
 //! Tests that the harness behaves like MIT's: it counts the same RPCs, drops the same replies, and fails a
 //! faulty server.
 
-use super::node_options::{Disk, Options};
 use super::node_servers::NodeServers;
 use super::seeds::{find_test, run, run_with};
+use super::timeouts_and_disk_models::{Disk, Options};
 use raftglass_lab::{ALL, Lab, Setup, Verdict};
 use raftglass_raft::{self as raft, ServerId, Term};
 use raftglass_sim::{Micros, Span};

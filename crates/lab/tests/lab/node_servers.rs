@@ -1,6 +1,6 @@
 //! Implements `Servers` with `node::Node`, so that the lab tests the same code that a service runs.
 
-use super::node_options::{ELECTION_TIMEOUT, HEARTBEAT, Options};
+use super::timeouts_and_disk_models::{ELECTION_TIMEOUT, HEARTBEAT, Options};
 use raftglass_lab::{Actions, Applied, Call, Event, Servers, Setup, Verdict};
 use raftglass_node::node::{self, Disk, Packet, Service, Transport, Written};
 use raftglass_node::store::StorageError;

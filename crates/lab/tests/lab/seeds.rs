@@ -1,7 +1,7 @@
 //! Runs each lab test with many seeds.
 
-use super::node_options::{Disk, Options};
 use super::node_servers::NodeServers;
+use super::timeouts_and_disk_models::{Disk, Options};
 use raftglass_lab::{ALL, Report, Test};
 use std::env;
 

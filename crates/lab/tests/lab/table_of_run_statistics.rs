@@ -1,7 +1,7 @@
 //! Prints the table that compares this project's run statistics with MIT's.
 
-use super::node_options::{Disk, ELECTION_TIMEOUT, HEARTBEAT};
 use super::seeds::{run, seeds};
+use super::timeouts_and_disk_models::{Disk, ELECTION_TIMEOUT, HEARTBEAT};
 use raftglass_lab::{ALL, Figures, Test};
 use raftglass_sim::Micros;
 use std::time::Instant;

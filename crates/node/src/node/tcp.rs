@@ -32,10 +32,10 @@
 //! Clients check the name too. There is no authentication: anyone who can reach a server's port can send it
 //! any request. Use a trusted network, or add TLS with a [`Wrapper`].
 
-mod admission;
 mod async_client;
 mod client;
 mod disk;
+mod empty_server_join;
 mod escape;
 mod event;
 mod event_loop;

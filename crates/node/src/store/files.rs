@@ -15,7 +15,7 @@ pub use log_file::LogFile;
 pub use os_directory::OsDirectory;
 
 use super::key::STATE;
-use super::key_values::KeyValues;
+use super::memory_storage::KeyValues;
 use super::storage::{Change, Storage, StorageError};
 use file_names::{FileKind, LOCK, classify, file_name_of, temp_name_of};
 use std::fmt;

@@ -1,8 +1,8 @@
 //! Translates a write of Raft state into changes to key-value storage.
 
 use super::key::{STATE, block_after, block_key, block_of};
-use super::key_values::KeyValues;
 use super::log_suffix::LogSuffix;
+use super::memory_storage::KeyValues;
 use super::state::{State, state_text};
 use super::storage::{Change, Storage};
 use raftglass_raft::{Durable, Index, Write};

@@ -2,7 +2,7 @@
 //! its own.
 
 use super::manual_server::ManualServer;
-use crate::cluster::{Cluster, HandledMessage};
+use crate::instant_delivery_cluster::{Cluster, HandledMessage};
 use crate::message_handling::outcome;
 use crate::{Outcome, ServerInScene};
 use raftglass_raft::{

@@ -6,5 +6,5 @@
 //! step multiplies the cost.
 
 mod cluster;
-mod new_cluster;
+mod from_initial_state;
 mod without_a_rule;

@@ -1,6 +1,6 @@
 //! Repairs links that mail and chat programs have re-encoded, wrapped or surrounded with other text.
 
-use crate::percent::url_decode;
+use crate::percent_decoding::url_decode;
 
 /// Prefix of a fragment that holds a run, after the `#`.
 pub(super) const RUN_PREFIX: &str = "run=";

@@ -41,7 +41,8 @@ pub enum Blocker {
     Settled(ClientOutcome),
     /// The goal requires a `read` action, but the key was read with a `get` command through the log.
     ReadThroughLog {
-        /// The server to which the command was proposed.
+        /// The server to which the user proposed a `get` command through the log, although the goal requires
+        /// a `read` action.
         server: ServerId,
         /// The key that was read.
         key: String,

@@ -1,9 +1,9 @@
 //! Interactive playback of a script, with pauses for notes, questions and invariant violations.
 
 use super::answers::JudgedAnswer;
+use super::driven_cluster::Stage;
 use super::failure::Failure;
 use super::lines::{Line, Script};
-use super::playback_target::Stage;
 use super::runner::{NextStep, Runner};
 use super::step::Step;
 use raftglass_sim::Micros;

@@ -3,6 +3,7 @@
 use super::answers::{AnswerTracker, JudgedAnswer};
 use super::condition::{Condition, Fact, ServerSelector, ServerStatus};
 use super::condition_eval::RunStats;
+use super::driven_cluster::Stage;
 use super::entries::set_disk_actions;
 use super::failure::{Failure, WhyFailed};
 use super::failure_cause::CauseTracker;
@@ -10,7 +11,6 @@ use super::goal_blockers::Blocker;
 use super::goals::Goals;
 use super::lines::{Line, Script};
 use super::message::MessageName;
-use super::playback_target::Stage;
 use super::step::{Event, Step, Wait};
 use raftglass_sim::{Action, ActionError, HappeningKind, Micros, Place, World};
 use std::collections::VecDeque;

@@ -1,7 +1,7 @@
 //! Seeded generation of the faults, elections and client commands in a searched run.
 
 use super::breach::Breach;
-use super::trial::{Trial, stays_without_leader};
+use super::shrink_candidate::{Trial, stays_without_leader};
 use raftglass_raft::{Role, ServerId, ServerSet};
 use raftglass_sim::chaos::{self, Chaos, Fault};
 use raftglass_sim::{Action, Generator, Micros, Server, Setup, Span, World};

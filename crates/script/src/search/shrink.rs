@@ -3,7 +3,7 @@
 //! Removes actions by delta debugging (Zeller and Hildebrandt's ddmin), then simplifies the setup, and
 //! repeats until nothing changes.
 
-use super::trial::Trial;
+use super::shrink_candidate::Trial;
 use raftglass_raft::{CheckPrevLog, Options, UpToDate};
 use raftglass_sim::{ClientSettings, Dials, Setup};
 

@@ -8,7 +8,7 @@ use crate::network::LossReason;
 use crate::replay_record::Placed;
 use crate::request::WhyUnknown;
 use crate::server::{Running, Server, StopReason};
-use crate::wasm_memory::reserve_memory;
+use crate::wasm_preallocation::reserve_memory;
 use raftglass_raft::{Index, Refusal, Role, ServerId};
 use std::sync::Arc;
 

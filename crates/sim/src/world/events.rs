@@ -1,7 +1,7 @@
 //! Processing of simulation events: message deliveries, timers and write completions.
 
 use super::World;
-use crate::detect_denied_votes::{refuses_vote, vote_refused};
+use crate::denied_vote_notification::{refuses_vote, vote_refused};
 use crate::disk::WriteError;
 use crate::happening::HappeningKind;
 use crate::network::{InFlight, LossReason, MessageId};

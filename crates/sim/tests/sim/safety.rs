@@ -1,7 +1,7 @@
 //! Tests that no invariant is violated under random faults, and that the cluster recovers once they end.
 
+use super::counting_observer::{Counts, Observer};
 use super::helpers::{advance_ms, leader, outcome, propose};
-use super::observer_helper::{Counts, Observer};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, RequestOutcome, World};
 

@@ -1,12 +1,12 @@
 //! Text formats for a learner's progress: the stored progress, the link that transfers it to another browser,
 //! and the task note saved with a run.
 
-use crate::kit::bookmark::{self, Bookmark};
+use crate::shared_models::lesson_bookmark::{self, Bookmark};
 use raftglass_practice::{Learner, Series};
 use raftglass_run::share::undo_transport_encoding;
 use raftglass_text::challenges::ChallengeCard;
 use raftglass_text::lessons::Lesson;
-use raftglass_text::navigation_labels;
+use raftglass_text::status_and_search_labels;
 use std::fmt;
 
 /// A learner's completed lessons, position in the last lesson, and solved challenges.
@@ -168,7 +168,7 @@ impl TaskNote {
     #[must_use]
     pub fn read(text: &str) -> Option<TaskNote> {
         if let Some(numbers) = text.strip_prefix('@') {
-            let (step, answers) = bookmark::read_numbers(numbers)?;
+            let (step, answers) = lesson_bookmark::read_numbers(numbers)?;
             return Some(TaskNote::OwnLesson(step, answers));
         }
         let listed = Bookmark::read(text).map(TaskNote::Lesson);
@@ -185,8 +185,8 @@ impl TaskNote {
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
-            TaskNote::Lesson(mark) => Some(navigation_labels::lesson(&mark.lesson.title)),
-            TaskNote::Challenge(card) => Some(navigation_labels::challenge(&card.title)),
+            TaskNote::Lesson(mark) => Some(status_and_search_labels::lesson(&mark.lesson.title)),
+            TaskNote::Challenge(card) => Some(status_and_search_labels::challenge(&card.title)),
             TaskNote::OwnLesson(..) | TaskNote::Questions(..) => None,
         }
     }
@@ -199,7 +199,7 @@ impl fmt::Display for TaskNote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             TaskNote::Lesson(mark) => mark.fmt(f),
-            TaskNote::OwnLesson(step, answers) => write!(f, "@{}", bookmark::numbers(*step, answers)),
+            TaskNote::OwnLesson(step, answers) => write!(f, "@{}", lesson_bookmark::numbers(*step, answers)),
             TaskNote::Challenge(card) => f.write_str(card.name),
             TaskNote::Questions(series, length) => write!(f, "{series}*{length}"),
         }

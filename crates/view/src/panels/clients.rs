@@ -140,7 +140,7 @@ fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::views;
+    use crate::shared_models::views;
     use raftglass_node::kv::ClientId;
     use raftglass_sim::{Action, Micros, Setup};
 

@@ -1,8 +1,8 @@
 //! Replays a part of a run, and records the page's view models for each frame.
 
 use super::clip::{Clip, FPS, Refusal};
-use crate::kit::glyph::Glyph;
-use crate::kit::views::{self, LogView, ServerView};
+use crate::shared_models::message_icons::Glyph;
+use crate::shared_models::views::{self, LogView, ServerView};
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
 use raftglass_raft::{ServerId, Term};

@@ -4,14 +4,14 @@ use super::Picture;
 use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
 use super::recording::{Flight, Frame, Recording};
-use crate::kit::geometry::Ring;
-use crate::kit::glyph::Glyph;
-use crate::kit::names::Names;
-use crate::kit::shape::{Shape, escaped, lines_of};
-use crate::kit::views::{LogView, term_colour};
 use crate::panels::logs::cell::{self, Cell};
 use crate::panels::logs::window::{COLUMN, Extent, Window};
-use crate::stage::lines;
+use crate::shared_models::geometry::Ring;
+use crate::shared_models::message_icons::Glyph;
+use crate::shared_models::names::Names;
+use crate::shared_models::shape::{Shape, escaped, lines_of};
+use crate::shared_models::views::{LogView, term_colour};
+use crate::stage::lines_between_servers;
 use crate::stage::moving::WHOLE;
 use crate::stage::server_shape::{SHADES, ServerShape};
 use raftglass_raft::{Index, Term};
@@ -158,8 +158,10 @@ impl SvgWriter<'_> {
     fn lines(&mut self) -> String {
         let ring = self.ring.clone();
         self.layer(|frame, show| {
-            let (links, following) =
-                (lines::links(&ring, &frame.servers), lines::following(&ring, &frame.servers));
+            let (links, following) = (
+                lines_between_servers::links(&ring, &frame.servers),
+                lines_between_servers::following(&ring, &frame.servers),
+            );
             links.iter().chain(&following).for_each(|line| show("", line.to_string()));
         })
     }

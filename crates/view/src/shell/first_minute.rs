@@ -1,7 +1,7 @@
 //! The guided introduction of a first visit: the step that its card shows, and the playback speed during that
 //! step.
 
-use crate::kit::views;
+use crate::shared_models::views;
 use raftglass_raft::{Body, Decision, ServerId, ServerSet, Term};
 use raftglass_sim::{Action, HappeningKind, InFlight, Micros, World};
 use raftglass_text::COMMAND_HINT;

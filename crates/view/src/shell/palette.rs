@@ -9,9 +9,9 @@ use raftglass_node::kv;
 use raftglass_script::script::{CompletionContext, Line, Offer, OfferKind, Script, ScriptError, complete};
 use raftglass_text::faq::Question;
 use raftglass_text::lessons::Lesson;
-use raftglass_text::navigation_labels::lesson;
 use raftglass_text::palette::command_explained;
 use raftglass_text::palette_synonyms;
+use raftglass_text::status_and_search_labels::lesson;
 use search::{Index, MIN_PREFIX, QUESTION_WORDS, matches_all_words};
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! Presenter mode: its keys, and the events at which *Next* stops.
 
-pub use crate::kit::presenter_keys::{Press, press};
+pub use crate::shared_models::presenter_keys::{Press, press};
 pub use crate::stage::narration::is_worth_telling;
 
 #[cfg(test)]

@@ -150,7 +150,7 @@ impl Speaker {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::views::leader;
+    use crate::shared_models::views::leader;
     use raftglass_script::script::{self, Script};
     use raftglass_sim::{Action, BranchId, Micros, Source, World};
 

@@ -6,17 +6,17 @@
 //! | the timeline of a test, and the message diagram | `timeline_svg.rs`, `event_conversion.rs` |
 //! | the same run on the simulated cluster | `replay.rs`, `actions.rs` |
 
-mod actions;
 mod event_conversion;
 mod event_view;
 mod replay;
 mod timeline_svg;
+mod to_simulator_actions;
 
 pub use event_view::{Moment, is_listed, message_fields};
 pub use replay::{Divergence, ReplayScript, first_renamed, members, names_on_page};
 pub use timeline_svg::{MessageDiagram, TestTimeline};
 
-use crate::kit::why::{Card, Compared};
+use crate::shared_models::why::{Card, Compared};
 use raftglass_raft::{Decision, VoteRefusal};
 use raftglass_text::lessons::Lesson;
 use raftglass_text::{self as text, traces as words};

@@ -1,9 +1,9 @@
 //! The shapes of a server on the ring: disc, crown, vote dots, badges and caption.
 
-use crate::kit::geometry::{Caption, HALO, TIMER_GAP};
-use crate::kit::names::Names;
-use crate::kit::shape::Shape;
-use crate::kit::views::{RoleView, ServerView, term_colour};
+use crate::shared_models::geometry::{Caption, HALO, TIMER_GAP};
+use crate::shared_models::names::Names;
+use crate::shared_models::shape::Shape;
+use crate::shared_models::views::{RoleView, ServerView, term_colour};
 use raftglass_text as text;
 
 /// The drawing of a server, relative to its position on the ring. A leader has a filled disc and a crown, a

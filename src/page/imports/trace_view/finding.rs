@@ -6,7 +6,7 @@ use crate::page::message::imports::TraceMsg;
 use crate::page::widgets::buttons::Button;
 use crate::page::widgets::citation::citation;
 use crate::page::widgets::why::comparison;
-use raftglass_text::{Sentence, navigation_labels, traces as words};
+use raftglass_text::{Sentence, status_and_search_labels, traces as words};
 use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, Trace, old_vote};
 use raftglass_view::shell::trace::{comparisons, lesson};
 use yew::{Callback, Html, html};
@@ -65,7 +65,7 @@ fn view_fault(
                 { citation(section) }
                 if let Some(lesson) = lesson {
                     // Opens in a new tab, so that the trace stays open.
-                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ navigation_labels::lesson(&lesson.title) }</a>
+                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ status_and_search_labels::lesson(&lesson.title) }</a>
                 }
             </p>
             if !numbers.is_empty() {

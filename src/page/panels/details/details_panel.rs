@@ -8,7 +8,7 @@ use crate::page::stage::narration_view::{Feed, FeedItem};
 use crate::page::widgets::memoized_component::part;
 use raftglass_sim::{ENGINE, Happening, Setup, World};
 use raftglass_text as text;
-use raftglass_view::kit::views::KvView;
+use raftglass_view::shared_models::views::KvView;
 use raftglass_view::stage::narration::RecentEvents;
 use std::rc::Rc;
 use yew::{Callback, Html, html};

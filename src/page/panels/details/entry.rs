@@ -5,8 +5,8 @@ use crate::page::widgets::buttons::{close_button, icon_button, server_button};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::Milestone;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::quorum::EntryPresence;
-use raftglass_view::kit::views::{EntryDetail, term_colour};
+use raftglass_view::shared_models::quorum::EntryPresence;
+use raftglass_view::shared_models::views::{EntryDetail, term_colour};
 use yew::{Callback, Html, classes, html};
 
 const LEFT_ARROW: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";

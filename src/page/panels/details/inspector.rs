@@ -8,8 +8,8 @@ use crate::page::widgets::memoized_component::Part;
 use crate::page::widgets::table::{Row, table};
 use raftglass_sim::World;
 use raftglass_text::{self as text, Sentence};
-use raftglass_view::kit::actions::{self, ActionButton};
-use raftglass_view::kit::views::{
+use raftglass_view::shared_models::actions::{self, ActionButton};
+use raftglass_view::shared_models::views::{
     self, Changes, EntryDetail, KvView, LinkView, LogView, MessageDetail, ServerDetail,
 };
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use crate::page::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
 use crate::page::widgets::memoized_component::Part;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::glyph::Glyph;
+use raftglass_view::shared_models::message_icons::Glyph;
 use raftglass_view::stage::server_shape::{LIES, UNPLUGGED};
 use yew::{Html, html};
 

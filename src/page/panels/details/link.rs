@@ -5,7 +5,7 @@ use crate::page::widgets::buttons::{Button, button_row, close_button};
 use raftglass_raft::ServerId;
 use raftglass_sim::Action;
 use raftglass_text::{self as text, Label, ways};
-use raftglass_view::kit::views::{LinkState, LinkView};
+use raftglass_view::shared_models::views::{LinkState, LinkView};
 use yew::{Callback, Html, html};
 
 pub fn view(link: &LinkView, on: &Callback<Msg>) -> Html {

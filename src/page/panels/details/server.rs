@@ -6,8 +6,8 @@ use crate::page::widgets::buttons::{button_row, close_button};
 use crate::page::widgets::table::{Row, table};
 use raftglass_raft::Replication;
 use raftglass_text::{self as text, Label};
-use raftglass_view::kit::actions::Group;
-use raftglass_view::kit::views::{
+use raftglass_view::shared_models::actions::Group;
+use raftglass_view::shared_models::views::{
     Cell, Changes, FollowerLine, KvView, MemoryAndDisk, ServerDetail, term_colour,
 };
 use yew::{AttrValue, Callback, Html, html};

@@ -8,8 +8,8 @@ use crate::page::widgets::icons::icon;
 use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, Term};
 use raftglass_text::{Label, diagram as text};
-use raftglass_view::kit::views::term_colour;
 use raftglass_view::panels::diagram::{DiagramView, DrawingArea};
+use raftglass_view::shared_models::views::term_colour;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, classes, html};
 

@@ -7,7 +7,7 @@ use crate::page::widgets::memoized_component::{Part, on_click};
 use crate::page::widgets::why::reason;
 use raftglass_raft::ServerId;
 use raftglass_text::events as text;
-use raftglass_view::kit::why::Card;
+use raftglass_view::shared_models::why::Card;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

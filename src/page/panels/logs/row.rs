@@ -6,11 +6,11 @@ use crate::page::widgets::memoized_component::Part;
 use crate::page::widgets::shapes::shapes;
 use raftglass_raft::Index;
 use raftglass_text as text;
-use raftglass_view::kit::names::Names;
-use raftglass_view::kit::quorum::EntryPresence;
-use raftglass_view::kit::views::{EntryState, LogView};
 use raftglass_view::panels::logs::cell::{self, Cell, GAP};
 use raftglass_view::panels::logs::window::{ColumnKeys, Window};
+use raftglass_view::shared_models::names::Names;
+use raftglass_view::shared_models::quorum::EntryPresence;
+use raftglass_view::shared_models::views::{EntryState, LogView};
 use yew::{Html, html};
 
 #[derive(PartialEq)]

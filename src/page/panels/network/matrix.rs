@@ -6,7 +6,7 @@ use crate::page::message::panels::NetworkMsg;
 use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::ServerId;
 use raftglass_text as text;
-use raftglass_view::kit::views::LinkState;
+use raftglass_view::shared_models::views::LinkState;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

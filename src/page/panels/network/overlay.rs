@@ -9,8 +9,8 @@ use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Action;
 use raftglass_text as text;
-use raftglass_view::kit::geometry::{Point, Ring, TIMER_GAP};
 use raftglass_view::panels::network::partition::{Groups, Stroke};
+use raftglass_view::shared_models::geometry::{Point, Ring, TIMER_GAP};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

@@ -4,8 +4,8 @@
 use crate::page::dom::measure::{SizeObserver, spacer};
 use raftglass_script::script::{self, Line, Step};
 use raftglass_sim::{Actions, Setup};
-use raftglass_view::kit::rows::{Rows, VisibleRows};
 use raftglass_view::panels::script::listing::LINE;
+use raftglass_view::shared_models::virtual_scrolling::{Rows, VisibleRows};
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;

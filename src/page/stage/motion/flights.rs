@@ -5,7 +5,7 @@
 use super::{MESSAGE_ID, PaintInput};
 use raftglass_sim::{InFlight, MessageId, Micros};
 use raftglass_text as text;
-use raftglass_view::kit::glyph::Glyph;
+use raftglass_view::shared_models::message_icons::Glyph;
 use raftglass_view::stage::moving;
 use std::fmt::Write as _;
 use std::mem::replace;

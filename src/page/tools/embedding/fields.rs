@@ -6,7 +6,7 @@ use crate::page::widgets::memoized_component::on_event;
 use raftglass_embed::{Dock, Layout, Panel, Part, Persist, Theme};
 use raftglass_run::RunId;
 use raftglass_text::{self as text, Label, Language, embedding as words};
-use raftglass_view::kit::embedding::{EmbeddedContent, Embedding};
+use raftglass_view::shared_models::embedding::{EmbeddedContent, Embedding};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};

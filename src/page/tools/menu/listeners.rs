@@ -5,7 +5,7 @@ use crate::page::message::tools::{MenuAnchor, MenuMsg};
 use crate::page::message::{Msg, Selection};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use raftglass_view::kit::menu_placement::Area;
+use raftglass_view::shared_models::menu_placement::Area;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;

@@ -11,8 +11,8 @@ use raftglass_node::kv;
 use raftglass_raft::{Index, Payload, ServerId};
 use raftglass_sim::{MessageId, World};
 use raftglass_text::{self as text, palette, ways};
-use raftglass_view::kit::actions;
-use raftglass_view::kit::views::{LinkView, MessageDetail, ServerView};
+use raftglass_view::shared_models::actions;
+use raftglass_view::shared_models::views::{LinkView, MessageDetail, ServerView};
 use web_sys::Element;
 
 /// Returns the server, message, link or log entry that `target` belongs to, and the element that draws it.

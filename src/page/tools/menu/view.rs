@@ -5,7 +5,7 @@ use crate::page::dom::key_press::KeyPress;
 use crate::page::message::Msg;
 use crate::page::message::tools::MenuMsg;
 use crate::page::widgets::buttons::Button;
-use raftglass_view::kit::menu_placement::{Area, place};
+use raftglass_view::shared_models::menu_placement::{Area, place};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, SvgElement};

@@ -17,11 +17,11 @@ use raftglass_text::lessons::{LEARN, LESSONS};
 use raftglass_text::palette::page_commands as names;
 use raftglass_text::write_raft::WRITE_RAFT;
 use raftglass_text::{
-    COMMAND_HINT, Label, Language, challenges, events, navigation_labels, palette as text,
-    palette_synonyms as synonyms, picture, practice_ui,
+    COMMAND_HINT, Label, Language, challenges, events, palette as text, palette_synonyms as synonyms,
+    picture, practice_ui, status_and_search_labels,
 };
-use raftglass_view::kit::keys::Command;
-use raftglass_view::kit::presenter_keys::Press;
+use raftglass_view::shared_models::keys::Command;
+use raftglass_view::shared_models::presenter_keys::Press;
 use raftglass_view::shell::palette::CommandName;
 
 pub struct PageCommand {
@@ -54,11 +54,12 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
         command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
-        command(navigation_labels::STEP_ON, ".", Msg::StepToNarration),
+        command(status_and_search_labels::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
         command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
-        command(navigation_labels::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
+        command(status_and_search_labels::SETTINGS, "", Msg::ShowPanel(Panel::Network))
+            .synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),

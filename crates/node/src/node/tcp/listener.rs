@@ -1,7 +1,7 @@
 //! Accepts connections from peers and clients, with limits and timeouts. A connection that violates the
 //! protocol is closed.
 
-use super::admission::{self, MembershipReply, NEWCOMER_PREFIX};
+use super::empty_server_join::{self, MembershipReply, NEWCOMER_PREFIX};
 use super::event::{Event, PendingRequest};
 use super::frames::{
     CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_frame, read_line,
@@ -155,7 +155,8 @@ impl<S: TextService + 'static> Acceptor<S> {
             term,
             met: self.member.met(),
         });
-        stream.write_line(admission::format_reply(membership, &self.identity.handshake(handshake.from)))
+        stream
+            .write_line(empty_server_join::format_reply(membership, &self.identity.handshake(handshake.from)))
     }
 
     /// Completes a peer's handshake and forwards its packets to the event loop.

@@ -30,7 +30,7 @@ pub(super) const FILE_NAME: &str = "member";
 const CLUSTER_PREFIX: &str = "cluster ";
 
 /// The member file's line that marks a server which its peers have not yet allowed to join. See
-/// [`admission`](super::admission).
+/// [`empty_server_join`](super::empty_server_join).
 const NEW_LINE: &str = "new";
 
 /// Prefix of the member file's line that lists the peers from which this server has never accepted a

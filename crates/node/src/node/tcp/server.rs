@@ -1,7 +1,7 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
-use super::admission;
 use super::disk::Disk;
+use super::empty_server_join;
 use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
@@ -187,7 +187,7 @@ impl<S: TextService + 'static> Server<S> {
         let (identity, settings) = (self.identity.clone(), self.settings.clone());
         let (events, weak_waiter) = (self.events.clone(), Arc::downgrade(&waiter));
         let ask = move || {
-            if let Some(result) = admission::await_admission(&identity, &settings, &weak_waiter) {
+            if let Some(result) = empty_server_join::await_admission(&identity, &settings, &weak_waiter) {
                 let _ = events.send(Event::Admission(result));
             }
         };

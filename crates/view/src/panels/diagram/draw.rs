@@ -4,7 +4,7 @@ use super::chart::{Arrow, Chart, End, Lane, MarkKind, State, Stretch};
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::hit_test::Item;
 use super::visible_items::{MergedItem, VisibleItems};
-use crate::kit::views::term_colour;
+use crate::shared_models::views::term_colour;
 use raftglass_raft::{Kind, ServerId, Term};
 use raftglass_sim::{Gist, Micros};
 use raftglass_text::diagram as text;

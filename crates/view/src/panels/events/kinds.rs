@@ -172,7 +172,7 @@ fn singleton(server: ServerId) -> ServerSet {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::views;
+    use crate::shared_models::views;
     use raftglass_sim::{Action, Micros, Setup, World};
     use std::collections::BTreeMap;
 

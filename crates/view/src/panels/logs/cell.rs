@@ -1,7 +1,7 @@
 //! The cell of a log entry: its term, and its command beside or below it.
 
-use crate::kit::shape::Shape;
-use crate::kit::views::{EntryState, LogView, term_colour};
+use crate::shared_models::shape::Shape;
+use crate::shared_models::views::{EntryState, LogView, term_colour};
 use raftglass_raft::{Entry, Index, Payload, Term};
 use raftglass_text as text;
 

@@ -1,6 +1,6 @@
 //! Virtual scrolling of the logs: only a few dozen columns are rendered, however long the logs are.
 
-use crate::kit::rows::Rows;
+use crate::shared_models::virtual_scrolling::Rows;
 use raftglass_raft::Index;
 
 /// Default width of an entry's column, in CSS pixels.

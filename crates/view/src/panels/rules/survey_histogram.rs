@@ -1,7 +1,7 @@
 //! An SVG histogram of a survey, which checks one yes-or-no question in many runs: the virtual times at which
 //! the runs reached their answers.
 
-use crate::kit::shape::{escaped, lines_of};
+use crate::shared_models::shape::{escaped, lines_of};
 use raftglass_script::search::{Answer, Question, Sample};
 use raftglass_text::rules as words;
 use std::fmt::Write as _;

@@ -1,5 +1,5 @@
 use super::*;
-use crate::kit::test_fixture::{run_with_faults, setup};
+use crate::shared_models::test_fixture::{run_with_faults, setup};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros, Place, Setup};
 

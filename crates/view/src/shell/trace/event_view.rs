@@ -1,6 +1,6 @@
 //! View models for one event of a trace: the ring, the logs, and the event's row in the list.
 
-use crate::kit::views::{LogView, RoleView, ServerView, common_prefix};
+use crate::shared_models::views::{LogView, RoleView, ServerView, common_prefix};
 use raftglass_raft::{Body, Index, Message, ServerId, ServerSet};
 use raftglass_trace::{Condition, Event, EventKind, Request, ServerState, Test};
 use std::rc::Rc;

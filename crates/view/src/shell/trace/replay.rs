@@ -1,8 +1,8 @@
 //! Replays a test of a trace on the simulated cluster, with the same crashes, disconnections, commands and
 //! election timeouts, and finds where the two runs diverge.
 
-use super::actions::{actions, has_noops};
 use super::event_conversion::{Step, page_id, steps};
+use super::to_simulator_actions::{actions, has_noops};
 use raftglass_raft::{Raft, Role, ServerId, ServerSet};
 use raftglass_script::script::{Script, print_action};
 use raftglass_sim::{Action, Micros, Server, Setup, World};

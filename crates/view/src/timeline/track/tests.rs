@@ -1,5 +1,5 @@
 use super::*;
-use crate::kit::test_fixture::run_with_faults;
+use crate::shared_models::test_fixture::run_with_faults;
 use raftglass_sim::{Action, History, Progress, Setup, Source};
 
 const BRANCH: BranchId = BranchId(1);

@@ -75,8 +75,9 @@ pub(super) struct Content {
     pub(super) covers_other: bool,
 }
 
-/// Parses a log file, ignoring a last write that a crash left incomplete. `other` is the server's state
-/// according to a leftover file of the older `FileStore` format, if there is one.
+/// Parses a log file, ignoring a last write that a crash left incomplete. `other` is the term, vote and last
+/// entry ID in leftover files of the older `FileStore` format, if any. It affects only
+/// `Content::covers_other`, which is set if this file has reached that state.
 pub(super) fn parse_file(bytes: &[u8], other: Option<DurableId>) -> Result<Content, Corruption> {
     let header = Header::parse(bytes)?;
     let mut valid_end = End::after_header(header.length);

@@ -1,6 +1,6 @@
 use super::super::kinds::{Kind, Kinds};
 use super::*;
-use crate::kit::test_fixture::{run_with_faults, setup};
+use crate::shared_models::test_fixture::{run_with_faults, setup};
 use raftglass_raft::ServerId;
 use raftglass_sim::{History, Progress, Source, World};
 

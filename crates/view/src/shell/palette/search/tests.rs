@@ -4,7 +4,7 @@ use super::*;
 use raftglass_text::challenges::CHALLENGES;
 use raftglass_text::faq::QUESTIONS;
 use raftglass_text::lessons::LESSONS;
-use raftglass_text::{self as text, Language, navigation_labels, palette_synonyms};
+use raftglass_text::{self as text, Language, palette_synonyms, status_and_search_labels};
 
 /// Returns the name of the top hit for a query, among the answers and the commands, challenges and lessons
 /// that compete with them.
@@ -12,7 +12,7 @@ fn top_hit(query: &str) -> String {
     let command =
         |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
-        command(navigation_labels::SETTINGS, palette_synonyms::SETTINGS.say()),
+        command(status_and_search_labels::SETTINGS, palette_synonyms::SETTINGS.say()),
         command(text::NEW_RUN, palette_synonyms::NEW_RUN.say()),
         command(text::SHARE, palette_synonyms::SHARE.say()),
         command(text::PANEL_LOGS, palette_synonyms::LOGS.say()),

@@ -98,7 +98,7 @@ fn follower_change(old: &FollowerLine, new: &FollowerLine) -> Option<(ServerId, 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::views::{self, KvView, ServerView};
+    use crate::shared_models::views::{self, KvView, ServerView};
     use raftglass_sim::{Action, Micros, Setup};
 
     fn detail(world: &World, id: ServerId) -> ServerDetail {

@@ -2,7 +2,7 @@
 
 use super::views::{RoleView, ServerView, is_split_vote};
 use raftglass_raft::{ServerId, Term};
-use raftglass_text::{self as text, navigation_labels};
+use raftglass_text::{self as text, status_and_search_labels};
 
 /// The leadership status of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,10 +64,14 @@ impl Leadership {
     #[must_use]
     pub fn name(self) -> String {
         match self {
-            Leadership::NoMajority { running, servers } => navigation_labels::no_majority(running, servers),
+            Leadership::NoMajority { running, servers } => {
+                status_and_search_labels::no_majority(running, servers)
+            }
             Leadership::Leads(leader, term) => text::leads(leader, term),
-            Leadership::TwoLeaders { new, old } => navigation_labels::two_leaders(new, old),
-            Leadership::SplitVote { majority, servers } => navigation_labels::split_vote(majority, servers),
+            Leadership::TwoLeaders { new, old } => status_and_search_labels::two_leaders(new, old),
+            Leadership::SplitVote { majority, servers } => {
+                status_and_search_labels::split_vote(majority, servers)
+            }
             Leadership::Election(term) => text::election(term),
             Leadership::NoLeaderIn(term) => text::no_leader_in(term),
             Leadership::NoLeader => text::NO_LEADER.to_string(),

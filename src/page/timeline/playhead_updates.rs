@@ -9,7 +9,7 @@ use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
 use gloo_events::EventListener;
 use raftglass_text::timeline as text;
-use raftglass_view::kit::views;
+use raftglass_view::shared_models::views;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;

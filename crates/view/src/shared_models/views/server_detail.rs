@@ -2,7 +2,7 @@
 
 use super::kv_view::KvView;
 use super::server_view::{RoleView, ServerView};
-use crate::kit::actions::{ActionButton, server_buttons};
+use crate::shared_models::actions::{ActionButton, server_buttons};
 use raftglass_raft::{Body, Replication, Role, ServerId, Timer};
 use raftglass_sim::{HappeningKind, Micros, Server, State, World};
 use raftglass_text::{self as text, Label};

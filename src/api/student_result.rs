@@ -1,6 +1,6 @@
 //! A student's verified result, as plain data for JavaScript.
 
-use raftglass_run::result_code::Reached;
+use raftglass_run::student_result::Reached;
 use serde::Serialize;
 
 /// The score of a lesson, challenge or series of questions.

@@ -5,7 +5,7 @@ use super::command_input::CommandStatus;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{Digest, Happening, World};
 use raftglass_text::{self as text, Sentence};
-use raftglass_view::kit::views::{self, KvView, LogView, ServerView};
+use raftglass_view::shared_models::views::{self, KvView, LogView, ServerView};
 use std::rc::Rc;
 
 /// The cached view models of the ring of servers, the logs and the narration (the sentence about the current

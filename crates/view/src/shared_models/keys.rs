@@ -188,7 +188,7 @@ pub const LIST: [(&[&str], text::Label); 28] = [
     (&["Space", "K"], text::KEY_PLAY),
     (&[".", "→"], text::KEY_STEP),
     (&[",", "←"], text::KEY_BACK),
-    (&["Shift →", "Shift ←"], text::navigation_labels::KEY_EVENT),
+    (&["Shift →", "Shift ←"], text::status_and_search_labels::KEY_EVENT),
     (&["[", "]", "J", "L"], text::KEY_MARK),
     (&["<", ">"], text::KEY_DECISION),
     (&["+"], text::KEY_FASTER),

@@ -1,7 +1,7 @@
 //! The view model of a log entry in the inspector.
 
 use super::log_view::LogView;
-use crate::kit::quorum::{EntryPresence, Quorum};
+use crate::shared_models::quorum::{EntryPresence, Quorum};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Milestone, World};
 use raftglass_text as text;
@@ -67,7 +67,7 @@ impl EntryDetail {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::kit::views;
+    use crate::shared_models::views;
     use raftglass_sim::{Action, Micros, Place, ReplayEnd, Setup};
 
     #[test]

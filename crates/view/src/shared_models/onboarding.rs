@@ -1,7 +1,7 @@
 //! The onboarding checklist: three tasks for a new user to try. Completion is detected from the run's
 //! actions, whichever control triggered them.
 
-use crate::kit::views;
+use crate::shared_models::views;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, World};
 
