@@ -35,4 +35,4 @@ macro_rules! include_name_checks {
     )+};
 }
 
-include_name_checks!(added browser embed kv node paths raft script sim store text ui wire);
+include_name_checks!(added browser embed kv node paths raft renamed script sim store text ui wire);
