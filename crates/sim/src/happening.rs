@@ -86,6 +86,19 @@ pub struct MessageSummary {
 }
 
 impl MessageSummary {
+    /// Creates the summary of a message that arrives at virtual time 0. Set `arrives` for a later arrival.
+    #[must_use]
+    pub fn new(
+        id: MessageId,
+        kind: Kind,
+        gist: Gist,
+        term: Term,
+        from: ServerId,
+        to: ServerId,
+    ) -> MessageSummary {
+        MessageSummary { id, kind, gist, term, from, to, arrives: Micros::ZERO }
+    }
+
     /// Returns whether the message is an AppendEntries without entries.
     #[must_use]
     pub fn is_heartbeat(&self) -> bool {

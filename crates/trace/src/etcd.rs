@@ -284,7 +284,7 @@ impl EtcdReader {
         }
         server.log = server.log.take().filter(|log| log.last_index() == step.last);
         let outcome = Outcome::Handled { end: self.time, reply: Reply { term: reply_term, agreed } };
-        let call = Call { number: None, sent, request, misplaced: None, outcome };
+        let call = Call::new(sent, request, outcome);
         self.test.events.push(Event { line, time, what: EventKind::Call(Box::new(call)) });
         Some(())
     }

@@ -98,6 +98,14 @@ pub struct Hang {
     pub held: Vec<Waiting>,
 }
 
+impl Hang {
+    /// Creates a report in which no blocked goroutine holds a lock. `time` is in microseconds.
+    #[must_use]
+    pub fn new(line: usize, time: u64, server: ServerId, waits: Waiting) -> Hang {
+        Hang { line, time, server, waits, held: Vec::new() }
+    }
+}
+
 /// A blocked goroutine. Source locations have the form `raft.go:212`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Waiting {
@@ -264,6 +272,20 @@ pub struct Reply {
 }
 
 impl Call {
+    /// Creates a call without a sequence number or misplaced entries. `sent` is in microseconds.
+    ///
+    /// Later versions may add fields, so set the others with struct update syntax:
+    ///
+    /// ```
+    /// # use raftglass_trace::{Call, Outcome, Request};
+    /// let request = Request::Other { from: None, to: None, name: "Ping".to_owned() };
+    /// let call = Call { number: Some(1), ..Call::new(250, request, Outcome::NotDelivered) };
+    /// ```
+    #[must_use]
+    pub fn new(sent: u64, request: Request, outcome: Outcome) -> Call {
+        Call { number: None, sent, request, misplaced: None, outcome }
+    }
+
     /// Returns the sender, the receiver and the term of a request of Figure 2 or §7; `None` for
     /// [`Request::Other`].
     #[must_use]

@@ -20,3 +20,14 @@ mod t17 { use raftglass::trace::{Call, Condition, Event, Fault, File, Judgement,
 mod t18 { use raftglass::run::{Alone, Arrival, delete, FoundCells, Header, HeaderError, HeaderLine, How, Keeping, last, Lease, OpenError, Opening, Pace, Permit, Progress, read_cells, RecordText, Refused, remember, Reserve, Rewritten, RunId, Saved, Session, stored_runs, StoredRun, Travel, Unreadable, WhyMemory}; }
 mod t19 { use raftglass::search::{Answer, Breach, csv, Found, Goal, News, Order, Question, Sample, Search, Shrinker, Trial, Work}; }
 mod t20 { use raftglass::typed::{closing, decode, half_width, is_invisible, is_space, NotText, plain_ends, uncoloured}; }
+// Constructors of structs that have gained fields since a release.
+fn constructors() {
+    is::<fn(u64, trace::Request, trace::Outcome) -> trace::Call>(trace::Call::new);
+    is::<fn(usize, u64, raft::ServerId, trace::Waiting) -> trace::Hang>(trace::Hang::new);
+    is::<fn(usize, sim::Place, script::WhyFailed) -> script::Failure>(script::Failure::new);
+    is::<fn(usize, bool, script::Condition) -> script::JudgedAnswer>(script::JudgedAnswer::new);
+    let _ = sim::MessageSummary::new;
+}
+// The steps of the lab's traces.
+mod steps { use raftglass::{lab::{Exchange, StepLog}, trace::Step}; }
+fn take_exchange<S: lab::Servers>(servers: &mut S) { is::<Option<lab::Exchange>>(servers.take_exchange()); }

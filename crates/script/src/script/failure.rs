@@ -20,6 +20,14 @@ pub struct Failure {
     pub cause: Option<Box<Cause>>,
 }
 
+impl Failure {
+    /// Creates a failure without a known underlying cause.
+    #[must_use]
+    pub fn new(line: usize, place: Place, why: WhyFailed) -> Failure {
+        Failure { line, place, why, cause: None }
+    }
+}
+
 /// The reason why a script line failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WhyFailed {
