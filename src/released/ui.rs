@@ -182,6 +182,20 @@ pub mod shell {
             pub differs: Differs,
         }
 
+        impl Difference {
+            pub fn told(&self) -> String {
+                use raftglass_text::traces as text;
+                match self.differs {
+                    Differs::Term(one, other) => text::differs_in_term(self.server, one, other),
+                    Differs::Vote(term, one, other) => text::differs_in_vote(self.server, term, one, other),
+                    Differs::Entry(index, one, other) => {
+                        text::differs_in_entry(self.server, index, one, other)
+                    }
+                    Differs::Commit(one, other) => text::differs_in_commit(self.server, one, other),
+                }
+            }
+        }
+
         pub enum Differs {
             Term(Term, Term),
             Vote(Term, ServerId, ServerId),

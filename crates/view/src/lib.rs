@@ -17,6 +17,7 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 #![allow(missing_docs, reason = "the crate is not public API")]
 
+mod earlier_names;
 pub mod learn;
 pub mod panels;
 pub mod picture;

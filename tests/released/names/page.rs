@@ -49,3 +49,8 @@ mod p47 { use raftglass::ui::stage::narration::{Diary, LATELY, Narrator, is_wort
 mod p48 { use raftglass::ui::stage::server_shape::{LIES, ServerShape, UNPLUGGED}; }
 mod p49 { use raftglass::ui::timeline::{About, Band, Beats, Column, Counts, Glyph, Kind, Lane, Line, Mark, Marks, Row, Sign, Span, Spans, Standings, State, Stretch, Track, Tracks, Traffic, TreeLine, Twig, Window, bands, beside, glyphs, lanes, rows, standing, ticks, tree, turned}; }
 mod p50 { use raftglass::ui::views::{Line, Standing, Way}; }
+#[allow(dead_code)]
+fn old_members(workers: &mut raftglass::ui::panels::rules::worker::Workers, goal: &raftglass::search::Goal) -> bool {
+    workers.begin(goal, 1, |_, _, _| {});
+    workers.hear(0)
+}

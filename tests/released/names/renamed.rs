@@ -74,3 +74,58 @@ mod n13 { use raftglass::run::share::{Export, Import, MAX_BRANCHES, MAX_EVENTS, 
 mod n14 { use raftglass::run::travel::{HistoryRebuild, RebuildError, RoleKind}; }
 mod n15 { use raftglass::embed::{CallError, InvalidCall, MAX_SEEK_TIME, MAX_TEXT_BYTES, ValueError}; }
 mod n16 { use raftglass::cli::{MAX_SCRIPT_BYTES, ReadError}; }
+// Methods, constants and variants of `ui` in `d56feac` that are aliases now.
+fn old_ui_members() {
+    let _ = ui::panels::script::learn::Progress::in_fragment;
+    let _ = ui::panels::script::learn::Progress::to_fragment;
+    let _ = ui::panels::script::learn::Progress::reach;
+    let _ = ui::panels::clients::Clients::has_callers;
+    let _ = ui::panels::diagram::Chart::standing;
+    let _ = ui::panels::diagram::Gatherer::heard;
+    let _ = ui::panels::diagram::Gatherer::listen;
+    let _ = ui::panels::diagram::Weaver::forget;
+    let _ = ui::panels::diagram::Weaver::work;
+    let _ = ui::panels::diagram::Shown::thing;
+    let _ = ui::panels::diagram::Shown::things;
+    let _ = ui::panels::diagram::Shown::standing;
+    let _ = ui::panels::diagram::Shown::lane;
+    let _ = ui::panels::diagram::Targets::of_spots;
+    let _ = ui::panels::diagram::Overview::spots;
+    let _ = ui::panels::diagram::View::can_follow;
+    let _ = ui::panels::events::Window::MOST;
+    let _ = ui::panels::invariants::promises::Pointer::gravest;
+    let _ = ui::panels::invariants::promises::Pointer::means;
+    let _ = ui::panels::logs::window::Elements::number;
+    let _ = ui::panels::network::partition::Groups::place;
+    let _ = ui::panels::network::partition::Stroke::go;
+    let _ = ui::panels::network::timing::Hint::hopeless;
+    let _ = ui::panels::rules::Progress::of;
+    let _ = ui::panels::rules::Progress::hear;
+    let _ = ui::panels::rules::Progress::is_over;
+    let _ = ui::picture::Refusal::told;
+    let _ = ui::kit::keys::Command::EventBefore;
+    let _ = ui::kit::keys::Command::MarkBefore;
+    let _ = ui::kit::keys::Command::DecisionBefore;
+    let _ = ui::kit::keys::Command::GoOn;
+    let _ = ui::kit::knobs::NotTaken::said;
+    let _ = ui::kit::knobs::Knob::said;
+    let _ = ui::shell::first_things::Tried::look;
+    let _ = ui::kit::views::LinkState::told;
+    let _ = ui::shell::palette::Palette::look;
+    let _ = ui::shell::trace::Course::timeline;
+    let _ = ui::shell::trace::Course::noted_at;
+    let _ = ui::stage::narration::Narrator::told;
+    let _ = ui::stage::server_shape::ServerShape::more;
+    let _ = ui::timeline::Marks::beside;
+    let _ = ui::timeline::Spans::at;
+    let _ = ui::timeline::Track::heard;
+    let _ = ui::timeline::Track::standings;
+    let _ = ui::timeline::Track::knows;
+    let _ = ui::timeline::Track::branch_off;
+    let _ = ui::timeline::Tracks::look;
+}
+fn more_old_members<S>() {
+    let _ = ui::shell::trace::Difference::told;
+    // Of `e872fd2`.
+    let _ = (browser::share::Shipped::hash, browser::travel::Travel::can_undo::<S>, text::events::Kind::is_routine);
+}

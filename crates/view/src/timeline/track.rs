@@ -202,7 +202,8 @@ impl Track {
 
     /// Returns the part of the summary that is shared by a branch forking at `fork`, and that covers
     /// `last_number` happenings (simulator notifications). The branch processes the event at the fork itself.
-    fn branch_off(&self, fork: Place, last_number: u64) -> Track {
+    #[must_use]
+    pub fn branch_off(&self, fork: Place, last_number: u64) -> Track {
         let Some(last) = fork.events.checked_sub(1) else { return Track::default() };
         let spans = self.spans.up_to(last);
         let elections = self.elections.up_to(last);
@@ -286,6 +287,14 @@ impl Tracks {
     /// Retains only the timeline summaries of the branches for which `known` returns `true`.
     pub fn keep(&mut self, known: impl Fn(BranchId) -> bool) {
         self.by_branch.retain(|branch, _| known(*branch));
+    }
+}
+
+// Names from earlier releases.
+impl Track {
+    #[doc(hidden)]
+    pub fn knows(&self, place: Place) -> bool {
+        self.known_events >= place.events
     }
 }
 
