@@ -55,6 +55,18 @@ fn a_log_file_goes_on() {
     assert_goes_on("log-file");
 }
 
+/// Written by the third release: the second format of `log`, and a cluster name.
+#[test]
+fn directories_of_a_named_cluster_open() {
+    assert_goes_on("named-cluster");
+}
+
+/// Written by release 0.2.0, whose servers record the peers that they have met.
+#[test]
+fn directories_of_release_0_2_open() {
+    assert_goes_on("met-peers");
+}
+
 /// They have been started and have neither voted nor stood for election.
 #[test]
 fn directories_in_which_nothing_was_written_go_on() {
