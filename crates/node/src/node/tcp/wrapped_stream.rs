@@ -3,6 +3,7 @@
 use std::fmt;
 use std::io::{self, ErrorKind, Read, Write};
 use std::net::{TcpStream, ToSocketAddrs as _};
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -61,6 +62,11 @@ impl Wrapper {
         Wrapper { accept: Arc::new(accept), connect: Arc::new(connect) }
     }
 }
+
+// The functions only create streams, and a stream is discarded when a panic interrupts its use. Clients hold a
+// `Wrapper`, and have always been unwind safe.
+impl UnwindSafe for Wrapper {}
+impl RefUnwindSafe for Wrapper {}
 
 impl fmt::Debug for Wrapper {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
