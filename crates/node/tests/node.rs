@@ -5,6 +5,9 @@ mod event_loop;
 mod fault_injection;
 mod proxy;
 mod tcp;
+mod tcp_clients;
+mod tcp_cluster;
+mod tcp_divergence;
 mod tcp_in_process;
 mod tcp_stateful_service;
 

@@ -6,13 +6,16 @@ use std::fmt;
 /// The error returned when a client's request gets no answer from the service.
 #[derive(Clone, PartialEq, Eq)]
 pub enum NoAnswer {
-    /// The request was rejected for the given reason.
+    /// The request was rejected for the given reason. A rejected command was not executed.
     Refused(String),
     /// No server accepted the request, so it was not executed. Contains the last known leader, which could
     /// not be reached.
     NotDone(Option<ServerId>),
     /// The outcome is unknown: the request was sent, but no reply arrived in time. The command may have been
     /// executed, or may still be until this client's next command is answered.
+    ///
+    /// This is also the error for a command that is in the log but has no answer, because the service
+    /// panicked or the reply is too long. The TCP client's `last_error` and the server log have the cause.
     Maybe,
 }
 
@@ -29,7 +32,9 @@ impl fmt::Display for NoAnswer {
                     "not executed: cannot reach the leader, {leader}. Are the addresses of all servers listed?"
                 )
             }
-            NoAnswer::Maybe => f.write_str("request timed out: the outcome is unknown"),
+            NoAnswer::Maybe => f.write_str(
+                "the outcome is unknown: the command may be in the log, and executed in full or in part",
+            ),
         }
     }
 }

@@ -19,10 +19,19 @@ pub trait StateMachine {
     /// Executes a committed command. This call blocks the event loop, so it should take less than the
     /// heartbeat interval. If it takes as long as an election timeout, a leader loses its leadership.
     ///
-    /// If it panics, the TCP server (`node::tcp`) reports the panic to the client and continues with the
-    /// state as the panic left it. That state is the same on all servers, because each panics at the same
-    /// point. If the state machine persists its own state, the server stops instead.
+    /// If it panics, the command stays in the log and may be partly executed. A version without the bug
+    /// executes it in full at its next start. See
+    /// [`continues_after_panic`](StateMachine::continues_after_panic).
     fn run(&mut self, command: &[u8]) -> Self::Answer;
+
+    /// Returns whether the TCP server (`node::tcp`) may continue after `command` has panicked, with the state
+    /// as the panic left it. That is safe only if every server panics at the same point. Return `false` for a
+    /// command that other servers may have executed, such as one that only a later version can parse: the
+    /// server then stops. A server with `Settings::applied` always stops. Default: `true`.
+    fn continues_after_panic(&self, command: &[u8]) -> bool {
+        let _ = command;
+        true
+    }
 
     /// Executes the committed command at log index `index`. The default calls [`run`](StateMachine::run).
     /// Override it in a state machine that persists its own state, and store the index atomically with the

@@ -19,7 +19,8 @@
 //!   them.
 //! * **Server log lines** also go to a separate thread, and are dropped if its queue is full.
 //!
-//! A server stops when its disk fails, because its later messages could claim state that is not durable.
+//! A server stops when its disk fails, because its later messages could claim state that is not durable. It
+//! also stops when its service could differ from the other replicas: see [`Failure`].
 //! Killing the process is the normal way to shut down. A [`Stopper`] stops a server without ending the
 //! process, which can then start it again.
 //!
@@ -32,6 +33,7 @@
 //! Clients check the name too. There is no authentication: anyone who can reach a server's port can send it
 //! any request. Use a trusted network, or add TLS with a [`Wrapper`].
 
+mod applied_check;
 mod async_client;
 mod client;
 mod disk;
@@ -43,8 +45,10 @@ mod failure;
 mod frames;
 mod host;
 mod identity;
+mod line_client;
 mod listener;
 mod member_file;
+mod membership_reply;
 mod memory_usage;
 mod observer;
 mod panics;
@@ -63,8 +67,10 @@ mod wrapped_stream;
 
 pub use super::NoAnswer;
 pub use async_client::AsyncClient;
-pub use client::{Client, LineClient};
+pub use client::Client;
 pub use failure::Failure;
+pub use identity::{ClusterName, ParseClusterNameError};
+pub use line_client::LineClient;
 pub use observer::NodeEvent;
 pub use server::Server;
 pub use server_log::Journal;

@@ -4,7 +4,7 @@ use super::id;
 use super::proxy::Proxy;
 use super::tcp::Tickets;
 use raftglass_node::node::tcp::{
-    AsyncClient, Client, Failure, Journal, LineClient, NodeEvent, Server, Settings, Wrapper,
+    AsyncClient, Client, Failure, Journal, LineClient, NoAnswer, NodeEvent, Server, Settings, Wrapper,
 };
 use raftglass_node::node::{Leadership, Replicated, Service as _, StateMachine};
 use raftglass_node::store::LogFile;
@@ -93,11 +93,13 @@ fn service_panic_fails_only_that_request() {
     let address = start_single_server("panics", Divider, |_| {});
     let mut client = Client::new([address], Duration::from_secs(60));
     for _ in 0..2 {
-        let refusals = [client.ask("five"), client.ask("0"), client.read("?")];
-        for (refusal, reason) in refusals.into_iter().zip(["no number", "divide by zero", "out of bounds"]) {
+        let refusals = [client.ask("five"), client.read("?")];
+        for (refusal, reason) in refusals.into_iter().zip(["no number", "out of bounds"]) {
             let message = refusal.expect_err("the request is rejected").to_string();
             assert!(message.starts_with("refused: ") && message.contains(reason), "{message}");
         }
+        assert_eq!(client.ask("0"), Err(NoAnswer::Maybe));
+        assert!(client.last_error().is_some_and(|error| error.contains("divide by zero")));
         assert_eq!(client.ask("5").as_deref(), Ok("20"));
         assert_eq!(client.read("what").as_deref(), Ok("t"));
     }
@@ -304,7 +306,7 @@ impl Wake for Unpark {
 }
 
 /// A minimal executor that runs a future to completion.
-fn block_on<F: Future>(future: F) -> F::Output {
+pub fn block_on<F: Future>(future: F) -> F::Output {
     let (mut future, waker) = (pin!(future), Waker::from(Arc::new(Unpark(thread::current()))));
     loop {
         match future.as_mut().poll(&mut Context::from_waker(&waker)) {

@@ -1,17 +1,26 @@
 //! An async client for any runtime, backed by blocking clients in worker threads.
 
 use super::client::Client;
+use super::time::instant_now;
 use crate::node::NoAnswer;
 use std::fmt;
 use std::io;
 use std::pin::Pin;
-use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::mpsc::{Receiver, SyncSender, TrySendError, sync_channel};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, Waker};
 use std::thread;
+use std::time::Instant;
+
+/// Maximum number of requests that wait for a client of the pool.
+const QUEUE_CAPACITY: usize = 16_384;
+
+/// A method of [`Client`] that sends a request whose timeout began at the given instant.
+type Method = fn(&mut Client, Instant, &str) -> Result<String, NoAnswer>;
 
 /// A pool of [`Client`]s with an async interface, for concurrent requests. Each client handles one request at
-/// a time, and further requests are queued. Clones share the pool.
+/// a time, and up to 16,384 further requests are queued; any more are refused. Time in the queue counts
+/// toward the client's timeout. Clones share the pool.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -28,10 +37,11 @@ use std::thread;
 /// # Ok::<(), std::io::Error>(())
 /// ```
 #[derive(Clone)]
-pub struct AsyncClient(Sender<Request>);
+pub struct AsyncClient(SyncSender<Request>);
 
 struct Request {
-    method: fn(&mut Client, &str) -> Result<String, NoAnswer>,
+    method: Method,
+    submitted: Instant,
     line: String,
     promise: Promise,
 }
@@ -42,7 +52,7 @@ impl AsyncClient {
     /// # Errors
     /// Returns an error if a thread cannot be spawned.
     pub fn new(clients: impl IntoIterator<Item = Client>) -> io::Result<AsyncClient> {
-        let (requests, receiver) = channel();
+        let (requests, receiver) = sync_channel(QUEUE_CAPACITY);
         let receiver = Arc::new(Mutex::new(receiver));
         for client in clients {
             let receiver = receiver.clone();
@@ -57,7 +67,7 @@ impl AsyncClient {
     /// # Errors
     /// Returns [`NoAnswer`] if the command is rejected or times out.
     pub fn ask(&self, command: &str) -> impl Future<Output = Result<String, NoAnswer>> + Send + use<> {
-        self.request(Client::ask, command)
+        self.request(Client::ask_since, command)
     }
 
     /// Submits a read-only query and resolves to its answer, like [`Client::read`].
@@ -65,23 +75,31 @@ impl AsyncClient {
     /// # Errors
     /// Returns [`NoAnswer`] if the query is rejected or times out.
     pub fn read(&self, query: &str) -> impl Future<Output = Result<String, NoAnswer>> + Send + use<> {
-        self.request(Client::read, query)
+        self.request(Client::read_since, query)
     }
 
-    fn request(&self, method: fn(&mut Client, &str) -> Result<String, NoAnswer>, line: &str) -> AnswerFuture {
+    fn request(&self, method: Method, line: &str) -> AnswerFuture {
         let promise = Promise(Arc::default());
         let answer = AnswerFuture(promise.0.clone());
-        // If there is no worker, the promise is dropped, which resolves the future with an error.
-        let _ = self.0.send(Request { method, line: line.into(), promise });
+        match self.0.try_send(Request { method, submitted: instant_now(), line: line.into(), promise }) {
+            Ok(()) => {}
+            Err(TrySendError::Full(request)) => {
+                let reason = format!("too many requests are waiting for a client (limit {QUEUE_CAPACITY})");
+                request.promise.fulfill(Err(NoAnswer::Refused(reason)));
+            }
+            Err(TrySendError::Disconnected(request)) => {
+                request.promise.fulfill(Err(NoAnswer::Refused("the pool has no clients".into())));
+            }
+        }
         answer
     }
 }
 
 fn run_worker(mut client: Client, receiver: &Mutex<Receiver<Request>>) {
     let next = || receiver.lock().unwrap_or_else(PoisonError::into_inner).recv();
-    while let Ok(Request { method, line, promise }) = next() {
+    while let Ok(Request { method, submitted, line, promise }) = next() {
         if promise.is_awaited() {
-            promise.fulfill(method(&mut client, &line));
+            promise.fulfill(method(&mut client, submitted, &line));
         }
     }
 }

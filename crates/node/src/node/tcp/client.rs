@@ -1,39 +1,19 @@
-//! Blocking clients that find the leader and retry until they get an answer, with each command executed only
-//! once (§8).
+//! A blocking client with a session, so that each command is executed only once (§8).
 
 use super::escape;
-use super::frames::{
-    CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_line,
-};
 use super::identity::ClusterName;
-use super::reply::Reply;
+use super::line_client::LineClient;
 use super::service::READ_PREFIX;
 use super::time::{deadline_after, instant_now};
-use super::wrapped_stream::{Stream, Wrapper};
+use super::wrapped_stream::Wrapper;
 use crate::node::{ClientId, NoAnswer, REGISTER, RequestTag, Stale};
-use raftglass_raft::ServerId;
-use std::io::{self, BufReader};
-use std::thread;
-use std::time::Duration;
-
-/// Timeout for connecting, and for the first attempt of a request. The latter doubles after each lost reply,
-/// so that a slow cluster can still answer.
-const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
-
-/// Maximum size of a reply in bytes.
-const MAX_REPLY_BYTES: usize = 16 << 20;
-
-/// Delay between two attempts.
-const RETRY_DELAY: Duration = Duration::from_millis(20);
-
-/// Delay before the next attempt after a busy reply.
-const BUSY_RETRY_DELAY: Duration = Duration::from_millis(200);
+use std::time::{Duration, Instant};
 
 /// A blocking client for a [`Replicated`](crate::node::Replicated) service, which sends one request at a
 /// time. Create one and reuse it: the cluster keeps a session for each client forever.
 ///
-/// The client binds to the first cluster that answers. It rejects servers of any other cluster, such as one
-/// that has since taken over a server's address.
+/// Unless it is [given a cluster](Client::for_cluster), the client binds to the first cluster that answers. It
+/// rejects servers of any other cluster, such as one that has since taken over a server's address.
 ///
 /// ```no_run
 /// # mod raftglass { pub use raftglass_node::node; }
@@ -57,7 +37,7 @@ pub struct Client {
 
 impl Client {
     /// Creates a client for the given server addresses. Listing them in ID order, S1 first, finds the leader
-    /// sooner. Each request is retried until `timeout` has elapsed.
+    /// sooner. Each request is retried until `timeout` has elapsed since the call.
     pub fn new(servers: impl IntoIterator<Item = String>, timeout: Duration) -> Client {
         Client { lines: LineClient::new(servers), timeout, id: None, serial: 0 }
     }
@@ -70,19 +50,47 @@ impl Client {
         self
     }
 
+    /// Restricts the client to the cluster with this name, so that a wrong address cannot lead it to another
+    /// one. A new log has a new name.
+    #[must_use]
+    pub fn for_cluster(mut self, name: ClusterName) -> Client {
+        self.lines = self.lines.for_cluster(name);
+        self
+    }
+
+    /// Returns the name of the client's cluster, once it is given or a server has reported it.
+    #[must_use]
+    pub fn cluster(&self) -> Option<ClusterName> {
+        self.lines.cluster()
+    }
+
+    /// Returns the server's explanation if the last request ended with [`NoAnswer::Maybe`] although its command
+    /// is in the log: the service panicked, or the reply was too long.
+    #[must_use]
+    pub fn last_error(&self) -> Option<&str> {
+        self.lines.last_error()
+    }
+
     /// Submits a command and returns the service's answer, retrying until the timeout. The command is
-    /// executed at most once, regardless of retries. Its size is limited to about 16 kB.
+    /// executed at most once, regardless of retries. Its size is limited to about 16 kB, and that of the
+    /// answer to 16 MiB.
     ///
     /// # Errors
-    /// Returns [`NoAnswer`] if the command is rejected or times out.
+    /// Returns [`NoAnswer`] if the command is rejected, times out or panics.
     pub fn ask(&mut self, command: &str) -> Result<String, NoAnswer> {
+        self.ask_since(instant_now(), command)
+    }
+
+    /// Submits a command whose timeout began at `start`.
+    pub(super) fn ask_since(&mut self, start: Instant, command: &str) -> Result<String, NoAnswer> {
+        let deadline = deadline_after(start, self.timeout);
         let client = match self.id {
             Some(id) => id,
-            None => self.register()?,
+            None => self.register(deadline)?,
         };
         self.serial += 1;
         let request = RequestTag { client, serial: self.serial };
-        self.request(&format!("{request} {}", escape::encode(command)))
+        self.request(&format!("{request} {}", escape::encode(command)), deadline)
     }
 
     /// Submits a read-only query and returns the service's answer. The answer reflects every command
@@ -91,11 +99,16 @@ impl Client {
     /// # Errors
     /// Returns [`NoAnswer`] if the query is rejected or times out.
     pub fn read(&mut self, query: &str) -> Result<String, NoAnswer> {
-        self.request(&format!("{READ_PREFIX}{}", escape::encode(query)))
+        self.read_since(instant_now(), query)
     }
 
-    fn request(&mut self, line: &str) -> Result<String, NoAnswer> {
-        let answer = self.lines.ask(line, self.timeout)?;
+    /// Submits a read-only query whose timeout began at `start`.
+    pub(super) fn read_since(&mut self, start: Instant, query: &str) -> Result<String, NoAnswer> {
+        self.request(&format!("{READ_PREFIX}{}", escape::encode(query)), deadline_after(start, self.timeout))
+    }
+
+    fn request(&mut self, line: &str, deadline: Instant) -> Result<String, NoAnswer> {
+        let answer = self.lines.ask_until(line, deadline)?;
         if answer == (Stale { newest: self.serial }).to_string() {
             // An earlier attempt executed the command, but its answer is no longer available.
             return Err(NoAnswer::Maybe);
@@ -104,8 +117,8 @@ impl Client {
     }
 
     /// Obtains a client ID from the cluster. A registration whose reply is lost only costs an unused session.
-    fn register(&mut self) -> Result<ClientId, NoAnswer> {
-        let answer = self.lines.ask(&String::from_utf8_lossy(REGISTER), self.timeout);
+    fn register(&mut self, deadline: Instant) -> Result<ClientId, NoAnswer> {
+        let answer = self.lines.ask_until(&String::from_utf8_lossy(REGISTER), deadline);
         let answer = answer.map_err(|reason| match reason {
             // The command itself was never sent.
             NoAnswer::Maybe => NoAnswer::NotDone(None),
@@ -115,229 +128,4 @@ impl Client {
         self.id = id;
         id.ok_or(NoAnswer::Refused(answer))
     }
-}
-
-/// A blocking client that sends raw request lines to any [`TextService`](super::TextService). Like
-/// [`Client`], it binds to the first cluster that answers.
-#[derive(Debug)]
-pub struct LineClient {
-    servers: Vec<String>,
-    /// The cluster's name, once a server has reported it.
-    cluster: Option<ClusterName>,
-    /// Whether `servers` is assumed to be in ID order, so that a redirect to S2 means its second address.
-    /// Cleared when a redirect disproves that.
-    in_order: bool,
-    /// Index in `servers` of the server to try next.
-    server_index: usize,
-    connection: Option<BufReader<Stream>>,
-    wrapper: Option<Wrapper>,
-}
-
-impl LineClient {
-    /// Creates a client for the given server addresses. Listing them in ID order, S1 first, finds the leader
-    /// sooner.
-    pub fn new(servers: impl IntoIterator<Item = String>) -> LineClient {
-        let servers = servers.into_iter().collect();
-        LineClient {
-            servers,
-            cluster: None,
-            in_order: true,
-            server_index: 0,
-            connection: None,
-            wrapper: None,
-        }
-    }
-
-    /// Wraps each of the client's connections, for example in TLS. See
-    /// [`Settings::wrapper`](super::Settings::wrapper).
-    #[must_use]
-    pub fn wrapped(self, wrapper: Wrapper) -> LineClient {
-        LineClient { wrapper: Some(wrapper), ..self }
-    }
-
-    /// Sends a request line and returns the answer, trying one server after another until `timeout` has
-    /// elapsed. The line may be committed more than once, so it needs a [`RequestTag`] for deduplication.
-    ///
-    /// # Errors
-    /// Returns [`NoAnswer`] if the request is rejected or times out.
-    pub fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
-        validate_line(line).map_err(NoAnswer::Refused)?;
-        if self.servers.is_empty() {
-            return Err(NoAnswer::NotDone(None));
-        }
-        let deadline = deadline_after(timeout);
-        let (mut attempt_timeout, mut outcome) = (ATTEMPT_TIMEOUT, NoAnswer::NotDone(None));
-        // The latest reason why a reachable server could not be used.
-        let mut unavailable_reason = None;
-        while instant_now() < deadline {
-            let mut delay = RETRY_DELAY;
-            match self.attempt(line, attempt_timeout.min(deadline.saturating_duration_since(instant_now()))) {
-                Ok(Reply::Done(answer)) => return Ok(answer),
-                Ok(Reply::Bad(reason)) => return Err(NoAnswer::Refused(reason)),
-                Ok(Reply::Redirect(leader)) => {
-                    if let NoAnswer::NotDone(known) = &mut outcome {
-                        *known = leader;
-                    }
-                    self.follow_redirect(leader);
-                }
-                // Another server may have capacity and know the leader.
-                Ok(busy @ (Reply::Busy | Reply::Full(_))) => {
-                    if let Reply::Full(clients) = busy {
-                        let server = &self.servers[self.server_index];
-                        unavailable_reason =
-                            Some(format!("{server} has reached its limit of {clients} clients"));
-                    }
-                    delay = BUSY_RETRY_DELAY;
-                    self.select_next_server();
-                }
-                Err(AttemptError::Incompatible(reason)) => {
-                    unavailable_reason = Some(reason);
-                    self.select_next_server();
-                }
-                Err(AttemptError::NotSent) => self.select_next_server(),
-                Err(AttemptError::NoReply) => {
-                    outcome = NoAnswer::Maybe;
-                    attempt_timeout = attempt_timeout.saturating_mul(2);
-                    self.select_next_server();
-                }
-            }
-            thread::park_timeout(delay);
-        }
-        Err(match (outcome, unavailable_reason) {
-            (NoAnswer::NotDone(_), Some(reason)) => {
-                NoAnswer::Refused(format!("no leader accepted the request: {reason}"))
-            }
-            (outcome, _) => outcome,
-        })
-    }
-
-    /// Returns the status line of the server that the client would try next: its ID, role, term and last
-    /// applied index, such as `S1 leader term 4 applied 17`, and further details.
-    ///
-    /// # Errors
-    /// Returns an error if the connection fails, or if no status arrives within one second.
-    pub fn status(&mut self) -> io::Result<String> {
-        let result =
-            self.connect().and_then(|connection| exchange(connection, STATUS_REQUEST, ATTEMPT_TIMEOUT));
-        match result.map(|(reply, _)| reply) {
-            Ok(Reply::Done(status)) => Ok(status),
-            Ok(other) => Err(invalid_data(other.to_string())),
-            Err(error) => Err(match error.kind() {
-                io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut => {
-                    io::Error::new(io::ErrorKind::TimedOut, "timed out after 1 s")
-                }
-                _ => error,
-            }),
-        }
-    }
-
-    /// Selects the leader as the next server, or the next one in the list if the leader's position is
-    /// unknown. A server that redirects to its own position shows that the list is not in ID order.
-    fn follow_redirect(&mut self, leader: Option<ServerId>) {
-        let server_index =
-            leader.map(ServerId::position).filter(|server_index| *server_index < self.servers.len());
-        self.in_order &= server_index != Some(self.server_index);
-        match server_index.filter(|_| self.in_order) {
-            Some(server_index) => self.select_server(server_index),
-            None => self.select_next_server(),
-        }
-    }
-
-    fn select_next_server(&mut self) {
-        self.select_server((self.server_index + 1) % self.servers.len());
-    }
-
-    fn select_server(&mut self, server_index: usize) {
-        self.server_index = server_index;
-        self.connection = None;
-    }
-
-    /// Sends `line` to the selected server and waits for the reply. A failed connection is discarded, because
-    /// a late reply would be mistaken for the reply to the next request.
-    fn attempt(&mut self, line: &str, timeout: Duration) -> Result<Reply, AttemptError> {
-        let existing = self.connection.take().filter(|existing| !existing.get_ref().is_closed());
-        let connection = match existing {
-            Some(connection) => connection,
-            None => {
-                let handshake =
-                    self.connect().and_then(|connection| exchange(connection, CLUSTER_REQUEST, timeout));
-                let (reply, connection) = handshake.map_err(|error| match error.kind() {
-                    // The server is reachable but unusable, for example because its certificate is not
-                    // trusted.
-                    io::ErrorKind::InvalidData => {
-                        AttemptError::Incompatible(format!("{}: {error}", self.servers[self.server_index]))
-                    }
-                    _ => AttemptError::NotSent,
-                })?;
-                // The server's cluster has no name yet, or the server is at its client limit.
-                if matches!(reply, Reply::Redirect(_) | Reply::Busy | Reply::Full(_)) {
-                    return Ok(reply);
-                }
-                self.check_cluster(&reply).map_err(AttemptError::Incompatible)?;
-                connection
-            }
-        };
-        let (reply, connection) = exchange(connection, line, timeout).map_err(|_| AttemptError::NoReply)?;
-        self.connection = Some(connection);
-        Ok(reply)
-    }
-
-    /// Checks that a server's reply to the cluster name request matches this client's cluster. Servers of
-    /// earlier versions report no name, and are accepted only until some server has reported one.
-    fn check_cluster(&mut self, reply: &Reply) -> Result<(), String> {
-        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
-        let (server, expected) = (&self.servers[self.server_index], self.cluster.or(name));
-        match (expected, name) {
-            (Some(expected), None) => Err(format!(
-                "{server} sent no cluster name (expected {expected}); it may run an older version"
-            )),
-            (Some(expected), Some(name)) if expected != name => {
-                Err(format!("{server} belongs to cluster {name}, expected cluster {expected}"))
-            }
-            _ => {
-                self.cluster = expected;
-                Ok(())
-            }
-        }
-    }
-
-    fn connect(&self) -> io::Result<BufReader<Stream>> {
-        let server = self.servers.get(self.server_index).ok_or(io::ErrorKind::NotFound)?;
-        let mut stream = Stream::connect(server, ATTEMPT_TIMEOUT, self.wrapper.as_ref())?;
-        stream.write_line(CLIENT_HANDSHAKE)?;
-        Ok(BufReader::new(stream))
-    }
-}
-
-/// The reason why an attempt got no reply.
-enum AttemptError {
-    /// The server belongs to another cluster or sent invalid data.
-    Incompatible(String),
-    /// The connection failed before the request was sent.
-    NotSent,
-    /// The connection failed after the request may have been sent.
-    NoReply,
-}
-
-fn exchange(
-    mut connection: BufReader<Stream>,
-    line: &str,
-    timeout: Duration,
-) -> io::Result<(Reply, BufReader<Stream>)> {
-    connection.get_ref().set_read_timeout(timeout)?;
-    connection.get_mut().write_line(line)?;
-    let reply = read_line(&mut connection, MAX_REPLY_BYTES)?.ok_or(io::ErrorKind::UnexpectedEof)?;
-    Ok((reply.parse()?, connection))
-}
-
-/// Checks that a request is a single line within the servers' size limit.
-fn validate_line(line: &str) -> Result<(), String> {
-    if line.contains(['\n', '\r', '\0']) {
-        return Err("a key or value cannot contain a line break or NUL".into());
-    }
-    let max = MAX_LINE_BYTES - 1;
-    if line.len() > max {
-        return Err(format!("command too large: {} bytes (limit {max})", line.len()));
-    }
-    Ok(())
 }

@@ -2,64 +2,50 @@
 //! cluster. A server that has run before has cast votes and stored entries on which the cluster relies, so it
 //! must not silently restart with empty state.
 //!
-//! The newcomer sends one line to each peer and receives one line in reply:
-//!
-//! ```text
-//! raftglass newcomer S2 to S1 of S1 S2 S3 in a new cluster
-//! term 7 met S3 | S1 to S2 of S1 S2 S3 in cluster 52b0c6a1f3d94e77
-//! ```
-//!
 //! Before a server counts a vote or an acknowledgement, or stores entries from a leader, it durably records
 //! that it has *met* the sender. A newcomer that no peer has met is new, provided that no other newcomer was
 //! met either: that one would have lost its records. If a majority has met no peer, nothing has been
-//! committed yet, and a new cluster starts without waiting for the rest. Older versions do not support the
-//! request and close the connection, in which case the newcomer waits.
+//! committed yet, and a new cluster starts without waiting for the rest. A newcomer that learns that it was
+//! met records that, too, because the peer may be unreachable at the next start.
 
+use super::event::Event;
 use super::failure::Failure;
-use super::frames::{invalid_data, read_line};
-use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES};
+use super::frames::invalid_data;
+use super::identity::Identity;
 use super::member_file::format_servers;
-use super::reply::parse_server_id;
+use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PeerState};
 use super::server_log::Level;
 use super::settings::Settings;
 use super::time::instant_now;
-use super::wrapped_stream::{Stream, Wrapper};
+use super::wrapped_stream::Stream;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
-use std::fmt;
 use std::io::{self, BufReader};
-use std::str::FromStr;
-use std::sync::Weak;
+use std::sync::mpsc::SyncSender;
+use std::sync::{Arc, Weak};
 use std::thread;
 use std::time::Duration;
-
-/// Prefix of the handshake line with which a newcomer (a server with an empty data directory) asks whether it
-/// may join.
-pub(super) const NEWCOMER_PREFIX: &str = "raftglass newcomer ";
 
 /// Timeout for connecting to a peer, and for its reply.
 const IO_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Delay between two rounds in which a server with an empty data directory asks its peers whether it may
-/// join.
+/// Delay between two rounds in which a newcomer asks its peers whether it may join.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
-/// Time that a server with an empty data directory waits to join the cluster before it logs the reason.
+/// Time that a newcomer waits to join the cluster before it logs the reason.
 const WARNING_DELAY: Duration = Duration::from_secs(3);
 
-/// A peer's reply to a newcomer (a server with an empty data directory) that asks whether it may join the
-/// cluster.
+/// The conditions under which a newcomer joins the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum MembershipReply {
-    /// The replying server also has an empty data directory and has not joined the cluster yet.
-    Newcomer,
-    /// The replying server has already joined the cluster. `term` is its current term, and `met` holds the
-    /// peers from which it has ever accepted a connection, and thus possibly votes or entries.
-    Member { term: Term, met: ServerSet },
+pub(super) struct Admission {
+    /// `None` for a new server. One that replaces a lost disk must not vote until its log has an entry of this
+    /// term.
+    pub(super) abstain_until: Option<Term>,
+    /// The [generation](Settings::generation) with which the log began, if it is known.
+    pub(super) generation: Option<u64>,
 }
 
-/// The decision, derived from the peers' replies, whether a server with an empty data directory may join the
-/// cluster.
+/// The decision, derived from the peers' replies, whether a newcomer may join the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Verdict {
     /// The server may join. If it replaces a lost disk, it must not vote until its log has an entry of the
@@ -72,8 +58,14 @@ enum Verdict {
     Undecided(String),
 }
 
-/// Decides from the peers' replies whether the server `me`, whose data directory is empty, may join the
-/// cluster. `replace` declares that its disk is permanently lost.
+/// Returns a peer that has met `server`.
+fn met_by(server: ServerId, states: &BTreeMap<ServerId, PeerState>) -> Option<ServerId> {
+    let has_met = |state: &PeerState| matches!(state, PeerState::Member { met, .. } if met.contains(server));
+    states.iter().find(|(_, state)| has_met(state)).map(|(peer, _)| *peer)
+}
+
+/// Decides from the states of the reachable peers whether a newcomer may join the cluster. `known_to` is a
+/// peer that has met it, and `replace` declares that its disk is permanently lost.
 ///
 /// A replaced disk has no entries and no record of its votes. Any server that requested its vote is in that
 /// term or a later one, so it resumes in a term after the latest reported. Every later leader is elected
@@ -81,24 +73,31 @@ enum Verdict {
 /// has that entry. So it may vote again once its log has an entry of such a leader, and thus all earlier
 /// entries.
 fn decide(
-    me: ServerId,
+    known_to: Option<ServerId>,
     peers: ServerSet,
-    replies: &BTreeMap<ServerId, MembershipReply>,
+    states: &BTreeMap<ServerId, PeerState>,
     replace: bool,
 ) -> Verdict {
-    let met_by = |lost: ServerId| {
-        let has_met = |reply: &MembershipReply| matches!(reply, MembershipReply::Member { met, .. } if met.contains(lost));
-        replies.iter().find(|(_, reply)| has_met(reply)).map(|(peer, _)| *peer)
-    };
-    let terms: Vec<Term> = replies.values().filter_map(|reply| reply.term()).collect();
-    let unreachable: ServerSet = peers.iter().filter(|peer| !replies.contains_key(peer)).collect();
-    let lost = |peer: &ServerId| replies[peer] == MembershipReply::Newcomer && met_by(*peer).is_some();
-    let lost: ServerSet = replies.keys().copied().filter(lost).collect();
-    let fresh_count = 1 + replies.values().filter(|reply| reply.has_met_nobody()).count();
-    let is_first_start = lost.is_empty() && fresh_count > peers.len().div_ceil(2);
-    match met_by(me) {
+    let (mut lost, mut latest_term) = (ServerSet::EMPTY, None);
+    let (mut fresh_count, mut intact_count) = (1, 0);
+    for (peer, state) in states {
+        match *state {
+            PeerState::Newcomer { has_run, .. } if has_run || met_by(*peer, states).is_some() => {
+                lost.insert(*peer);
+            }
+            PeerState::Newcomer { replace, .. } => fresh_count += usize::from(!replace),
+            PeerState::Member { term, met, is_catching_up } => {
+                latest_term = latest_term.max(Some(term));
+                fresh_count += usize::from(met.is_empty());
+                intact_count += usize::from(!is_catching_up);
+            }
+        }
+    }
+    let unreachable: ServerSet = peers.iter().filter(|peer| !states.contains_key(peer)).collect();
+    let majority = peers.len().div_ceil(2) + 1;
+    match known_to {
         Some(peer) if !replace => Verdict::DiskLost(peer),
-        None if !replace && is_first_start => Verdict::Admitted(None),
+        None if !replace && lost.is_empty() && fresh_count >= majority => Verdict::Admitted(None),
         _ if !unreachable.is_empty() => Verdict::Undecided(format!(
             "is waiting for {} to confirm that it is new",
             format_servers(unreachable)
@@ -108,124 +107,116 @@ fn decide(
             Verdict::Undecided(format!("is waiting for {}, whose data is lost", format_servers(lost)))
         }
         // In a cluster of two, the other server has all committed entries, and no voter can have more.
-        _ if peers.len() > 1 && terms.len() <= peers.len().div_ceil(2) => Verdict::Undecided(
-            "cannot be replaced: a majority of the servers must still have their data".into(),
+        _ if intact_count < majority.min(peers.len()) => Verdict::Undecided(
+            "cannot replace its disk: too few of the other servers have all their data. If they do not catch up, begin a new log \
+             from a server that has its data, as `kv_server copy` does"
+                .into(),
         ),
-        _ => Verdict::Admitted(terms.into_iter().max().map(Term::next)),
+        _ => Verdict::Admitted(latest_term.map(Term::next)),
     }
 }
 
-/// Polls all peers until it is decided whether this server, whose data directory is empty, may join the
-/// cluster.
+/// Returns the generation with which the log began, if it is known. If no peer has joined yet, the log begins
+/// with `own`, the generation of this server's state.
 ///
-/// Returns `Ok(None)` for a new server, `Ok(Some(term))` for one that replaces a lost disk and must not vote
-/// until its log reaches `term`, and an error if its disk was lost but not declared replaced. The outer
-/// `None` means that the caller has cancelled by dropping the `Arc` behind `waiter`.
-pub(super) fn await_admission(
-    identity: &Identity,
-    settings: &Settings,
-    waiter: &Weak<()>,
-) -> Option<Result<Option<Term>, Failure>> {
-    let (peers, started) = (settings.peers.keys().copied().collect(), instant_now());
-    let (mut previous_verdict, mut last_logged) = (None, String::new());
-    while waiter.strong_count() > 0 {
-        let mut errors = Vec::new();
-        let mut replies = BTreeMap::new();
-        for (peer, address) in &settings.peers {
-            match query_peer(identity, *peer, address, settings.wrapper.as_ref()) {
+/// # Errors
+/// Returns [`Failure::Generation`] if a member's log began with another generation than `own`.
+fn log_generation(
+    own: Option<u64>,
+    replies: &BTreeMap<ServerId, MembershipReply>,
+) -> Result<Option<u64>, Failure> {
+    let is_member = |reply: &&MembershipReply| matches!(reply.state, PeerState::Member { .. });
+    let recorded: Vec<Option<u64>> =
+        replies.values().filter(is_member).map(|reply| reply.generation).collect();
+    let state = own.unwrap_or_default();
+    match recorded.iter().flatten().find(|log| **log != state) {
+        Some(&log) => Err(Failure::Generation { state, log }),
+        None => Ok(recorded.into_iter().max().unwrap_or(own)),
+    }
+}
+
+/// The state of the thread that asks the peers whether this server may join.
+pub(super) struct Newcomer {
+    pub(super) identity: Arc<Identity>,
+    pub(super) settings: Settings,
+    /// A peer that has met this server.
+    pub(super) known_to: Option<ServerId>,
+    pub(super) events: SyncSender<Event>,
+    /// Dropping the `Arc` behind this cancels the request.
+    pub(super) waiter: Weak<()>,
+}
+
+impl Newcomer {
+    /// Polls all peers until it is decided whether this server may join, and sends [`Event::Admission`].
+    pub(super) fn request_admission(mut self) {
+        if let Some(result) = self.poll_peers().transpose() {
+            let _ = self.events.send(Event::Admission(result));
+        }
+    }
+
+    /// Returns `Ok(None)` if the request was cancelled.
+    fn poll_peers(&mut self) -> Result<Option<Admission>, Failure> {
+        let (peers, started) = (self.settings.peers.keys().copied().collect(), instant_now());
+        let (mut previous, mut last_logged) = (None, String::new());
+        while self.waiter.strong_count() > 0 {
+            let (replies, errors) = self.query_peers();
+            let states = replies.iter().map(|(peer, reply)| (*peer, reply.state)).collect();
+            if let (None, Some(peer)) = (self.known_to, met_by(self.settings.id, &states)) {
+                self.known_to = Some(peer);
+                let _ = self.events.send(Event::KnownTo(peer));
+            }
+            let generation = log_generation(self.settings.generation, &replies);
+            let reason = match decide(self.known_to, peers, &states, self.settings.replace) {
+                Verdict::DiskLost(peer) => return Err(Failure::Lost(self.settings.data.clone(), peer)),
+                Verdict::Admitted(abstain_until) => {
+                    let admission = Some(Admission { abstain_until, generation: generation? });
+                    // Require the same verdict twice in a row, because a member may have met a server since
+                    // it replied.
+                    if previous == admission {
+                        return Ok(admission);
+                    }
+                    previous = admission;
+                    continue;
+                }
+                Verdict::Undecided(reason) => reason,
+            };
+            previous = None;
+            let (id, data) = (self.settings.id, self.settings.data.display());
+            let line = format!("{data} contains no Raft state, and {id} {reason}. {}", errors.join("; "));
+            if instant_now() > started + WARNING_DELAY && last_logged != line {
+                self.settings.journal.log(Level::Warn, id, line.trim_end());
+                last_logged = line;
+            }
+            thread::park_timeout(POLL_INTERVAL);
+        }
+        Ok(None)
+    }
+
+    /// Returns the replies of the peers, and an error message for each peer without a usable reply.
+    fn query_peers(&self) -> (BTreeMap<ServerId, MembershipReply>, Vec<String>) {
+        let (mut replies, mut errors) = (BTreeMap::new(), Vec::new());
+        for (peer, address) in &self.settings.peers {
+            match self.query_peer(*peer, address) {
                 Ok(reply) => _ = replies.insert(*peer, reply),
                 Err(reason) => errors.push(format!("{peer} at {address}: {reason}")),
             }
         }
-        let reason = match decide(settings.id, peers, &replies, settings.replace) {
-            Verdict::DiskLost(peer) => return Some(Err(Failure::Lost(settings.data.clone(), peer))),
-            // Require the same verdict twice in a row, because a member may have met a server since it
-            // replied.
-            Verdict::Admitted(term) if previous_verdict == Some(term) => return Some(Ok(term)),
-            Verdict::Admitted(term) => {
-                previous_verdict = Some(term);
-                continue;
-            }
-            Verdict::Undecided(reason) => reason,
-        };
-        previous_verdict = None;
-        let (id, data) = (settings.id, settings.data.display());
-        let line = format!("{data} contains no Raft state, and {id} {reason}. {}", errors.join("; "));
-        if instant_now() > started + WARNING_DELAY && last_logged != line {
-            settings.journal.log(Level::Warn, id, line.trim_end());
-            last_logged = line;
-        }
-        thread::park_timeout(POLL_INTERVAL);
-    }
-    None
-}
-
-fn query_peer(
-    identity: &Identity,
-    peer: ServerId,
-    address: &str,
-    wrapper: Option<&Wrapper>,
-) -> io::Result<MembershipReply> {
-    let mut stream = Stream::connect(address, IO_TIMEOUT, wrapper)?;
-    stream.write_line(format_args!("{NEWCOMER_PREFIX}{}", identity.handshake(peer).text()))?;
-    let line = read_line(&mut BufReader::new(stream), MAX_HANDSHAKE_BYTES * 2)?.ok_or_else(|| {
-        invalid_data("connection closed without a reply; the peer may run an older version")
-    })?;
-    let parsed = line
-        .split_once(SEPARATOR)
-        .and_then(|(reply, handshake)| Some((reply.parse().ok()?, Handshake::parse(handshake)?)));
-    let (reply, handshake) = parsed.ok_or_else(|| invalid_data(line))?;
-    identity.check(&handshake).map_err(invalid_data)?;
-    Ok(reply)
-}
-
-/// Separator between the membership reply and the handshake in a reply line.
-const SEPARATOR: &str = " | ";
-
-/// Formats the line that answers a server which asks to join: `reply`, then ` | `, then the replying server's
-/// handshake.
-pub(super) fn format_reply(reply: MembershipReply, handshake: &Handshake) -> String {
-    format!("{reply}{SEPARATOR}{}", handshake.text())
-}
-
-impl MembershipReply {
-    fn has_met_nobody(self) -> bool {
-        match self {
-            MembershipReply::Newcomer => true,
-            MembershipReply::Member { met, .. } => met.is_empty(),
-        }
+        (replies, errors)
     }
 
-    fn term(self) -> Option<Term> {
-        match self {
-            MembershipReply::Newcomer => None,
-            MembershipReply::Member { term, .. } => Some(term),
+    fn query_peer(&self, peer: ServerId, address: &str) -> io::Result<MembershipReply> {
+        let mut stream = Stream::connect(address, IO_TIMEOUT, self.settings.wrapper.as_ref())?;
+        stream.write_line(format_args!("{NEWCOMER_PREFIX}{}", self.identity.handshake(peer).text()))?;
+        let (reply, handshake) = MembershipReply::read(&mut BufReader::new(stream))?;
+        self.identity.check(&handshake).map_err(invalid_data)?;
+        // Only servers with the same state may start a cluster together.
+        let [ours, theirs] = [self.settings.generation, reply.generation].map(Option::unwrap_or_default);
+        if matches!(reply.state, PeerState::Newcomer { .. }) && ours != theirs {
+            return Err(invalid_data(format!(
+                "its state is of generation {theirs}, and this server's of {ours}"
+            )));
         }
-    }
-}
-
-impl fmt::Display for MembershipReply {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            MembershipReply::Newcomer => f.write_str("newcomer"),
-            MembershipReply::Member { term, met } => write!(f, "term {term} met {}", format_servers(*met)),
-        }
-    }
-}
-
-impl FromStr for MembershipReply {
-    type Err = ();
-
-    fn from_str(text: &str) -> Result<MembershipReply, ()> {
-        if text == "newcomer" {
-            return Ok(MembershipReply::Newcomer);
-        }
-        let (term, met) = text.strip_prefix("term ").and_then(|rest| rest.split_once(" met ")).ok_or(())?;
-        let met = met.split(' ').filter(|name| !name.is_empty()).map(|name| parse_server_id(name).ok_or(()));
-        Ok(MembershipReply::Member {
-            term: Term(term.parse().map_err(|_| ())?),
-            met: met.collect::<Result<_, _>>()?,
-        })
+        Ok(reply)
     }
 }
 
@@ -241,24 +232,53 @@ mod tests {
         numbers.iter().copied().map(id).collect()
     }
 
-    /// Returns the verdict for S1, given the replies of S2, S3, and so on. `None` is a missing reply.
-    fn verdict(replies: &[Option<MembershipReply>], replace: bool) -> Verdict {
+    /// Returns the verdict for S1, given the states of S2, S3, and so on. `None` is a missing reply.
+    fn verdict(replies: &[Option<PeerState>], replace: bool) -> Verdict {
         let peers: Vec<ServerId> = (2..).map(id).take(replies.len()).collect();
-        let replies = peers.iter().zip(replies).filter_map(|(peer, reply)| Some((*peer, (*reply)?)));
-        decide(id(1), peers.iter().copied().collect(), &replies.collect(), replace)
+        let states = peers.iter().zip(replies).filter_map(|(peer, reply)| Some((*peer, (*reply)?))).collect();
+        decide(met_by(id(1), &states), peers.iter().copied().collect(), &states, replace)
     }
 
-    fn member(term: u64, met: &[u8]) -> Option<MembershipReply> {
-        Some(MembershipReply::Member { term: Term(term), met: set(met) })
+    fn member(term: u64, met: &[u8]) -> Option<PeerState> {
+        Some(PeerState::Member { term: Term(term), met: set(met), is_catching_up: false })
     }
 
-    const NEW: Option<MembershipReply> = Some(MembershipReply::Newcomer);
+    const NEW: Option<PeerState> = Some(PeerState::Newcomer { replace: false, has_run: false });
 
     #[test]
-    fn membership_reply_round_trips() {
-        for reply in [NEW, member(0, &[]), member(7, &[1, 63])].into_iter().flatten() {
-            assert_eq!(reply.to_string().parse(), Ok(reply));
+    fn peer_that_has_run_before_does_not_help_to_start_a_cluster() {
+        for (replace, has_run) in [(true, false), (true, true)] {
+            let peer = Some(PeerState::Newcomer { replace, has_run });
+            assert!(matches!(verdict(&[peer, None], false), Verdict::Undecided(_)), "{peer:?}");
         }
+        let lost = Some(PeerState::Newcomer { replace: true, has_run: true });
+        assert!(matches!(verdict(&[lost, NEW], true), Verdict::Undecided(_)));
+    }
+
+    #[test]
+    fn replaced_peer_counts_only_once_it_has_caught_up() {
+        let behind = Some(PeerState::Member { term: Term(9), met: set(&[1]), is_catching_up: true });
+        let intact = member(4, &[1]);
+        for replies in [&[behind][..], &[intact, behind], &[intact, intact, behind, behind]] {
+            let verdict = verdict(replies, true);
+            assert!(
+                matches!(&verdict, Verdict::Undecided(why) if why.contains("cannot replace")),
+                "{verdict:?}"
+            );
+        }
+        assert_eq!(verdict(&[intact, intact, intact, behind], true), Verdict::Admitted(Some(Term(10))));
+    }
+
+    #[test]
+    fn log_generation_comes_from_members_or_else_from_the_state() {
+        let generation = |own, state: Option<PeerState>, generation| {
+            let replies = [(id(2), MembershipReply { state: state.unwrap(), generation })].into();
+            log_generation(own, &replies).ok()
+        };
+        assert_eq!(generation(Some(1), NEW, Some(1)), Some(Some(1)));
+        assert_eq!(generation(Some(1), member(1, &[]), Some(1)), Some(Some(1)));
+        assert_eq!(generation(Some(1), member(1, &[]), None), Some(None), "the log cannot confirm it");
+        assert_eq!(generation(None, member(1, &[]), Some(1)), None);
     }
 
     #[test]

@@ -1,11 +1,12 @@
 //! Events that other threads send to a server's event loop.
 
+use super::empty_server_join::Admission;
 use super::failure::Failure;
 use super::reply::Reply;
 use crate::node::Packet;
 use crate::store::StorageError;
-use raftglass_raft::{Durable, Term};
-use std::sync::mpsc::SyncSender;
+use raftglass_raft::{Durable, ServerId, Term};
+use std::sync::mpsc::{SyncSender, sync_channel};
 
 /// An input to the event loop, other than a timer.
 pub(super) enum Event {
@@ -21,8 +22,9 @@ pub(super) enum Event {
     /// if this server has not joined yet either.
     TermRequest(SyncSender<Option<Term>>),
     /// The decision whether this server, whose data directory was empty, may join the cluster.
-    /// `Ok(Some(term))` means that it replaces a lost disk and must not vote until its log reaches that term.
-    Admission(Result<Option<Term>, Failure>),
+    Admission(Result<Admission, Failure>),
+    /// This peer has worked with this server, whose data directory was empty.
+    KnownTo(ServerId),
     /// A write has completed, resulting in this durable state.
     Durable(Durable),
     /// A write has failed.
@@ -39,7 +41,19 @@ pub(super) struct PendingRequest {
     pub(super) reply_sender: SyncSender<Reply>,
 }
 
+/// The line of a request that the server makes itself. A client's line cannot contain a NUL byte.
+const INTERNAL_LINE: &str = "\0";
+
 impl PendingRequest {
+    /// Creates a request of the server itself, whose reply is discarded.
+    pub(super) fn internal() -> PendingRequest {
+        PendingRequest { line: INTERNAL_LINE.into(), reply_sender: sync_channel(1).0 }
+    }
+
+    pub(super) fn is_internal(&self) -> bool {
+        self.line == INTERNAL_LINE
+    }
+
     /// Sends the reply, unless the client's connection is already closed.
     pub(super) fn send_reply(&self, reply: Reply) {
         let _ = self.reply_sender.try_send(reply);

@@ -1,5 +1,6 @@
 //! The TCP server's event loop, which feeds events to the node and delivers its replies.
 
+use super::applied_check::AppliedCheck;
 use super::event::{Event, PendingRequest};
 use super::failure::Failure;
 use super::host::Host;
@@ -9,6 +10,7 @@ use super::member_file::{self, Member, MemberFile};
 use super::memory_usage;
 use super::observer::{NodeEvent, Watcher};
 use super::panics::catch_panic;
+use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::Level;
 use super::service::TextService;
@@ -17,9 +19,10 @@ use super::settings::Settings;
 use super::time::now;
 use crate::node::{self, Node};
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
-use std::collections::VecDeque;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
-use std::sync::mpsc::{Receiver, RecvTimeoutError, sync_channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 
 /// Maximum number of events handled in one iteration of the event loop. They are batched into one disk write.
@@ -41,6 +44,11 @@ pub(super) struct EventLoop<S: TextService> {
     settings: Settings,
     identity: Arc<Identity>,
     member: Arc<Member>,
+    /// Time of the last contact with each peer.
+    last_contact: BTreeMap<ServerId, Arc<LastContact>>,
+    applied_check: AppliedCheck,
+    /// Term of the last log entry that is known to be on disk.
+    last_durable_term: Term,
     /// Linearizable reads that may now be answered from the service's state.
     ready_reads: VecDeque<PendingRequest>,
     /// The last term in which this server proposed a cluster name.
@@ -61,11 +69,15 @@ impl<S: TextService> EventLoop<S> {
         settings: Settings,
         identity: Arc<Identity>,
         member: Arc<Member>,
+        last_contact: BTreeMap<ServerId, Arc<LastContact>>,
     ) -> EventLoop<S> {
         let (ready_reads, name_proposed_in, regressed_followers) =
             (VecDeque::new(), Term::ZERO, ServerSet::EMPTY);
         let (stop_deadline, warned_about_memory) = (None, false);
         EventLoop {
+            last_contact,
+            applied_check: AppliedCheck::new(&settings),
+            last_durable_term: node.raft().log().last().term,
             events,
             node,
             _listener,
@@ -112,10 +124,10 @@ impl<S: TextService> EventLoop<S> {
         for (client, reply) in replies {
             self.reply(client, reply);
         }
-        let ServiceAdapter { service, fatal_panic, .. } = self.node.service();
-        if let Some(failure) = fatal_panic.clone().or_else(|| service.failure()) {
+        if let Some(failure) = self.node.service().failure() {
             return Err(Failure::Service(failure));
         }
+        self.check_applied()?;
         self.answer_reads();
         if let Some(leadership) = self.node.new_leadership() {
             let (me, term) = (self.settings.id, leadership.term);
@@ -132,7 +144,9 @@ impl<S: TextService> EventLoop<S> {
         }
         self.detect_lost_disks();
         self.check_log_size();
-        if !self.node.abstains() && self.member.state().abstain_until.is_some() {
+        let has_caught_up =
+            self.member.state().abstain_until.is_some_and(|term| self.last_durable_term >= term);
+        if has_caught_up {
             self.update_member_file(|state| state.abstain_until = None)?;
             self.log(Level::Info, "caught up after replacement; voting again");
         }
@@ -142,14 +156,35 @@ impl<S: TextService> EventLoop<S> {
         self.ensure_cluster_name()
     }
 
-    /// Handles a stop request. A leader first starts a leadership transfer to its most up-to-date follower;
-    /// any other server stops immediately.
+    /// Fails if a confirmed read shows that [`Settings::applied`] is beyond the end of the log. Until a read
+    /// has decided that, requests one from time to time.
+    fn check_applied(&mut self) -> Result<(), Failure> {
+        let raft = self.node.raft();
+        let Some(applied) = self.applied_check.unverified(raft.last_applied()) else { return Ok(()) };
+        if !self.ready_reads.is_empty() {
+            // Otherwise a restart would succeed once the log has grown past the index.
+            self.update_member_file(|state| state.refused_applied = Some(applied))?;
+            return Err(Failure::AppliedBeyondLog(self.settings.data.clone(), applied));
+        }
+        if raft.leader().is_some() && self.applied_check.is_read_due(now()) {
+            self.node.read(PendingRequest::internal());
+        }
+        Ok(())
+    }
+
+    /// Handles a stop request. A leader first starts a leadership transfer to the most up-to-date follower
+    /// that has been in contact recently; any other server stops immediately.
     fn stop(&mut self) -> Result<(), Failure> {
         let Role::Leader(leader) = self.node.raft().role() else { return Err(Failure::Stopped) };
-        let match_index = |peer: &ServerId| leader.progress(*peer).map(|progress| progress.match_index());
-        let Some(next) = self.settings.peers.keys().copied().max_by_key(match_index) else {
-            return Err(Failure::Stopped);
-        };
+        let candidates = self.last_contact.iter().filter_map(|(peer, contact)| {
+            let (match_index, silence) = (leader.progress(*peer)?.match_index(), contact.silence());
+            (silence < *self.settings.election_timeout.start()).then_some((
+                match_index,
+                Reverse(silence),
+                *peer,
+            ))
+        });
+        let Some((_, _, next)) = candidates.max() else { return Err(Failure::Stopped) };
         // Ignore the error: a transfer that is already in progress is sufficient.
         let _ = self.node.transfer_leadership(next);
         self.stop_deadline = Some(now() + *self.settings.election_timeout.end());
@@ -209,8 +244,11 @@ impl<S: TextService> EventLoop<S> {
             Event::Read(client) => self.node.read(client),
             Event::Status(client) => client.send_reply(Reply::Done(self.status())),
             Event::TermRequest(newcomer) => _ = newcomer.try_send(Some(self.node.raft().term())),
-            Event::Admission(_) => {}
-            Event::Durable(durable) => self.node.written(durable),
+            Event::Admission(_) | Event::KnownTo(_) => {}
+            Event::Durable(durable) => {
+                self.last_durable_term = durable.log().last().term;
+                self.node.written(durable);
+            }
             Event::DiskFailed(error) => return Err(Failure::Disk(self.settings.data.clone(), error)),
             Event::Stop => return self.stop(),
         }
@@ -223,24 +261,34 @@ impl<S: TextService> EventLoop<S> {
             node::Reply::Read => return self.ready_reads.push_back(client),
             // Dropping the request closes its connection, so the client retries at another server.
             node::Reply::Done(Applied::Interrupted) => return,
-            node::Reply::Done(Applied::Answer(answer)) => match catch_panic(|| S::told(answer)) {
-                Ok(answer) => answer.map_or(Reply::Redirect(None), Reply::Done),
-                Err(panic) => Reply::Bad(panic.to_string()),
-            },
+            node::Reply::Done(Applied::Answer(answer)) => self.format_answer(answer),
             node::Reply::Done(Applied::Name) => Reply::Redirect(None),
-            node::Reply::Done(Applied::Panicked(panic)) => Reply::Bad(panic.to_string()),
+            node::Reply::Done(Applied::Panicked(reason)) => Reply::committed_without_answer(&reason),
             node::Reply::Redirect(leader) => Reply::Redirect(leader),
             node::Reply::Busy => Reply::Busy,
         };
         client.send_reply(reply);
     }
 
+    /// Returns the reply for the service's answer to a command, and logs the reason if it cannot be sent.
+    fn format_answer(&self, answer: S::Answer) -> Reply {
+        let line = catch_panic(|| S::told(answer)).map_err(|panic| panic.to_string());
+        line.and_then(|line| line.map_or(Ok(Reply::Redirect(None)), Reply::done)).unwrap_or_else(|reason| {
+            self.log(Level::Error, format_args!("cannot answer an executed command: {reason}"));
+            Reply::committed_without_answer(&format!("it was executed, but cannot be answered: {reason}"))
+        })
+    }
+
     /// Answers confirmed reads within `READ_TIME_BUDGET`, so that a leader's heartbeats are not delayed.
     fn answer_reads(&mut self) {
         let started = now();
         while let Some(reader) = self.ready_reads.pop_front() {
+            if reader.is_internal() {
+                continue;
+            }
             let answer = catch_panic(|| self.node.service().service.read(&reader.line));
-            reader.send_reply(answer.map_or_else(|panic| Reply::Bad(panic.to_string()), Reply::Done));
+            let reply = answer.map_err(|panic| panic.to_string()).and_then(Reply::done);
+            reader.send_reply(reply.unwrap_or_else(Reply::Bad));
             if now() > started + READ_TIME_BUDGET {
                 return;
             }
@@ -271,8 +319,8 @@ impl<S: TextService> EventLoop<S> {
             }
             None if is_leader && has_applied_own && self.name_proposed_in != term => {
                 self.name_proposed_in = term;
-                let no_client = PendingRequest { line: String::new(), reply_sender: sync_channel(1).0 };
-                self.node.propose(known.unwrap_or_else(ClusterName::random).command(), no_client);
+                self.node
+                    .propose(known.unwrap_or_else(ClusterName::random).command(), PendingRequest::internal());
             }
             None => {}
         }

@@ -22,6 +22,20 @@ pub enum Failure {
     /// This data directory would start a new log, but the service has already
     /// [applied](super::Settings::applied) another log up to this index.
     NoLog(PathBuf, Index),
+    /// The service has [applied](super::Settings::applied) entries up to this index, which the log in this
+    /// data directory does not have.
+    AppliedBeyondLog(PathBuf, Index),
+    /// The service's state is not the one with which the log began. See
+    /// [`generation`](super::Settings::generation).
+    Generation {
+        /// The generation of the service's state.
+        state: u64,
+        /// The generation with which the log began.
+        log: u64,
+    },
+    /// A replaced server has a state with an applied index of 0, and the log has no
+    /// [generation](super::Settings::generation) to compare it with.
+    UnverifiedState,
     /// This file is corrupt or missing.
     Corrupt(PathBuf, Corruption),
     /// This log file belongs to another server, whose ID is given.
@@ -31,8 +45,8 @@ pub enum Failure {
     Member(PathBuf, String),
     /// A write to this data directory failed.
     Disk(PathBuf, StorageError),
-    /// The service reported a fatal error, or panicked while [persisting its own
-    /// state](super::Settings::applied).
+    /// The service reported a fatal error, or panicked at an entry and cannot
+    /// [continue](super::TextService::continues_after_panic).
     Service(String),
     /// A thread could not be spawned.
     Thread(io::Error),
@@ -46,6 +60,9 @@ pub enum Failure {
 const RECOVERY_ADVICE: &str = "A server that has lost its data can undo acknowledged writes. Restore the latest \
     version of the file: an older copy is not safe, nor is another server's. If that is impossible, start the server with the setting \
     `replace` while all other servers are running, but first";
+
+/// Advice for an operator whose service has the wrong state.
+const STATE_ADVICE: &str = "Copy the state of another server of this cluster, with its applied index";
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -73,6 +90,21 @@ impl fmt::Display for Failure {
                 "cannot start: {} contains no log, but the service has applied entries up to index {applied}. Is it mounted, and is the path \
                  right? To start a new log, set the service's applied index to 0",
                 data.display()
+            ),
+            Failure::AppliedBeyondLog(data, applied) => write!(
+                f,
+                "stopped: the service has applied entries up to index {applied}, which the log in {} did not have. Its state is from \
+                 another log. {STATE_ADVICE}",
+                data.display()
+            ),
+            Failure::Generation { state, log } => write!(
+                f,
+                "cannot start: the service's state is of generation {state}, but the log began with generation {log}. {STATE_ADVICE}"
+            ),
+            Failure::UnverifiedState => write!(
+                f,
+                "cannot replace this server: the service's applied index is 0, and the log does not record with which state it began \
+                 (the setting `generation`). {STATE_ADVICE}"
             ),
             Failure::Corrupt(file, corruption) => {
                 let is_missing = corruption.line.is_none() && corruption.found == FoundContent::Nothing;

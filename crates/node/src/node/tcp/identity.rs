@@ -6,6 +6,7 @@ use super::reply::parse_server_id;
 use super::time::random_number;
 use raftglass_raft::{ServerId, ServerSet};
 use std::fmt;
+use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Prefix of a peer's handshake line.
@@ -29,9 +30,32 @@ pub(super) const MAX_HANDSHAKE_BYTES: usize = 512;
 const NAME_COMMAND_PREFIX: &[u8] = b"\0raftglass cluster ";
 
 /// A cluster's name: a random nonzero number chosen by its first leader. It is committed through the log, so
-/// all servers agree on it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct ClusterName(u64);
+/// all servers agree on it. It is written as 16 hexadecimal digits, as in the line `cluster …` of the file
+/// `member` in each data directory.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct ClusterName(u64);
+
+/// The error for text that is not a [`ClusterName`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ParseClusterNameError;
+
+impl fmt::Display for ParseClusterNameError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("expected a cluster name: 16 hexadecimal digits, as in a server's `member` file")
+    }
+}
+
+impl std::error::Error for ParseClusterNameError {}
+
+/// Parses a name in either letter case, ignoring surrounding whitespace.
+impl FromStr for ClusterName {
+    type Err = ParseClusterNameError;
+
+    fn from_str(text: &str) -> Result<ClusterName, ParseClusterNameError> {
+        ClusterName::parse(&text.trim().to_ascii_lowercase()).ok_or(ParseClusterNameError)
+    }
+}
 
 impl ClusterName {
     pub(super) fn random() -> ClusterName {

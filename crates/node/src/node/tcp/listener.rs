@@ -1,13 +1,13 @@
 //! Accepts connections from peers and clients, with limits and timeouts. A connection that violates the
 //! protocol is closed.
 
-use super::empty_server_join::{self, MembershipReply, NEWCOMER_PREFIX};
 use super::event::{Event, PendingRequest};
 use super::frames::{
     CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_frame, read_line,
 };
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, PEER_PREFIX, WELCOME};
 use super::member_file::Member;
+use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PeerState};
 use super::panics::catch_panic;
 use super::peer_link::LastContact;
 use super::reply::Reply;
@@ -45,6 +45,10 @@ const REPLY_TIMEOUT: Duration = Duration::from_secs(40);
 pub(super) struct Acceptor<S> {
     pub(super) identity: Arc<Identity>,
     pub(super) member: Arc<Member>,
+    /// The setting [`replace`](super::Settings::replace).
+    pub(super) replace: bool,
+    /// The setting [`generation`](super::Settings::generation).
+    pub(super) generation: Option<u64>,
     pub(super) events: SyncSender<Event>,
     /// Time of the last contact with each peer.
     pub(super) last_contact: BTreeMap<ServerId, Arc<LastContact>>,
@@ -151,12 +155,19 @@ impl<S: TextService + 'static> Acceptor<S> {
         let (term_sender, term) = sync_channel(1);
         self.send_event(Event::TermRequest(term_sender))?;
         let term = term.recv_timeout(READ_TIMEOUT).map_err(|_| ErrorKind::TimedOut)?;
-        let membership = term.map_or(MembershipReply::Newcomer, |term| MembershipReply::Member {
-            term,
-            met: self.member.met(),
-        });
-        stream
-            .write_line(empty_server_join::format_reply(membership, &self.identity.handshake(handshake.from)))
+        let file = self.member.state().clone();
+        let reply = match term {
+            Some(term) => {
+                let is_catching_up = file.abstain_until.is_some();
+                let state = PeerState::Member { term, met: self.member.met(), is_catching_up };
+                MembershipReply { state, generation: file.generation }
+            }
+            None => {
+                let state = PeerState::Newcomer { replace: self.replace, has_run: file.known_to.is_some() };
+                MembershipReply { state, generation: self.generation }
+            }
+        };
+        stream.write_line(reply.format(&self.identity.handshake(handshake.from)))
     }
 
     /// Completes a peer's handshake and forwards its packets to the event loop.

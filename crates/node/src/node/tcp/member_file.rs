@@ -11,12 +11,13 @@
 //! not met S3
 //! ```
 
+use super::empty_server_join::Admission;
 use super::failure::Failure;
 use super::identity::ClusterName;
 use super::reply::parse_server_id;
 use super::settings::Settings;
 use crate::store::{OpenError, StorageError, storage_error};
-use raftglass_raft::{ServerId, ServerSet, Term};
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
@@ -41,6 +42,16 @@ const UNMET_PREFIX: &str = "not met ";
 /// [`Node::abstain`](crate::node::Node::abstain).
 const ABSTAIN_PREFIX: &str = "no votes before term ";
 
+/// Prefix of the member file's line that names a peer which worked with this server before its data directory
+/// was empty.
+const KNOWN_PREFIX: &str = "known to ";
+
+/// Prefix of the member file's line with the [generation](Settings::generation) with which the log began.
+const GENERATION_PREFIX: &str = "generation ";
+
+/// Prefix of the member file's line with an [applied index](Settings::applied) that was beyond the log.
+const REFUSED_PREFIX: &str = "refused applied index ";
+
 /// A server's persistent membership state: the contents of its `member` file after the first line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct MemberFile {
@@ -51,6 +62,13 @@ pub(super) struct MemberFile {
     pub(super) unmet: ServerSet,
     /// If set, the server abstains from elections until its log has an entry of this term or a later one.
     pub(super) abstain_until: Option<Term>,
+    /// A peer that worked with this server before its data directory was empty. If set, the server can join
+    /// only as a replacement.
+    pub(super) known_to: Option<ServerId>,
+    /// The generation of the state with which the log began, if it is known.
+    pub(super) generation: Option<u64>,
+    /// An applied index of the service that was found to be beyond the log.
+    pub(super) refused_applied: Option<Index>,
 }
 
 impl MemberFile {
@@ -73,6 +91,12 @@ impl MemberFile {
             self.unmet = peers.split(' ').map(parse_server_id).collect::<Option<_>>()?;
         } else if let Some(term) = line.strip_prefix(ABSTAIN_PREFIX) {
             self.abstain_until = Some(Term(term.parse().ok()?));
+        } else if let Some(peer) = line.strip_prefix(KNOWN_PREFIX) {
+            self.known_to = Some(parse_server_id(peer)?);
+        } else if let Some(generation) = line.strip_prefix(GENERATION_PREFIX) {
+            self.generation = Some(generation.parse().ok()?);
+        } else if let Some(index) = line.strip_prefix(REFUSED_PREFIX) {
+            self.refused_applied = Some(Index(index.parse().ok()?));
         } else if line == NEW_LINE {
             self.is_new = true;
         } else {
@@ -95,7 +119,31 @@ impl MemberFile {
         if let Some(term) = self.abstain_until {
             lines += &format!("{ABSTAIN_PREFIX}{term}\n");
         }
+        if let Some(peer) = self.known_to {
+            lines += &format!("{KNOWN_PREFIX}{peer}\n");
+        }
+        if let Some(generation) = self.generation {
+            lines += &format!("{GENERATION_PREFIX}{generation}\n");
+        }
+        if let Some(index) = self.refused_applied {
+            lines += &format!("{REFUSED_PREFIX}{index}\n");
+        }
         lines
+    }
+
+    /// Checks the settings against the recorded generation and against earlier refusals.
+    fn check(&self, settings: &Settings) -> Result<(), Failure> {
+        if let Some(peer) = self.known_to.filter(|_| !settings.replace) {
+            return Err(Failure::Lost(settings.data.clone(), peer));
+        }
+        let state = settings.generation.unwrap_or_default();
+        if let Some(log) = self.generation.filter(|log| *log != state) {
+            return Err(Failure::Generation { state, log });
+        }
+        match self.refused_applied.filter(|refused| settings.applied == Some(*refused)) {
+            Some(applied) => Err(Failure::AppliedBeyondLog(settings.data.clone(), applied)),
+            None => Ok(()),
+        }
     }
 }
 
@@ -120,7 +168,8 @@ impl Member {
     /// an unused one whose file does not match, is claimed for this server.
     ///
     /// # Errors
-    /// Returns [`Failure::Member`] if the file does not match, or [`Failure::Directory`] on an I/O error.
+    /// Returns [`Failure::Member`] if the file does not match, [`Failure::Directory`] on an I/O error, or the
+    /// refusal that follows from the file's contents.
     pub(super) fn open(settings: &Settings, is_new: bool, unused: bool) -> Result<Member, Failure> {
         let header = format!("{} of {}", settings.id, format_servers(settings.members()));
         let peers = settings.peers.keys().copied().collect();
@@ -137,9 +186,15 @@ impl Member {
         let found = found.map(|found| String::from_utf8_lossy(&found).into_owned());
         match member.parse_contents(found.as_deref()) {
             Ok(state) if !is_new => {
+                state.check(settings)?;
                 // A server that has neither voted nor stored an entry has not relied on any peer.
                 let unmet = if unused { peers } else { state.unmet };
+                let was_refused = state.refused_applied.is_some();
                 *member.state() = MemberFile { unmet, ..state };
+                // The service has another state now, which may reach that index legitimately.
+                if was_refused {
+                    member.update(|state| state.refused_applied = None).map_err(failed)?;
+                }
             }
             Err(reason) if !unused && !is_new => return Err(Failure::Member(file, reason)),
             _ => member.update(|state| (state.is_new, state.unmet) = (true, peers)).map_err(failed)?,
@@ -197,15 +252,16 @@ impl Member {
         if is_recorded { Ok(()) } else { self.update(|state| _ = state.unmet.remove(peer)) }
     }
 
-    /// Durably records that this server may join the cluster. `abstain_until` is `None` for a new server. For
-    /// one that replaces a lost disk, it is the term that its log must reach before it votes again. That term
+    /// Durably records that this server may join the cluster. The term until which a replaced server abstains
     /// is valid only in the peers' cluster, so `cluster` is then stored too.
     ///
     /// # Errors
     /// Returns an error if the file cannot be written.
-    pub(super) fn admit(&self, abstain_until: Option<Term>, cluster: Option<ClusterName>) -> io::Result<()> {
+    pub(super) fn admit(&self, admission: Admission, cluster: Option<ClusterName>) -> io::Result<()> {
+        let Admission { abstain_until, generation } = admission;
         self.update(|state| {
-            (state.is_new, state.abstain_until) = (false, abstain_until);
+            (state.is_new, state.known_to) = (false, None);
+            (state.abstain_until, state.generation) = (abstain_until, generation);
             if abstain_until.is_some() {
                 (state.unmet, state.cluster) = (ServerSet::EMPTY, cluster);
             }
@@ -254,6 +310,9 @@ mod tests {
             cluster: Some(ClusterName::random()),
             unmet: ServerSet::up_to(3),
             abstain_until: Some(Term(8)),
+            known_to: ServerId::new(3),
+            generation: Some(2),
+            refused_applied: Some(Index(203)),
             ..new.clone()
         };
         for state in [MemberFile::default(), new, all] {

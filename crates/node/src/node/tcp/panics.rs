@@ -1,4 +1,4 @@
-//! Catches panics in the service, so that a panic fails only the request that caused it.
+//! Catches panics in the service, so that the server can report them.
 
 use crate::node::sessions::panic_message;
 use std::fmt;
@@ -8,10 +8,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Panicked(String);
 
-/// Formats the error message for the client.
 impl fmt::Display for Panicked {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the service panicked at this request: {}", self.0)
+        write!(f, "the service panicked: {}", self.0)
     }
 }
 

@@ -86,6 +86,11 @@ impl LastContact {
         *self.times() = (instant_now(), instant_now());
     }
 
+    /// Returns the time since the peer's last frame or handshake.
+    pub(super) fn silence(&self) -> Duration {
+        instant_now().saturating_duration_since(self.times().0)
+    }
+
     /// Returns whether an outgoing connection opened at `since` may be dead, because the peer has been silent
     /// for too long or has itself had to reconnect.
     fn may_be_disconnected(&self, since: Instant) -> bool {

@@ -19,8 +19,32 @@ pub enum Reply {
     Busy,
     /// The request was not executed because the server has reached its client limit, which is given.
     Full(usize),
-    /// The request was invalid or made the service panic. Contains the error message.
+    /// The request failed with this error message. It was not executed, unless the message says that the
+    /// command is in the log.
     Bad(String),
+}
+
+/// Start of the message of a [`Reply::Bad`] for a command that was committed. Clients of earlier versions
+/// would retry after an unknown kind of reply, so this is not a kind of its own.
+pub(super) const COMMITTED_PREFIX: &str = "the command is in the log: ";
+
+/// Maximum size of a reply line in bytes, including the newline.
+pub(super) const MAX_REPLY_BYTES: usize = 16 << 20;
+
+impl Reply {
+    /// Returns a [`Reply::Done`] with `answer`, or an error message if a client could not receive it.
+    pub(super) fn done(answer: String) -> Result<Reply, String> {
+        let bytes = one_line(&answer).len() + "done \n".len();
+        if bytes > MAX_REPLY_BYTES {
+            return Err(format!("reply too long: {bytes} bytes (limit {MAX_REPLY_BYTES})"));
+        }
+        Ok(Reply::Done(answer))
+    }
+
+    /// Returns the reply for a command that was committed, but has no answer because of `reason`.
+    pub(super) fn committed_without_answer(reason: &str) -> Reply {
+        Reply::Bad(format!("{COMMITTED_PREFIX}{reason}"))
+    }
 }
 
 /// Formats the reply as exactly one line. A second line would be mistaken for the reply to the next request.

@@ -1,7 +1,7 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
 use super::disk::Disk;
-use super::empty_server_join;
+use super::empty_server_join::{Admission, Newcomer};
 use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
@@ -99,6 +99,8 @@ impl<S: TextService + 'static> Server<S> {
         let acceptor = Acceptor {
             identity: identity.clone(),
             member: member.clone(),
+            replace: settings.replace,
+            generation: settings.generation,
             events: events.clone(),
             last_contact: last_contact.clone(),
             clients: AtomicUsize::new(0),
@@ -148,14 +150,18 @@ impl<S: TextService + 'static> Server<S> {
     /// also persists the term in which the server resumes.
     fn join_cluster(&mut self) -> Result<(), Failure> {
         if self.member.state().is_new {
-            let term = self.await_admission()?;
-            let applied = self.settings.applied.unwrap_or_default();
+            let admission = self.await_admission()?;
+            let (term, applied) = (admission.abstain_until, self.settings.applied);
             // The service would skip the first `applied` entries of the new log.
-            if term.is_none() && applied > Index::ZERO {
+            if let Some(applied) = applied.filter(|applied| term.is_none() && *applied > Index::ZERO) {
                 return Err(Failure::NoLog(self.settings.data.clone(), applied));
             }
+            // The log rebuilds the state only if both began with the same one.
+            if term.is_some() && applied == Some(Index::ZERO) && admission.generation.is_none() {
+                return Err(Failure::UnverifiedState);
+            }
             self.member
-                .admit(term, self.identity.effective_name())
+                .admit(admission, self.identity.effective_name())
                 .map_err(|error| self.member.failure(&error))?;
             let status = if term.is_some() {
                 "replaces the lost data"
@@ -180,21 +186,25 @@ impl<S: TextService + 'static> Server<S> {
     }
 
     /// Blocks while a thread asks the peers whether this server, whose data directory is empty, may join.
-    /// Clients are redirected meanwhile. Returns `None` for a new server or, for a replaced disk, the term
-    /// that its log must reach before it votes again.
-    fn await_admission(&self) -> Result<Option<Term>, Failure> {
+    /// Clients are redirected meanwhile.
+    fn await_admission(&self) -> Result<Admission, Failure> {
         let waiter = Arc::new(());
-        let (identity, settings) = (self.identity.clone(), self.settings.clone());
-        let (events, weak_waiter) = (self.events.clone(), Arc::downgrade(&waiter));
-        let ask = move || {
-            if let Some(result) = empty_server_join::await_admission(&identity, &settings, &weak_waiter) {
-                let _ = events.send(Event::Admission(result));
-            }
+        let newcomer = Newcomer {
+            identity: self.identity.clone(),
+            settings: self.settings.clone(),
+            known_to: self.member.state().known_to,
+            events: self.events.clone(),
+            waiter: Arc::downgrade(&waiter),
         };
+        let ask = move || newcomer.request_admission();
         thread::Builder::new().name("admission".into()).spawn(ask).map_err(Failure::Thread)?;
         for event in &self.event_receiver {
             match event {
                 Event::Admission(result) => return result,
+                Event::KnownTo(peer) => {
+                    let recorded = self.member.update(|state| state.known_to = Some(peer));
+                    recorded.map_err(|error| self.member.failure(&error))?;
+                }
                 Event::TermRequest(newcomer) => _ = newcomer.try_send(None),
                 Event::Status(client) => {
                     client.send_reply(Reply::Done(format!("{} newcomer term 0 applied 0", self.settings.id)));
@@ -240,14 +250,14 @@ impl<S: TextService + 'static> Server<S> {
         let links = links.collect::<io::Result<_>>().map_err(Failure::Thread)?;
         let host = Host::new(&settings, links, disk);
         let (members, options) = (settings.members(), Options::for_service());
-        let service = ServiceAdapter::new(service, settings.watcher.clone(), settings.applied.is_some());
+        let service = ServiceAdapter::new(service, &settings);
         let mut node = Node::start(settings.id, members, options, durable, host, service);
         node.resume(settings.applied.unwrap_or_default());
         // In a cluster of two, abstaining is unnecessary: the other server has all committed entries.
         if let Some(term) = member.state().abstain_until.filter(|_| settings.peers.len() > 1) {
             node.abstain(term);
         }
-        Ok(EventLoop::new(node, event_receiver, listener_handle, settings, identity, member))
+        Ok(EventLoop::new(node, event_receiver, listener_handle, settings, identity, member, last_contact))
     }
 }
 

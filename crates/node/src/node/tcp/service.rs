@@ -2,6 +2,7 @@
 
 use super::escape;
 use crate::node::{Outcome, REGISTER, Replicated, RequestTag, Service, StateMachine};
+use raftglass_raft::{Apply, Payload};
 
 /// A [`Service`] whose requests and replies are lines of text. A newline in an answer is sent as `\n`.
 ///
@@ -27,10 +28,19 @@ pub trait TextService: Service {
         String::new()
     }
 
-    /// Returns an error message if the service has failed. The server checks this after each iteration of its
-    /// event loop, and stops if it is `Some`. Default: `None`.
+    /// Returns an error message if the service has failed, for example on an entry that it cannot parse. The
+    /// server then applies no further entry, and stops. Default: `None`.
     fn failure(&self) -> Option<String> {
         None
+    }
+
+    /// Returns whether the server may continue after applying this entry has panicked, with the state as the
+    /// panic left it. That is safe only if every server panics at the same point, which rules out a service
+    /// that depends on a database or on files. A server with [`Settings::applied`](super::Settings::applied)
+    /// always stops. Default: `false`.
+    fn continues_after_panic(&self, apply: &Apply) -> bool {
+        let _ = apply;
+        false
     }
 }
 
@@ -83,5 +93,10 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
             || "this service answers no questions".into(),
             |answer| format!("done {}", escape::encode(&answer)),
         )
+    }
+
+    fn continues_after_panic(&self, apply: &Apply) -> bool {
+        let Payload::Command(command) = &apply.entry.payload else { return false };
+        RequestTag::split(command).is_some_and(|(_, command)| self.machine().continues_after_panic(command))
     }
 }

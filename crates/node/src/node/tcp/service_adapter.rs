@@ -3,9 +3,12 @@
 use super::identity::ClusterName;
 use super::memory_usage;
 use super::observer::{NodeEvent, Watcher};
-use super::panics::{Panicked, catch_panic};
+use super::panics::catch_panic;
+use super::server_log::{Journal, Level};
+use super::service::TextService;
+use super::settings::Settings;
 use crate::node::Service;
-use raftglass_raft::{Apply, Entry, Payload};
+use raftglass_raft::{Apply, Entry, Payload, ServerId};
 
 /// A service wrapper that tracks the cluster's name, the log's size and panics. The inner service receives
 /// every entry, but sees one that names the cluster as a no-op.
@@ -13,14 +16,16 @@ pub(super) struct ServiceAdapter<S> {
     pub(super) service: S,
     /// The cluster's name, from the first log entry that assigns one.
     pub(super) name: Option<ClusterName>,
-    pub(super) watcher: Option<Watcher>,
-    /// Whether the service persists its own state. If so, a panic may come from its storage rather than the
-    /// command, and other servers may execute the command successfully.
-    pub(super) keeps_state: bool,
-    /// The entry index and message of a panic in a service that persists its own state.
-    pub(super) fatal_panic: Option<String>,
     /// Estimated memory in bytes needed at startup to load all entries seen so far.
     pub(super) log_bytes: u64,
+    id: ServerId,
+    journal: Journal,
+    watcher: Option<Watcher>,
+    /// Whether the service persists its own state. If so, a panic may come from its storage rather than the
+    /// command, and other servers may execute the command successfully.
+    keeps_state: bool,
+    /// The entry index and message of a panic after which the server must stop.
+    fatal_panic: Option<String>,
 }
 
 /// The result of applying a log entry through a `ServiceAdapter`.
@@ -28,15 +33,30 @@ pub(super) enum Applied<A> {
     Answer(A),
     /// The entry was a command that names the cluster.
     Name,
-    Panicked(Panicked),
-    /// The server is stopping without having stored the entry's effects. The entry is committed, so other
-    /// servers execute it, as does this one after a restart.
+    /// The service panicked and the server continues. Contains the message for the client.
+    Panicked(String),
+    /// The server is stopping without having executed the entry. The entry is committed, so other servers
+    /// execute it, as does this one after a restart.
     Interrupted,
 }
 
-impl<S: Service> ServiceAdapter<S> {
-    pub(super) fn new(service: S, watcher: Option<Watcher>, keeps_state: bool) -> ServiceAdapter<S> {
-        ServiceAdapter { service, name: None, watcher, keeps_state, fatal_panic: None, log_bytes: 0 }
+impl<S: TextService> ServiceAdapter<S> {
+    pub(super) fn new(service: S, settings: &Settings) -> ServiceAdapter<S> {
+        ServiceAdapter {
+            service,
+            name: None,
+            log_bytes: 0,
+            id: settings.id,
+            journal: settings.journal.clone(),
+            watcher: settings.watcher.clone(),
+            keeps_state: settings.applied.is_some(),
+            fatal_panic: None,
+        }
+    }
+
+    /// Returns the reason why the service cannot continue, if any.
+    pub(super) fn failure(&self) -> Option<String> {
+        self.fatal_panic.clone().or_else(|| self.service.failure())
     }
 
     /// Adds the entry's memory cost to `self.log_bytes`. If the entry assigns the cluster's name, records the
@@ -49,7 +69,7 @@ impl<S: Service> ServiceAdapter<S> {
     }
 }
 
-impl<S: Service> Service for ServiceAdapter<S> {
+impl<S: TextService> Service for ServiceAdapter<S> {
     type Answer = Applied<S::Answer>;
 
     fn apply(&mut self, apply: &Apply) -> Applied<S::Answer> {
@@ -57,18 +77,24 @@ impl<S: Service> Service for ServiceAdapter<S> {
             callback(NodeEvent::Applied(apply));
         }
         let noop = self.intercept(apply);
-        // After a panic, the service's state may differ from what it has stored.
-        if self.fatal_panic.is_some() {
+        // A service that stored a later index would never get the failed entry again.
+        if self.failure().is_some() {
             return Applied::Interrupted;
         }
-        match catch_panic(|| self.service.apply(noop.as_ref().unwrap_or(apply))) {
+        let apply = noop.as_ref().unwrap_or(apply);
+        match catch_panic(|| self.service.apply(apply)) {
             Ok(_) if noop.is_some() => Applied::Name,
             Ok(answer) => Applied::Answer(answer),
-            Err(panic) if self.keeps_state => {
-                self.fatal_panic = Some(format!("entry {}: {panic}", apply.index));
+            Err(panic) if self.keeps_state || !self.service.continues_after_panic(apply) => {
+                self.fatal_panic = Some(format!("cannot apply entry {}: {panic}", apply.index));
                 Applied::Interrupted
             }
-            Err(panic) => Applied::Panicked(panic),
+            Err(panic) => {
+                let message = format!("entry {} may be partly executed, because {panic}", apply.index);
+                let line = format_args!("{message}. It stays in the log, and runs again at each start");
+                self.journal.log(Level::Error, self.id, line);
+                Applied::Panicked(message)
+            }
         }
     }
 

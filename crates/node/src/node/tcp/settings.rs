@@ -25,11 +25,13 @@ pub struct Settings {
     pub data: PathBuf,
     /// Whether the data directory must already hold the server's state. If `true`, a start with an empty
     /// directory fails immediately. If `false`, the default, such a start succeeds only if no peer has worked
-    /// with this server before.
+    /// with this server before. A majority of empty directories still looks like a new cluster, so set this
+    /// after the first start.
     pub existing: bool,
     /// Whether this server's disk is permanently lost, which allows it to start with an empty data directory
     /// although its peers have worked with it. The server waits until it has reached all peers, and votes
-    /// again once it has all committed entries. Has no effect if the directory holds state. Default: `false`.
+    /// again once it has all committed entries. Has no effect if the directory holds state. Unset it afterwards,
+    /// or a wrong path would be treated as a lost disk. Default: `false`.
     pub replace: bool,
     /// The last applied log index of a service that persists its own state, for example in a database; 0 on
     /// the first start. Only later entries are applied. With `None`, the default, every start replays the
@@ -39,7 +41,17 @@ pub struct Settings {
     /// than the command. The client retries at another server, and a restart continues from the stored state.
     /// A command that always panics would thus stop all servers, so such a service must reply with an error
     /// instead.
+    ///
+    /// The server stops if the index is beyond the end of the cluster's log.
     pub applied: Option<Index>,
+    /// The generation of the service's state: the number of times that the state has been carried over to a
+    /// new log. Store it with the state, start at 0 for an empty state, and add 1 when you begin a new log.
+    ///
+    /// A server records the generation when its log begins, and refuses a state of another generation, such as
+    /// an empty database or a backup from an earlier log. With `None`, the default, nothing is recorded. A
+    /// [replaced](Settings::replace) server then refuses an [`applied`](Settings::applied) index of 0, because
+    /// the log may not hold the whole state.
+    pub generation: Option<u64>,
     /// Range from which each election timeout is chosen at random (§5.2). It must allow for a vote: one round
     /// trip and two consecutive disk flushes. Default: 500 to 1000 ms.
     pub election_timeout: RangeInclusive<Duration>,
@@ -77,6 +89,7 @@ impl Settings {
             existing: false,
             replace: false,
             applied: None,
+            generation: None,
             election_timeout: Duration::from_millis(500)..=Duration::from_millis(1000),
             heartbeat: Duration::from_millis(100),
             clients: 448,

@@ -11,11 +11,11 @@ pub(super) fn instant_now() -> Instant {
     Instant::now()
 }
 
-/// Returns the instant at which `timeout` expires. The timeout is capped at 100 years, so that
+/// Returns the instant at which `timeout` expires if it begins at `start`. The timeout is capped at 100 years, so that
 /// `Duration::MAX` does not overflow.
-pub(super) fn deadline_after(timeout: Duration) -> Instant {
+pub(super) fn deadline_after(start: Instant, timeout: Duration) -> Instant {
     const MAX_TIMEOUT: Duration = Duration::from_secs(100 * 365 * 86_400);
-    instant_now() + timeout.min(MAX_TIMEOUT)
+    start + timeout.min(MAX_TIMEOUT)
 }
 
 /// Returns the time since the Unix epoch. The system clock is read only on the first call; after that the

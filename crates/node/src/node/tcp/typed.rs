@@ -13,7 +13,8 @@ use std::marker::PhantomData;
 /// `examples/account.rs`.
 pub trait TypedStateMachine {
     /// A command that changes the state. Every version of the service must be able to parse all commands in
-    /// the log: upgrade all servers before a client sends a new variant, and never remove a variant.
+    /// the log: upgrade all servers before a client sends a new variant, and never remove a variant. Add a
+    /// variant rather than a field, because serde ignores unknown fields unless told to deny them.
     type Command: Serialize + DeserializeOwned;
     /// A read-only query. Use `()` if there is only one kind of query, or none.
     type Query: Serialize + DeserializeOwned;
@@ -56,8 +57,8 @@ pub trait TypedStateMachine {
 /// Adapts a [`TypedStateMachine`] to a [`StateMachine`] using JSON. A command that does not parse is rejected
 /// before it enters the log.
 ///
-/// If the log contains a command from another version that this version cannot parse, `run` panics. A service
-/// that persists its own state therefore stops, instead of storing a state that lacks the command.
+/// If the log contains a command from another version that this version cannot parse, `run` panics and the
+/// server stops, instead of serving a state that lacks the command.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Json<M>(pub M);
 
@@ -87,6 +88,10 @@ impl<M: TypedStateMachine> StateMachine for Json<M> {
 
     fn run_at(&mut self, index: Index, command: &[u8]) -> String {
         Self::encode(self.0.run_at(index, Self::parse_logged(command)))
+    }
+
+    fn continues_after_panic(&self, command: &[u8]) -> bool {
+        Self::parse(command).is_ok()
     }
 
     fn recall(&self, index: Index, command: &[u8]) -> Option<String> {
@@ -134,6 +139,12 @@ impl<M: TypedStateMachine> TypedClient<M> {
     /// Returns a [`TypedError`] if the request fails, or if it or the reply cannot be converted.
     pub fn read(&mut self, query: &M::Query) -> Result<M::Reply, TypedError> {
         decode(self.client.read(&encode(query)?)?)
+    }
+
+    /// Returns the server's explanation of the last [`NoAnswer::Maybe`]. See [`Client::last_error`].
+    #[must_use]
+    pub fn last_error(&self) -> Option<&str> {
+        self.client.last_error()
     }
 }
 

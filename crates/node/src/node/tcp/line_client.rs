@@ -1,0 +1,309 @@
+//! A blocking client that sends request lines, finds the leader, and retries until it gets an answer.
+
+use super::frames::{
+    CLIENT_HANDSHAKE, CLUSTER_REQUEST, MAX_LINE_BYTES, STATUS_REQUEST, invalid_data, read_line,
+};
+use super::identity::ClusterName;
+use super::reply::{COMMITTED_PREFIX, MAX_REPLY_BYTES, Reply};
+use super::time::{deadline_after, instant_now};
+use super::wrapped_stream::{Stream, Wrapper};
+use crate::node::NoAnswer;
+use raftglass_raft::ServerId;
+use std::io::{self, BufReader};
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// Timeout for connecting, and for the first attempt of a request. The latter doubles after each lost reply,
+/// so that a slow cluster can still answer.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(1);
+
+/// Delay between two attempts.
+const RETRY_DELAY: Duration = Duration::from_millis(20);
+
+/// Delay before the next attempt after a busy reply.
+const BUSY_RETRY_DELAY: Duration = Duration::from_millis(200);
+
+/// A blocking client that sends raw request lines to any [`TextService`](super::TextService). Like
+/// [`Client`](super::Client), it binds to the first cluster that answers.
+#[derive(Debug)]
+pub struct LineClient {
+    servers: Vec<String>,
+    /// The cluster's name, once it is given or a server has reported it.
+    cluster: Option<ClusterName>,
+    /// The leader that a server of the cluster last named in a redirect.
+    leader: Option<ServerId>,
+    /// The server's explanation, if the last command was committed but got no answer.
+    last_error: Option<String>,
+    /// Whether `servers` is assumed to be in ID order, so that a redirect to S2 means its second address.
+    /// Cleared when a redirect disproves that.
+    in_order: bool,
+    /// Index in `servers` of the server to try next.
+    server_index: usize,
+    connection: Option<BufReader<Stream>>,
+    wrapper: Option<Wrapper>,
+}
+
+impl LineClient {
+    /// Creates a client for the given server addresses. Listing them in ID order, S1 first, finds the leader
+    /// sooner.
+    pub fn new(servers: impl IntoIterator<Item = String>) -> LineClient {
+        let servers = servers.into_iter().collect();
+        LineClient {
+            servers,
+            cluster: None,
+            leader: None,
+            last_error: None,
+            in_order: true,
+            server_index: 0,
+            connection: None,
+            wrapper: None,
+        }
+    }
+
+    /// Wraps each of the client's connections, for example in TLS. See
+    /// [`Settings::wrapper`](super::Settings::wrapper).
+    #[must_use]
+    pub fn wrapped(self, wrapper: Wrapper) -> LineClient {
+        LineClient { wrapper: Some(wrapper), ..self }
+    }
+
+    /// Restricts the client to the cluster with this name. See
+    /// [`Client::for_cluster`](super::Client::for_cluster).
+    #[must_use]
+    pub fn for_cluster(self, name: ClusterName) -> LineClient {
+        LineClient { cluster: Some(name), leader: None, connection: None, ..self }
+    }
+
+    /// Returns the name of the client's cluster, once it is given or a server has reported it.
+    #[must_use]
+    pub fn cluster(&self) -> Option<ClusterName> {
+        self.cluster
+    }
+
+    /// Returns the server's explanation of the last [`NoAnswer::Maybe`]. See
+    /// [`Client::last_error`](super::Client::last_error).
+    #[must_use]
+    pub fn last_error(&self) -> Option<&str> {
+        self.last_error.as_deref()
+    }
+
+    /// Sends a request line and returns the answer, trying one server after another until `timeout` has
+    /// elapsed. The line may be committed more than once, so it needs a [`RequestTag`](crate::node::RequestTag) for deduplication.
+    ///
+    /// # Errors
+    /// Returns [`NoAnswer`] if the request is rejected or times out.
+    pub fn ask(&mut self, line: &str, timeout: Duration) -> Result<String, NoAnswer> {
+        self.ask_until(line, deadline_after(instant_now(), timeout))
+    }
+
+    pub(super) fn ask_until(&mut self, line: &str, deadline: Instant) -> Result<String, NoAnswer> {
+        self.last_error = None;
+        validate_line(line).map_err(NoAnswer::Refused)?;
+        if self.servers.is_empty() {
+            return Err(NoAnswer::NotDone(None));
+        }
+        let (mut attempt_timeout, mut outcome) = (ATTEMPT_TIMEOUT, NoAnswer::NotDone(None));
+        // The latest reason why a reachable server could not be used.
+        let mut unavailable_reason = None;
+        while instant_now() < deadline {
+            let mut delay = RETRY_DELAY;
+            match self.attempt(line, attempt_timeout, deadline) {
+                Ok(Reply::Done(answer)) => return Ok(answer),
+                Ok(Reply::Bad(reason)) if reason.starts_with(COMMITTED_PREFIX) => {
+                    self.last_error = Some(reason);
+                    return Err(NoAnswer::Maybe);
+                }
+                Ok(Reply::Bad(reason)) => return Err(NoAnswer::Refused(reason)),
+                Ok(Reply::Redirect(leader)) => {
+                    if let NoAnswer::NotDone(known) = &mut outcome {
+                        *known = leader;
+                    }
+                    self.follow_redirect(leader);
+                }
+                // Another server may have capacity and know the leader.
+                Ok(busy @ (Reply::Busy | Reply::Full(_))) => {
+                    if let Reply::Full(clients) = busy {
+                        let server = &self.servers[self.server_index];
+                        unavailable_reason =
+                            Some(format!("{server} has reached its limit of {clients} clients"));
+                    }
+                    delay = BUSY_RETRY_DELAY;
+                    self.select_next_server();
+                }
+                Err(AttemptError::Incompatible(reason)) => {
+                    unavailable_reason = Some(reason);
+                    self.select_next_server();
+                }
+                Err(AttemptError::NotSent) => self.select_next_server(),
+                Err(AttemptError::NoReply) => {
+                    outcome = NoAnswer::Maybe;
+                    attempt_timeout = attempt_timeout.saturating_mul(2);
+                    self.select_next_server();
+                }
+            }
+            thread::park_timeout(limit(delay, deadline));
+        }
+        Err(match (outcome, unavailable_reason) {
+            (NoAnswer::NotDone(_), Some(reason)) => {
+                NoAnswer::Refused(format!("no leader accepted the request: {reason}"))
+            }
+            (outcome, _) => outcome,
+        })
+    }
+
+    /// Returns the status line of the server that the client would try next: its ID, role, term and last
+    /// applied index, such as `S1 leader term 4 applied 17`, and further details.
+    ///
+    /// # Errors
+    /// Returns an error if the connection fails, or if no status arrives within one second.
+    pub fn status(&mut self) -> io::Result<String> {
+        let result = self
+            .connect(ATTEMPT_TIMEOUT)
+            .and_then(|connection| exchange(connection, STATUS_REQUEST, ATTEMPT_TIMEOUT));
+        match result.map(|(reply, _)| reply) {
+            Ok(Reply::Done(status)) => Ok(status),
+            Ok(other) => Err(invalid_data(other.to_string())),
+            Err(error) => Err(match error.kind() {
+                io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut => {
+                    io::Error::new(io::ErrorKind::TimedOut, "timed out after 1 s")
+                }
+                _ => error,
+            }),
+        }
+    }
+
+    /// Selects the leader as the next server, or the next one in the list if the leader's position is
+    /// unknown. A server that redirects to its own position shows that the list is not in ID order.
+    fn follow_redirect(&mut self, leader: Option<ServerId>) {
+        let server_index =
+            leader.map(ServerId::position).filter(|server_index| *server_index < self.servers.len());
+        self.in_order &= server_index != Some(self.server_index);
+        match server_index.filter(|_| self.in_order) {
+            Some(server_index) => self.select_server(server_index),
+            None => self.select_next_server(),
+        }
+    }
+
+    fn select_next_server(&mut self) {
+        self.select_server((self.server_index + 1) % self.servers.len());
+    }
+
+    fn select_server(&mut self, server_index: usize) {
+        self.server_index = server_index;
+        self.connection = None;
+    }
+
+    /// Sends `line` to the selected server and waits for the reply. A failed connection is discarded, because
+    /// a late reply would be mistaken for the reply to the next request.
+    fn attempt(&mut self, line: &str, timeout: Duration, deadline: Instant) -> Result<Reply, AttemptError> {
+        let existing = self.connection.take().filter(|existing| !existing.get_ref().is_closed());
+        let connection = match existing {
+            Some(connection) => connection,
+            None => {
+                let handshake = self
+                    .connect(limit(ATTEMPT_TIMEOUT, deadline))
+                    .and_then(|connection| exchange(connection, CLUSTER_REQUEST, limit(timeout, deadline)));
+                let (reply, connection) = handshake.map_err(|error| match error.kind() {
+                    // The server is reachable but unusable, for example because its certificate is not
+                    // trusted.
+                    io::ErrorKind::InvalidData => {
+                        AttemptError::Incompatible(format!("{}: {error}", self.servers[self.server_index]))
+                    }
+                    _ => AttemptError::NotSent,
+                })?;
+                // The server's cluster has no name yet, or the server is at its client limit.
+                if matches!(reply, Reply::Redirect(_) | Reply::Busy | Reply::Full(_)) {
+                    return Ok(reply);
+                }
+                self.check_cluster(&reply, connection, limit(timeout, deadline))?
+            }
+        };
+        let (reply, connection) =
+            exchange(connection, line, limit(timeout, deadline)).map_err(|_| AttemptError::NoReply)?;
+        if let (Reply::Redirect(Some(leader)), Some(_)) = (&reply, self.cluster) {
+            self.leader = Some(*leader);
+        }
+        self.connection = Some(connection);
+        Ok(reply)
+    }
+
+    /// Checks that a server's reply to the cluster name request matches this client's cluster, and returns the
+    /// connection if it does.
+    ///
+    /// Servers of earlier versions report no name. Once the client knows a name, it accepts such a server only
+    /// as the leader to which its own cluster has redirected it, as happens during a rolling upgrade.
+    fn check_cluster(
+        &mut self,
+        reply: &Reply,
+        connection: BufReader<Stream>,
+        timeout: Duration,
+    ) -> Result<BufReader<Stream>, AttemptError> {
+        let name = if let Reply::Done(name) = reply { ClusterName::parse(name) } else { None };
+        let server = &self.servers[self.server_index];
+        let reason = match (self.cluster, name) {
+            (Some(expected), None) => {
+                let (status, connection) =
+                    exchange(connection, STATUS_REQUEST, timeout).map_err(|_| AttemptError::NotSent)?;
+                if let (Reply::Done(status), Some(leader)) = (status, self.leader)
+                    && status.starts_with(&format!("{leader} leader "))
+                {
+                    return Ok(connection);
+                }
+                format!("{server} sent no cluster name (expected {expected}); it may run an older version")
+            }
+            (Some(expected), Some(name)) if expected != name => {
+                format!("{server} belongs to cluster {name}, expected cluster {expected}")
+            }
+            _ => {
+                self.cluster = name;
+                return Ok(connection);
+            }
+        };
+        Err(AttemptError::Incompatible(reason))
+    }
+
+    fn connect(&self, timeout: Duration) -> io::Result<BufReader<Stream>> {
+        let server = self.servers.get(self.server_index).ok_or(io::ErrorKind::NotFound)?;
+        let mut stream = Stream::connect(server, timeout, self.wrapper.as_ref())?;
+        stream.write_line(CLIENT_HANDSHAKE)?;
+        Ok(BufReader::new(stream))
+    }
+}
+
+/// Shortens `timeout` to the time left until `deadline`, but not to zero, which sockets reject.
+fn limit(timeout: Duration, deadline: Instant) -> Duration {
+    timeout.min(deadline.saturating_duration_since(instant_now())).max(Duration::from_millis(1))
+}
+
+/// The reason why an attempt got no reply.
+enum AttemptError {
+    /// The server belongs to another cluster or sent invalid data.
+    Incompatible(String),
+    /// The connection failed before the request was sent.
+    NotSent,
+    /// The connection failed after the request may have been sent.
+    NoReply,
+}
+
+fn exchange(
+    mut connection: BufReader<Stream>,
+    line: &str,
+    timeout: Duration,
+) -> io::Result<(Reply, BufReader<Stream>)> {
+    connection.get_ref().set_read_timeout(timeout)?;
+    connection.get_mut().write_line(line)?;
+    let reply = read_line(&mut connection, MAX_REPLY_BYTES)?.ok_or(io::ErrorKind::UnexpectedEof)?;
+    Ok((reply.parse()?, connection))
+}
+
+/// Checks that a request is a single line within the servers' size limit.
+fn validate_line(line: &str) -> Result<(), String> {
+    if line.contains(['\n', '\r', '\0']) {
+        return Err("a key or value cannot contain a line break or NUL".into());
+    }
+    let max = MAX_LINE_BYTES - 1;
+    if line.len() > max {
+        return Err(format!("command too large: {} bytes (limit {max})", line.len()));
+    }
+    Ok(())
+}

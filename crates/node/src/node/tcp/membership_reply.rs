@@ -1,0 +1,144 @@
+//! The exchange in which a *newcomer*, a server with an empty data directory, asks a peer for its state.
+//!
+//! The newcomer sends one line and receives two:
+//!
+//! ```text
+//! raftglass newcomer S2 to S1 of S1 S2 S3 in a new cluster
+//! term 7 met S3 | S1 to S2 of S1 S2 S3 in cluster 52b0c6a1f3d94e77
+//! catching-up generation=2
+//! ```
+//!
+//! The second line of the reply lists optional details, and unknown ones are ignored. Version 0.2 neither
+//! sends nor reads it. Earlier versions close the connection without a reply.
+
+use super::frames::{invalid_data, read_line};
+use super::identity::{Handshake, MAX_HANDSHAKE_BYTES};
+use super::member_file::format_servers;
+use super::reply::parse_server_id;
+use raftglass_raft::{ServerSet, Term};
+use std::io::{self, BufRead};
+
+/// Prefix of the handshake line with which a newcomer asks whether it may join.
+pub(super) const NEWCOMER_PREFIX: &str = "raftglass newcomer ";
+
+/// Separator between the state and the handshake in the first line of a reply.
+const SEPARATOR: &str = " | ";
+
+const NEWCOMER: &str = "newcomer";
+const REPLACE: &str = "replace";
+const HAS_RUN: &str = "has-run";
+const CATCHING_UP: &str = "catching-up";
+const GENERATION_PREFIX: &str = "generation=";
+
+/// A peer's reply to a newcomer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct MembershipReply {
+    pub(super) state: PeerState,
+    /// The [generation](super::Settings::generation) of a member's log, or of a newcomer's state.
+    pub(super) generation: Option<u64>,
+}
+
+/// The membership of the server that replies to a newcomer.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum PeerState {
+    /// The server also has an empty data directory and has not joined the cluster yet.
+    Newcomer {
+        /// Whether it was started with [`replace`](super::Settings::replace).
+        replace: bool,
+        /// Whether a peer has reported that it worked with the server before.
+        has_run: bool,
+    },
+    /// The server has joined the cluster.
+    Member {
+        term: Term,
+        /// The peers from which it has ever accepted a connection, and thus possibly votes or entries.
+        met: ServerSet,
+        /// Whether it replaces a lost disk and may still lack committed entries.
+        is_catching_up: bool,
+    },
+}
+
+impl MembershipReply {
+    /// Formats both lines of the reply, without the last newline. `handshake` identifies the replying server.
+    pub(super) fn format(self, handshake: &Handshake) -> String {
+        let (state, flags) = match self.state {
+            PeerState::Newcomer { replace, has_run } => {
+                (NEWCOMER.to_owned(), vec![(REPLACE, replace), (HAS_RUN, has_run)])
+            }
+            PeerState::Member { term, met, is_catching_up } => {
+                (format!("term {term} met {}", format_servers(met)), vec![(CATCHING_UP, is_catching_up)])
+            }
+        };
+        let flags = flags.into_iter().filter(|(_, is_set)| *is_set).map(|(flag, _)| flag.to_owned());
+        let generation = self.generation.map(|generation| format!("{GENERATION_PREFIX}{generation}"));
+        let details: Vec<String> = flags.chain(generation).collect();
+        format!("{state}{SEPARATOR}{}\n{}", handshake.text(), details.join(" "))
+    }
+
+    /// Reads a reply, and returns it with the handshake of the replying server.
+    ///
+    /// # Errors
+    /// Returns any I/O error, or an error with the peer's text if that is not a reply.
+    pub(super) fn read(reader: &mut impl BufRead) -> io::Result<(MembershipReply, Handshake)> {
+        let first = read_line(reader, MAX_HANDSHAKE_BYTES * 2)?.ok_or_else(|| {
+            invalid_data("connection closed without a reply; the peer may run an older version")
+        })?;
+        let details = read_line(reader, MAX_HANDSHAKE_BYTES)?.unwrap_or_default();
+        MembershipReply::parse(&first, &details).ok_or_else(|| invalid_data(first))
+    }
+
+    fn parse(first: &str, details: &str) -> Option<(MembershipReply, Handshake)> {
+        let (state, handshake) = first.split_once(SEPARATOR)?;
+        let has = |flag| details.split(' ').any(|detail| detail == flag);
+        let state = if state == NEWCOMER {
+            PeerState::Newcomer { replace: has(REPLACE), has_run: has(HAS_RUN) }
+        } else {
+            let (term, met) = state.strip_prefix("term ")?.split_once(" met ")?;
+            let met = met.split(' ').filter(|name| !name.is_empty()).map(parse_server_id);
+            let (term, met) = (Term(term.parse().ok()?), met.collect::<Option<_>>()?);
+            PeerState::Member { term, met, is_catching_up: has(CATCHING_UP) }
+        };
+        let generation = details.split(' ').find_map(|detail| detail.strip_prefix(GENERATION_PREFIX));
+        let generation = generation.map(str::parse).transpose().ok()?;
+        Some((MembershipReply { state, generation }, Handshake::parse(handshake)?))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HANDSHAKE: &str = "S1 to S2 of S1 S2 S3 in cluster 52b0c6a1f3d94e77";
+
+    fn read(text: &str) -> MembershipReply {
+        MembershipReply::read(&mut text.as_bytes()).unwrap().0
+    }
+
+    #[test]
+    fn reply_round_trips() {
+        let handshake = Handshake::parse(HANDSHAKE).unwrap();
+        for (flag, generation) in [(false, None), (true, Some(0)), (false, Some(u64::MAX))] {
+            for state in [
+                PeerState::Newcomer { replace: flag, has_run: false },
+                PeerState::Newcomer { replace: true, has_run: flag },
+                PeerState::Member { term: Term(0), met: ServerSet::EMPTY, is_catching_up: flag },
+                PeerState::Member { term: Term(7), met: ServerSet::up_to(63), is_catching_up: flag },
+            ] {
+                let reply = MembershipReply { state, generation };
+                assert_eq!(read(&format!("{}\n", reply.format(&handshake))), reply);
+            }
+        }
+    }
+
+    #[test]
+    fn first_line_is_the_reply_of_version_0_2() {
+        let handshake = Handshake::parse(HANDSHAKE).unwrap();
+        let member = PeerState::Member { term: Term(7), met: ServerSet::up_to(2), is_catching_up: false };
+        let newcomer = PeerState::Newcomer { replace: false, has_run: false };
+        for (text, state) in [("term 7 met S1 S2", member), ("newcomer", newcomer)] {
+            let line = format!("{text} | {HANDSHAKE}\n");
+            assert_eq!(read(&line), MembershipReply { state, generation: None });
+            assert!(MembershipReply { state, generation: Some(1) }.format(&handshake).starts_with(&line));
+        }
+    }
+}

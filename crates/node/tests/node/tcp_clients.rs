@@ -1,0 +1,159 @@
+//! Tests of the TCP clients' limits, and of their behaviour during upgrades and leader changes.
+
+use super::tcp_cluster::{Cluster, TIMEOUT, wait_for};
+use super::tcp_divergence::counter;
+use super::tcp_in_process::block_on;
+use raftglass_node::node::tcp::{AsyncClient, Client, ClusterName, LineClient, NoAnswer, NodeEvent, Wrapper};
+use raftglass_node::node::{Leadership, Replicated, StateMachine};
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpListener;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::mpsc::{channel, sync_channel};
+use std::sync::{Arc, Mutex};
+use std::thread;
+use std::time::Duration;
+
+const NAME: &str = "52b0c6a1f3d94e77";
+
+/// Starts a mock server that gives fixed replies to the request for the cluster's name, to `status`, and to
+/// any other line. Returns its address.
+fn mock_server(cluster: String, status: &'static str, other: &'static str) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let serve = move || {
+        for stream in listener.incoming().flatten() {
+            for line in BufReader::new(&stream).lines().map_while(Result::ok).skip(1) {
+                let reply = match &*line {
+                    "\0cluster" => &*cluster,
+                    "status" => status,
+                    _ => other,
+                };
+                let _ = (&stream).write_all(format!("{reply}\n").as_bytes());
+            }
+        }
+    };
+    thread::Builder::new().spawn(serve).unwrap();
+    address
+}
+
+#[test]
+fn client_follows_a_redirect_of_its_cluster_to_a_leader_of_an_earlier_version() {
+    let old = |status, reply| mock_server("bad a line cannot contain a zero byte".into(), status, reply);
+    let upgraded = mock_server(format!("done {NAME}"), "done S1 follower term 4 applied 9", "redirect S2");
+    // The second address belongs to another cluster, whose leader has another ID.
+    let stranger = old("done S3 leader term 2 applied 5", "done wrong cluster");
+    let leader = old("done S2 leader term 4 applied 9", "done ok");
+    let mut client = LineClient::new([upgraded, stranger, leader.clone()]);
+    assert_eq!(client.ask("set y 1", TIMEOUT).as_deref(), Ok("ok"));
+
+    let mut client = LineClient::new([leader]).for_cluster(NAME.parse().unwrap());
+    assert!(client.ask("set y 1", Duration::from_millis(300)).is_err(), "no server has vouched for it");
+}
+
+#[test]
+fn client_with_a_cluster_name_skips_another_cluster_that_answers_first() {
+    let [ours, theirs] = ["named-ours", "named-theirs"].map(|test| {
+        let mut cluster = Cluster::new(test, 1);
+        cluster.start(1, counter(0), |_| {});
+        cluster.client().read("").unwrap();
+        cluster
+    });
+    let member = std::fs::read_to_string(ours.data(1).join("member")).unwrap();
+    let name = member.lines().find_map(|line| line.strip_prefix("cluster ")).unwrap();
+    let name: ClusterName = format!(" {}\r\n", name.to_uppercase()).parse().unwrap();
+    let servers = [theirs.addresses(), ours.addresses()].concat();
+    assert_eq!(Client::new(servers, TIMEOUT).for_cluster(name).ask("add").as_deref(), Ok("1"));
+    assert_eq!([&ours, &theirs].map(|cluster| cluster.client().read("").unwrap()), ["1", "0"]);
+    assert!("production".parse::<ClusterName>().is_err());
+}
+
+/// A state machine that answers with as many bytes as a request says.
+struct Repeat;
+
+impl StateMachine for Repeat {
+    type Answer = String;
+
+    fn run(&mut self, command: &[u8]) -> String {
+        self.read(command).unwrap()
+    }
+
+    fn read(&self, query: &[u8]) -> Option<String> {
+        Some("x".repeat(str::from_utf8(query).ok()?.parse().ok()?))
+    }
+}
+
+#[test]
+fn reply_above_the_limit_is_reported_as_too_long() {
+    let mut cluster = Cluster::new("long-reply", 1);
+    cluster.start(1, Replicated::new(Repeat), |_| {});
+    let mut client = cluster.client();
+    let longest = (16 << 20) - "done done \n".len();
+    assert_eq!(client.read(&longest.to_string()).map(|reply| reply.len()), Ok(longest));
+    let too_long = "reply too long: 16777217 bytes (limit 16777216)";
+    assert_eq!(client.read(&(longest + 1).to_string()), Err(NoAnswer::Refused(too_long.into())));
+    assert_eq!(client.ask(&(longest + 1).to_string()), Err(NoAnswer::Maybe));
+    let error = client.last_error().unwrap();
+    assert!(error.contains("it was executed") && error.ends_with(too_long), "{error}");
+}
+
+#[test]
+fn async_request_times_out_in_the_queue_and_a_full_queue_refuses() {
+    // The worker blocks in its first connection until the test releases it.
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let ((release, released), connections) = (sync_channel::<()>(0), Arc::new(AtomicUsize::new(0)));
+    let (released, count) = (Mutex::new(released), connections.clone());
+    let connect = move |_, _: &str| {
+        count.fetch_add(1, Ordering::SeqCst);
+        let _ = released.lock().unwrap().recv();
+        Err(std::io::ErrorKind::ConnectionReset.into())
+    };
+    let wrapper = Wrapper::new(|stream| Ok(Box::new(stream)), connect);
+    let timeout = Duration::from_millis(500);
+    let client = Client::new([listener.local_addr().unwrap().to_string()], timeout).wrapped(wrapper);
+    let pool = AsyncClient::new([client]).unwrap();
+    let mut first = Vec::new();
+    // Repeat the request, because it may expire before the worker runs on a busy machine.
+    wait_for("the first connection", || {
+        first.push(pool.ask("first"));
+        (connections.load(Ordering::SeqCst) > 0).then_some(())
+    });
+    let queued: Vec<_> = (0..=16_384).map(|_| pool.ask("queued")).collect();
+    let expiry = raftglass_node::node::tcp::now() + timeout;
+    let mut queued = queued.into_iter();
+    let (oldest, refused) = (queued.next().unwrap(), queued.next_back().unwrap());
+    drop(queued);
+    wait_for("the timeout", || (raftglass_node::node::tcp::now() > expiry).then_some(()));
+    drop(release);
+    assert_eq!(block_on(oldest), Err(NoAnswer::NotDone(None)));
+    assert_eq!(connections.load(Ordering::SeqCst), 1, "an expired request is not sent");
+    let refusal = block_on(refused).unwrap_err().to_string();
+    assert!(refusal.contains("too many requests"), "{refusal}");
+}
+
+#[test]
+fn stopping_leader_hands_over_to_a_server_that_is_running() {
+    let mut cluster = Cluster::new("hand-over", 5);
+    let (leader_sender, leaders) = channel();
+    for number in 1..=5 {
+        let leader_sender = leader_sender.clone();
+        cluster.start(number, counter(0), |settings| {
+            // Only S1 ever times out, so another server can become leader only through a transfer.
+            if number > 1 {
+                settings.election_timeout = TIMEOUT * 10..=TIMEOUT * 10;
+            }
+            settings.watch(move |event| {
+                if let NodeEvent::Leadership(Leadership { leader: Some(leader), .. }) = event {
+                    let _ = leader_sender.send(leader);
+                }
+            });
+        });
+    }
+    // Every server has all entries, so all are equally up to date.
+    (1..=5).for_each(|number| _ = cluster.client_of(number).read("").unwrap());
+    cluster.stop(5);
+    // Each read is confirmed by a new round of replies, which S5 no longer takes part in.
+    (0..3).for_each(|_| _ = cluster.client_of(1).read("").unwrap());
+    cluster.stop(1);
+    wait_for("another leader", || leaders.try_iter().find(|leader| *leader != super::id(1)));
+    assert_ne!(cluster.leader(), 5);
+}

@@ -1,0 +1,278 @@
+//! Tests that a TCP server stops when its replica could differ from the others.
+
+use super::tcp_cluster::{Cluster, TIMEOUT};
+use raftglass_node::node::tcp::{
+    ClientRequest, Failure, Json, LineClient, NoAnswer, Settings, TextService, TypedStateMachine,
+};
+use raftglass_node::node::{Replicated, Service, StateMachine};
+use raftglass_raft::{Apply, Index, Payload};
+use std::sync::{Arc, Mutex};
+
+/// A counter that accepts any text as a command, and panics halfway through the command `panic`.
+#[derive(Default)]
+pub struct Counter(pub u64);
+
+impl StateMachine for Counter {
+    type Answer = String;
+
+    fn run(&mut self, command: &[u8]) -> String {
+        self.0 += 1;
+        assert!(command != b"panic", "a bug");
+        self.0.to_string()
+    }
+
+    fn read(&self, _: &[u8]) -> Option<String> {
+        Some(self.0.to_string())
+    }
+}
+
+pub fn counter(start: u64) -> Replicated<Counter> {
+    Replicated::new(Counter(start))
+}
+
+/// An earlier version of `Counter`, which can parse only numbers.
+struct OldCounter;
+
+impl TypedStateMachine for OldCounter {
+    type Command = u8;
+    type Query = ();
+    type Reply = ();
+
+    fn run(&mut self, _: u8) {}
+}
+
+#[test]
+fn rolled_back_server_stops_at_a_command_that_it_cannot_parse() {
+    let mut cluster = Cluster::new("rolled-back", 1);
+    cluster.start(1, counter(0), |_| {});
+    let mut client = cluster.client();
+    for command in ["1", "\"new variant\""] {
+        client.ask(command).unwrap();
+    }
+    cluster.start(1, Replicated::new(Json(OldCounter)), |_| {});
+    let failure = cluster.failure(1).to_string();
+    // A no-op, the cluster's name, the registration and `1` precede it.
+    assert!(failure.contains("cannot apply entry 5") && failure.contains("another version"), "{failure}");
+}
+
+/// A service that records commands in a database, and panics or reports a failure at the command `fail`.
+struct Database {
+    commands: Arc<Mutex<Vec<String>>>,
+    panics: bool,
+    has_failed: bool,
+}
+
+impl Service for Database {
+    type Answer = ();
+
+    fn apply(&mut self, apply: &Apply) {
+        let Payload::Command(command) = &apply.entry.payload else { return };
+        if **command == *b"fail" {
+            assert!(!self.panics, "the disk is full");
+            self.has_failed = true;
+        } else {
+            self.commands.lock().unwrap().push(String::from_utf8_lossy(command).into());
+        }
+    }
+}
+
+impl TextService for Database {
+    fn asked(line: &str) -> Result<ClientRequest, String> {
+        Ok(ClientRequest::Command(line.into()))
+    }
+
+    fn told((): ()) -> Option<String> {
+        Some("ok".into())
+    }
+
+    fn read(&self, _: &str) -> String {
+        String::new()
+    }
+
+    fn failure(&self) -> Option<String> {
+        self.has_failed.then(|| "the disk is full".into())
+    }
+}
+
+/// Such a service may store its own index without `Settings::applied`, which did not always exist.
+#[test]
+fn custom_service_gets_no_entry_after_a_panic_or_failure() {
+    let mut cluster = Cluster::new("custom-service", 1);
+    cluster.start(1, counter(0), |_| {});
+    cluster.client().read("").unwrap();
+    cluster.stop(1);
+    let mut file = raftglass_node::store::LogFile::open(&cluster.data(1)).unwrap();
+    let durable = file.recover().unwrap();
+    let (term, mut log) = (durable.term(), durable.log().clone());
+    let changed_from = log.last_index().next();
+    for command in ["before", "fail", "after"] {
+        log.append(raftglass_raft::Entry::command(term, command.as_bytes()));
+    }
+    file.write(&raftglass_raft::Write { term, vote: durable.vote(), log, changed_from }).unwrap();
+    drop(file);
+    for panics in [true, false] {
+        let commands = Arc::default();
+        cluster.start(1, Database { commands: Arc::clone(&commands), panics, has_failed: false }, |_| {});
+        let failure = cluster.failure(1).to_string();
+        assert!(failure.contains("the disk is full"), "{failure}");
+        assert_eq!(*commands.lock().unwrap(), ["before"]);
+    }
+}
+
+#[test]
+fn panic_in_memory_is_reported_as_possibly_executed() {
+    let mut cluster = Cluster::new("half-done", 1);
+    cluster.start(1, counter(0), |_| {});
+    let mut client = cluster.client();
+    assert_eq!(client.ask("panic"), Err(NoAnswer::Maybe));
+    let expected = "entry 4 may be partly executed, because the service panicked: a bug";
+    assert_eq!(client.last_error(), Some(&*format!("the command is in the log: {expected}")));
+    cluster.wait_for_log(expected);
+    assert_eq!(client.ask("add").as_deref(), Ok("2"));
+    assert_eq!(client.last_error(), None);
+}
+
+/// Returns a function that configures a server whose service has a database.
+fn database(applied: u64, generation: Option<u64>, replace: bool) -> impl Fn(&mut Settings) {
+    move |settings| {
+        (settings.applied, settings.generation, settings.replace) =
+            (Some(Index(applied)), generation, replace);
+    }
+}
+
+/// Starts three servers whose databases hold 200, and executes one command.
+fn start_new_log(test: &str, generation: Option<u64>) -> Cluster {
+    let mut cluster = Cluster::new(test, 3);
+    for number in 1..=3 {
+        cluster.start(number, counter(200), database(0, generation, false));
+    }
+    assert_eq!(cluster.client().ask("add").as_deref(), Ok("201"));
+    cluster.wait_until_all_have_met();
+    cluster
+}
+
+/// Returns the last index that S2 has applied after a linearizable read.
+fn applied_index(cluster: &Cluster) -> u64 {
+    cluster.client_of(2).read("").unwrap();
+    let status =
+        super::tcp_cluster::wait_for("a status", || Some(cluster.status(2)).filter(|s| !s.is_empty()));
+    status.split(' ').nth(5).unwrap().parse().unwrap()
+}
+
+#[test]
+fn applied_index_beyond_the_log_is_refused_even_after_the_log_has_grown() {
+    let mut cluster = start_new_log("beyond", None);
+    cluster.start(1, counter(7), database(30, None, false));
+    let failure = cluster.failure(1);
+    assert!(matches!(failure, Failure::AppliedBeyondLog(_, Index(30))), "{failure}");
+    let mut client = cluster.client();
+    (0..30).for_each(|_| _ = client.ask("add").unwrap());
+    let failure = cluster.start(1, counter(7), database(30, None, false));
+    assert!(matches!(failure, Some(Failure::AppliedBeyondLog(_, Index(30)))), "{failure:?}");
+
+    // A copy of another server's database is ahead of this server's log, but not of the cluster's.
+    let applied = applied_index(&cluster);
+    assert!(cluster.start(1, counter(231), database(applied, None, false)).is_none());
+    client.ask("add").unwrap();
+    assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("232"));
+}
+
+#[test]
+fn replaced_server_needs_a_copy_of_the_state_if_the_log_has_no_generation() {
+    let mut cluster = start_new_log("unverified", None);
+    cluster.lose_disk(1);
+    for generation in [None, Some(0)] {
+        cluster.start(1, counter(0), database(0, generation, true));
+        let failure = cluster.failure(1);
+        assert!(matches!(failure, Failure::UnverifiedState), "{failure}");
+    }
+    let applied = applied_index(&cluster);
+    cluster.start(1, counter(201), database(applied, None, true));
+    assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
+}
+
+#[test]
+fn state_of_another_generation_is_refused() {
+    let mut cluster = start_new_log("generation", Some(1));
+    // A backup from the earlier log, with an index that the new log has, too.
+    for generation in [None, Some(0)] {
+        let failure = cluster.start(1, counter(1), database(3, generation, false));
+        assert!(matches!(failure, Some(Failure::Generation { state: 0, log: 1 })), "{failure:?}");
+    }
+    cluster.lose_disk(1);
+    cluster.start(1, counter(0), database(0, Some(0), true));
+    let failure = cluster.failure(1);
+    assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
+
+    // The state with which the log began is enough.
+    cluster.start(1, counter(200), database(0, Some(1), true));
+    assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
+}
+
+#[test]
+fn new_log_begins_with_the_generation_of_the_majority() {
+    let mut cluster = Cluster::new("mixed-generations", 3);
+    cluster.start(1, counter(0), database(0, Some(0), false));
+    for number in [2, 3] {
+        cluster.start(number, counter(200), database(0, Some(1), false));
+    }
+    let failure = cluster.failure(1);
+    assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
+    assert_eq!(LineClient::new(cluster.addresses()).ask("read ", TIMEOUT).as_deref(), Ok("done 200"));
+}
+
+#[test]
+fn refusal_of_an_empty_directory_is_remembered() {
+    let mut cluster = Cluster::new("remembered", 3);
+    (1..=3).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.client().ask("add").unwrap();
+    cluster.wait_until_all_have_met();
+    for number in [1, 2] {
+        cluster.lose_disk(number);
+        cluster.start(number, counter(0), |_| {});
+        let failure = cluster.failure(number);
+        assert!(matches!(failure, Failure::Lost(..)), "{failure}");
+    }
+    cluster.stop(3);
+    for number in [1, 2] {
+        let failure = cluster.start(number, counter(0), |_| {});
+        assert!(matches!(failure, Some(Failure::Lost(..))), "{failure:?}");
+    }
+}
+
+#[test]
+fn replaced_server_has_a_disk_only_once_it_has_caught_up() {
+    let mut cluster = Cluster::new("replaced-twice", 3);
+    (1..=3).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.client().ask("add").unwrap();
+    cluster.wait_until_all_have_met();
+    // Without elections, S2 cannot catch up.
+    let without_elections = |replace| {
+        move |settings: &mut Settings| {
+            (settings.election_timeout, settings.replace) = (TIMEOUT * 10..=TIMEOUT * 10, replace);
+        }
+    };
+    cluster.lose_disk(2);
+    [1, 3].into_iter().for_each(|number| cluster.stop(number));
+    [1, 3].into_iter().for_each(|number| _ = cluster.start(number, counter(0), without_elections(false)));
+    cluster.start(2, counter(0), without_elections(true));
+    cluster.wait_for_log("S2 replaces the lost data");
+    cluster.lose_disk(3);
+    cluster.start(3, counter(0), without_elections(true));
+    let outcome = super::tcp_cluster::wait_for("the decision of S3", || {
+        cluster.logged("S3 cannot replace").or_else(|| cluster.logged("S3 replaces the lost data"))
+    });
+    assert!(outcome.contains("cannot replace") && outcome.contains("copy"), "{outcome}");
+}
+
+#[test]
+fn replaced_server_of_two_reports_that_it_has_caught_up_only_when_it_has() {
+    let mut cluster = Cluster::new("replaced-of-two", 2);
+    (1..=2).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.client().ask("kept").unwrap();
+    cluster.wait_until_all_have_met();
+    cluster.lose_disk(2);
+    cluster.start(2, counter(0), |settings| settings.replace = true);
+    cluster.wait_for_log("caught up after replacement");
+    assert!(std::fs::read_to_string(cluster.data(2).join("log")).unwrap().contains("kept"));
+}
