@@ -1,7 +1,7 @@
 //! Parses the command line of `kv_server`.
 
 use raftglass::kv::Command;
-use raftglass::node::tcp::Settings;
+use raftglass::node::tcp::{ClusterName, Settings};
 use raftglass::raft::ServerId;
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -28,15 +28,16 @@ kv_server --id N --listen ADDRESS --peers N=ADDRESS,... --data DIRECTORY [OPTION
     --trace FILE              append the server's replies, for `raftglass check FILE`; all servers on one machine
                               can share the file
 
-kv_server client --servers ADDRESS,... [--timeout SECONDS] COMMAND
+kv_server client --servers ADDRESS,... [--cluster NAME] [--timeout SECONDS] COMMAND
     Sends one command, and retries until it gets a reply. List all servers; in ID order, the leader is found
     sooner.
+    --cluster NAME            use only servers of this cluster; the name is in each server's file `member`
     --timeout SECONDS         give up after this time (10); the outcome of the command may then be unknown
     COMMAND                   set KEY VALUE, get KEY, del KEY, incr KEY, cas KEY OLD NEW, or
                               status: the state of each server
     Exit status: 0 on success, 1 if there is no reply, 2 on a usage error, 3 if the key is not found.
 
-kv_server copy --data DIRECTORY --servers ADDRESS,... [--timeout SECONDS]
+kv_server copy --data DIRECTORY --servers ADDRESS,... [--cluster NAME] [--timeout SECONDS]
     Copies all key-value pairs of a stopped server to another cluster, which then has a short log.
 ";
 
@@ -48,11 +49,21 @@ pub enum Arguments {
     /// Run a server.
     Serve(Box<ServerOptions>),
     /// Send a command to the cluster.
-    Request { servers: Vec<String>, timeout: Duration, command: Command },
+    Request { target: Target, command: Command },
     /// Print the status of each server.
     Status { servers: Vec<String> },
     /// Copy the key-value pairs of a stopped server into another cluster.
-    Copy { data: PathBuf, servers: Vec<String>, timeout: Duration },
+    Copy { data: PathBuf, target: Target },
+}
+
+/// The cluster to which a client sends its commands.
+#[derive(Debug)]
+pub struct Target {
+    pub servers: Vec<String>,
+    /// The cluster's name, if `--cluster` was given.
+    pub cluster: Option<ClusterName>,
+    /// Time after which a command is given up.
+    pub timeout: Duration,
 }
 
 /// Options for running a server.
@@ -202,34 +213,37 @@ fn parse_server(args: &[String]) -> Result<ServerOptions, UsageError> {
     Ok(ServerOptions { settings, trace: flags.values.get("--trace").map(PathBuf::from) })
 }
 
-/// Parses `--servers` and `--timeout`.
-fn parse_client_flags(flags: &Flags) -> Result<(Vec<String>, Duration), UsageError> {
+/// Parses `--servers`, `--cluster` and `--timeout`.
+fn parse_target(flags: &Flags) -> Result<Target, UsageError> {
     let servers = flags.required("--servers")?;
     let Some(servers) = servers.split(',').map(parse_address).collect() else {
         return usage_error(format!("invalid value `{servers}` for --servers"));
     };
-    Ok((servers, Duration::from_secs(flags.optional("--timeout", 10, parse_positive)?)))
+    let cluster = flags.values.get("--cluster").map(|name| name.parse()).transpose();
+    let cluster = cluster.or_else(|error| usage_error(format!("invalid value for --cluster: {error}")))?;
+    let timeout = Duration::from_secs(flags.optional("--timeout", 10, parse_positive)?);
+    Ok(Target { servers, cluster, timeout })
 }
 
 fn parse_copy(args: &[String]) -> Result<Arguments, UsageError> {
-    let flags = Flags::parse(args, &["--data", "--servers", "--timeout"])?;
+    let flags = Flags::parse(args, &["--data", "--servers", "--cluster", "--timeout"])?;
     if let Some(arg) = flags.rest.first() {
         return usage_error(format!("unexpected argument `{arg}`"));
     }
-    let (servers, timeout) = parse_client_flags(&flags)?;
-    Ok(Arguments::Copy { data: flags.required("--data")?.into(), servers, timeout })
+    let target = parse_target(&flags)?;
+    Ok(Arguments::Copy { data: flags.required("--data")?.into(), target })
 }
 
 fn parse_client(args: &[String]) -> Result<Arguments, UsageError> {
-    let flags = Flags::parse(args, &["--servers", "--timeout"])?;
-    let (servers, timeout) = parse_client_flags(&flags)?;
+    let flags = Flags::parse(args, &["--servers", "--cluster", "--timeout"])?;
+    let target = parse_target(&flags)?;
     if flags.rest == ["status"] {
-        return Ok(Arguments::Status { servers });
+        return Ok(Arguments::Status { servers: target.servers });
     }
     // Restore the quotes that the shell removed.
     let text: Vec<String> = flags.rest.iter().map(|arg| quote_if_needed(arg)).collect();
     match text.join(" ").parse() {
-        Ok(command) => Ok(Arguments::Request { servers, timeout, command }),
+        Ok(command) => Ok(Arguments::Request { target, command }),
         Err(error) => usage_error(error.to_string()),
     }
 }

@@ -3,7 +3,7 @@
 //! Each command gets a serial number, so that it is executed once however often it is retried (§8).
 
 use raftglass::kv::{ClientId, Command, Proposal, RequestTag};
-use raftglass::node::tcp::{LineClient, NoAnswer};
+use raftglass::node::tcp::{ClusterName, LineClient, NoAnswer};
 use std::io;
 use std::time::Duration;
 
@@ -19,6 +19,17 @@ impl Client {
     /// Creates a client. No other client may use, or ever have used, the same `id`.
     pub fn new(id: ClientId, servers: Vec<String>) -> Client {
         Client { id, serial: 0, line_client: LineClient::new(servers) }
+    }
+
+    /// Restricts the client to the cluster with this name, if one is given.
+    pub fn for_cluster(self, name: Option<ClusterName>) -> Client {
+        let Some(name) = name else { return self };
+        Client { line_client: self.line_client.for_cluster(name), ..self }
+    }
+
+    /// Returns the name of the cluster, once it is given or a server has reported it.
+    pub fn cluster(&self) -> Option<ClusterName> {
+        self.line_client.cluster()
     }
 
     /// Sends a command and returns the reply. Retries with the same serial number until `timeout` expires.

@@ -1,6 +1,6 @@
 //! The key-value service: applies committed commands, and parses the text requests of clients.
 
-use raftglass::kv::{Answer, Command, KvStore, OutOfOrder, Proposal};
+use raftglass::kv::{Answer, Command, KvStore, Proposal};
 use raftglass::node::Service;
 use raftglass::node::tcp::{ClientRequest, TextService};
 use raftglass::raft::Apply;
@@ -9,18 +9,23 @@ use raftglass::raft::Apply;
 #[derive(Default)]
 pub struct Store {
     kv: KvStore,
-    /// Set if an entry was applied out of order, which is fatal for the server.
-    failure: Option<OutOfOrder>,
+    /// Set if an entry could not be applied, which is fatal for the server.
+    failure: Option<String>,
 }
 
 impl Service for Store {
     type Answer = Option<Answer>;
 
     fn apply(&mut self, apply: &Apply) -> Option<Answer> {
-        self.kv.apply(apply).unwrap_or_else(|failure| {
-            self.failure = Some(failure);
-            None
-        })
+        self.failure = Some(match self.kv.apply(apply) {
+            // Commands are parsed before they are proposed, so another version has logged and executed this one.
+            Ok(Some(Answer::Invalid(error))) => {
+                format!("cannot apply entry {}, which another version has logged: {error}", apply.index)
+            }
+            Ok(answer) => return answer,
+            Err(out_of_order) => out_of_order.to_string(),
+        });
+        None
     }
 }
 
@@ -52,6 +57,6 @@ impl TextService for Store {
     }
 
     fn failure(&self) -> Option<String> {
-        self.failure.map(|failure| failure.to_string())
+        self.failure.clone()
     }
 }

@@ -1,6 +1,6 @@
 //! Runs the subcommands of `kv_server`: the server, the client, `status` and `copy`.
 
-use crate::arguments::{Arguments, HELP, ServerOptions, parse};
+use crate::arguments::{Arguments, HELP, ServerOptions, Target, parse};
 use crate::client::Client;
 use crate::copy_subcommand::copy;
 use crate::store::Store;
@@ -24,9 +24,9 @@ pub fn run(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     match parse(args) {
         Ok(Arguments::Help) => print_line(HELP.trim_end(), ExitCode::SUCCESS),
         Ok(Arguments::Serve(options)) => run_server(*options),
-        Ok(Arguments::Request { servers, timeout, command }) => run_client(servers, timeout, command),
+        Ok(Arguments::Request { target, command }) => run_client(target, command),
         Ok(Arguments::Status { servers }) => print_status(servers),
-        Ok(Arguments::Copy { data, servers, timeout }) => match copy(&data, servers, timeout) {
+        Ok(Arguments::Copy { data, target }) => match copy(&data, target) {
             Ok(pairs) => print_line(&format!("{pairs} pairs"), ExitCode::SUCCESS),
             Err(error) => {
                 print_error(error);
@@ -93,9 +93,9 @@ fn failure_message(failure: &Failure) -> String {
     failure.to_string().replace("the setting `replace`", "--replace")
 }
 
-fn run_client(servers: Vec<String>, timeout: Duration, command: Command) -> ExitCode {
-    let mut client = Client::new(ClientId(random_number()), servers);
-    match send_command(&mut client, timeout, command) {
+fn run_client(target: Target, command: Command) -> ExitCode {
+    let mut client = Client::new(ClientId(random_number()), target.servers).for_cluster(target.cluster);
+    match send_command(&mut client, target.timeout, command) {
         Ok((reply, exit_code)) => print_line(&reply, ExitCode::from(exit_code)),
         Err(error) => {
             print_error(error);

@@ -1,9 +1,13 @@
 //! Tests of the command line, output and exit codes of `kv_server`.
 
+use super::client::Client;
+use super::cluster::Cluster;
 use super::process::{Process, place, program};
-use super::startup::{SingleServer, client};
+use super::startup::{SingleServer, client, set};
 use super::waiting::PATIENCE;
 use raftglass::kv;
+use raftglass::raft::{Entry, Write};
+use raftglass::store::LogFile;
 use std::net::TcpListener;
 use std::process::{Command, Output};
 
@@ -58,6 +62,7 @@ fn usage_errors_name_the_problem() {
         ("client --servers :1 sett x 5", "found `sett`"),
         ("client --servers :1 set x", "VALUE"),
         ("copy --servers :1", "--data is missing"),
+        ("client --servers :1 --cluster prod get x", "16 hexadecimal digits"),
         ("--id 1 --listen :1 --data x --election-timeout 1..2", "--heartbeat must be shorter"),
     ] {
         let words: Vec<&str> = arguments.split_whitespace().collect();
@@ -121,6 +126,47 @@ fn copy_transfers_pairs_of_stopped_server() {
     assert_eq!(connection.ask(kv::Command::Get { key: "a key".into() }, PATIENCE).as_deref(), Ok("a text\\"));
     let (code, _, stderr_text) = run(&["copy", "--data", "nowhere", "--servers", &address]);
     assert_eq!((code, stderr_text.as_str()), (Some(1), "nowhere contains no log\n"));
+}
+
+#[test]
+fn copy_refuses_the_cluster_of_its_source() {
+    let mut cluster = Cluster::start("copied-back", 3);
+    let mut connection = Client::new(kv::ClientId(1), cluster.addresses());
+    connection.ask(set(5), PATIENCE).unwrap();
+    cluster.converged();
+    cluster.kill(1);
+    connection.ask(set(6), PATIENCE).unwrap();
+    let (data, servers) = (cluster.disk(1), cluster.addresses().join(","));
+    let (code, _, error) =
+        run(&["copy", "--data", &data.to_string_lossy(), "--servers", &servers, "--timeout", "60"]);
+    assert!(code == Some(1) && error.contains("the copy would undo later writes"), "{error}");
+
+    let name = connection.cluster().unwrap();
+    let mut connection = Client::new(kv::ClientId(2), cluster.addresses()).for_cluster(Some(name));
+    assert_eq!(connection.ask(kv::Command::Get { key: "x".into() }, PATIENCE).as_deref(), Ok("6"));
+    let name = name.to_string();
+    let get = |name, timeout| {
+        run(&["client", "--servers", &servers, "--cluster", name, "--timeout", timeout, "get", "x"])
+    };
+    assert_eq!(get(&name, "60"), (Some(0), "6\n".into(), String::new()));
+    let (code, output, _) = get("00000000000000ff", "1");
+    assert_eq!((code, output.as_str()), (Some(1), ""));
+}
+
+#[test]
+fn server_stops_at_an_entry_that_it_cannot_parse() {
+    let mut cluster = Cluster::start("unparsable", 1);
+    Client::new(kv::ClientId(1), cluster.addresses()).ask(set(5), PATIENCE).unwrap();
+    cluster.kill(1);
+    let mut file = LogFile::open(&cluster.disk(1)).unwrap();
+    let durable = file.recover().unwrap();
+    let (term, mut log) = (durable.term(), durable.log().clone());
+    log.append(Entry::command(term, "c2#1 append x 7".as_bytes()));
+    let changed_from = log.last_index();
+    file.write(&Write { term, vote: durable.vote(), log, changed_from }).unwrap();
+    drop(file);
+    let error = cluster.start_error(1);
+    assert!(error.contains(&format!("cannot apply entry {changed_from}, which another version")), "{error}");
 }
 
 /// `/dev/full` simulates a full disk.
