@@ -35,4 +35,8 @@ macro_rules! include_name_checks {
     )+};
 }
 
+mod auto_traits {
+    include!("released/names/auto_traits.rs");
+}
+
 include_name_checks!(added browser embed kv node paths raft renamed script sim store text ui wire);
