@@ -5,6 +5,8 @@ TRUNK_VERSION=0.21.14
 GECKODRIVER_VERSION=0.37.1
 MDBOOK_VERSION=0.5.4
 WASM_SPLIT_VERSION=0.2.4
+# Must support the rustdoc JSON format of the current stable Rust.
+SEMVER_CHECKS_VERSION=0.51.0
 WASM=wasm32-unknown-unknown
 DEBIAN_RUST=$CACHE/debian-rust
 
@@ -173,6 +175,10 @@ need_pandoc_and_jupyter() {
       "brew install pandoc jupyterlab" pandoc jupyter-nbconvert python3-ipykernel
 }
 
+need_semver_checks() {
+  cached_tool cargo-semver-checks "$SEMVER_CHECKS_VERSION" cargo-semver-checks "2 minutes" --locked
+}
+
 need_geckodriver() {
   if [ -n "${GECKODRIVER:-}" ]; then return; fi
   cached_tool geckodriver "$GECKODRIVER_VERSION" geckodriver "1 minute" --locked
@@ -304,4 +310,5 @@ set_up_all() {
   need_pandoc_and_jupyter
   need_firefox
   need_geckodriver
+  need_semver_checks
 }

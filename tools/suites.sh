@@ -6,7 +6,7 @@
 
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
-SUITES=(native digest chromium firefox hook bare build size page api packed released in-firefox)
+SUITES=(native digest chromium firefox hook bare build size page api packed released semver in-firefox)
 QUICK_STEPS=("${STATIC_STEPS[@]}" native digest chromium build size page released)
 
 # Whether `clippy`, `native` and `page` run in their short form.

@@ -31,6 +31,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # The long round compares the API with the released commits.
+          fetch-depth: 0
       # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
       # A new pull request starts from the entry of the nightly run.
       - uses: actions/cache@v5

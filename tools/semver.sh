@@ -1,0 +1,47 @@
+# The step `semver`: compares the stable modules with each release, using cargo-semver-checks.
+# shellcheck shell=bash
+
+# Each released commit, with the features that add to its native API.
+RELEASED_COMMITS=(e872fd2:serde 732b579:serde d56feac:serde 'becd950:serde,json,tracing')
+
+set_up_semver() {
+  local release
+  for release in "${RELEASED_COMMITS[@]}"; do
+    git cat-file -e "${release%:*}^{commit}" 2>/dev/null ||
+      give_up "The released commit ${release%:*} is not in this clone, so the API cannot be compared with it. Fetch the history:" \
+        "git fetch --unshallow"
+  done
+  need_node
+  need_semver_checks
+}
+
+run_semver() {
+  local folder release baseline baselines=()
+  # The JSON format depends on the compiler.
+  folder=$(target_folder)/semver/$(rustc --version | cut -d' ' -f2)
+  for release in "${RELEASED_COMMITS[@]}"; do
+    baseline=$folder/${release%:*}.json
+    [ -f "$baseline" ] || document_release "$folder" "${release%:*}" "${release#*:}" || return
+    baselines+=("$baseline")
+  done
+  rustdoc_json "$folder" --workspace --features serde,json,tracing &&
+    node tools/semver.mjs "$folder/doc" "${baselines[@]}"
+}
+
+# document_release FOLDER COMMIT FEATURES: writes the rustdoc JSON of a commit to FOLDER/COMMIT.json.
+document_release() (
+  # Outside the repository, because cargo would take the package for a member of this workspace.
+  tree=$(mktemp -d) || exit
+  trap 'rm -rf "$tree"' EXIT
+  git archive "$2" | tar -x -C "$tree" &&
+    rustdoc_json "$1" --manifest-path "$tree/Cargo.toml" --features "$3" &&
+    mv "$1/doc/raftglass.json" "$1/$2.json"
+)
+
+# rustdoc_json FOLDER CARGO_OPTION...: writes one file per crate to FOLDER/doc. The format is unstable, hence RUSTC_BOOTSTRAP.
+rustdoc_json() {
+  rm -rf "$1/doc"
+  RUSTC_BOOTSTRAP=1 \
+    RUSTDOCFLAGS='-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow' \
+    cargo doc --locked --lib --no-deps --target-dir "$@"
+}
