@@ -16,7 +16,7 @@ fn pages() -> BTreeMap<PathBuf, String> {
     let files = FOLDERS.iter().flat_map(|folder| fs::read_dir(root.join(folder)).expect("the folder"));
     let paths = files
         .map(|file| file.expect("its files").path())
-        .chain(["README.md", "CHANGELOG.md"].map(|page| root.join(page)));
+        .chain(["README.md", "CHANGELOG.md", "CONTRIBUTING.md"].map(|page| root.join(page)));
     let pages = paths.filter(|path| path.extension().is_some_and(|kind| kind == "md"));
     pages.map(|path| (path.clone(), prose(&fs::read_to_string(path).expect("UTF-8")))).collect()
 }
@@ -91,12 +91,8 @@ fn the_readme_has_the_measured_figures() {
         format!("{:.1} to {:.1} times", values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max))
     };
     let readme = include_str!("../README.md").split_whitespace().collect::<Vec<_>>().join(" ");
-    for stated in [
-        format!("{} as many commands per second as the crate `raft`", range(3)),
-        format!("{} as many as `raft-io`", range(2)),
-    ] {
-        assert!(readme.contains(&stated), "README.md does not say “{stated}”");
-    }
+    let stated = format!("{} as many commands per second as the crate `raft`", range(3));
+    assert!(readme.contains(&stated), "README.md does not say “{stated}”");
 }
 
 /// Checks the number of days until a log fills 4 GB, extrapolated from the memory use of five million

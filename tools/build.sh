@@ -71,6 +71,8 @@ serve_page() {
     give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
   fi
   need_wasm
+  # Only the editor of *Write Raft* needs packages from npm.
+  if has_current_node; then need_node_modules; else say "Write Raft is left out, because it needs Node 20 or later."; fi
   say "Building the page: about 2 minutes the first time, seconds after a change."
   build_program_beside need_serve
   choose_wasm_compiler

@@ -200,6 +200,14 @@ need_java() {
     package_or_advice "Java, for the test of its skeleton," "about 1 minute" "brew install --cask temurin" default-jdk-headless
 }
 
+need_unzip() {
+  has unzip || package_or_advice "unzip, for the test of the installation steps," "a few seconds" "brew install unzip" unzip
+}
+
+has_current_node() {
+  has node && has npm && node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)'
+}
+
 need_node() {
   { has node && has npm; } || give_up "Node.js is missing. Install version 20 or later, with npm: https://nodejs.org"
   local major

@@ -6,7 +6,7 @@
 
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
-SUITES=(native digest chromium firefox hook bare build size page api packed released semver in-firefox)
+SUITES=(native digest chromium firefox hook bare build size page api examples packed released semver in-firefox)
 QUICK_STEPS=("${STATIC_STEPS[@]}" native digest chromium build size page released)
 
 # Whether `clippy`, `native` and `page` run in their short form.
@@ -18,7 +18,7 @@ PACKAGES=(--workspace)
 kind_of() {
   case $1 in
     native | chromium | firefox) echo libtest ;;
-    digest | page | api | packed | released | in-firefox) echo node ;;
+    digest | page | api | examples | packed | released | in-firefox) echo node ;;
     *) echo one ;;
   esac
 }
@@ -149,6 +149,12 @@ run_page() {
 set_up_api() { need_node_modules && need_chromium; }
 run_api() { node --test --test-concurrency=1 --test-reporter=spec tests/api/*.test.mjs; }
 
+# The commands and scripts of the documentation.
+set_up_examples() { need_node && need_python && need_go && need_java && need_unzip; }
+run_examples() {
+  cargo build --locked --features serve,kv_server --bins && node --test --test-reporter=spec tests/docs/*.test.mjs
+}
+
 # What a release has, packed and used as those who download it do.
 set_up_packed() { set_up_api; }
 run_packed() { pack_site && try_site; }
@@ -201,7 +207,7 @@ test_all() {
     '  ') if [ "$QUICK" = yes ]; then chosen=("${QUICK_STEPS[@]}"); else chosen=("${STATIC_STEPS[@]}" "${SUITES[@]}"); fi ;;
     *' build '*) ;;
     # What is tested is the page as it is now, not one built before.
-    *' size '* | *' page '* | *' api '* | *' packed '* | *' released '* | *' in-firefox '*) chosen=(build "${chosen[@]}") ;;
+    *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '*) chosen=(build "${chosen[@]}") ;;
   esac
   round "$keep_going" "${chosen[@]}"
 }
@@ -229,7 +235,7 @@ round() {
 is_pointless() {
   local name=$1 keep_going=$2 static
   case $name in
-    size | page | api | packed | released | in-firefox) has_failed build && return ;;
+    size | page | api | examples | packed | released | in-firefox) has_failed build && return ;;
   esac
   [ "$keep_going" = no ] || return 1
   case " ${STATIC_STEPS[*]} " in *" $name "*) return 1 ;; esac

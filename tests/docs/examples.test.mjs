@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import * as fs from "node:fs";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -24,6 +24,12 @@ function shell(t, folder, code, serves = false) {
   const env = {
     ...process.env,
     PATH: `${PROGRAMS}:${join(folder, "../bin")}:${process.env.PATH}`,
+    // Commands that install something must not change the real home folder.
+    HOME: join(folder, "../home"),
+    npm_config_prefix: join(folder, "../npm"),
+    CARGO_HOME: process.env.CARGO_HOME ?? join(homedir(), ".cargo"),
+    RUSTUP_HOME: process.env.RUSTUP_HOME ?? join(homedir(), ".rustup"),
+    XDG_CACHE_HOME: process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"),
     LC_ALL: "C",
     BROWSER: "true",
     CARGO_TARGET_DIR: join(TARGET, "doc-examples"),
@@ -83,7 +89,7 @@ for (const page of pages) {
   test(page, { timeout: 20 * 60_000 }, async (t) => {
     const parent = fs.mkdtempSync(join(tmpdir(), "raftglass-docs-"));
     const folder = join(parent, "work");
-    for (const name of ["work", "bin"]) fs.mkdirSync(join(parent, name));
+    for (const name of ["work", "bin", "home"]) fs.mkdirSync(join(parent, name));
     fs.symlinkSync(ROOT, join(parent, "raftglass"));
     // The lab starts Python many times, so skip any launcher script.
     fs.symlinkSync(PYTHON, join(parent, "bin/python3"));
