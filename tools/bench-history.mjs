@@ -102,13 +102,17 @@ function row(target, { name }, costs) {
 }
 
 const results = [["native", measureNative()], ["Chromium", await measureBrowser()]];
-console.log(`Five servers that get two requests a second, with all invariants checked after every event: the memory of the run with all
-of its past, and the milliseconds (median, slowest) of ${TIMES} jumps to random places, forwards and backwards, and of as
-many single steps backwards, each the fastest of three. In use is what the program has allocated; heap is the browser's \`WebAssembly.Memory\`, which never
-shrinks. The bytes of an entry are those of all five logs and disks and the checker; those of an action its place in the record
-and its line of text.
+console.log(`Memory and seek time of a run with its whole history. Five servers get two requests per second, and all invariants are
+checked after every event.
+
+* *In use* is allocated memory. *Heap* is the browser's \`WebAssembly.Memory\`, which never shrinks.
+* A *keyframe* is a copy of the cluster from which a seek replays.
+* The bytes per entry cover all five logs and disks, and the invariant checker. The bytes per action cover its place in
+  the record and its line of text.
+* Times are the median and the maximum of ${TIMES} jumps to random positions, and of as many single steps back. Each is the
+  fastest of three attempts.
 `);
-console.log("| target | length | entries | MB in use | MB heap | keyframes | kB each | bytes an entry | bytes an action | jump, ms | step back, ms |");
+console.log("| target | length | entries | MB in use | MB heap | keyframes | kB each | bytes per entry | bytes per action | jump, ms | step back, ms |");
 console.log(`|---|---|${"---:|".repeat(9)}`);
 const missed = [];
 for (const [target, all] of results) {

@@ -31,8 +31,8 @@ function measure(parts, words, folder) {
 }
 
 const folder = mkdtempSync(join(tmpdir(), "raftglass-lab-"));
-console.log(`\`raftglass lab\` with the correct Rafts of \`tests/programs\`, one seed, ${rounds} rounds, in seconds: the median (the fastest to the
-slowest).
+console.log(`Seconds that \`raftglass lab\` takes for one seed with the correct Rafts in \`tests/programs\`: median (fastest to slowest)
+of ${rounds} rounds.
 
 | language | MIT's tests | with \`safety\` |
 |---|---:|---:|`);

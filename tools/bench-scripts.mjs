@@ -64,8 +64,8 @@ function measured(kind, count) {
 
 /** @param {number[]} lengths */
 function table(lengths) {
-  console.log(`One call of \`run\` in the JavaScript API, with three servers and all invariants checked after every event: seconds, and the
-megabytes of the program's memory after it. Each script has a process of its own, run by node.
+  console.log(`Duration of one call of \`run\` in the JavaScript API, and the size of the WebAssembly memory after it. The cluster has
+three servers, and all invariants are checked after every event. Each script runs in its own Node process.
 `);
   console.log(`| lines | ${lengths.map((length) => length.toLocaleString("en")).join(" | ")} |`);
   console.log(`|---|${"---:|".repeat(lengths.length)}`);

@@ -141,12 +141,12 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-console.log(`Commits a second of ${SERVERS} \`kv_server\` processes on one machine and one disk, each client sending one command after the
-other, beside a plain loop that appends a line and calls \`fdatasync\`, on the same disk. Both take turns, ${rounds} rounds of ${MILLISECONDS} ms
-each: the median (the slowest to the fastest), and the median of the rounds' ratios. A commit needs the flushes of two servers, the quickest
-ones, so that it can take less than a flush of the plain loop.
+console.log(`Commits per second of ${SERVERS} \`kv_server\` processes that share one machine and one disk. Each client sends one command at a
+time. The baseline is a loop that appends a line and calls \`fdatasync\` on the same disk. The two alternate for ${rounds} rounds
+of ${MILLISECONDS} ms. Cells show the median (slowest to fastest round); the last column is the median of the rounds' ratios. A
+commit waits only for the two fastest servers' flushes, so it can take less time than a flush of the baseline.
 `);
-console.log("| clients | commits a second | the plain loop | × the plain loop |");
+console.log("| clients | commits per second | baseline | × baseline |");
 console.log("|---:|---:|---:|---:|");
 for (const { count, commits, plain, ratios } of rows) {
   console.log(`| ${count} | ${range(commits)} | ${range(plain)} | ${median(ratios).toFixed(2)} |`);

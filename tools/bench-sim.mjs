@@ -14,7 +14,7 @@ const CASES = [
 const TARGETS = [
   ["native", () => runNative],
   ["wasm32", () => instance(wasm)],
-  ["wasm32 as in the page", () => instance(page)],
+  ["wasm32 as in the web app", () => instance(page)],
 ];
 
 /** A run by the native program: events and milliseconds. */
@@ -54,11 +54,11 @@ function measure({ name, requests, seconds }) {
 
 const whole = (number) => number.toFixed(0);
 
-console.log(`How many times as fast as real time five servers run, with all invariants checked after every event and 50 ms
-heartbeats: ${CASES[0].seconds} virtual seconds, the median of ${rounds} rounds (the slowest to the fastest) of real time. The wasm32 columns
-are run by node: optimized for speed, and for size as the page is.
+console.log(`Virtual seconds simulated per real second, for five servers with 50 ms heartbeats and all invariants checked after every
+event. Cells show the median (slowest to fastest) of ${rounds} rounds of ${CASES[0].seconds} virtual seconds. The wasm32 columns run in Node:
+the first is optimized for speed, the second for size, like the web app.
 `);
-console.log(`| run | events a virtual second | ${TARGETS.map(([name]) => name).join(" | ")} |`);
+console.log(`| run | events per virtual second | ${TARGETS.map(([name]) => name).join(" | ")} |`);
 console.log(`|---|${"---:|".repeat(1 + TARGETS.length)}`);
 const missed = [];
 for (const one of CASES) {

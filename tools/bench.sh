@@ -27,7 +27,7 @@ bench_page() {
     *)
       need_chromium
       build_page
-      say "Measuring the page: about 3 minutes."
+      say "Measuring the web app: about 3 minutes."
       ;;
   esac
   node tools/bench.mjs "$@"
@@ -135,29 +135,34 @@ bench_lab() {
 build_command() {
   need_rust && need_node
   has python3 || give_up "Python is missing: the lab's tests are measured with a Raft in Python, too."
-  say "Building the command: about 2 minutes the first time."
-  cargo build --quiet --release --locked --bin raftglass || give_up "The command could not be built; cargo's message is above."
+  say "Building the CLI: about 2 minutes the first time."
+  cargo build --quiet --release --locked --bin raftglass || give_up "The CLI could not be built; cargo's message is above."
 }
 
 measure_lab() {
   node tools/bench-lab.mjs "$(target_folder)/release/raftglass" "$@"
 }
 
-# What core, service, sim, history, scripts and lab print, with what it was measured on, as docs/speed.md.
+# speed_heading PART TITLE
+speed_heading() {
+  node tools/speed-doc.mjs "$(rustc --version)" "$@"
+}
+
+# Writes docs/speed.md from the output of core, service, sim, history, scripts and lab.
 bench_doc() {
   local new
   new=$(target_folder)/speed.md
   build_peers && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
-  say "Measuring core, service, simulator, history and long scripts: about 6 minutes."
+  say "Measuring core, service, simulator, history, long scripts and lab: about 6 minutes."
   {
-    node tools/speed-doc.mjs "$(rustc --version)" &&
-      printf '\n## The core beside other libraries\n\n' && "$(peers_folder)/release/examples/peers" &&
-      printf '\n## The example service\n\n' && measure_service &&
-      printf '\n## The simulator\n\n' && measure_simulator &&
-      printf '\n## The past of a run\n\n' && measure_history &&
-      printf '\n## Long scripts\n\n' && measure_scripts &&
-      printf '\n## The Raft lab\n\n' && measure_lab
-  } >"$new" || give_up "Something could not be measured; its message is above."
+    node tools/speed-doc.mjs &&
+      speed_heading core 'The core beside other libraries' && "$(peers_folder)/release/examples/peers" &&
+      speed_heading service 'The example service' && measure_service &&
+      speed_heading sim 'The simulator' && measure_simulator &&
+      speed_heading history 'The past of a run' && measure_history &&
+      speed_heading scripts 'Long scripts' && measure_scripts &&
+      speed_heading lab 'The Raft lab' && measure_lab
+  } >"$new" || give_up "A benchmark failed; its message is above."
   mv "$new" docs/speed.md
-  say "docs/speed.md is written."
+  say "Wrote docs/speed.md."
 }

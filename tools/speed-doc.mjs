@@ -1,13 +1,18 @@
-// The head of docs/speed.md: what the tables were measured on.
+// Prints the introduction of docs/speed.md or, with arguments, the heading of a section with its command and machine.
+//
+// speed-doc.mjs [RUSTC_VERSION PART TITLE]
 
 import os from "node:os";
 
-const [rust] = process.argv.slice(2);
+const [rust, part, title] = process.argv.slice(2);
 const [cpu] = os.cpus();
 
-console.log(`# Speed
+if (part) {
+  const machine = `${os.cpus().length} cores (${cpu.model.trim()}), ${os.type()}, ${rust.split(" (")[0]}, Node ${process.version}`;
+  console.log(`\n## ${title}\n\nCommand: \`./dev bench ${part}\`. Machine: ${machine}.\n`);
+} else {
+  console.log(`# Speed
 
-\`./dev bench doc\` measures all of this again and writes this page; \`./dev bench core\`, \`service\`, \`sim\`, \`history\`, \`scripts\` and \`lab\` each
-print one section. \`./dev bench page\` measures the built page.
-
-Measured on ${os.cpus().length} cores (${cpu.model.trim()}), ${os.type()}, ${rust.split(" (")[0]}, node ${process.version}.`);
+Each section names the command that prints its tables, and the machine on which they were measured. \`./dev bench doc\`
+repeats all measurements and regenerates this page. \`./dev bench page\` measures the web app.`);
+}
