@@ -1,4 +1,4 @@
-// What docs/courses.md tells teachers to copy: read by the programs that make course pages, and played by the element.
+// What docs/embedding.md tells teachers to copy: read by the programs that make course pages, and played by the element.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -6,6 +6,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { evaluate } from "@mdx-js/mdx";
 import { createElement } from "react";
@@ -17,11 +18,11 @@ import { openAt } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 
 const run = promisify(execFile);
-const DOCS = await readFile(new URL("../../docs/courses.md", import.meta.url), "utf8");
+const DOCS = await readFile(new URL("../../docs/embedding.md", import.meta.url), "utf8");
 
 /** The blocks of code in the section with this heading, in this language or all, without their fences. */
 function blocks(heading, language = "\\w+") {
-  const section = DOCS.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
+  const section = DOCS.split(/^#{2,3} /m).find((text) => text.startsWith(`${heading}\n`));
   assert.ok(section, `there is no section “${heading}”`);
   const found = section.matchAll(new RegExp(`^(\`{3,})${language}\\n(.*?)^\\1$`, "gms"));
   return [...found].map(([, , code]) => code.replace("SCRIPT\n", () => SCRIPT));
@@ -30,8 +31,8 @@ function blocks(heading, language = "\\w+") {
 /** What the manual has a reader write where its other examples say SCRIPT. */
 const [, SCRIPT] = /^```raftglass\n(.*?)^```$/ms.exec(DOCS);
 /** The forms that are the same everywhere: a frame, and an element with a lesson. */
-const EVERYWHERE = blocks("A cluster in a page", "html").join("\n");
-const [MDBOOK] = blocks("mdBook");
+const EVERYWHERE = blocks("Element or iframe", "html").join("\n");
+const [MDBOOK] = blocks("HTML, mdBook and MkDocs");
 
 const page = (body, head = "") => `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>A lesson</title>
   <link rel="icon" href="data:,">${head}</head><body>${body}</body></html>`;
@@ -80,6 +81,18 @@ async function assertLesson({ page }) {
 
 test("the manual's script has all that Markdown changes", () => {
   for (const sign of ["\n\n", '"', "<", "&", "*"]) assert.ok(SCRIPT.includes(sign), JSON.stringify(sign));
+});
+
+test("the quick start's HTML file shows its lesson when opened from the file system", async (t) => {
+  const raftglass = await serve({ headers: { "access-control-allow-origin": "*" } });
+  const folder = await mkdtemp(join(tmpdir(), "raftglass-lesson-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const file = join(folder, "lesson.html");
+  await writeFile(file, blocks("Quick start", "html").join("").replace("http://127.0.0.1:8080/", raftglass.url));
+  const { page, frameOf } = await openAt(t, pathToFileURL(file).href, { servers: [raftglass] });
+  const frame = await frameOf("raft-glass");
+  await advanceDuring(page, frame.getByRole("button", { name: /^Next/ }).waitFor());
+  assert.match(await frame.locator(".lesson").innerText(), /The first election/);
 });
 
 test("mdBook", async (t) => {
@@ -145,12 +158,13 @@ test("Jupyter: a notebook that is run and made a page", async (t) => {
   };
   const [element, frame] = blocks("Jupyter");
   const { page: lesson } = await openMade(t, `${element}\0${frame}\0%%html\n${EVERYWHERE}`, make);
-  assert.equal(await lesson.locator("iframe[src$='&lesson=figure-8']").count(), 2);
+  // A locator would also count the iframe in the element's shadow root.
+  assert.equal(await lesson.evaluate(() => document.querySelectorAll("iframe[src$='&lesson=figure-8']").length), 2);
   await assertLesson({ page: lesson });
 });
 
 test("the manual shows the exercise as it is", async () => {
-  const shown = blocks("An exercise");
+  const shown = blocks("Build an exercise");
   assert.equal(shown.length, 1);
   const file = await readFile(new URL("../../www/examples/exercise.html", import.meta.url), "utf8");
   assert.ok(file.includes(shown[0]), "exercise.html is not what the manual shows");

@@ -1,0 +1,2 @@
+# shellcheck shell=bash
+cp "$REPOSITORY/www/traces/example.jsonl" lab.trace
