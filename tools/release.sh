@@ -44,6 +44,9 @@ release_program() {
   say "Building the program for this machine: about 2 minutes."
   CARGO_PROFILE_RELEASE_DEBUG=false cargo build --quiet --locked --release --features serve --bin raftglass ||
     give_up "The program could not be built; the compiler's message is above."
+  if [ "${OS-}" = Windows_NT ] && imports_c_runtime "$program"; then
+    give_up "The program needs the Visual C++ runtime, which Windows lacks. Unset RUSTFLAGS: it overrides .cargo/config.toml."
+  fi
   mkdir -p "$folder" release
   cp "$program" LICENSE-* "$folder"
   node tools/licences.mjs serve "$folder/LICENSES.txt" "$(host_machine)"
@@ -53,9 +56,15 @@ release_program() {
   tell_release
 }
 
-# It runs a script, and has the page, without which it could pack no lesson.
+# It runs a script, tests a Raft, and has the page, without which it could pack no lesson.
 try_program() {
-  "$1" run tests/scripts/figure_8.raft && "$1" scorm figure-8 -o "$1.zip" && rm "$1.zip"
+  "$1" run tests/scripts/figure_8.raft && "$1" lab elections -- node tests/programs/raft.js &&
+    "$1" scorm figure-8 -o "$1.zip" && rm "$1.zip"
+}
+
+# Succeeds if a Windows program imports the Visual C++ runtime. Build machines have it, so running the program does not show this.
+imports_c_runtime() {
+  LC_ALL=C grep -aiqE 'vcruntime[0-9_]+d?\.dll' "$1"
 }
 
 version() {
