@@ -2,7 +2,7 @@
 
 use super::file_names::LOCK;
 use super::{Directory, OpenError};
-use std::fs::{self, File, TryLockError};
+use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Seek as _, SeekFrom, Write as _};
 use std::path::{self, Path, PathBuf};
 
@@ -43,7 +43,7 @@ impl OsDirectory {
             return Err(OpenError::InUse(path));
         }
         let file = path.join(LOCK);
-        let lock = File::options().create(true).truncate(false).write(true).open(&file);
+        let lock = long_lived_options().create(true).truncate(false).write(true).open(&file);
         let lock = lock.map_err(|error| OpenError::failed(&file, error))?;
         match lock.try_lock() {
             Ok(()) => Ok(OsDirectory { path, lock, handle, open_file: None }),
@@ -62,7 +62,7 @@ impl OsDirectory {
     /// directory is moved.
     fn file_handle(&mut self, name: &str) -> io::Result<&mut File> {
         if self.open_file.as_ref().is_none_or(|(open, _)| open != name) {
-            let file = File::options().read(true).write(true).open(self.path.join(name))?;
+            let file = long_lived_options().read(true).write(true).open(self.path.join(name))?;
             self.open_file = Some((name.into(), file));
         }
         let (_, file) = self.open_file.as_mut().ok_or(ErrorKind::NotFound)?;
@@ -102,6 +102,7 @@ impl Directory for OsDirectory {
     }
 
     fn remove(&mut self, name: &str) -> io::Result<()> {
+        self.open_file.take_if(|(open, _)| open == name);
         fs::remove_file(self.path.join(name))
     }
 
@@ -154,6 +155,21 @@ impl Directory for OsDirectory {
     }
 }
 
+/// Returns the options for a file that stays open. On Windows, it cannot be removed, renamed or replaced until it is
+/// closed, even by this process.
+fn long_lived_options() -> OpenOptions {
+    #[cfg_attr(not(windows), expect(unused_mut))]
+    let mut options = File::options();
+    #[cfg(windows)]
+    {
+        const FILE_SHARE_READ: u32 = 1;
+        const FILE_SHARE_WRITE: u32 = 2;
+        // The default also has `FILE_SHARE_DELETE`.
+        std::os::windows::fs::OpenOptionsExt::share_mode(&mut options, FILE_SHARE_READ | FILE_SHARE_WRITE);
+    }
+    options
+}
+
 /// Creates a directory and its parents durably. Otherwise a power loss could remove it, and the server would
 /// appear new.
 fn create_dir_durably(path: &Path) -> io::Result<()> {
@@ -196,7 +212,7 @@ fn is_removed(file: &File) -> io::Result<bool> {
     Ok(std::os::unix::fs::MetadataExt::nlink(&file.metadata()?) == 0)
 }
 
-/// Other systems do not allow an open file to be removed.
+/// On Windows, [`long_lived_options`] prevents the removal.
 #[cfg(not(unix))]
 fn is_removed(_: &File) -> io::Result<bool> {
     Ok(false)
@@ -213,4 +229,28 @@ fn drop_page_cache(file: &File) -> io::Result<()> {
 #[cfg(not(target_os = "linux"))]
 fn drop_page_cache(_: &File) -> io::Result<()> {
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_open_file_is_lost_only_through_the_directory() {
+        let path = std::env::temp_dir().join(format!("raftglass-open-file-{}", std::process::id()));
+        let mut directory = OsDirectory::open(&path).unwrap();
+        for text in ["old", "new"] {
+            directory.write("log.new", text.as_bytes()).map(drop).unwrap();
+            directory.rename("log.new", "log").unwrap();
+            directory.append("log", b"!").unwrap();
+        }
+        assert_eq!(directory.read("log").unwrap(), b"new!");
+        // Windows refuses the removal, and Unix fails the next write.
+        assert_ne!(fs::remove_file(path.join("log")).is_ok(), directory.append("log", b"!").is_ok());
+        directory.write("other", b"").map(drop).unwrap();
+        directory.append("other", b"!").unwrap();
+        directory.remove("other").unwrap();
+        drop(directory);
+        fs::remove_dir_all(path).unwrap();
+    }
 }
