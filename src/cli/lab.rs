@@ -9,11 +9,17 @@ mod json_output;
 #[cfg(not(target_arch = "wasm32"))]
 mod maelstrom;
 #[cfg(not(target_arch = "wasm32"))]
+mod open_files;
+#[cfg(not(target_arch = "wasm32"))]
 mod parallel;
+#[cfg(not(target_arch = "wasm32"))]
+mod process_tree;
 #[cfg(not(target_arch = "wasm32"))]
 mod processes;
 #[cfg(not(target_arch = "wasm32"))]
 mod program_errors;
+#[cfg(windows)]
+mod program_lookup;
 #[cfg(unix)]
 mod reaper;
 #[cfg(not(target_arch = "wasm32"))]
@@ -27,6 +33,8 @@ mod safety;
 #[cfg(not(target_arch = "wasm32"))]
 mod scenarios;
 mod selection;
+#[cfg(not(target_arch = "wasm32"))]
+mod shell;
 mod skeleton;
 #[cfg(not(target_arch = "wasm32"))]
 mod spares;
@@ -48,6 +56,8 @@ use raftglass_lab::{ALL, schedules};
 use raftglass_text::{cli, lab as words};
 use raftglass_trace::quoted;
 use selection::select_tests;
+#[cfg(not(target_arch = "wasm32"))]
+use shell::shell_words;
 use skeleton::Skeleton;
 
 /// A parsed `raftglass lab` command, which tests a user's own Raft.
@@ -200,7 +210,8 @@ impl TestArgs {
 
     /// Returns the number of runs at a time.
     fn threads(&self) -> usize {
-        self.jobs.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from))
+        let wanted = self.jobs.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from));
+        wanted.min(open_files::max_runs().max(1))
     }
 
     /// Returns the shell command that reproduces the run with `seed` of `test`, a name or options.
@@ -218,17 +229,6 @@ impl TestArgs {
     fn program_command(&self) -> String {
         shell_words(self.program.iter().map(String::as_str))
     }
-}
-
-/// Joins words for a shell, with quotes where they are needed.
-#[cfg(not(target_arch = "wasm32"))]
-fn shell_words<'a>(words: impl Iterator<Item = &'a str>) -> String {
-    let is_plain = |letter: char| letter.is_alphanumeric() || "-_./=:,+@%".contains(letter);
-    let quote = |word: &str| match word.chars().all(is_plain) && !word.is_empty() {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
-    };
-    words.map(quote).collect::<Vec<_>>().join(" ")
 }
 
 /// Reports an error that prevents any test from running. If `json` is set, also prints a result without

@@ -6,6 +6,8 @@ mod injected_bugs;
 mod judged_runs;
 mod maelstrom;
 mod misbehaving_programs;
+#[cfg(unix)]
+mod open_files;
 mod released;
 mod safety;
 mod steps;

@@ -4,6 +4,7 @@ use super::spares::Spares;
 use super::stderr_tail::StderrTail;
 use super::transcript::Transcript;
 use super::watchdog::{KillReason, WatchedProcess, spawn_watched};
+use super::{open_files, start_error};
 use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
@@ -22,7 +23,7 @@ const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// Maximum real time for one test.
 const TEST_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// The spare processes of all tests. Those left when the CLI ends are killed by the reaper, which needs Unix.
+/// The spare processes of all tests. Those left when the CLI ends are killed by the reaper or their job objects.
 static SPARES: Spares<Process> = Spares::new();
 /// Number of values of [`Processes`], each of which keeps one processor busy.
 static ACTIVE_TESTS: AtomicUsize = AtomicUsize::new(0);
@@ -67,9 +68,10 @@ impl Processes {
         self.transcript.clone()
     }
 
-    /// Starts spare processes if a processor is idle. Otherwise they would only slow down the tests.
+    /// Starts spare processes if open files are left and a processor is idle. Otherwise they would only slow down
+    /// the tests.
     fn start_spares(&self) {
-        if cfg!(unix) && ACTIVE_TESTS.load(Ordering::Relaxed) < *PROCESSORS {
+        if ACTIVE_TESTS.load(Ordering::Relaxed) < *PROCESSORS && open_files::max_runs() > 0 {
             // An error is reported when a server needs the process.
             SPARES.refill(&self.command, || Process::start(&self.command).ok());
         }
@@ -90,7 +92,7 @@ impl Lines for Processes {
     fn start(&mut self, server: ServerId) -> Result<(), NoAnswer> {
         self.stop(server);
         let process = SPARES.take(&self.command).map_or_else(|| Process::start(&self.command), Ok);
-        let process = process.map_err(|error| NoAnswer::NotStarted(error.to_string()))?;
+        let process = process.map_err(|error| NoAnswer::NotStarted(start_error::record(&error)))?;
         self.transcript.record_start(server, self.now);
         if self.running.len() <= server.position() {
             self.running.resize_with(server.position() + 1, || None);

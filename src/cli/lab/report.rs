@@ -2,7 +2,7 @@
 
 use super::processes::Processes;
 use super::program_errors::program_failure_details;
-use super::{TestArgs, json_output, report_error, safety, scenarios, text_output};
+use super::{TestArgs, json_output, report_error, safety, scenarios, shell, start_error, text_output};
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::{Failure, ProgramFault, Programs};
@@ -19,6 +19,8 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         Ok(schedule) => schedule,
         Err(error) => return report_error(&[error], args.json, host),
     };
+    // Discard the error of an earlier command in this process.
+    start_error::take();
     let has_disk = match handshake(args) {
         Ok(has_disk) => has_disk,
         Err(lines) => return report_error(&lines, args.json, host),
@@ -29,8 +31,14 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         None if args.safety => results.tests.push(safety::run(args, has_disk, host)),
         None => {}
     }
+    if let Some(error) = start_error::take() {
+        return report_error(&[words::not_started(&error)], args.json, host);
+    }
     let debugging = results.traced().and_then(|run| run.debugging.as_ref());
-    match debugging.map(|debugging| debugging.write(&args.program_command(), host)).transpose() {
+    match debugging
+        .map(|debugging| debugging.write(&shell::direct_command(&args.command()), host))
+        .transpose()
+    {
         Ok(files) => results.files = files,
         Err(message) => host.complain(&message),
     }

@@ -1,7 +1,7 @@
 //! Runs the lab's tests with many seeds, in parallel.
 
 use super::results::{RunResult, TestResult};
-use super::{TestArgs, parallel};
+use super::{TestArgs, parallel, start_error};
 
 /// Runs each of `tests` with each seed of `args`, and adds the runs to it. `run_once` gets the index in
 /// `tests` and the seed. Calls `on_progress` after each run with the numbers of finished and failed runs.
@@ -15,6 +15,9 @@ pub(super) fn run(
     let test_count = tests.len() as u64;
     let total = seeds.saturating_mul(test_count);
     let work = |job| {
+        if start_error::has_occurred() {
+            return None;
+        }
         // Start with the last tests, which take the longest.
         let index = (test_count - 1 - job % test_count) as usize;
         Some((index, run_once(index, first_seed.wrapping_add(job / test_count))))

@@ -5,7 +5,7 @@ use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::results::{RunResult, TestResult};
 use super::transcript::Transcript;
-use super::{TestArgs, parallel};
+use super::{TestArgs, parallel, start_error};
 use crate::cli::error_formatting::read_error_message;
 use crate::cli::host::{Host, ReadError};
 use raftglass_lab::Programs;
@@ -26,7 +26,11 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         let seed = first_seed.wrapping_add(position);
         let progress =
             |done| words::progress(position * SCHEDULES + done, seeds.saturating_mul(SCHEDULES), test.failed);
-        let mut result = match search(args, seed, has_disk, |done| host.progress(&progress(done))) {
+        let searched = search(args, seed, has_disk, |done| host.progress(&progress(done)));
+        if start_error::has_occurred() {
+            break;
+        }
+        let mut result = match searched {
             Ok(summary) => RunResult {
                 extent: Some(words::schedules_run(SCHEDULES, summary.steps)),
                 findings: summary.findings(has_disk).strict_if(args.strict),
@@ -107,7 +111,7 @@ fn search(
 ) -> Result<PassedSchedules, Box<RecordedRun>> {
     let first_failed = AtomicU64::new(SCHEDULES);
     let work = |index| {
-        if index > first_failed.load(Ordering::Relaxed) {
+        if index > first_failed.load(Ordering::Relaxed) || start_error::has_occurred() {
             return None;
         }
         let (run, transcript) =

@@ -75,7 +75,10 @@ impl Skeleton {
         }
         host.say(&match self.toolchain {
             Toolchain::Interpreter(interpreter) => words::begun(self.file, interpreter),
-            #[cfg(not(target_arch = "wasm32"))]
+            // Windows PowerShell has no `&&`.
+            #[cfg(windows)]
+            Toolchain::Compiler { build, start } => words::begun_in_two_steps(self.file, build, start),
+            #[cfg(unix)]
             Toolchain::Compiler { build, start } => words::begun_with_compiler(self.file, build, start),
         });
         Outcome::Passed

@@ -1,5 +1,6 @@
 //! Records what the servers of one run were given and what they printed to standard error, for debugging.
 
+use super::shell;
 use super::watchdog::lock;
 use crate::cli::host::Host;
 use raftglass_raft::ServerId;
@@ -128,7 +129,8 @@ impl Transcript {
     ) -> Result<String, String> {
         let record = lock(&self.0);
         let mut files = vec![None; record.processes.len()];
-        let mut message = words::transcript_files(LOG_FILE, program, &input_file(server, 0));
+        let mut message =
+            words::transcript_files(LOG_FILE, &shell::with_input(program, &input_file(server, 0)));
         for id in (1..=u8::MAX).map_while(ServerId::new) {
             let processes = record.processes.iter().zip(&mut files).rev();
             let mut processes =

@@ -1,10 +1,10 @@
 //! A watchdog that kills child processes that hang, use too much memory, or would outlive the CLI.
 
-use super::start_error;
-use std::collections::BTreeMap;
+use super::process_tree::{MemoryUsage, ProcessTree};
+use super::{open_files, start_error};
 use std::ffi::OsString;
 use std::io;
-use std::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
+use std::process::{ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::thread;
@@ -21,8 +21,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// A child process that is killed if it exceeds a limit, or if the CLI is interrupted.
 pub(super) struct WatchedProcess {
-    /// The child process, or `None` once it has been reaped, because its ID may then be reused.
-    child: Mutex<Option<Child>>,
+    /// The process and its descendants, or `None` once it has been reaped, because its ID may then be reused.
+    tree: Mutex<Option<ProcessTree>>,
     /// ID of the process, and on Unix of its process group.
     id: u32,
     /// Time at which the pending request was sent, in milliseconds of the watchdog's clock, or 0 if none is
@@ -57,31 +57,41 @@ pub(super) fn spawn_watched(words: &[OsString]) -> io::Result<Pipes> {
 
 /// Like [`spawn_watched`], but adds only `variables` to the environment.
 pub(super) fn spawn_watched_with_env(words: &[OsString], variables: &[(&str, &str)]) -> io::Result<Pipes> {
-    let (program, arguments) = words.split_first().ok_or(io::ErrorKind::InvalidInput)?;
-    let mut command = Command::new(program);
-    command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut command = command_for(words).ok_or(io::ErrorKind::InvalidInput)?;
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     command.envs(variables.iter().copied());
-    // Use a new process group, so that its descendants are killed with it.
-    #[cfg(unix)]
-    std::os::unix::process::CommandExt::process_group(&mut command, 0);
+    open_files::raise_limit();
     let watchdog = global_watchdog();
     // Hold the lock while spawning, so that no process starts while the Ctrl-C handler kills the others.
     let mut running = lock(&watchdog.running);
-    let mut child = command.spawn().map_err(|error| start_error::explain(words, &error))?;
-    let id = child.id();
-    let pipes = child.stdin.take().zip(child.stdout.take()).zip(child.stderr.take());
-    let ((input, output), stderr) = pipes.ok_or(io::ErrorKind::BrokenPipe)?;
+    // Start the reaper first, so that it does not depend on open files being left.
+    if running.is_empty() {
+        update_reaper(&running);
+    }
+    let mut tree = ProcessTree::spawn(command).map_err(|error| start_error::explain(words, &error))?;
+    let id = tree.id();
+    let (input, output, stderr) = tree.take_streams().ok_or(io::ErrorKind::BrokenPipe)?;
     let (pending_since, responses, kill_reason) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
-    let watched = Arc::new(WatchedProcess {
-        child: Mutex::new(Some(child)),
-        id,
-        pending_since,
-        responses,
-        kill_reason,
-    });
+    let watched =
+        Arc::new(WatchedProcess { tree: Mutex::new(Some(tree)), id, pending_since, responses, kill_reason });
     running.push(Arc::clone(&watched));
     update_reaper(&running);
     Ok((watched, input, output, stderr))
+}
+
+/// Returns the command for a program and its arguments, or `None` if `words` is empty.
+fn command_for(words: &[OsString]) -> Option<Command> {
+    #[cfg(windows)]
+    let words = super::program_lookup::with_working_python(words);
+    let (program, arguments) = words.split_first()?;
+    #[cfg(windows)]
+    let program = super::program_lookup::resolve(program);
+    let mut command = Command::new(program);
+    command.args(arguments);
+    // Otherwise Python writes to pipes in a legacy code page.
+    #[cfg(windows)]
+    command.env("PYTHONIOENCODING", "utf-8");
+    Some(command)
 }
 
 #[expect(clippy::disallowed_methods, reason = "real processes are watched in real time")]
@@ -98,9 +108,12 @@ fn global_watchdog() -> &'static Watchdog {
                 thread::sleep(POLL_INTERVAL);
                 // Clone the list, so that new processes can start during the checks.
                 let running: Vec<Arc<WatchedProcess>> = lock(&watchdog.running).clone();
-                let memory = resident_memory_kb(&running);
+                if running.is_empty() {
+                    continue;
+                }
+                let memory = MemoryUsage::measure(&running.iter().map(|watched| watched.id).collect());
                 for watched in running {
-                    let megabytes = memory.get(&watched.id).map_or(0, |kilobytes| kilobytes >> 10);
+                    let megabytes = lock(&watched.tree).as_ref().map_or(0, |tree| memory.megabytes(tree));
                     watched.enforce_limits(watchdog.now(), megabytes);
                 }
             }
@@ -109,7 +122,7 @@ fn global_watchdog() -> &'static Watchdog {
         // input closes.
         let _ = ctrlc::set_handler(|| {
             let running = lock(&watchdog.running);
-            running.iter().for_each(|watched| watched.kill_group());
+            running.iter().for_each(|watched| watched.kill_tree());
             std::process::exit(130);
         });
     }
@@ -151,7 +164,7 @@ impl WatchedProcess {
             return;
         };
         let _ = self.kill_reason.set(reason);
-        self.kill_group();
+        self.kill_tree();
     }
 
     /// Waits up to a second for the process to exit, and returns its exit status as text, or else an empty
@@ -159,7 +172,7 @@ impl WatchedProcess {
     #[expect(clippy::disallowed_methods, reason = "the system takes a moment to end a process")]
     pub(super) fn exit_status(&self) -> String {
         for _ in 0..200 {
-            if let Some(Ok(Some(status))) = lock(&self.child).as_mut().map(Child::try_wait) {
+            if let Some(status) = lock(&self.tree).as_mut().and_then(ProcessTree::exit_status) {
                 return status.to_string();
             }
             thread::sleep(Duration::from_millis(5));
@@ -167,26 +180,22 @@ impl WatchedProcess {
         String::new()
     }
 
-    fn kill_group(&self) {
-        let mut child = lock(&self.child);
-        let Some(child) = child.as_mut() else { return };
-        #[cfg(unix)]
-        if let Some(group) = i32::try_from(child.id()).ok().and_then(rustix::process::Pid::from_raw) {
-            let _ = rustix::process::kill_process_group(group, rustix::process::Signal::KILL);
+    fn kill_tree(&self) {
+        if let Some(tree) = lock(&self.tree).as_mut() {
+            tree.kill();
         }
-        let _ = child.kill();
     }
 
     /// Kills the process and its descendants, and stops watching it.
     pub(super) fn kill(self: &Arc<WatchedProcess>) {
-        self.kill_group();
+        self.kill_tree();
         // Stop watching first, because the ID can be reused after the wait.
         let mut running = lock(&global_watchdog().running);
         running.retain(|other| !Arc::ptr_eq(self, other));
         update_reaper(&running);
         drop(running);
-        if let Some(mut child) = lock(&self.child).take() {
-            let _ = child.wait();
+        if let Some(tree) = lock(&self.tree).take() {
+            tree.wait();
         }
     }
 }
@@ -201,34 +210,12 @@ impl Drop for PendingRequest<'_> {
     }
 }
 
-/// Arranges that exactly these processes are killed if the CLI ends without killing them.
+/// Arranges that exactly these processes are killed if the CLI ends without killing them. On Windows, their
+/// job objects do that.
 #[cfg_attr(not(unix), expect(unused_variables))]
 fn update_reaper(running: &[Arc<WatchedProcess>]) {
     #[cfg(unix)]
     super::reaper::set_groups(running.iter().map(|watched| watched.id));
-}
-
-/// Returns the resident memory of each process's group in kilobytes, by ID, on systems that have `/proc`.
-fn resident_memory_kb(running: &[Arc<WatchedProcess>]) -> BTreeMap<u32, u64> {
-    let mut groups: BTreeMap<u32, u64> = running.iter().map(|watched| (watched.id, 0)).collect();
-    let mut add = |pid: u32| {
-        // The fields after the name in parentheses are the state, the parent and the group.
-        let stat = std::fs::read(format!("/proc/{pid}/stat")).ok()?;
-        let group =
-            String::from_utf8_lossy(&stat).rsplit_once(')')?.1.split_whitespace().nth(2)?.parse().ok()?;
-        let total = groups.get_mut(&group)?;
-        let status = std::fs::read(format!("/proc/{pid}/status")).ok()?;
-        let status = String::from_utf8_lossy(&status);
-        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
-        *total += line.trim().trim_end_matches("kB").trim().parse::<u64>().ok()?;
-        Some(())
-    };
-    if !running.is_empty() {
-        for entry in std::fs::read_dir("/proc").into_iter().flatten().flatten() {
-            entry.file_name().to_str().and_then(|name| add(name.parse().ok()?));
-        }
-    }
-    groups
 }
 
 pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -96,6 +96,9 @@ pub fn not_started(why: &str) -> String {
     t!("cannot start the program: {why}", why)
 }
 
+/// Advice for a program that cannot be started because too many files are open.
+pub const RAISE_FILE_LIMIT: Label = label!("Raise the limit of open files (ulimit -n).");
+
 /// Advice for a program that was given together with its arguments as one word.
 pub const REMOVE_QUOTES: Label = label!("Remove the quotes around the program and its arguments.");
 
@@ -105,13 +108,8 @@ pub fn start_with(command: &str) -> String {
 }
 
 /// Returns the line about the files with a run's debug output and the input of one of its servers.
-pub fn transcript_files(log: &str, program: &str, input: &str) -> String {
-    t!(
-        "standard error of all servers is in {log}; to replay one server: {program} < {input}",
-        log,
-        program,
-        input
-    )
+pub fn transcript_files(log: &str, command: &str) -> String {
+    t!("standard error of all servers is in {log}; to replay one server: {command}", log, command)
 }
 
 /// Returns the line in the log of a run for the start of a process whose input is saved in `file`.

@@ -33,3 +33,9 @@ pub fn begun_with_compiler(file: &str, build: &str, start: &str) -> String {
         start
     )
 }
+
+/// Returns the same message as [`begun_with_compiler`], for a shell that cannot join two commands.
+pub fn begun_in_two_steps(file: &str, build: &str, start: &str) -> String {
+    let test = t!("To test it: raftglass lab elections -- {start}", start);
+    format!("{}\n{test}", t!("Created {file}. To build it: {build}", file, build))
+}
