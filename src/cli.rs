@@ -8,6 +8,7 @@
 //! code, and do their I/O through a [`Host`].
 
 mod arguments;
+mod definitions;
 mod error_formatting;
 mod exam;
 mod host;
@@ -15,13 +16,18 @@ mod http_settings;
 mod lab;
 mod lesson_names;
 mod outcome;
+mod parser;
 mod picture;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod reference;
 mod result;
 mod run_script;
 #[cfg(any(feature = "api", feature = "serve"))]
 mod scorm;
 mod search;
 mod trace;
+mod usage_errors;
+mod verdict;
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native_host;
@@ -43,7 +49,12 @@ use run_script::RunArgs;
 /// Runs the CLI with the arguments that follow the program name.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
     match Subcommand::parse(arguments) {
-        Ok(Subcommand::Help) => host.say(text::HELP.trim_end()),
+        Ok(Subcommand::Help(help)) => host.say(&help),
+        Ok(Subcommand::Completions(shell)) => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut parser::command(), "raftglass", &mut script);
+            host.say(String::from_utf8_lossy(&script).trim_end());
+        }
         Ok(Subcommand::Version) => host.say(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
         Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
         Ok(Subcommand::Check(check)) => return trace::run(&check, host),

@@ -2,16 +2,20 @@
 
 use super::exam::ExamArgs;
 use super::lab::LabCommand;
-use super::picture;
+use super::parser::{self, Values};
 use super::run_script::RunArgs;
 use super::search::SearchArgs;
 use super::trace::CheckArgs;
+use super::{picture, usage_errors};
+use clap::{Arg, ArgMatches};
+use clap_complete::Shell;
 use raftglass_text::cli as text;
 
 /// A subcommand with its parsed arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Subcommand {
-    Help,
+    /// Print this help text.
+    Help(String),
     Version,
     Run(RunArgs),
     Check(CheckArgs),
@@ -23,6 +27,7 @@ pub(super) enum Subcommand {
     Lab(LabCommand),
     /// Serve the page, on the given port if there is one.
     Serve(Option<u16>),
+    Completions(Shell),
 }
 
 /// Arguments of `raftglass result`, which verifies students' result codes.
@@ -53,45 +58,95 @@ impl Subcommand {
         let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
         // Arguments after `--` are never options.
         let options = words.split(|word| *word == "--").next().unwrap_or_default();
-        if options.iter().any(|word| ["-h", "--help"].contains(word)) {
-            return Ok(Subcommand::Help);
+        // A request for help takes precedence over any error in the other arguments.
+        let is_help = |word: &&str| ["-h", "--help"].contains(word);
+        if words.first() == Some(&"help") || options.iter().any(is_help) {
+            let topic = options.iter().find(|word| **word != "help" && !is_help(word));
+            return Ok(Subcommand::Help(parser::help(topic.unwrap_or(&""))));
         }
-        match words.as_slice() {
-            [] => Err(text::HELP.trim_end().to_owned()),
-            ["help", ..] => Ok(Subcommand::Help),
-            ["-V" | "--version" | "version"] => Ok(Subcommand::Version),
-            ["run", rest @ ..] => RunArgs::parse(rest).map(Subcommand::Run),
-            ["check", rest @ ..] => CheckArgs::parse(rest).map(Subcommand::Check),
-            ["result", rest @ ..] => ResultArgs::parse(rest).map(Subcommand::Result),
-            ["scorm", rest @ ..] => ScormArgs::parse(rest).map(Subcommand::Scorm),
-            ["exam", rest @ ..] => ExamArgs::parse(rest).map(Subcommand::Exam),
-            ["picture", rest @ ..] => picture::PictureArgs::parse(rest).map(Subcommand::Picture),
-            ["search", rest @ ..] => SearchArgs::parse(rest).map(Subcommand::Search),
-            ["lab", rest @ ..] => LabCommand::parse(rest).map(Subcommand::Lab),
-            ["serve"] => Ok(Subcommand::Serve(None)),
-            ["serve", port] => {
-                port.parse().map(|port| Subcommand::Serve(Some(port))).map_err(|_| text::no_port(port))
+        match (words.as_slice(), Subcommand::parse_words(&words)) {
+            (["version"], _) => Ok(Subcommand::Version),
+            (["lab", ..], Err(error)) if options.contains(&"--json") => {
+                Ok(Subcommand::Lab(LabCommand::InvalidWithJson(error)))
             }
-            ["serve", _, more, ..] => Err(text::too_much(more)),
-            [word, ..] => Err(text::no_command(word)),
+            (_, parsed) => parsed,
+        }
+    }
+
+    fn parse_words(words: &[&str]) -> Result<Subcommand, String> {
+        let mut command = parser::command().no_binary_name(true);
+        let name = words.first().copied().filter(|name| command.find_subcommand(name).is_some());
+        // These commands accept file names and codes that start with a hyphen, even without `--`.
+        if let Some(name @ ("result" | "scorm")) = name
+            && words.iter().any(|word| is_hyphenated_operand(word))
+        {
+            let allow = |arg: Arg| if arg.is_positional() { arg.allow_hyphen_values(true) } else { arg };
+            command = command.mut_subcommand(name, |subcommand| subcommand.mut_args(allow));
+        }
+        let error = match command.clone().try_get_matches_from(words) {
+            Ok(matches) => return Subcommand::from_matches(&matches),
+            Err(error) => error,
+        };
+        // The arguments before the error take precedence: the mistake in `lab python3 -u raft.py` is the missing `--`.
+        let beginning = command.ignore_errors(true).try_get_matches_from(words).unwrap_or_default();
+        if let Some(("lab", matches)) = beginning.subcommand()
+            && let Some(lab) = LabCommand::parse_beginning(Values(matches), words.contains(&"--"))?
+        {
+            return Ok(Subcommand::Lab(lab));
+        }
+        Err(usage_errors::message(&error, name.unwrap_or_default()))
+    }
+
+    fn from_matches(matches: &ArgMatches) -> Result<Subcommand, String> {
+        let (name, values) = match (matches.subcommand(), matches.get_flag("version")) {
+            (None, true) => return Ok(Subcommand::Version),
+            (None, false) => return Err(parser::help("")),
+            (Some((name, _)), true) => return Err(usage_errors::unknown_argument(name, "")),
+            (Some((name, matches)), false) => (name, Values(matches)),
+        };
+        match name {
+            "run" => RunArgs::parse(values).map(Subcommand::Run),
+            "check" => CheckArgs::parse(values).map(Subcommand::Check),
+            "result" => ResultArgs::parse(values).map(Subcommand::Result),
+            "scorm" => ScormArgs::parse(values).map(Subcommand::Scorm),
+            "exam" => ExamArgs::parse(values).map(Subcommand::Exam),
+            "picture" => picture::PictureArgs::parse(values).map(Subcommand::Picture),
+            "search" => SearchArgs::parse(values).map(Subcommand::Search),
+            "lab" => LabCommand::parse(values).map(Subcommand::Lab),
+            "serve" if values.has("port") && values.has("PORT") => Err(text::TWO_PORTS.to_string()),
+            "serve" => {
+                let port = values.text("port").or(values.text("PORT"));
+                let port = port.map(|port| port.parse().map_err(|_| text::no_port(port)));
+                port.transpose().map(Subcommand::Serve)
+            }
+            "completions" => {
+                let shell = values.0.get_one("SHELL").copied();
+                shell.map(Subcommand::Completions).ok_or_else(|| text::NO_SHELL.to_string())
+            }
+            other => Err(text::no_command(other)),
         }
     }
 }
 
+/// Returns whether an argument of `result` or `scorm` starts with a hyphen, but does not look like their options.
+fn is_hyphenated_operand(word: &str) -> bool {
+    match word.strip_prefix("--") {
+        Some(rest) => rest.contains('.') && !rest.contains('='),
+        None => word.starts_with('-') && word != "-o",
+    }
+}
+
 impl RunArgs {
-    fn parse(words: &[&str]) -> Result<RunArgs, String> {
-        let (files, options) = split_files_and_flags(words, &["-q", "--quiet"])?;
-        let only_failures = !options.is_empty();
+    fn parse(values: Values<'_>) -> Result<RunArgs, String> {
+        let (files, only_failures) = (values.strings("FILE"), values.has("quiet"));
         if files.is_empty() { Err(text::NO_SCRIPT.to_string()) } else { Ok(RunArgs { files, only_failures }) }
     }
 }
 
 impl CheckArgs {
-    fn parse(words: &[&str]) -> Result<CheckArgs, String> {
-        let (files, options) = split_files_and_flags(words, &["--json", "--open", "--watch"])?;
-        let has = |option| options.contains(&option);
-        let (json, watch) = (has("--json"), has("--watch"));
-        let open = watch || has("--open");
+    fn parse(values: Values<'_>) -> Result<CheckArgs, String> {
+        let (files, json, watch) = (values.strings("FILE"), values.has("json"), values.has("watch"));
+        let open = watch || values.has("open");
         match files.len() {
             0 => Err(text::NO_TRACE.to_string()),
             2.. if open => Err(text::ONE_TRACE.to_string()),
@@ -101,20 +156,12 @@ impl CheckArgs {
 }
 
 impl ResultArgs {
-    fn parse(words: &[&str]) -> Result<ResultArgs, String> {
-        let (output, rest) = match words {
-            [rest @ .., "-o" | "--output", file] | ["-o" | "--output", file, rest @ ..] => {
-                (Some(*file), rest)
-            }
-            rest => (None, rest),
-        };
-        match rest {
-            [target, codes @ ..] if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
-                Ok(ResultArgs {
-                    target: (*target).to_owned(),
-                    codes: codes.iter().map(|code| (*code).to_owned()).collect(),
-                    output: output.map(str::to_owned),
-                })
+    fn parse(values: Values<'_>) -> Result<ResultArgs, String> {
+        let (codes, output) =
+            ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
+        match values.string("NAME") {
+            Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
+                Ok(ResultArgs { target, codes, output })
             }
             _ => Err(text::NO_CODE.to_string()),
         }
@@ -122,37 +169,8 @@ impl ResultArgs {
 }
 
 impl ScormArgs {
-    fn parse(words: &[&str]) -> Result<ScormArgs, String> {
-        let others: Vec<&str> = words.iter().copied().filter(|word| *word != "--first-result").collect();
-        let first_result = others.len() < words.len();
-        let (target, output) = match others.as_slice() {
-            ["-o" | "--output", file, target] | [target, "-o" | "--output", file] => (target, Some(file)),
-            [target] if !target.starts_with('-') => (target, None),
-            _ => return Err(text::NO_UNIT.to_string()),
-        };
-        Ok(ScormArgs {
-            target: (*target).to_owned(),
-            output: output.map(|file| (*file).to_owned()),
-            first_result,
-        })
+    fn parse(values: Values<'_>) -> Result<ScormArgs, String> {
+        let target = values.string("NAME").ok_or_else(|| text::NO_UNIT.to_string())?;
+        Ok(ScormArgs { target, output: values.string("output"), first_result: values.has("first-result") })
     }
-}
-
-/// Splits the arguments into file names and flags. Rejects flags that are not in `known`.
-fn split_files_and_flags<'a>(
-    words: &[&'a str],
-    known: &[&str],
-) -> Result<(Vec<String>, Vec<&'a str>), String> {
-    let (mut files, mut flags, mut in_options) = (Vec::new(), Vec::new(), true);
-    for word in words {
-        match *word {
-            "--" if in_options => in_options = false,
-            word if in_options && known.contains(&word) => flags.push(word),
-            other if in_options && other.len() > 1 && other.starts_with('-') => {
-                return Err(text::no_option(other));
-            }
-            file => files.push(file.to_owned()),
-        }
-    }
-    Ok((files, flags))
 }

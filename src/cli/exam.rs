@@ -4,10 +4,11 @@
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
+use super::parser::Values;
 use super::trace::parse_trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
-use raftglass_text::{cli as words, exam_solver, exams as labels, rules, traces};
+use raftglass_text::{cli as words, exam_solver, exams as labels, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
 /// Default number of questions in an exam that is generated from a trace.
@@ -47,63 +48,33 @@ enum Format {
 }
 
 impl ExamArgs {
-    pub(super) fn parse(words: &[&str]) -> Result<ExamArgs, String> {
-        let exam = Exam::new(Seed::default());
-        let mut args = ExamArgs {
-            solve: None,
-            trace: None,
-            study: false,
+    pub(super) fn parse(values: Values<'_>) -> Result<ExamArgs, String> {
+        let mut exam = Exam::new(Seed::default());
+        let default_count = if values.has("trace") { DEFAULT_TRACE_QUESTIONS } else { exam.questions };
+        exam.questions = parse_count(values, "questions", Exam::MAX_QUESTIONS)?.unwrap_or(default_count);
+        exam.versions = parse_count(values, "versions", Exam::MAX_VERSIONS)?.unwrap_or(exam.versions);
+        let level = parse_count(values, "level", Level::ALL.len())?;
+        exam.level = level.and_then(|level| Level::ALL.get(level - 1).copied());
+        if let Some(kinds) = values.text("kinds") {
+            exam.kinds = parse_kinds(kinds)?;
+        }
+        let seed = values.number("seed")?.map(|seed| Seed::new(seed).ok_or_else(|| labels::newer_seed(seed)));
+        let seed = seed.transpose()?;
+        check_exclusive(values, "study", &["output"])?;
+        check_exclusive(values, "trace", &["output", "questions", "seed"])?;
+        let formats = [("json", Format::Json), ("moodle", Format::Moodle), ("gift", Format::Gift)];
+        Ok(ExamArgs {
+            solve: values.string("solve"),
+            trace: values.string("trace"),
+            study: values.has("study"),
             exam,
-            seed: None,
-            format: Format::Paper,
-            output: None,
-        };
-        let (mut options, mut questions) = (Vec::new(), None);
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            if !["-o", "--output"].contains(word) {
-                options.push(*word);
-            }
-            match *word {
-                "--questions" => questions = Some(parse_number(word, words.next(), Exam::MAX_QUESTIONS)?),
-                "--versions" => args.exam.versions = parse_number(word, words.next(), Exam::MAX_VERSIONS)?,
-                "--level" => {
-                    let level = parse_number(word, words.next(), Level::ALL.len())?;
-                    args.exam.level = Level::ALL.get(level - 1).copied();
-                }
-                "--seed" => args.seed = Some(parse_seed(word, words.next())?),
-                "--kinds" => args.exam.kinds = parse_kinds(words.next().copied().unwrap_or_default())?,
-                "--study" => args.study = true,
-                "--trace" => {
-                    let file = words.next().ok_or_else(|| labels::NO_TRACE.to_string())?;
-                    args.trace = Some((*file).to_owned());
-                }
-                "--solve" => {
-                    let file = words.next().ok_or_else(|| exam_solver::NO_FILE.to_string())?;
-                    args.solve = Some((*file).to_owned());
-                }
-                "--json" => args.format = Format::Json,
-                "--moodle" => args.format = Format::Moodle,
-                "--gift" => args.format = Format::Gift,
-                "-o" | "--output" => {
-                    let file = words.next().ok_or_else(|| labels::NO_FILE.to_string())?;
-                    args.output = Some((*file).to_owned());
-                }
-                other => return Err(words::no_option(other)),
-            }
-        }
-        let exclusive = if args.study { Some("--study") } else { args.trace.as_ref().map(|_| "--trace") };
-        if let Some(exclusive) = exclusive {
-            let is_compatible = |option: &&&str| {
-                **option == exclusive || exclusive == "--trace" && ["--questions", "--seed"].contains(option)
-            };
-            if let Some(other) = options.iter().find(|option| !is_compatible(option)) {
-                return Err(labels::not_together(other, exclusive));
-            }
-        }
-        let default_count = if args.trace.is_some() { DEFAULT_TRACE_QUESTIONS } else { args.exam.questions };
-        args.exam.questions = questions.unwrap_or(default_count);
-        Ok(args)
+            seed,
+            format: formats
+                .into_iter()
+                .find(|(id, _)| values.has(id))
+                .map_or(Format::Paper, |(_, format)| format),
+            output: values.string("output"),
+        })
     }
 
     /// Generates the exam, and prints it or writes it to files.
@@ -299,15 +270,20 @@ fn write_exam(
     Outcome::Passed
 }
 
-/// Parses the value of `option` as a number from 1 to `max`.
-fn parse_number(option: &str, word: Option<&&str>, max: usize) -> Result<usize, String> {
-    let number = word.and_then(|word| word.parse().ok()).ok_or_else(|| rules::no_number(option))?;
-    if (1..=max).contains(&number) { Ok(number) } else { Err(labels::out_of_range(option, max)) }
+/// Parses the value of the option `id` as a number from 1 to `max`.
+fn parse_count(values: Values<'_>, id: &str, max: usize) -> Result<Option<usize>, String> {
+    let in_range = |number| usize::try_from(number).ok().filter(|count| (1..=max).contains(count));
+    let count = |number| in_range(number).ok_or_else(|| labels::out_of_range(&format!("--{id}"), max));
+    values.number(id)?.map(count).transpose()
 }
 
-fn parse_seed(option: &str, word: Option<&&str>) -> Result<Seed, String> {
-    let number = word.and_then(|word| word.parse().ok()).ok_or_else(|| rules::no_number(option))?;
-    Seed::new(number).ok_or_else(|| labels::newer_seed(number))
+/// Returns an error if the option `exclusive` is combined with one that is not in `compatible`.
+fn check_exclusive(values: Values<'_>, exclusive: &str, compatible: &[&str]) -> Result<(), String> {
+    let mut given = values.0.ids().map(|id| id.as_str()).filter(|id| values.has(id));
+    match given.find(|id| values.has(exclusive) && *id != exclusive && !compatible.contains(id)) {
+        Some(other) => Err(labels::not_together(&format!("--{other}"), &format!("--{exclusive}"))),
+        None => Ok(()),
+    }
 }
 
 /// Parses a comma-separated list of question kinds, such as `elected,committed`.

@@ -42,6 +42,17 @@ pub trait Host {
     /// Replaces the progress line, if the output is a terminal. An empty text clears it.
     fn progress(&mut self, _text: &str) {}
 
+    /// Returns whether lines for standard output may contain ANSI colour codes. Default: `false`.
+    fn has_colour(&self) -> bool {
+        false
+    }
+
+    /// Returns `false` if [`show`](Host::show) will fail for lack of the page, so that a command can report this
+    /// before it does any work. Default: `true`.
+    fn has_site(&self) -> bool {
+        true
+    }
+
     /// Returns the name and contents of each file of the web page, or `None` if the program was built without
     /// the page.
     fn site(&mut self) -> Option<Vec<(String, Vec<u8>)>> {

@@ -52,8 +52,9 @@ mod watchdog;
 use super::error_formatting::escape_control;
 use super::host::Host;
 use super::outcome::Outcome;
+use super::parser::Values;
 use raftglass_lab::{ALL, schedules};
-use raftglass_text::{cli, lab as words};
+use raftglass_text::lab as words;
 use raftglass_trace::quoted;
 use selection::select_tests;
 #[cfg(not(target_arch = "wasm32"))]
@@ -103,51 +104,47 @@ pub(super) struct TestArgs {
 }
 
 impl LabCommand {
-    pub(super) fn parse(words: &[&str]) -> Result<LabCommand, String> {
-        let is_json = words.iter().take_while(|word| **word != "--").any(|word| *word == "--json");
-        match LabCommand::parse_options(words) {
-            Err(error) if is_json => Ok(LabCommand::InvalidWithJson(error)),
-            parsed => parsed,
+    /// Parses the arguments that make the following ones irrelevant: `--list`, `--new` and unknown tests.
+    /// `has_separator` is whether the command line has `--`.
+    pub(super) fn parse_beginning(
+        values: Values<'_>,
+        has_separator: bool,
+    ) -> Result<Option<LabCommand>, String> {
+        let list = values.0.index_of("list").filter(|_| values.has("list"));
+        let is_before_list =
+            |id| values.0.index_of(id).is_some_and(|index| list.is_none_or(|list| index < list));
+        if let Some(language) = values.text("new").filter(|_| is_before_list("new")) {
+            return Skeleton::for_language(language).map(|skeleton| Some(LabCommand::New(skeleton)));
+        }
+        if list.is_some() {
+            return Ok(Some(LabCommand::List));
+        }
+        let is_unknown = |name: &&String| !selection::is_safety(name) && select_tests(name).is_empty();
+        match values.strings("TEST").iter().find(is_unknown) {
+            None => Ok(None),
+            Some(name) if selection::is_snapshot_test(name) => Err(words::NO_SNAPSHOTS.to_string()),
+            Some(name) if has_separator => Err(words::no_test(name)),
+            Some(name) => Err(words::no_separator(name)),
         }
     }
 
-    fn parse_options(words: &[&str]) -> Result<LabCommand, String> {
-        let (options, program) = match words.iter().position(|word| *word == "--") {
-            Some(at) => (words.get(..at).unwrap_or_default(), words.get(at + 1..).unwrap_or_default()),
-            None => (words, &[][..]),
-        };
-        let (mut tests, mut seeds, mut json, mut open) = (Vec::new(), (1, 1), false, false);
-        let (mut maelstrom, mut strict, mut jobs, mut nodes) = (false, false, None, None);
-        let (mut safety, mut replay) = (false, None);
-        let mut options = options.iter();
-        while let Some(option) = options.next() {
-            match *option {
-                "--list" => return Ok(LabCommand::List),
-                "--new" => {
-                    let language = options.next().copied().unwrap_or_default();
-                    return Skeleton::for_language(language).map(LabCommand::New);
-                }
-                "--runs" => seeds.1 = parse_count(option, options.next())?,
-                "--seed" => seeds.0 = parse_number(option, options.next())?,
-                "--jobs" => jobs = usize::try_from(parse_count(option, options.next())?).ok(),
-                "--nodes" => nodes = Some(parse_number(option, options.next())?),
-                "--replay" => {
-                    replay = Some(options.next().ok_or_else(|| words::NO_SCHEDULE.to_string())?.to_string())
-                }
-                "--strict" => strict = true,
-                "--json" => json = true,
-                "--open" => open = true,
-                "--maelstrom" => maelstrom = true,
-                other if other.starts_with('-') => return Err(cli::no_option(other)),
-                name if selection::is_safety(name) => safety = true,
-                name => match select_tests(name) {
-                    found if !found.is_empty() => tests.extend(found),
-                    _ if selection::is_snapshot_test(name) => return Err(words::NO_SNAPSHOTS.to_string()),
-                    _ if !words.contains(&"--") => return Err(words::no_separator(name)),
-                    _ => return Err(words::no_test(name)),
-                },
-            }
+    pub(super) fn parse(values: Values<'_>) -> Result<LabCommand, String> {
+        let (names, program, replay) =
+            (values.strings("TEST"), values.strings("PROGRAM"), values.string("replay"));
+        let beginning = LabCommand::parse_beginning(values, !program.is_empty());
+        if let Ok(Some(command)) = beginning {
+            return Ok(command);
         }
+        // In `--runs -- PROGRAM`, the mistake is the missing value, although PROGRAM is then an unknown test.
+        let seeds = (values.number("seed")?.unwrap_or(1), parse_count(values, "runs")?.unwrap_or(1));
+        let jobs = parse_count(values, "jobs")?.and_then(|jobs| usize::try_from(jobs).ok());
+        let (nodes, maelstrom) = (values.number("nodes")?, values.has("maelstrom"));
+        if replay.as_deref() == Some("--") {
+            return Err(words::NO_SCHEDULE.to_string());
+        }
+        beginning?;
+        let mut safety = names.iter().any(|name| selection::is_safety(name));
+        let mut tests: Vec<usize> = names.iter().flat_map(|name| select_tests(name)).collect();
         let has_tests = safety || replay.is_some() || !tests.is_empty();
         if maelstrom && (has_tests || jobs.is_some()) || !maelstrom && nodes.is_some() {
             return Err(words::OPTION_OF_OTHER_MODE.to_string());
@@ -162,17 +159,16 @@ impl LabCommand {
         }
         tests.sort_unstable();
         tests.dedup();
-        let program = program.iter().map(|word| (*word).to_owned()).collect();
         Ok(LabCommand::Test(Box::new(TestArgs {
             tests,
             safety,
             replay,
             is_selection,
             seeds,
-            json,
-            open,
+            json: values.has("json"),
+            open: values.has("open"),
             maelstrom,
-            strict,
+            strict: values.has("strict"),
             jobs,
             nodes,
             program,
@@ -191,6 +187,10 @@ impl LabCommand {
             }
             LabCommand::InvalidWithJson(error) => report_error(&[error], true, host),
             LabCommand::New(skeleton) => skeleton.write(host),
+            #[cfg(not(target_arch = "wasm32"))]
+            LabCommand::Test(args) if args.open && !host.has_site() => {
+                report_error(&[raftglass_text::cli::NO_PAGE.to_string()], args.json, host)
+            }
             #[cfg(not(target_arch = "wasm32"))]
             LabCommand::Test(args) if args.maelstrom => maelstrom::run(&args, host),
             #[cfg(not(target_arch = "wasm32"))]
@@ -242,10 +242,9 @@ fn report_error(lines: &[String], json: bool, host: &mut dyn Host) -> Outcome {
 }
 
 /// Parses the value of an option that must be at least 1.
-fn parse_count(option: &str, word: Option<&&str>) -> Result<u64, String> {
-    Some(parse_number(option, word)?).filter(|count| *count > 0).ok_or_else(|| words::not_positive(option))
-}
-
-fn parse_number(option: &str, word: Option<&&str>) -> Result<u64, String> {
-    word.and_then(|word| word.parse().ok()).ok_or_else(|| raftglass_text::rules::no_number(option))
+fn parse_count(values: Values<'_>, id: &str) -> Result<Option<u64>, String> {
+    match values.number(id)? {
+        Some(0) => Err(words::not_positive(&format!("--{id}"))),
+        count => Ok(count),
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
+use anstream::{AutoStream, ColorChoice};
 use raftglass_text::{self as text, Language};
 use std::env;
 use std::ffi::OsString;
@@ -15,7 +16,8 @@ pub fn main() -> ExitCode {
     text::set_language(language().and_then(Language::catalogue));
     let arguments: Vec<OsString> = env::args_os().skip(1).collect();
     let words: Vec<String> = arguments.iter().map(|word| word.to_string_lossy().into_owned()).collect();
-    let mut terminal = Terminal { arguments, write_error: None };
+    let has_colour = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
+    let mut terminal = Terminal { arguments, has_colour, write_error: None };
     let outcome = super::run(&words, &mut terminal);
     let Some(error) = terminal.write_error.take() else { return ExitCode::from(outcome.status()) };
     terminal.complain(&text::cli::output_lost(&error.to_string()));
@@ -23,25 +25,29 @@ pub fn main() -> ExitCode {
 }
 
 /// Returns the language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set. For example,
-/// `zh_CN.UTF-8` is Chinese.
+/// `zh_CN.UTF-8` is Chinese. Windows and macOS often set none of them, and fall back to the system's language.
 fn language() -> Option<Language> {
     let value =
-        ["LC_ALL", "LC_MESSAGES", "LANG"].iter().filter_map(env::var_os).find(|value| !value.is_empty())?;
-    let locale = value.to_string_lossy();
-    Language::of_tag(&locale.split('.').next()?.replace('_', "-"))
+        ["LC_ALL", "LC_MESSAGES", "LANG"].iter().filter_map(env::var_os).find(|value| !value.is_empty());
+    let locale = value.map(|value| value.to_string_lossy().into_owned());
+    #[cfg(any(windows, target_os = "macos"))]
+    let locale = locale.or_else(sys_locale::get_locale);
+    Language::of_tag(&locale?.split('.').next()?.replace('_', "-"))
 }
 
 struct Terminal {
     /// The original arguments, kept because a file name may not be valid Unicode.
     arguments: Vec<OsString>,
+    has_colour: bool,
     /// The first error in writing to standard output, such as a full disk.
     write_error: Option<io::Error>,
 }
 
 impl Terminal {
     fn path(&self, name: &str) -> OsString {
-        let path = self.arguments.iter().find(|word| word.to_string_lossy() == name);
-        path.cloned().unwrap_or_else(|| name.into())
+        let mut candidates =
+            self.arguments.iter().cloned().chain(self.arguments.iter().filter_map(attached_value));
+        candidates.find(|word| word.to_string_lossy() == name).unwrap_or_else(|| name.into())
     }
 
     fn open(&self, name: &str) -> Result<Box<dyn Read>, ReadError> {
@@ -75,13 +81,26 @@ impl Host for Terminal {
 
     // Ignore a broken pipe, as when the output is piped to `head`.
     fn say(&mut self, line: &str) {
-        let error = writeln!(io::stdout(), "{line}").err();
-        let error = error.filter(|error| error.kind() != ErrorKind::BrokenPipe);
+        // Without colour, `anstream` would remove control characters from data such as CSV.
+        let written = if self.has_colour {
+            writeln!(anstream::stdout(), "{line}")
+        } else {
+            writeln!(io::stdout(), "{line}")
+        };
+        let error = written.err().filter(|error| error.kind() != ErrorKind::BrokenPipe);
         self.write_error = self.write_error.take().or(error);
     }
 
     fn complain(&mut self, line: &str) {
         let _ = writeln!(io::stderr(), "{line}");
+    }
+
+    fn has_colour(&self) -> bool {
+        self.has_colour
+    }
+
+    fn has_site(&self) -> bool {
+        cfg!(feature = "serve")
     }
 
     fn progress(&mut self, text: &str) {
@@ -91,7 +110,7 @@ impl Host for Terminal {
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
-        fs::write(name, bytes).map_err(|error| error.to_string())
+        fs::write(self.path(name), bytes).map_err(|error| error.to_string())
     }
 
     fn random(&mut self) -> Option<u64> {
@@ -119,6 +138,19 @@ impl Host for Terminal {
     fn serve(&mut self, _: Option<u16>) -> Option<Outcome> {
         None
     }
+}
+
+/// Returns the value in `--option=value`, which may not be valid Unicode.
+#[cfg(unix)]
+fn attached_value(word: &OsString) -> Option<OsString> {
+    use std::os::unix::ffi::OsStringExt as _;
+    let value = word.as_encoded_bytes().strip_prefix(b"-")?.splitn(2, |byte| *byte == b'=').nth(1)?;
+    Some(OsString::from_vec(value.to_vec()))
+}
+
+#[cfg(not(unix))]
+fn attached_value(_: &OsString) -> Option<OsString> {
+    None
 }
 
 fn to_read_error(error: io::Error) -> ReadError {

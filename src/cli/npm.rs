@@ -23,6 +23,12 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn complain(this: &NodeHost, line: &str);
 
+    #[wasm_bindgen(method, structural, getter, js_name = hasColour)]
+    fn has_colour(this: &NodeHost) -> bool;
+
+    #[wasm_bindgen(method, structural, getter, js_name = hasSite)]
+    fn has_site(this: &NodeHost) -> bool;
+
     /// Replaces the progress line, if the output is a terminal.
     #[wasm_bindgen(method, structural)]
     fn progress(this: &NodeHost, text: &str);
@@ -78,6 +84,14 @@ impl Host for &NodeHost {
 
     fn complain(&mut self, line: &str) {
         NodeHost::complain(self, line);
+    }
+
+    fn has_colour(&self) -> bool {
+        NodeHost::has_colour(self)
+    }
+
+    fn has_site(&self) -> bool {
+        NodeHost::has_site(self)
     }
 
     fn progress(&mut self, text: &str) {

@@ -3,6 +3,7 @@
 use super::error_formatting::escape_control;
 use super::host::Host;
 use super::outcome::Outcome;
+use super::parser::Values;
 use super::run_script;
 use raftglass_embed::Speed;
 use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
@@ -26,34 +27,20 @@ pub(super) struct PictureArgs {
 }
 
 impl PictureArgs {
-    pub(super) fn parse(words: &[&str]) -> Result<PictureArgs, String> {
-        let mut args = PictureArgs {
-            file: String::new(),
-            from: Micros::ZERO,
-            to: None,
-            speed: Speed::START,
-            title: None,
-            output: None,
+    pub(super) fn parse(values: Values<'_>) -> Result<PictureArgs, String> {
+        let time = |id| {
+            let parse = |text| script::time(text).ok_or_else(|| labels::no_time(&format!("--{id}")));
+            values.text(id).map(parse).transpose()
         };
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            let mut value =
-                || words.next().map(|word| (*word).to_owned()).ok_or_else(|| labels::no_value(word));
-            let time = |text: String| script::time(&text).ok_or_else(|| labels::no_time(word));
-            match *word {
-                "--from" => args.from = value().and_then(time)?,
-                "--to" => args.to = Some(value().and_then(time)?),
-                "--speed" => {
-                    args.speed = Speed::parse(&value()?).ok_or_else(|| labels::NO_SPEED.to_string())?;
-                }
-                "--title" => args.title = Some(value()?),
-                "-o" | "--output" => args.output = Some(value()?),
-                other if other.len() > 1 && other.starts_with('-') => return Err(words::no_option(other)),
-                file if args.file.is_empty() => file.clone_into(&mut args.file),
-                _ => return Err(labels::ONE_SCRIPT.to_string()),
-            }
-        }
-        if args.file.is_empty() { Err(labels::NO_SCRIPT.to_string()) } else { Ok(args) }
+        let speed = values.text("speed").map_or(Some(Speed::START), Speed::parse);
+        Ok(PictureArgs {
+            from: time("from")?.unwrap_or(Micros::ZERO),
+            to: time("to")?,
+            speed: speed.ok_or_else(|| labels::NO_SPEED.to_string())?,
+            title: values.string("title"),
+            output: values.string("output"),
+            file: values.string("FILE").ok_or_else(|| labels::NO_SCRIPT.to_string())?,
+        })
     }
 
     /// Draws the picture and writes it to the output file.

@@ -8,6 +8,7 @@ use super::arguments::ResultArgs;
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
+use super::verdict::say_verdict;
 use grading::Assignment;
 use raftglass_run::student_result::is_code;
 use raftglass_text::{self as text, cli as words};
@@ -56,7 +57,7 @@ fn check_one(assignment: &Assignment, code: &str, number: usize, host: &mut dyn 
     match checked {
         Ok(grade) => {
             let verdict = if grade.is_full() { "ok" } else { "failed" };
-            host.say(&escape_control(&format!("{location}: {verdict}: {}", grade.summary)));
+            say_verdict(Some(&location), verdict, &grade.summary, host);
             if grade.lacks_lesson_name {
                 host.complain(&escape_control(&format!("{location}: note: {}", words::LESSON_UNCHECKED)));
             }

@@ -4,6 +4,7 @@
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
+use super::verdict::say_verdict;
 use raftglass_input as typed;
 use raftglass_raft::ServerId;
 use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
@@ -216,7 +217,7 @@ impl Checker<'_> {
 
     fn report(&mut self, line: Option<usize>, verdict: &str, message: &str) {
         let location = line.map_or_else(|| self.name.to_owned(), |line| format!("{}:{line}", self.name));
-        self.host.say(&escape_control(&format!("{location}: {verdict}: {message}")));
+        say_verdict(Some(&location), verdict, message, self.host);
     }
 
     /// Prints an error that concerns the whole file.

@@ -3,6 +3,8 @@
 
 use super::host::Host;
 use super::outcome::Outcome;
+use super::parser::{Values, parse_number};
+use super::usage_errors;
 use raftglass_script::script::{Line, Script, ScriptError};
 use raftglass_script::search::{self, Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest};
 use raftglass_sim::SetupError;
@@ -19,25 +21,18 @@ pub(super) struct SearchArgs {
 }
 
 impl SearchArgs {
-    pub(super) fn parse(words: &[&str]) -> Result<SearchArgs, String> {
-        let (mut settings, mut runs, mut question, mut csv) = (Vec::new(), None, None, false);
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            match *word {
-                "--off" => settings.push(rule_off(words.next().ok_or_else(words::names_no_rule)?)?),
-                "--runs" => match parse_number(word, words.next())? {
-                    0 => return Err(words::NO_RUNS.to_string()),
-                    some => runs = Some(some),
-                },
-                "--servers" | "--seed" => {
-                    settings.push(format!("{}={}", &word[2..], parse_number(word, words.next())?));
-                }
-                "--csv" => csv = true,
-                "--ask" => question = Some(*words.next().ok_or_else(|| words::NO_QUESTION.to_string())?),
-                // A setting in script syntax.
-                setting if setting.contains('=') => settings.push(setting.to_owned()),
-                other => return Err(text::cli::no_option(other)),
-            }
+    pub(super) fn parse(values: Values<'_>) -> Result<SearchArgs, String> {
+        let setting = |(id, word): (&str, String)| match id {
+            "off" => rule_off(&word),
+            "SETTING" if word.contains('=') => Ok(word),
+            "SETTING" => Err(usage_errors::unknown_argument(&word, "search")),
+            _ => Ok(format!("{id}={}", parse_number(id, &word)?)),
+        };
+        let settings = values.in_order(&["SETTING", "off", "servers", "seed"]).into_iter().map(setting);
+        let mut settings = settings.collect::<Result<Vec<_>, _>>()?;
+        let (runs, question, csv) = (values.number("runs")?, values.text("ask"), values.has("csv"));
+        if runs == Some(0) {
+            return Err(words::NO_RUNS.to_string());
         }
         if csv && question.is_none() {
             return Err(words::NO_ANSWERS.to_string());
@@ -154,8 +149,4 @@ fn rule_off(word: &str) -> Result<String, String> {
     let name = word.split('=').next().unwrap_or(word);
     let rule = words::RULES.iter().find(|rule| rule.setting == name).ok_or_else(|| words::no_rule(word))?;
     Ok(if name == word { format!("{name}={}", rule.off) } else { word.to_owned() })
-}
-
-fn parse_number(option: &str, word: Option<&&str>) -> Result<u64, String> {
-    word.and_then(|word| word.parse().ok()).ok_or_else(|| words::no_number(option))
 }

@@ -4,6 +4,7 @@ use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, ReadError};
 use super::http_settings::TRACE;
 use super::outcome::Outcome;
+use super::verdict::say_verdict;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
@@ -13,6 +14,10 @@ use raftglass_trace::{
 
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
 pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
+    if args.open && !host.has_site() {
+        host.complain(&NO_PAGE);
+        return Outcome::Mistaken;
+    }
     let mut trace_bytes = Vec::new();
     let outcomes = args.files.iter().map(|file| {
         let name = if file == "-" { "<stdin>" } else { file };
@@ -107,7 +112,7 @@ fn report_test(name: &str, trace: &Trace, test: &Test, judgement: &Judgement, ho
     let prefix = if test.name.is_empty() { String::new() } else { format!("{}: ", test.name) };
     let mut say = |line: Option<usize>, label: &str, text: &str| {
         let line = line.map_or_else(String::new, |line| format!(":{line}"));
-        host.say(&escape_control(&format!("{name}{line}: {label}: {prefix}{text}")));
+        say_verdict(Some(&format!("{name}{line}")), label, &format!("{prefix}{text}"), host);
     };
     let (lasting, passing): (Vec<&Hang>, Vec<&Hang>) =
         test.hangs.iter().partition(|hang| test.is_lasting(hang));

@@ -27,10 +27,18 @@ impl TestDir {
     /// Runs `raftglass` in this directory with the given arguments and standard input, and returns its output
     /// and exit status.
     pub fn run(&self, arguments: &[&str], input: &str) -> CliOutput {
+        self.run_with_env(arguments, input, &[])
+    }
+
+    /// Runs `raftglass` like [`run`](TestDir::run), with additional environment variables.
+    pub fn run_with_env(&self, arguments: &[&str], input: &str, variables: &[(&str, &str)]) -> CliOutput {
         let mut program = Command::new(env!("CARGO_BIN_EXE_raftglass"))
             .args(arguments)
             .current_dir(&self.0)
             .env("LC_ALL", "C")
+            .env_remove("NO_COLOR")
+            .env_remove("CLICOLOR_FORCE")
+            .envs(variables.iter().copied())
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

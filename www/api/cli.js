@@ -3,7 +3,7 @@
 // terminal and a server.
 
 import { spawn } from "node:child_process";
-import { closeSync, openSync, readFileSync, readSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, openSync, readFileSync, readSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { STATUS_CODES, createServer } from "node:http";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,7 +16,7 @@ const PAGE = fileURLToPath(new URL("./page/", import.meta.url));
 
 const [, , ...words] = process.argv;
 /** Standard input, if it is asked for: it cannot be read while the program waits for it. */
-const input = words.includes("-") ? await standardInput() : null;
+const input = words.some((word) => /^(--(solve|trace)=)?-$/.test(word)) ? await standardInput() : null;
 
 async function standardInput() {
   const parts = [];
@@ -152,6 +152,10 @@ function serve(asked, shown) {
 
 const show = (file, trace, grows, fragment) => serve(undefined, { file, trace, grows, fragment });
 
-const { LC_ALL, LC_MESSAGES, LANG } = process.env;
-const locale = (LC_ALL || LC_MESSAGES || LANG || "").split(".")[0].replace("_", "-");
-process.exitCode = runCommand(words, locale, { read, say, complain, progress, serve, show, write, site: listed });
+const { CLICOLOR, CLICOLOR_FORCE, LANG, LC_ALL, LC_MESSAGES, NO_COLOR, TERM } = process.env;
+// Windows and macOS often set none of the variables.
+const systemLocale = () => (["win32", "darwin"].includes(process.platform) ? new Intl.DateTimeFormat().resolvedOptions().locale : "");
+const locale = (LC_ALL || LC_MESSAGES || LANG || systemLocale()).split(".")[0].replace("_", "-");
+const hasColour = !NO_COLOR && Boolean(CLICOLOR_FORCE || (process.stdout.isTTY && TERM !== "dumb" && CLICOLOR !== "0"));
+const hasSite = existsSync(PAGE);
+process.exitCode = runCommand(words, locale, { read, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });

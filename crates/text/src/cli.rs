@@ -1,70 +1,12 @@
 //! The command line: help, error messages and results of the program `raftglass`.
 
+pub mod help;
+
 use super::Label;
 use super::units::grouped;
 
-pub const HELP: Label = label!(
-    "Raftglass: a real Raft on virtual time.
-
-  raftglass run FILE...     run scripts and print which expectations are met; - is standard input
-  raftglass check FILE...   find the first step in a trace of your own Raft that breaks the paper's rules
-  raftglass lab -- PROGRAM  run the tests of the MIT 6.5840 Raft lab with your own Raft, in any language
-  raftglass search          find a short run that breaks when one of the paper's rules is off
-  raftglass exam            generate a Raft exam and its answer key, to print or for Moodle
-  raftglass picture FILE    draw a script or saved run as an animated SVG, for READMEs and slides
-  raftglass serve [PORT]    serve the page at http://127.0.0.1:8080, or at another port
-  raftglass result NAME CODE...
-                            check students' result codes for a lesson or challenge; or NAME FILE.csv [-o FILE]
-  raftglass scorm NAME [-o FILE.zip]
-                            package a lesson or challenge for Moodle and other learning platforms
-
-  -q, --quiet      with run: print only failures, and one line for each script
-      --json       with check and lab: print the outcome as JSON
-      --open       with check: show the trace on the page, at the first error
-      --watch      with check: like --open, and follow the file while a test writes it
-      --list       with lab: list the tests. Before --, put a test or part to run, --runs N, --seed N or --open
-      --new python with lab: create a template program; or javascript, go, rust, java
-      --strict     with lab: warnings, runs that cannot be judged and skipped tests fail, too
-      --jobs N     with lab: the number of runs at a time
-      --replay FILE with lab: repeat the schedule of a failed safety test
-      --maelstrom  with lab: test a program for Maelstrom, on 3 nodes or on --nodes N
-      --off RULE   with search: switch off a rule, such as commit-only-current-term
-      --runs N     with search: stop after N runs (default 20000)
-      --servers N  with search: the number of servers (default 3)
-      --seed N     with search: the random seed (default 1)
-      --questions N  with exam: the number of questions (default 10); also --versions N, --level N (1 to 3), --kinds A,B, --seed N
-      --moodle     with exam: Moodle XML; or --gift, --json; -o FILE saves it
-      --solve FILE with exam: solve your own questions, and report wrong answers in the file
-      --trace FILE with exam: generate questions from a trace of your own Raft; or --study: the quiz of the Raft user study
-      --ask LINES  with search: count in how many of 1000 runs all these script lines succeed
-      --csv        with search --ask: print a line for each run: its seed, its answer, and the time of the answer
-      --from TIME  with picture: start time (default 0s); also --to TIME (the end), --speed S (1/50), --title TEXT, -o FILE.svg
-      --first-result  with scorm: a student's first result counts, not the best one
-  -h, --help       print this help
-  -V, --version    print the version
-
-A script says what happens to a cluster and what must be true. For example:
-
-  raftglass servers=3
-  elect S1
-  propose S1 \"set x 5\"
-  wait until all key x 5
-  crash S1
-  wait until leader within 2s
-  expect majority key x 5
-
-Exit status:
-
-          0                      1                                     2
-  run     all expectations met   a line fails, or a safety property    an error in a script
-                                 is violated unexpectedly
-  check   no error found         an error found                        no trace, or a test not judged
-  lab     all tests passed       a test failed                         the program does not answer
-  search  nothing breaks         a run that breaks is printed          an error on the command line
-
-With several scripts, the exit status of run is the highest.
-"
-);
+/// First line of the help.
+pub const HELP: Label = label!("Raftglass: a real Raft on virtual time.");
 
 /// Error for `raftglass run` without a file.
 pub const NO_SCRIPT: Label =
@@ -73,11 +15,13 @@ pub const NO_SCRIPT: Label =
 pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE, or - for standard input.");
 /// Error for `raftglass check --open` with several files.
 pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
-/// Error for `raftglass serve` in a build that does not include the web page.
+/// Error for a command that needs the web app, in a build without it.
 pub const NO_PAGE: Label = label!(
-    "This build of raftglass does not include the page. In a clone of Raftglass, run ./dev serve. To include the page, run \
-     ./dev build there, then cargo install --path . --features serve, or npm install --global ./dist/api."
+    "This build of raftglass does not include the web app, which serve, scorm, --open and --watch need. Use a release binary \
+     or the npm package of a release. In a clone of Raftglass, run ./dev build page, then cargo install --path . --features serve."
 );
+pub const TWO_PORTS: Label = label!("Give the port only once, with or without --port.");
+pub const NO_SHELL: Label = label!("Expected a shell: bash, zsh, fish, powershell or elvish.");
 /// Error for `raftglass result` without a lesson or a student's result code.
 pub const NO_CODE: Label = label!(
     "Expected a lesson or challenge, then result codes or a CSV file. Usage: raftglass result figure-8 CODE..., or \
@@ -123,9 +67,42 @@ pub fn no_command(word: &str) -> String {
     )
 }
 
-/// Returns the error for an unknown option.
+/// Returns the error for an unknown subcommand that resembles `similar`.
+pub fn misspelled_command(word: &str, similar: &str) -> String {
+    t!("Unknown command “{word}”. Did you mean {similar}?", word, similar)
+}
+
+/// Returns the error for an unknown option that resembles `similar`.
+pub fn misspelled_option(word: &str, similar: &str) -> String {
+    t!("Unknown option “{word}”. Did you mean {similar}?", word, similar)
+}
+
+/// Returns the error for an unknown option of a command that accepts file names.
 pub fn no_option(word: &str) -> String {
-    t!("Unknown option “{word}”. See raftglass --help. If it is a file name, put -- before it.", word)
+    t!(
+        "Unknown option “{word}”. Add --help to list the options. If it is a file name, put -- before it.",
+        word
+    )
+}
+
+/// Returns the error for an unknown option of `command`, such as `raftglass exam`.
+pub fn unknown_option(word: &str, command: &str) -> String {
+    t!("Unknown option “{word}”. See {command} --help.", word, command)
+}
+
+/// Returns the error for a positional argument that `command` does not accept.
+pub fn unexpected_argument(word: &str, command: &str) -> String {
+    t!("Unexpected argument “{word}”. See {command} --help.", word, command)
+}
+
+/// Returns the error for a flag with a value, as in `--json=yes`.
+pub fn takes_no_value(option: &str) -> String {
+    t!("{option} does not accept a value.", option)
+}
+
+/// Returns the error for a usage error that has no message of its own.
+pub fn invalid_arguments(command: &str) -> String {
+    t!("Invalid arguments. See {command} --help.", command)
 }
 
 /// Returns the error for an extra argument to `raftglass serve`.

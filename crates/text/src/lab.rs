@@ -166,7 +166,7 @@ pub const NO_PROGRAM: Label = label!(
 pub const OPTION_OF_OTHER_MODE: Label =
     label!("--nodes is only for --maelstrom, which takes no tests, --jobs or --replay.");
 pub const NO_PROCESSES: Label = label!(
-    "The npm package cannot start your servers. Use a release binary, or run cargo install --path . in a clone of Raftglass."
+    "The npm package cannot run the lab's tests. Use a release binary, or run cargo install --path . in a clone of Raftglass."
 );
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
 /// Note for a failed lab test whose messages all follow Figure 2.
@@ -185,6 +185,14 @@ pub fn no_test(word: &str) -> String {
 
 /// Note on the part of MIT's lab that is missing.
 pub const NO_SNAPSHOTS: Label = label!("MIT's snapshot tests (part 3D, formerly 2D) are not included.");
+
+/// Returns the error for a skeleton that only the native CLI has.
+pub fn skeleton_not_in_npm(language: &str) -> String {
+    t!(
+        "The npm package has no skeleton for {language}. Use a release binary, or run cargo install --path . in a clone of Raftglass.",
+        language
+    )
+}
 
 /// Returns the error for an unknown test name on a command line without `--`.
 pub fn no_separator(word: &str) -> String {

@@ -56,7 +56,7 @@ impl Skeleton {
             ),
             // The npm package cannot run them, so they are left out of its download.
             #[cfg(target_arch = "wasm32")]
-            "go" | "rust" | "java" => return Err(words::NO_PROCESSES.to_string()),
+            "go" | "rust" | "java" => return Err(words::skeleton_not_in_npm(language)),
             other if other.is_empty() || other.starts_with('-') => return Err(words::NO_LANGUAGE.to_string()),
             _ => return Err(words::no_skeleton(language)),
         };

@@ -4,6 +4,7 @@ use super::report::TRACE_FILE;
 use super::results::{Results, RunResult, TestResult};
 use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
+use crate::cli::verdict::say_verdict;
 use raftglass_text::lab::{self as words, Status};
 use raftglass_text::seconds;
 use std::collections::BTreeSet;
@@ -18,9 +19,12 @@ pub(super) fn print(results: &Results, host: &mut dyn Host) {
             format!("{} {}", test.part, test.name)
         };
         match &test.reported {
-            None => printer.say(&format!("failed: {}: {}", name.trim(), words::NEEDS_DISK)),
+            None => {
+                say_verdict(None, "failed", &format!("{}: {}", name.trim(), words::NEEDS_DISK), printer.host)
+            }
             Some(run) => {
-                printer.say(&headline(name.trim(), test, run));
+                let verdict = if run.findings.failure.is_some() { "failed" } else { "ok" };
+                say_verdict(None, verdict, &headline(name.trim(), test, run), printer.host);
                 printer.print_run(test, run, results.is_traced(run));
                 if let Some(files) = results.files.as_ref().filter(|_| results.is_traced(run)) {
                     printer.say_indented(files);
@@ -43,14 +47,13 @@ pub(super) fn print(results: &Results, host: &mut dyn Host) {
 fn headline(name: &str, test: &TestResult, run: &RunResult) -> String {
     let when = words::seed_and_time(run.seed, &seconds(run.time.0));
     match (&run.findings.failure, test.runs) {
-        (None, 1) => format!(
-            "ok: {name}: {}",
-            run.extent.clone().unwrap_or_else(|| words::took(run.time, run.requests))
-        ),
-        (None, runs) => format!("ok: {name}: {}", words::passed_runs(runs, test.warned, test.unjudged)),
-        (Some(failure), 1) => format!("failed: {name}: {when}: {failure}"),
+        (None, 1) => {
+            format!("{name}: {}", run.extent.clone().unwrap_or_else(|| words::took(run.time, run.requests)))
+        }
+        (None, runs) => format!("{name}: {}", words::passed_runs(runs, test.warned, test.unjudged)),
+        (Some(failure), 1) => format!("{name}: {when}: {failure}"),
         (Some(failure), runs) => {
-            format!("failed: {name}: {}, {when}: {failure}", words::failed_runs(test.failed, runs))
+            format!("{name}: {}, {when}: {failure}", words::failed_runs(test.failed, runs))
         }
     }
 }

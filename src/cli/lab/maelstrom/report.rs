@@ -6,6 +6,7 @@ use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
 use crate::cli::lab::TestArgs;
 use crate::cli::lab::program_errors::stderr_excerpt;
+use crate::cli::verdict::say_verdict;
 use raftglass_lab::maelstrom::{NodeFailure, Outcome};
 use raftglass_text::Sentence;
 use raftglass_text::lab::{self as words, NodeReport};
@@ -33,10 +34,8 @@ impl Run<'_> {
             (None, Some(_)) => "not judged",
             (None, None) => "ok",
         };
-        host.say(&escape_control(&format!(
-            "{status}: lin-kv: {}",
-            words::node_result(self.seed, &self.outcome, &self.findings)
-        )));
+        let result = words::node_result(self.seed, &self.outcome, &self.findings);
+        say_verdict(None, status, &format!("lin-kv: {result}"), host);
         let mut lines = words::evidence(&self.outcome);
         lines.extend(self.wrong_step());
         lines.extend(self.warnings().map(|warning| words::warning(&warning)));

@@ -1,0 +1,256 @@
+//! The commands and their options, from which the parser, the help, shell completions and `docs/cli.md` are built.
+
+use clap::{Arg, ArgAction, ValueHint, value_parser};
+use clap_complete::Shell;
+use raftglass_text::Label;
+use raftglass_text::cli::help as text;
+
+/// A subcommand of `raftglass`.
+pub(super) struct Definition {
+    pub(super) name: &'static str,
+    pub(super) about: Label,
+    /// The forms of the command line, after the command's name.
+    pub(super) usage: &'static [&'static str],
+    /// Positional arguments and options. The ID of an option is its long name.
+    pub(super) arguments: Vec<Arg>,
+    /// Shell commands. The tests of the documentation run them.
+    pub(super) examples: &'static [&'static str],
+    /// One line per exit status: the number, two spaces and its meaning.
+    pub(super) statuses: Label,
+    /// Files in `docs/` that explain the command.
+    pub(super) pages: &'static [&'static str],
+}
+
+/// Returns all subcommands, with texts in the current language.
+pub(super) fn all() -> [Definition; 10] {
+    [serve(), run(), check(), lab(), search(), picture(), exam(), result(), scorm(), completions()]
+}
+
+fn serve() -> Definition {
+    Definition {
+        name: "serve",
+        about: text::SERVE,
+        usage: &["[PORT]", "--port <PORT>"],
+        arguments: vec![
+            positional("PORT", text::SERVE_PORT).allow_negative_numbers(true),
+            option("port", "PORT", text::SERVE_PORT_OPTION),
+        ],
+        examples: &["raftglass serve", "raftglass serve --port 0"],
+        statuses: text::SERVE_STATUSES,
+        pages: &["install.md"],
+    }
+}
+
+fn run() -> Definition {
+    Definition {
+        name: "run",
+        about: text::RUN,
+        usage: &["[OPTIONS] <FILE>..."],
+        arguments: vec![
+            positional("FILE", text::RUN_FILE).action(ArgAction::Append),
+            flag("quiet", text::RUN_QUIET).short('q'),
+        ],
+        examples: &[
+            "raftglass run lesson.raft",
+            "raftglass run --quiet submissions/*.raft",
+            r"printf 'elect S1\ncrash S1\nwait until leader within 2s\n' | raftglass run -",
+        ],
+        statuses: text::RUN_STATUSES,
+        pages: &["script.md"],
+    }
+}
+
+fn check() -> Definition {
+    Definition {
+        name: "check",
+        about: text::CHECK,
+        usage: &["[OPTIONS] <FILE>..."],
+        arguments: vec![
+            positional("FILE", text::CHECK_FILE).action(ArgAction::Append),
+            flag("json", text::JSON),
+            flag("open", text::CHECK_OPEN),
+            flag("watch", text::CHECK_WATCH),
+        ],
+        examples: &[
+            "raftglass check trace.txt",
+            "raftglass check --json trace.txt",
+            "raftglass check --open trace.txt",
+        ],
+        statuses: text::CHECK_STATUSES,
+        pages: &["debug.md", "trace.md"],
+    }
+}
+
+fn lab() -> Definition {
+    Definition {
+        name: "lab",
+        about: text::LAB,
+        usage: &["[OPTIONS] [TEST]... -- <PROGRAM>...", "--new <LANGUAGE>", "--list"],
+        arguments: vec![
+            positional("TEST", text::LAB_TEST).action(ArgAction::Append),
+            positional("PROGRAM", text::LAB_PROGRAM).action(ArgAction::Append).last(true),
+            option("new", "LANGUAGE", text::LAB_NEW).action(ArgAction::Append),
+            flag("list", text::LAB_LIST),
+            option("runs", "N", text::LAB_RUNS),
+            option("seed", "N", text::FIRST_SEED),
+            option("jobs", "N", text::LAB_JOBS),
+            flag("strict", text::LAB_STRICT),
+            flag("json", text::JSON),
+            flag("open", text::LAB_OPEN),
+            option("replay", "FILE", text::LAB_REPLAY),
+            flag("maelstrom", text::LAB_MAELSTROM),
+            option("nodes", "N", text::LAB_NODES),
+        ],
+        examples: &[
+            "raftglass lab --new python",
+            "raftglass lab elections -- python3 raft.py",
+            "raftglass lab ReElection --runs 3 --strict --json -- python3 raft.py",
+        ],
+        statuses: text::LAB_STATUSES,
+        pages: &["lab.md"],
+    }
+}
+
+fn search() -> Definition {
+    Definition {
+        name: "search",
+        about: text::SEARCH,
+        usage: &["[OPTIONS] [SETTING]..."],
+        arguments: vec![
+            positional("SETTING", text::SEARCH_SETTING).action(ArgAction::Append),
+            option("off", "RULE", text::SEARCH_OFF).action(ArgAction::Append),
+            option("ask", "LINES", text::SEARCH_ASK),
+            flag("csv", text::SEARCH_CSV),
+            option("runs", "N", text::SEARCH_RUNS),
+            option("servers", "N", text::SEARCH_SERVERS).action(ArgAction::Append),
+            option("seed", "N", text::FIRST_SEED).action(ArgAction::Append),
+        ],
+        examples: &[
+            "raftglass search --off persist-vote > two-leaders.raft",
+            "raftglass search --ask 'elect S1; crash S1; wait until leader within 300ms' --runs 100",
+        ],
+        statuses: text::SEARCH_STATUSES,
+        pages: &["rules.md"],
+    }
+}
+
+fn picture() -> Definition {
+    Definition {
+        name: "picture",
+        about: text::PICTURE,
+        usage: &["[OPTIONS] <FILE>"],
+        arguments: vec![
+            positional("FILE", text::PICTURE_FILE),
+            option("from", "TIME", text::PICTURE_FROM),
+            option("to", "TIME", text::PICTURE_TO),
+            option("speed", "SPEED", text::PICTURE_SPEED),
+            option("title", "TEXT", text::PICTURE_TITLE),
+            output(text::PICTURE_OUTPUT),
+        ],
+        examples: &[
+            "raftglass picture lesson.raft",
+            "raftglass picture lesson.raft --to 200ms --speed 1/20 -o election.svg",
+        ],
+        statuses: text::PICTURE_STATUSES,
+        pages: &["embedding.md"],
+    }
+}
+
+fn exam() -> Definition {
+    // The last format on the command line applies.
+    let format = |name, help| flag(name, help).overrides_with_all(["moodle", "gift", "json"]);
+    Definition {
+        name: "exam",
+        about: text::EXAM,
+        usage: &["[OPTIONS]"],
+        arguments: vec![
+            option("questions", "N", text::EXAM_QUESTIONS),
+            option("versions", "N", text::EXAM_VERSIONS),
+            option("level", "N", text::EXAM_LEVEL),
+            option("kinds", "KINDS", text::EXAM_KINDS),
+            option("seed", "N", text::EXAM_SEED),
+            format("moodle", text::EXAM_MOODLE),
+            format("gift", text::EXAM_GIFT),
+            format("json", text::EXAM_JSON),
+            option("trace", "FILE", text::EXAM_TRACE),
+            flag("study", text::EXAM_STUDY),
+            option("solve", "FILE", text::EXAM_SOLVE),
+            output(text::EXAM_OUTPUT),
+        ],
+        examples: &[
+            "raftglass exam --questions 8 --versions 2 -o midterm.html",
+            "raftglass exam --kinds elected,committed --json -o questions.json",
+            "raftglass exam --solve questions.json",
+        ],
+        statuses: text::EXAM_STATUSES,
+        pages: &["practice.md"],
+    }
+}
+
+fn result() -> Definition {
+    Definition {
+        name: "result",
+        about: text::RESULT,
+        usage: &["<NAME> <CODE>...", "<NAME> <FILE> [-o <FILE>]"],
+        arguments: vec![
+            positional("NAME", text::NAME),
+            positional("FILE", text::RESULT_FILE),
+            // Continues `FILE`, which holds the first code.
+            positional("CODE", text::RESULT_CODE).action(ArgAction::Append),
+            output(text::RESULT_OUTPUT),
+        ],
+        examples: &["raftglass result figure-8 answers.csv -o grades.csv"],
+        statuses: text::RESULT_STATUSES,
+        pages: &["marks.md"],
+    }
+}
+
+fn scorm() -> Definition {
+    Definition {
+        name: "scorm",
+        about: text::SCORM,
+        usage: &["[OPTIONS] <NAME>"],
+        arguments: vec![
+            positional("NAME", text::NAME),
+            flag("first-result", text::SCORM_FIRST_RESULT),
+            output(text::SCORM_OUTPUT),
+        ],
+        examples: &[
+            "raftglass scorm figure-8",
+            "raftglass scorm 'practice=elected*5' --first-result -o quiz.zip",
+        ],
+        statuses: text::SCORM_STATUSES,
+        pages: &["marks.md"],
+    }
+}
+
+fn completions() -> Definition {
+    let shell = positional("SHELL", text::COMPLETIONS_SHELL);
+    Definition {
+        name: "completions",
+        about: text::COMPLETIONS,
+        usage: &["<SHELL>"],
+        arguments: vec![shell.value_parser(value_parser!(Shell)).hide_possible_values(true)],
+        examples: &["source <(raftglass completions bash)", "raftglass completions fish > raftglass.fish"],
+        statuses: text::COMPLETIONS_STATUSES,
+        pages: &["cli.md"],
+    }
+}
+
+fn positional(name: &'static str, help: Label) -> Arg {
+    Arg::new(name).help(help.say()).help_heading(text::ARGUMENTS.say())
+}
+
+pub(super) fn flag(name: &'static str, help: Label) -> Arg {
+    Arg::new(name).long(name).help(help.say()).help_heading(text::OPTIONS.say()).action(ArgAction::SetTrue)
+}
+
+/// Creates an option whose value is the next argument, even if that starts with a hyphen.
+fn option(name: &'static str, value: &'static str, help: Label) -> Arg {
+    let hint = if value == "FILE" { ValueHint::FilePath } else { ValueHint::Other };
+    flag(name, help).action(ArgAction::Set).value_name(value).value_hint(hint).allow_hyphen_values(true)
+}
+
+fn output(help: Label) -> Arg {
+    option("output", "FILE", help).short('o')
+}

@@ -1,0 +1,93 @@
+//! Tests of the command-line syntax, the help, shell completions and colour.
+
+use super::harness::TestDir;
+
+const SCRIPT: &str = "elect S1\nexpect S1 leader\nexpect S2 leader\n";
+
+fn words(line: &str) -> Vec<&str> {
+    line.split(' ').collect()
+}
+
+#[test]
+fn each_way_to_ask_for_help_describes_the_command() {
+    let folder = TestDir::new();
+    let help = folder.run(&["lab", "--help"], "");
+    assert!(help.output.contains("--maelstrom") && !help.output.contains("--moodle"), "{help:?}");
+    assert_eq!(help.status, Some(0));
+    for line in ["help lab", "lab -h", "--help lab", "lab --unknown --json --runs --help"] {
+        assert_eq!(folder.run(&words(line), ""), help, "{line}");
+    }
+    let (overview, empty) = (folder.run(&["help"], ""), folder.run(&[], ""));
+    assert_eq!((empty.errors, empty.status), (overview.output, Some(2)));
+}
+
+#[test]
+fn equivalent_command_lines_have_the_same_result() {
+    let folder = TestDir::new().with_file("a.raft", SCRIPT).with_file("-a.csv", "Ann,answers=2.2.2\n");
+    for (line, same) in [
+        ("--version", "version"),
+        ("--version", "-V"),
+        ("run -q a.raft", "run --quiet a.raft -q"),
+        ("exam --seed 3 --gift", "exam --seed=4 --json --gift --seed=3"),
+        ("search --off persist-vote=off --runs 5 --seed 2", "search persist-vote=off --runs=5 --seed=2"),
+        ("picture a.raft --to 9ms --title -x -o -", "picture --output=- --title=-x --to=9ms -- a.raft"),
+        ("result figure-8 -a.csv -o b.csv", "result --output b.csv figure-8 ./-a.csv"),
+        ("lab --list", "lab --list --unknown"),
+    ] {
+        let expected = folder.run(&words(line), "");
+        assert!(!expected.output.is_empty(), "{line}: {expected:?}");
+        assert_eq!(folder.run(&words(same), ""), expected, "{same}");
+    }
+}
+
+#[test]
+fn usage_errors_name_the_mistake() {
+    let folder = TestDir::new();
+    for (line, message) in [
+        ("chek a", "Unknown command “chek”. Did you mean check?"),
+        ("scorm figure-8 --first-reslt", "Unknown option “--first-reslt”. Did you mean --first-result?"),
+        ("exam -x", "Unknown option “-x”. See raftglass exam --help."),
+        ("exam --json=yes", "--json does not accept a value."),
+        ("exam --seed", "--seed needs a whole number."),
+        ("serve --port http", "Invalid port “http”."),
+        ("serve 1 --port 2", "Give the port only once"),
+        ("lab python3 -u raft.py", "“python3” is not a test. Put -- before your program"),
+        ("lab --runs=0 -- python3", "--runs must be at least 1."),
+        ("lab --replay -- python3", "--replay needs a file"),
+        ("completions cmd", "Expected a shell"),
+    ] {
+        let printed = folder.run(&words(line), "");
+        assert!(printed.errors.starts_with(message), "{line}: {printed:?}");
+        assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)), "{line}");
+    }
+    let printed = folder.run(&words("lab --stict --json -- python3"), "");
+    assert!(printed.output.ends_with("Did you mean --strict?\"}\n"), "{printed:?}");
+}
+
+#[test]
+fn completions_know_the_options() {
+    for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
+        let printed = TestDir::new().run(&["completions", shell], "");
+        assert!(printed.output.contains("first-result") && printed.status == Some(0), "{shell}");
+    }
+}
+
+#[test]
+fn verdicts_are_coloured_in_a_pipe_only_on_request() {
+    let folder = TestDir::new().with_file("a.raft", SCRIPT);
+    let run = |variables: &[(&str, &str)]| folder.run_with_env(&["run", "a.raft"], "", variables).output;
+    let (plain, forced) = (run(&[]), run(&[("CLICOLOR_FORCE", "1")]));
+    assert!(!plain.contains('\x1b'));
+    assert!(forced.contains("\x1b[32mok\x1b[0m: ") && forced.contains("\x1b[31mfailed\x1b[0m: "), "{forced}");
+    assert_eq!(run(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]), plain);
+}
+
+#[cfg(not(feature = "serve"))]
+#[test]
+fn build_without_the_web_app_refuses_before_any_work() {
+    for line in ["serve", "scorm figure-8", "check --open none", "check --watch none", "lab --open -- none"] {
+        let printed = TestDir::new().run(&words(line), "");
+        assert_eq!(printed.errors, format!("{}\n", raftglass::text::cli::NO_PAGE), "{line}");
+        assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)), "{line}");
+    }
+}
