@@ -22,7 +22,7 @@ mod picture;
 mod reference;
 mod result;
 mod run_script;
-#[cfg(any(feature = "api", feature = "serve"))]
+#[cfg(any(feature = "npm_cli", feature = "serve"))]
 mod scorm;
 mod search;
 mod trace;
@@ -31,7 +31,7 @@ mod verdict;
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native_host;
-#[cfg(all(target_arch = "wasm32", feature = "api"))]
+#[cfg(all(target_arch = "wasm32", feature = "npm_cli"))]
 mod npm;
 #[cfg(all(not(target_arch = "wasm32"), feature = "serve"))]
 mod server;
@@ -59,9 +59,9 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
         Ok(Subcommand::Check(check)) => return trace::run(&check, host),
         Ok(Subcommand::Result(codes)) => return result::check(&codes, host),
-        #[cfg(any(feature = "api", feature = "serve"))]
+        #[cfg(any(feature = "npm_cli", feature = "serve"))]
         Ok(Subcommand::Scorm(package)) => return scorm::run(&package, host),
-        #[cfg(not(any(feature = "api", feature = "serve")))]
+        #[cfg(not(any(feature = "npm_cli", feature = "serve")))]
         Ok(Subcommand::Scorm(_)) => {
             host.complain(&text::NO_PAGE);
             return Outcome::Mistaken;

@@ -1,6 +1,6 @@
 // Makes the JavaScript API's package: `node tools/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
 // it for wasm32 with the feature `api`. FOLDER is then an npm package with the page of dist/, if one is there, and an ES
-// module for browsers as it stands.
+// module for browsers as it stands. `node tools/api.mjs --cli PROGRAM FOLDER` then adds the CLI's module, the program `npm_cli`.
 
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
@@ -20,12 +20,16 @@ async function made(file) {
   return (await fs.stat(file).catch(() => null))?.mtimeMs ?? 0;
 }
 
-/** The program and what binds it to JavaScript, unless it is the one that is there. */
-async function bind(program, folder) {
-  const bound = join(folder, "raftglass_bg.wasm");
-  if ((await made(bound)) > (await made(program))) return;
-  await fs.rm(folder, { recursive: true, force: true });
-  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", "raftglass", "--out-dir", folder, program]);
+/** Returns whether the module `name` in `folder` is newer than the program that it was built from. */
+async function isCurrent(program, folder, name) {
+  return (await made(join(folder, `${name}_bg.wasm`))) > (await made(program));
+}
+
+/** Writes the optimized module `name` and its JavaScript bindings, unless they are up to date. */
+async function bind(program, folder, name) {
+  if (await isCurrent(program, folder, name)) return;
+  const bound = join(folder, `${name}_bg.wasm`);
+  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", name, "--out-dir", folder, program]);
   await optimize(bound, bound, "-O2");
 }
 
@@ -41,7 +45,8 @@ async function takePage(site, folder) {
 }
 
 async function make(program, folder) {
-  await bind(program, folder);
+  if (!(await isCurrent(program, folder, "raftglass"))) await fs.rm(folder, { recursive: true, force: true });
+  await bind(program, folder, "raftglass");
   await takePage("dist", join(folder, "page"));
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
@@ -50,5 +55,5 @@ async function make(program, folder) {
   await fs.writeFile(join(folder, "package.json"), await manifest());
 }
 
-const [program, folder] = process.argv.slice(2);
-await make(program, folder);
+const [program, folder] = process.argv.slice(-2);
+await (process.argv[2] === "--cli" ? bind(program, folder, "npm_cli") : make(program, folder));

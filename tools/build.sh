@@ -36,13 +36,18 @@ build_api() {
 
 # The package, made where it outlives the page's next build, and its copy beside the page.
 build_package() {
-  local package
+  local package programs binding status=0
   package=$(target_folder)/api/raftglass
-  fetch_crates &&
-    for_wasm cargo rustc --quiet --locked --package raftglass --lib --crate-type cdylib --profile wasm-release \
-      --target "$WASM" --features api &&
-    node tools/api.mjs "$(wasm_target_folder)/$WASM/wasm-release/raftglass.wasm" "$package" &&
-    node tools/licences.mjs api "$package/LICENSES.txt" &&
+  programs=$(wasm_target_folder)/$WASM/wasm-release
+  local options=(--quiet --locked --package raftglass --profile wasm-release --target "$WASM")
+  fetch_crates && for_wasm cargo rustc "${options[@]}" --lib --crate-type cdylib --features api || return
+  # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
+  node tools/api.mjs "$programs/raftglass.wasm" "$package" &
+  binding=$!
+  for_wasm cargo build "${options[@]}" --bin npm_cli --features npm_cli || status=$?
+  wait "$binding" && [ "$status" -eq 0 ] &&
+    node tools/api.mjs --cli "$programs/npm_cli.wasm" "$package" &&
+    node tools/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
     mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/
 }
 

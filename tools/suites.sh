@@ -45,7 +45,7 @@ run_clippy() {
 
 set_up_clippy_wasm() { need_wasm; }
 run_clippy_wasm() {
-  for_wasm cargo clippy --locked --package raftglass --target "$WASM" --features page,api --all-targets -- -D warnings
+  for_wasm cargo clippy --locked --package raftglass --target "$WASM" --features page,api,npm_cli --all-targets -- -D warnings
 }
 
 # Also of what a service of one's own takes: the links there must not lead to what it leaves out.
@@ -56,7 +56,7 @@ run_docs() {
 
 set_up_docs_wasm() { need_wasm; }
 run_docs_wasm() {
-  RUSTDOCFLAGS='-D warnings' for_wasm cargo doc --locked --no-deps --package raftglass --lib --target "$WASM" --features page,api
+  RUSTDOCFLAGS='-D warnings' for_wasm cargo doc --locked --no-deps --package raftglass --lib --target "$WASM" --features page,api,npm_cli
 }
 
 # ---- Suites ---------------------------------------------------------------------------------------------------

@@ -186,7 +186,14 @@ impl LabCommand {
                 Outcome::Passed
             }
             LabCommand::InvalidWithJson(error) => report_error(&[error], true, host),
-            LabCommand::New(skeleton) => skeleton.write(host),
+            LabCommand::New(skeleton) => {
+                let outcome = skeleton.write(host);
+                // The message about the new file suggests a command that the npm package cannot run.
+                if cfg!(target_arch = "wasm32") && outcome == Outcome::Passed {
+                    host.complain(&words::NO_PROCESSES);
+                }
+                outcome
+            }
             #[cfg(not(target_arch = "wasm32"))]
             LabCommand::Test(args) if args.open && !host.has_site() => {
                 report_error(&[raftglass_text::cli::NO_PAGE.to_string()], args.json, host)

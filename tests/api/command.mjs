@@ -9,8 +9,8 @@ import { spawn } from "node:child_process";
  */
 export function starter([program, ...first], folder) {
   /** @param {string[]} words */
-  return (words, { cwd = folder, input = "" } = {}) => {
-    const child = spawn(program, [...first, ...words], { cwd, env: { ...process.env, LC_ALL: "C" } });
+  return (words, { cwd = folder, input = "", env = {} } = {}) => {
+    const child = spawn(program, [...first, ...words], { cwd, env: { ...process.env, LC_ALL: "C", NO_COLOR: "", CLICOLOR_FORCE: "", ...env } });
     const printed = { output: "", errors: "" };
     child.stdout.on("data", (text) => (printed.output += text));
     child.stderr.on("data", (text) => (printed.errors += text));

@@ -30,3 +30,21 @@ test("a folder and a file that is too long are refused", async () => {
   assert.equal(printed.errors, "node_modules: error: this is a folder; specify the files in it\n" +
     "long.raft: error: the file exceeds the size limit of 4 MB\n");
 });
+
+test("verdicts are coloured in a pipe only on request", async () => {
+  const isColoured = async (env) => {
+    const { printed, ended } = start(["run", "-"], { input: "elect S1\n", env });
+    assert.equal(await ended, 0);
+    return printed.output.includes("\x1b[32mok\x1b[0m: ");
+  };
+  const settings = [{}, { CLICOLOR_FORCE: "1" }, { CLICOLOR_FORCE: "1", NO_COLOR: "1" }];
+  assert.deepEqual(await Promise.all(settings.map(isColoured)), [false, true, false]);
+});
+
+test("what the package cannot do names a build that can", async () => {
+  for (const words of [["lab", "--", "node"], ["lab", "--new", "go"]]) {
+    const { printed, ended } = start(words);
+    assert.deepEqual([await ended, printed.output], [2, ""]);
+    assert.match(printed.errors, /^The npm package .* Use a release binary, or run cargo install/);
+  }
+});

@@ -37,7 +37,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
   const files = packed.files.map(({ path }) => path).sort();
   const [page, own] = [true, false].map((wanted) => files.filter((path) => path.startsWith("page/") === wanted));
   assert.deepEqual(own, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
-    "hook/raftglass.sh", "hook/raftglass_hang.go", "index.d.ts", "index.js", "node.js", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
+    "hook/raftglass.sh", "hook/raftglass_hang.go", "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
   // The page with the licences of what it contains, without the examples and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
     .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join("page", relative("dist", path), name)));
@@ -49,12 +49,17 @@ test("the tarball holds what the package needs and nothing else", async () => {
   const [, version] = (await fs.readFile("Cargo.toml", "utf8")).match(/^version = "(.*)"$/m);
   assert.equal(manifest.version, version);
   const licences = await fs.readFile(join(PACKAGE, "LICENSES.txt"), "utf8");
-  // Two crates of the API, with their texts; and one that only tests have.
-  for (const name of ["serde-wasm-bindgen", "xxhash-rust"]) assert.match(licences, new RegExp(`^(?:.*, )?${name}(?:,.*)?\\n-+\\n`, "m"), name);
+  // Crates of the API and of the CLI, with their texts; and one that only tests have.
+  for (const name of ["serde-wasm-bindgen", "xxhash-rust", "clap", "rawzip"]) assert.match(licences, new RegExp(`^(?:.*, )?${name}(?:,.*)?\\n-+\\n`, "m"), name);
   assert.doesNotMatch(licences, /stateright/);
   // The program for JavaScript, which makes exams and moving pictures and has the lessons, and the page, both with both languages;
   // and the editor and interpreter of *Write Raft*: half a megabyte. Its workbench and the player of traces: 120 kB.
   assert.ok(packed.size < 3.1e6, `${packed.size} bytes`);
+});
+
+test("the module that browsers load does not contain the CLI", async () => {
+  const hasCli = async (file) => (await fs.readFile(join(PACKAGE, file))).includes("clap_builder");
+  assert.deepEqual([await hasCli("raftglass_bg.wasm"), await hasCli("npm_cli_bg.wasm")], [false, true]);
 });
 
 test("Node imports it by its name", async () => {

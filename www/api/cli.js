@@ -7,10 +7,11 @@ import { closeSync, existsSync, openSync, readFileSync, readSync, readdirSync, s
 import { STATUS_CODES, createServer } from "node:http";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import "./node.js";
 import {
-  fileOf, headersOf, longestFile, notServed, opened, outputLost, portsFor, runCommand, served, traceHeaders,
-} from "./raftglass.js";
+  fileOf, headersOf, initSync, longestFile, notServed, opened, outputLost, portsFor, runCommand, served, traceHeaders,
+} from "./npm_cli.js";
+
+initSync({ module: readFileSync(new URL("./npm_cli_bg.wasm", import.meta.url)) });
 
 const PAGE = fileURLToPath(new URL("./page/", import.meta.url));
 
