@@ -18,7 +18,8 @@ mod lesson_names;
 mod outcome;
 mod parser;
 mod picture;
-#[cfg(all(test, not(target_arch = "wasm32")))]
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
 mod reference;
 mod result;
 mod run_script;

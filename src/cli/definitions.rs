@@ -46,10 +46,7 @@ fn run() -> Definition {
         name: "run",
         about: text::RUN,
         usage: &["[OPTIONS] <FILE>..."],
-        arguments: vec![
-            positional("FILE", text::RUN_FILE).action(ArgAction::Append),
-            flag("quiet", text::RUN_QUIET).short('q'),
-        ],
+        arguments: vec![positionals("FILE", text::RUN_FILE), flag("quiet", text::RUN_QUIET).short('q')],
         examples: &[
             "raftglass run lesson.raft",
             "raftglass run --quiet submissions/*.raft",
@@ -66,7 +63,7 @@ fn check() -> Definition {
         about: text::CHECK,
         usage: &["[OPTIONS] <FILE>..."],
         arguments: vec![
-            positional("FILE", text::CHECK_FILE).action(ArgAction::Append),
+            positionals("FILE", text::CHECK_FILE),
             flag("json", text::JSON),
             flag("open", text::CHECK_OPEN),
             flag("watch", text::CHECK_WATCH),
@@ -87,8 +84,8 @@ fn lab() -> Definition {
         about: text::LAB,
         usage: &["[OPTIONS] [TEST]... -- <PROGRAM>...", "--new <LANGUAGE>", "--list"],
         arguments: vec![
-            positional("TEST", text::LAB_TEST).action(ArgAction::Append),
-            positional("PROGRAM", text::LAB_PROGRAM).action(ArgAction::Append).last(true),
+            positionals("TEST", text::LAB_TEST),
+            positionals("PROGRAM", text::LAB_PROGRAM).last(true),
             option("new", "LANGUAGE", text::LAB_NEW).action(ArgAction::Append),
             flag("list", text::LAB_LIST),
             option("runs", "N", text::LAB_RUNS),
@@ -117,7 +114,7 @@ fn search() -> Definition {
         about: text::SEARCH,
         usage: &["[OPTIONS] [SETTING]..."],
         arguments: vec![
-            positional("SETTING", text::SEARCH_SETTING).action(ArgAction::Append),
+            positionals("SETTING", text::SEARCH_SETTING),
             option("off", "RULE", text::SEARCH_OFF).action(ArgAction::Append),
             option("ask", "LINES", text::SEARCH_ASK),
             flag("csv", text::SEARCH_CSV),
@@ -196,7 +193,7 @@ fn result() -> Definition {
             positional("NAME", text::NAME),
             positional("FILE", text::RESULT_FILE),
             // Continues `FILE`, which holds the first code.
-            positional("CODE", text::RESULT_CODE).action(ArgAction::Append),
+            positionals("CODE", text::RESULT_CODE),
             output(text::RESULT_OUTPUT),
         ],
         examples: &["raftglass result figure-8 answers.csv -o grades.csv"],
@@ -239,6 +236,11 @@ fn completions() -> Definition {
 
 fn positional(name: &'static str, help: Label) -> Arg {
     Arg::new(name).help(help.say()).help_heading(text::ARGUMENTS.say())
+}
+
+/// Creates a positional argument that can be repeated.
+fn positionals(name: &'static str, help: Label) -> Arg {
+    positional(name, help).num_args(1..).action(ArgAction::Append)
 }
 
 pub(super) fn flag(name: &'static str, help: Label) -> Arg {
