@@ -52,9 +52,9 @@ test("the tarball holds what the package needs and nothing else", async () => {
   // Crates of the API and of the CLI, with their texts; and one that only tests have.
   for (const name of ["serde-wasm-bindgen", "xxhash-rust", "clap", "rawzip"]) assert.match(licences, new RegExp(`^(?:.*, )?${name}(?:,.*)?\\n-+\\n`, "m"), name);
   assert.doesNotMatch(licences, /stateright/);
-  // The program for JavaScript, which makes exams and moving pictures and has the lessons, and the page, both with both languages;
+  // The modules of the API (0.6 MB) and of the CLI (0.9 MB), and the page, each with both languages;
   // and the editor and interpreter of *Write Raft*: half a megabyte. Its workbench and the player of traces: 120 kB.
-  assert.ok(packed.size < 3.1e6, `${packed.size} bytes`);
+  assert.ok(packed.size < 3.76e6, `${packed.size} bytes`);
 });
 
 test("the module that browsers load does not contain the CLI", async () => {
