@@ -29,7 +29,7 @@ build_page() {
 
 build_api() {
   need_wasm && need_node_modules && need_wasm_bindgen
-  say "Building the JavaScript API: about a minute the first time, half of that after a change."
+  say "Building the JavaScript API: a few minutes."
   build_package || give_up "The JavaScript API could not be built; the message is above."
   say "The JavaScript API is in dist/api/: an ES module for browsers, and an npm package."
 }

@@ -221,7 +221,7 @@ need_node_modules() {
   need_node
   # `npm install` in this folder removes them, but not that copy.
   if ! { cmp -s tools/package-lock.json node_modules/.raftglass-lock.json && [ -d node_modules/esbuild ]; }; then
-    say "Installing wasm-opt and the page tests' packages into node_modules: about 20 seconds."
+    say "Installing the npm packages for building and testing into node_modules: about 20 seconds."
     # What an npm that runs this was told is not meant for them.
     npm ci --prefix tools --global=false --include=dev --no-audit --no-fund --loglevel=error ||
       give_up "npm could not install them; its message is above."

@@ -38,7 +38,7 @@ all_have! { [Send + Sync + Unpin + UnwindSafe + RefUnwindSafe]
     lab::maelstrom { Maelstrom, NodeFailure, Outcome }
     node { FollowerRead, FollowerReadBody, Leadership, ManualHost<u8>, NoAnswer, Node<u8, MachineService, u8>, Outcome<u8>, Packet,
         Replicated<Machine>, Reply<u8>, SessionTable<u8>, Sessions<MachineService>, Stale, TooLarge, Written }
-    node::tcp { AsyncClient, Client, ClientRequest, Json<u8>, LineClient, NodeEvent<'static>, Stopper, TypedClient<u8> }
+    node::tcp { AsyncClient, Client, ClientRequest, LineClient, NodeEvent<'static>, Stopper }
     node::tcp::said { Greeting, Reply }
     practice { AfterStory, Answer, Answers, Applied, Change, Choice, Claim, Committed, Copies, Demonstration, Elected,
         EvaluatedStatement, Evidence, Existence, FilterError, Flaw, Forgotten, IncomingMessage, Kind, Learner, Level, Misconception,
@@ -78,9 +78,15 @@ all_have! { [Unpin + UnwindSafe + RefUnwindSafe]
 }
 
 all_have! { [Send + Sync + Unpin]
-    node::tcp { Failure, Journal, Settings, TypedError, Wrapper }
+    node::tcp { Failure, Journal, Settings, Wrapper }
     store { OpenError }
 }
+
+#[cfg(feature = "json")]
+all_have! { [Send + Sync + Unpin + UnwindSafe + RefUnwindSafe] node::tcp { Json<u8>, TypedClient<u8> } }
+
+#[cfg(feature = "json")]
+all_have! { [Send + Sync + Unpin] node::tcp { TypedError } }
 
 all_have! { [Send + Unpin]
     node::tcp { Server<MachineService> }
