@@ -1,7 +1,9 @@
 //! Formats clap's errors in the current language, because its own messages are always English.
 
+use super::definitions;
 use super::error_formatting::escape_control;
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
+use raftglass_input::edit_distance;
 use raftglass_text::{cli as text, exam_solver, exams, lab, picture, rules};
 
 /// Returns the message for an error in the arguments of the subcommand `command`, which is empty if there is none.
@@ -11,9 +13,8 @@ pub(super) fn message(error: &Error, command: &str) -> String {
     // Clap describes an option together with its value: `--runs <N>`.
     let (option, value_name) = argument.split_once(' ').unwrap_or((&argument, ""));
     let message = match (error.kind(), suggestion(error)) {
-        (ErrorKind::InvalidSubcommand, None) => text::no_command(&get(ContextKind::InvalidSubcommand)),
-        (ErrorKind::InvalidSubcommand, Some(similar)) => {
-            text::misspelled_command(&get(ContextKind::InvalidSubcommand), &similar)
+        (ErrorKind::InvalidSubcommand, similar) => {
+            unknown_command(&get(ContextKind::InvalidSubcommand), similar)
         }
         (ErrorKind::UnknownArgument, Some(similar)) => text::misspelled_option(&argument, &similar),
         (ErrorKind::UnknownArgument, None) => unknown_argument(&argument, command),
@@ -23,6 +24,15 @@ pub(super) fn message(error: &Error, command: &str) -> String {
         _ => text::invalid_arguments(&invocation(command)),
     };
     escape_control(&message)
+}
+
+/// Returns the message for the unknown subcommand `word`. Clap suggests nothing for swapped letters in a short name,
+/// so this also looks for a name that is one edit away.
+fn unknown_command(word: &str, similar: Option<String>) -> String {
+    let names = definitions::all().map(|definition| definition.name);
+    let similar =
+        similar.as_deref().or_else(|| names.into_iter().find(|name| edit_distance(word, name) == 1));
+    similar.map_or_else(|| text::no_command(word), |similar| text::misspelled_command(word, similar))
 }
 
 /// Returns the command or option that is most similar to a misspelled one.

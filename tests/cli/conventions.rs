@@ -44,6 +44,7 @@ fn equivalent_command_lines_have_the_same_result() {
 fn usage_errors_name_the_mistake() {
     let folder = TestDir::new();
     for (line, message) in [
+        ("lba a", "Unknown command “lba”. Did you mean lab?"),
         ("chek a", "Unknown command “chek”. Did you mean check?"),
         ("scorm figure-8 --first-reslt", "Unknown option “--first-reslt”. Did you mean --first-result?"),
         ("exam -x", "Unknown option “-x”. See raftglass exam --help."),

@@ -17,8 +17,8 @@ pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE,
 pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
 /// Error for a command that needs the web app, in a build without it.
 pub const NO_PAGE: Label = label!(
-    "This build of raftglass does not include the web app, which serve, scorm, --open and --watch need. Use a release binary \
-     or the npm package of a release. In a clone of Raftglass, run ./dev build page, then cargo install --path . --features serve."
+    "This build of raftglass does not include the web app, which serve, scorm, --open and --watch need. Use a release binary. \
+     Or, in a clone and with Node installed, run ./dev build page, then cargo install --locked --path . --features serve."
 );
 pub const TWO_PORTS: Label = label!("Give the port only once, with or without --port.");
 pub const NO_SHELL: Label = label!("Expected a shell: bash, zsh, fish, powershell or elvish.");

@@ -57,7 +57,7 @@ pub const LAB_NODES: Label = label!("Number of nodes for --maelstrom (default: 3
 pub const LAB_STATUSES: Label = label!(
     "0  All tests passed
 1  A test failed
-2  The program does not start or does not answer"
+2  The arguments are invalid, or the program does not start or does not answer"
 );
 
 pub const SEARCH: Label =
