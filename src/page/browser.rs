@@ -40,6 +40,7 @@ pub use preferences::{preference, set_preference};
 pub(crate) use run_metadata::is_stored;
 pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
 pub use wait::{wait_for_paint, yield_now};
+pub(crate) use web_storage::storage_change;
 pub use web_storage::{Area, WebStorage};
 
 // Names from earlier releases.

@@ -4,7 +4,7 @@ use js_sys::Reflect;
 use raftglass_node::store::{Storage, StorageError};
 use std::sync::Arc;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::DomException;
+use web_sys::{DomException, Event, StorageEvent};
 
 /// A handle to localStorage or sessionStorage. Clones refer to the same storage.
 #[derive(Clone, Debug)]
@@ -23,6 +23,12 @@ pub enum Area {
 }
 
 const PROBE_KEY: &str = "raftglass/probe";
+
+/// Returns `event` if it reports that another tab has changed stored data. The test write with which a tab opens
+/// the storage is not such a change: two tabs that answered it by opening the storage would never come to rest.
+pub(crate) fn storage_change(event: &Event) -> Option<&StorageEvent> {
+    event.dyn_ref::<StorageEvent>().filter(|event| event.key().as_deref() != Some(PROBE_KEY))
+}
 
 impl WebStorage {
     /// Opens localStorage.

@@ -1,11 +1,12 @@
 //! The browser events that concern the program: other tabs' writes, dropped files, and leaving the page.
 
 use super::source::SourceMsg;
+use crate::page::browser::storage_change;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
 use raftglass_run::program::is_program_key;
 use wasm_bindgen::JsCast as _;
-use web_sys::{DragEvent, Event, HtmlElement, StorageEvent, window};
+use web_sys::{DragEvent, Event, HtmlElement, window};
 use yew::Callback;
 
 /// Registers the listeners. `root` is the root element of *Write Raft*.
@@ -35,7 +36,7 @@ pub fn listen(root: &HtmlElement, on: &Callback<SourceMsg>) -> Vec<EventListener
 }
 
 fn storage_message(event: &Event) -> Option<SourceMsg> {
-    let event = event.dyn_ref::<StorageEvent>()?;
+    let event = storage_change(event)?;
     match event.key().filter(|key| is_program_key(key)) {
         Some(key) => Some(SourceMsg::Stored(key, event.new_value())),
         // A removal may have freed space, or cleared the storage.

@@ -4,7 +4,7 @@ use super::figure_storage::Slot;
 use super::multi_run_statistics::QuestionForm;
 use super::rules_view::{Mode, RulesPart, RulesView};
 use super::worker::Workers;
-use crate::page::browser::yield_now;
+use crate::page::browser::{storage_change, yield_now};
 use crate::page::learn::Player;
 use crate::page::learn::card_focus::{focus, scroll_card_to};
 use crate::page::learn::card_keys::find;
@@ -76,7 +76,11 @@ impl RulesPanel {
         self.model.progress =
             watched.filter(|(figure, _)| *figure == self.model.figure).map(|(_, search)| search);
         let on = on.clone();
-        let on_storage = move |_: &_| on.emit(RulesMsg::StorageChanged.into());
+        let on_storage = move |event: &_| {
+            if storage_change(event).is_some() {
+                on.emit(RulesMsg::StorageChanged.into());
+            }
+        };
         self.storage_listener = window().map(|window| EventListener::new(&window, "storage", on_storage));
         self.go_to_next_rule(RULES.len());
     }
