@@ -98,6 +98,7 @@ mod failure;
 mod failure_cause;
 mod goal_blockers;
 mod goals;
+mod late_heartbeat;
 mod lenient;
 mod lenient_durations;
 mod line_error;
@@ -122,7 +123,7 @@ mod trace_format;
 
 #[doc(hidden)]
 pub use action::Verb;
-pub use action::{parse_line, print_action, print_line};
+pub use action::{parse_line, parse_stored_line, print_action, print_line};
 pub use answers::{JudgedAnswer, Obstacle};
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
 pub use client_results::{Asker, ClientOutcome};
@@ -149,7 +150,7 @@ pub use quiz::QuizQuestion;
 pub use reader::is_fence;
 pub use record_format::{ScriptError, parse, print};
 pub use runner::{NextStep, Runner, run};
-pub use setup::{parse_setup, print_setup};
+pub use setup::{parse_setup, parse_stored_setup, print_setup};
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};
 pub use subject::{Detail, Subject};
 

@@ -172,6 +172,13 @@ const ELECT_HINT: Label = label!(
 );
 
 fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
+    if let Some(leader) = why.late_heartbeat() {
+        return t!(
+            " Followers learn of {leader}'s commit only with its next heartbeat, which is not due yet. Set a shorter heartbeat, or \
+             send one after the commit with “timer {leader} 1ms” and wait for it.",
+            leader
+        );
+    }
     let cause = match cause.as_deref() {
         Some(Cause::StillFollows { server, leader }) => {
             return t!(

@@ -4,4 +4,5 @@
 
 mod maelstrom;
 mod numbering;
+mod script_hints;
 mod violations;

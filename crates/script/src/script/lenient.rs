@@ -12,6 +12,7 @@ use super::parser_expectations::ParseLog;
 use super::pasted::strip_paste_artifacts;
 use super::reader::Reader;
 use super::record_format::ScriptError;
+use super::suggestions::compound_keyword_error;
 use raftglass_input::{half_width, is_space};
 use std::ops::Range;
 
@@ -71,7 +72,7 @@ fn unitless_in(line: &str, number: usize) -> Vec<ScriptError> {
     log.unitless().into_iter().map(to_warning).collect()
 }
 
-type Parser<'a> = &'a dyn Fn(&mut Reader<'_>) -> Result<(), LineError>;
+pub(super) type Parser<'a> = &'a dyn Fn(&mut Reader<'_>) -> Result<(), LineError>;
 
 fn correct(line: &str, read: Parser<'_>) -> Result<CorrectedLine, LineError> {
     CorrectedLine::of(line, read, "").or_else(|error| {
@@ -111,7 +112,10 @@ impl CorrectedLine {
             };
             match corrector.correction().filter(|_| attempt < MAX_CORRECTIONS) {
                 Some((range, replacement)) => corrected.replace(range, &replacement),
-                None => return Err(corrected.map_to_original(line, error)),
+                None => {
+                    let error = compound_keyword_error(&corrected.text, at, read).unwrap_or(error);
+                    return Err(corrected.map_to_original(line, error));
+                }
             }
         }
         Ok(corrected)

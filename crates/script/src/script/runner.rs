@@ -277,7 +277,8 @@ impl Runner {
         self.failure(world, WhyFailed::Action(error))
     }
 
-    fn failure(&self, world: &World, why: WhyFailed) -> Failure {
+    fn failure(&self, world: &World, mut why: WhyFailed) -> Failure {
+        why.note_late_heartbeat(world, &self.stats);
         let cause = self.causes.explain(&why, world).map(Box::new);
         Failure { line: self.line + 1, place: Place::of(world), why, cause }
     }

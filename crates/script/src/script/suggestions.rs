@@ -1,13 +1,20 @@
 //! "Did you mean" suggestions for misspelled keywords.
 
+use super::lenient::Parser;
 use super::line_error::{Expected, FoundText, LineError};
-use raftglass_input::{edit_distance, half_width};
+use super::parser_expectations::ParseLog;
+use super::reader::{Reader, Word};
+use raftglass_input::{edit_distance, half_width, is_space};
+use std::cmp::Reverse;
 
 /// Maximum edit distance between a misspelled word and the keyword suggested for it. Short words have a lower
 /// limit, because almost any other short word is this close.
 const MAX_TYPOS: usize = 2;
 const MAX_TYPOS_IN_SHORT_WORD: usize = 1;
 const SHORT_WORD_CHARS: usize = 4;
+
+/// Minimum length of a keyword that is recognized although it is both split into words and misspelled.
+const LONG_KEYWORD_CHARS: usize = 10;
 
 impl LineError {
     /// Returns the expected keyword that is most similar to the found text, or `None` if none is similar
@@ -18,13 +25,68 @@ impl LineError {
             return None;
         };
         // For a setting, compare only the name.
-        let name = found.split('=').next().unwrap_or_default();
-        let typos = |word: &str| if is_abbreviation(word, name) { 1 } else { edit_distance(word, name) };
+        let name = letters(found.split('=').next().unwrap_or_default());
+        let typos = |word: &str| {
+            let word = letters(word);
+            if is_abbreviation(&word, &name) { 1 } else { edit_distance(&word, &name) }
+        };
         let nearest = words.iter().map(|word| (typos(word), *word)).min()?;
         let length = name.chars().count();
         let max_typos = if length <= SHORT_WORD_CHARS { MAX_TYPOS_IN_SHORT_WORD } else { MAX_TYPOS };
         (nearest.0 <= max_typos && nearest.0 < length).then_some(nearest.1)
     }
+}
+
+/// Returns a more helpful error for a `line` that fails to parse at byte offset `at`, if a keyword is split
+/// into words there, as in `leader completeness`, or lacks its `-all`.
+pub(super) fn compound_keyword_error(line: &str, at: usize, read: Parser<'_>) -> Option<LineError> {
+    // The keyword's first word may be valid by itself, as in `heal all`.
+    let previous = line[..at].trim_end_matches(is_space).trim_end_matches(|letter| !is_space(letter)).len();
+    [previous, at].into_iter().find_map(|start| {
+        let keywords = keywords_after(&line[..start], read)?;
+        let rest = line[start..].trim_end_matches(is_space);
+        let (text, keywords) = if at == line.len() {
+            let all = keywords.iter().find(|keyword| keyword.strip_suffix("-all") == Some(rest))?;
+            (rest, std::slice::from_ref(all))
+        } else {
+            (split_keyword(rest, keywords).filter(|text| start + text.len() > at)?, keywords)
+        };
+        Some(Reader::new(line).error(Word { text, at: start }, Expected::OneOf(keywords)))
+    })
+}
+
+/// Returns the keywords that may follow `prefix`, by parsing it with an invalid word appended.
+fn keywords_after(prefix: &str, read: Parser<'_>) -> Option<&'static [&'static str]> {
+    let log = ParseLog::default();
+    read(&mut Reader::with_log(&format!("{prefix}_"), &log)).err()?;
+    log.expected_at(prefix.len()).into_iter().rev().find_map(|expected| match expected {
+        Expected::OneOf(keywords) => Some(keywords),
+        _ => None,
+    })
+}
+
+/// Returns the first words of `text` that best match one of `keywords`, if they are at least two.
+fn split_keyword<'a>(text: &'a str, keywords: &[&str]) -> Option<&'a str> {
+    let positions = text.char_indices().chain([(text.len(), ' ')]).take(FoundText::MAX_CHARS + 1);
+    let matches = positions.filter(|(_, next)| is_space(*next) || *next == '=').filter_map(|(end, _)| {
+        let name = letters(&text[..end]);
+        let max_typos = if name.chars().count() < LONG_KEYWORD_CHARS { 0 } else { MAX_TYPOS };
+        let similar = keywords.iter().filter(|keyword| keyword.len() + max_typos >= name.len());
+        let typos = similar.map(|keyword| edit_distance(&letters(keyword), &name)).min()?;
+        (typos <= max_typos).then_some((typos, Reverse(end)))
+    });
+    let (_, Reverse(end)) = matches.min()?;
+    Some(text[..end].trim_end_matches(is_word_separator)).filter(|words| words.contains(is_space))
+}
+
+/// Returns `text` in half-width lowercase, without word separators.
+fn letters(text: &str) -> String {
+    let letters = text.chars().map(half_width).filter(|letter| !is_word_separator(*letter));
+    letters.map(|letter| letter.to_ascii_lowercase()).collect()
+}
+
+fn is_word_separator(letter: char) -> bool {
+    is_space(letter) || matches!(letter, '-' | '_')
 }
 
 /// Returns whether `text` is probably a misspelling of `word`, ignoring case and character width.
@@ -36,7 +98,7 @@ pub(super) fn is_similar(text: &str, word: &str) -> bool {
 }
 
 fn is_abbreviation(word: &str, name: &str) -> bool {
-    name.chars().count() > MAX_TYPOS && word.to_lowercase().starts_with(&name.to_lowercase())
+    name.chars().count() > MAX_TYPOS && word != name && word.starts_with(name)
 }
 
 #[cfg(test)]
