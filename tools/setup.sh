@@ -4,6 +4,7 @@
 TRUNK_VERSION=0.21.14
 GECKODRIVER_VERSION=0.37.1
 MDBOOK_VERSION=0.5.4
+MKDOCS_MATERIAL_VERSION=9.8.3
 WASM_SPLIT_VERSION=0.2.4
 # Must support the rustdoc JSON format of the current stable Rust.
 SEMVER_CHECKS_VERSION=0.51.0
@@ -168,6 +169,33 @@ need_mdbook() {
   cached_tool mdbook "$MDBOOK_VERSION" mdbook "1 minute" --locked --no-default-features
 }
 
+# Builds the course site of tests/page/figure_mkdocs.test.mjs.
+need_mkdocs() {
+  local name=mkdocs-material-$MKDOCS_MATERIAL_VERSION
+  [ -x "$CACHE/$name/bin/mkdocs" ] || with_lock "$name" install_mkdocs "$CACHE/$name"
+  PATH=$CACHE/$name/bin:$PATH
+}
+
+# install_mkdocs FOLDER: a virtual environment cannot be moved, so the link in FOLDER/bin marks it as complete. The link also
+# keeps the environment's Python off the PATH.
+install_mkdocs() {
+  local home=$1
+  # Another clone may have installed it while this one waited.
+  [ ! -x "$home/bin/mkdocs" ] || return 0
+  python3 -c 'import ensurepip' 2>/dev/null ||
+    package_or_advice "Python with venv, for MkDocs," "a few seconds" "brew install python" python3-venv
+  say "Installing mkdocs-material $MKDOCS_MATERIAL_VERSION into $home: once per machine, about 30 seconds."
+  rm -rf "$home"
+  { python3 -m venv "$home/venv" &&
+    "$home/venv/bin/pip" install --quiet --disable-pip-version-check "mkdocs-material==$MKDOCS_MATERIAL_VERSION"; } ||
+    give_up "mkdocs-material $MKDOCS_MATERIAL_VERSION could not be installed; Python's message is above."
+  mkdir "$home/bin" && ln -s ../venv/bin/mkdocs "$home/bin/mkdocs"
+}
+
+need_pdftotext() {
+  has pdftotext || package_or_advice "pdftotext, for the tests of printed figures," "a few seconds" "brew install poppler" poppler-utils
+}
+
 # Pandoc reads Markdown as Quarto does; nbconvert runs notebooks and makes pages of them.
 need_pandoc_and_jupyter() {
   { has pandoc && has jupyter-nbconvert; } ||
@@ -315,6 +343,8 @@ set_up_all() {
   need_java
   need_chromium
   need_mdbook
+  need_mkdocs
+  need_pdftotext
   need_pandoc_and_jupyter
   need_firefox
   need_geckodriver

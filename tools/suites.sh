@@ -133,7 +133,7 @@ run_size() { node tools/size.mjs dist; }
 
 set_up_page() {
   need_node_modules && need_chromium || return
-  [ "$QUICK" = yes ] || { need_mdbook && need_pandoc_and_jupyter; }
+  [ "$QUICK" = yes ] || { need_mdbook && need_mkdocs && need_pdftotext && need_pandoc_and_jupyter; }
 }
 # Two files at a time: much of it is waiting.
 run_page() {

@@ -1,4 +1,4 @@
-// What docs/embedding.md tells teachers to copy: read by the programs that make course pages, and played by the element.
+// The snippets of docs/embedding.md and of released manuals: built by the tools that make course pages, and played by the element.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -19,20 +19,23 @@ import { serve } from "./harness/server.mjs";
 
 const run = promisify(execFile);
 const DOCS = await readFile(new URL("../../docs/embedding.md", import.meta.url), "utf8");
+const RELEASED = await readFile(new URL("fixtures/inline-recipes.md", import.meta.url), "utf8");
 
 /** The blocks of code in the section with this heading, in this language or all, without their fences. */
-function blocks(heading, language = "\\w+") {
-  const section = DOCS.split(/^#{2,3} /m).find((text) => text.startsWith(`${heading}\n`));
+function blocks(heading, language = "\\w+", manual = DOCS) {
+  const section = manual.split(/^#{2,3} /m).find((text) => text.startsWith(`${heading}\n`));
   assert.ok(section, `there is no section “${heading}”`);
   const found = section.matchAll(new RegExp(`^(\`{3,})${language}\\n(.*?)^\\1$`, "gms"));
   return [...found].map(([, , code]) => code.replace("SCRIPT\n", () => SCRIPT));
 }
 
-/** What the manual has a reader write where its other examples say SCRIPT. */
-const [, SCRIPT] = /^```raftglass\n(.*?)^```$/ms.exec(DOCS);
+const recipe = (tool) => blocks(tool, "\\w+", RELEASED);
+
+/** The script that replaces the line SCRIPT in a recipe. */
+const [, SCRIPT] = /^```raftglass\n(.*?)^```$/ms.exec(RELEASED);
 /** The forms that are the same everywhere: a frame, and an element with a lesson. */
 const EVERYWHERE = blocks("Element or iframe", "html").join("\n");
-const [MDBOOK] = blocks("HTML, mdBook and MkDocs");
+const [MDBOOK] = recipe("HTML, mdBook and MkDocs");
 
 const page = (body, head = "") => `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>A lesson</title>
   <link rel="icon" href="data:,">${head}</head><body>${body}</body></html>`;
@@ -79,7 +82,7 @@ async function assertLesson({ page }) {
   assert.equal((await new Cluster(await (await frame.elementHandle()).contentFrame()).drawn()).servers.length, 5);
 }
 
-test("the manual's script has all that Markdown changes", () => {
+test("the recipes' script has all that Markdown changes", () => {
   for (const sign of ["\n\n", '"', "<", "&", "*"]) assert.ok(SCRIPT.includes(sign), JSON.stringify(sign));
 });
 
@@ -108,7 +111,7 @@ test("mdBook", async (t) => {
 });
 
 test("Docusaurus: MDX, shown by React", async (t) => {
-  const [config, lesson] = blocks("Docusaurus");
+  const [config, lesson] = recipe("Docusaurus");
   const make = async (text, folder) => {
     const [config, lesson] = text.split("\0");
     const { default: { scripts } } = await import(`data:text/javascript,${encodeURIComponent(config)}`);
@@ -128,7 +131,7 @@ async function chapter(text, folder) {
 }
 
 test("Quarto: Pandoc's Markdown", async (t) => {
-  await assertLesson(await openMade(t, `${blocks("Quarto")[0]}\n${EVERYWHERE}`, chapter));
+  await assertLesson(await openMade(t, `${recipe("Quarto")[0]}\n${EVERYWHERE}`, chapter));
 });
 
 test("Quarto: a chapter in one file", async (t) => {
@@ -144,7 +147,7 @@ test("Quarto: a chapter in one file", async (t) => {
     await run("pandoc", ["--from", "markdown", "--to", "html", ...options, "--output", join(folder, "lesson.html"), join(folder, "raw.md")]);
   };
   const frames = EVERYWHERE.replace("<iframe ", '<iframe data-external="1" ');
-  await assertLesson(await openMade(t, `${blocks("Quarto")[0]}\n${frames}`, make));
+  await assertLesson(await openMade(t, `${recipe("Quarto")[0]}\n${frames}`, make));
 });
 
 test("Jupyter: a notebook that is run and made a page", async (t) => {
@@ -156,7 +159,7 @@ test("Jupyter: a notebook that is run and made a page", async (t) => {
     await run("jupyter", ["nbconvert", ...options, join(folder, "made.ipynb")]);
     await writeFile(join(folder, "lesson.html"), page(await readFile(join(folder, "made.html"), "utf8")));
   };
-  const [element, frame] = blocks("Jupyter");
+  const [element, frame] = recipe("Jupyter");
   const { page: lesson } = await openMade(t, `${element}\0${frame}\0%%html\n${EVERYWHERE}`, make);
   // A locator would also count the iframe in the element's shadow root.
   assert.equal(await lesson.evaluate(() => document.querySelectorAll("iframe[src$='&lesson=figure-8']").length), 2);

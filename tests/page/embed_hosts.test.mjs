@@ -12,6 +12,7 @@ import { Cluster } from "./harness/cluster.mjs";
 import { advanceDuring, advanceUntil } from "./harness/frames.mjs";
 import { openAt } from "./harness/host.mjs";
 import { DIST, serve } from "./harness/server.mjs";
+import { shows } from "./harness/tasks.mjs";
 
 const EXAMPLES = new URL("../../www/examples/", import.meta.url).pathname;
 /** What these hosts may do more than the page: have frames. Slides are styled by their own script. */
@@ -74,6 +75,16 @@ test("slides: each fragment does its lines, and going back shows the moment befo
   const before = await state(page, "#cluster");
   assert.deepEqual([before.servers[0].role, before.past], ["leader", true]);
   assert.equal(await cluster.evaluate((glass) => glass.getBoundingClientRect().height > 300), true);
+  const [list, slide] = await Promise.all(["section.present ol", ".slides"].map((selector) => page.locator(selector).boundingBox()));
+  assert.ok(list.y + list.height <= slide.y + slide.height + 1, "the figure pushes the list off the slide");
+});
+
+test("slides: the clicker advances the lesson on the last slide", async (t) => {
+  const { page, frameOf } = await openExample(t, "slides.html#/2");
+  const frame = await frameOf("raft-glass[src]");
+  await shows(frame, "(a) S1 leads term 2.");
+  await page.keyboard.press("PageDown");
+  await shows(frame, "(b) S5 won term 3");
 });
 
 test("a strict host: its policy lets the element be, and nothing else", async (t) => {
@@ -144,11 +155,11 @@ test("a chapter of an mdBook has the element and a frame", async (t) => {
   await cp(DIST, folder, { recursive: true });
   await promisify(execFile)(MDBOOK, ["build", join(folder, "examples/mdbook")]);
   const server = await serve({ folder, policy: null });
-  const { page } = await openAt(t, `${server.url}examples/mdbook/book/chapter.html`, { servers: [server] });
+  const { page, frameOf } = await openAt(t, `${server.url}examples/mdbook/book/chapter.html`, { servers: [server] });
   await page.evaluate(() => customElements.whenDefined("raft-glass"));
   assert.equal((await state(page, "raft-glass")).servers.length, 3);
-  const script = await page.locator("raft-glass").evaluate((glass) => new URL(glass.address).searchParams.get("script"));
-  assert.equal(script, "raftglass servers=3 seed=7\nelect S2\nexpect S2 leader");
+  await page.locator("raft-glass").evaluate((glass) => glass.play());
+  await new Cluster(await frameOf("raft-glass")).until(({ servers }) => servers[1].role === "leader", "the script to elect S2");
   await page.locator("main > iframe, p > iframe").first().scrollIntoViewIfNeeded();
   await new Cluster(await (await page.waitForSelector("main > iframe, p > iframe")).contentFrame()).drawn();
 });
