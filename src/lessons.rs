@@ -31,6 +31,11 @@ pub fn has(name: &str) -> bool {
 
 fn scripts(name: &str) -> impl Iterator<Item = Script> {
     let paths = [format!("lessons/{name}"), format!("challenges/{name}")];
-    let texts = paths.into_iter().filter_map(|path| LESSONS.iter().find(|(known, _)| *known == path));
-    texts.filter_map(|(_, text)| Script::parse(text).ok())
+    paths.into_iter().filter_map(|path| script(&path))
+}
+
+/// Returns the built-in script with a path such as `lessons/figure-8`.
+pub(crate) fn script(path: &str) -> Option<Script> {
+    let (_, text) = LESSONS.iter().find(|(known, _)| *known == path)?;
+    Script::parse(text).ok()
 }

@@ -9,5 +9,6 @@ mod exam;
 mod grading;
 mod harness;
 mod lab;
+mod picture;
 mod script_files;
 mod skeletons;

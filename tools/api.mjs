@@ -1,6 +1,7 @@
 // Makes the JavaScript API's package: `node tools/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
 // it for wasm32 with the feature `api`. FOLDER is then an npm package with the page of dist/, if one is there, and an ES
 // module for browsers as it stands. `node tools/api.mjs --cli PROGRAM FOLDER` then adds the CLI's module, the program `npm_cli`.
+// `node tools/api.mjs --still PROGRAM FOLDER` optimizes the program `still`, which is built with it but belongs to the site.
 
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
@@ -47,11 +48,20 @@ async function addCli(program, folder) {
   await fs.rm(module);
 }
 
+/**
+ * Writes the optimized module that draws figures for printing, unless it is up to date.
+ * @param {string} program
+ * @param {string} folder
+ */
+async function optimizeStill(program, folder) {
+  if (!(await isCurrent(program, folder, "still.wasm"))) await optimize(program, join(folder, "still.wasm"));
+}
+
 /** The files of the built page, without what is beside it: this package, the example hosts, and what only a hosted site needs. */
 async function takePage(site, folder) {
   await fs.rm(folder, { recursive: true, force: true });
   if (!(await made(join(site, "index.html")))) return;
-  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml"].map((name) => join(site, name));
+  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm"].map((name) => join(site, name));
   await fs.cp(site, folder, { recursive: true, filter: (file) => !beside.includes(file) });
   // The copy has no learn/ to link to.
   const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));
@@ -70,4 +80,5 @@ async function make(program, folder) {
 }
 
 const [program, folder] = process.argv.slice(-2);
-await (process.argv[2] === "--cli" ? addCli(program, folder) : make(program, folder));
+const step = { "--cli": addCli, "--still": optimizeStill }[process.argv[2]] ?? make;
+await step(program, folder);

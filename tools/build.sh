@@ -34,9 +34,10 @@ build_api() {
   say "The JavaScript API is in dist/api/: an ES module for browsers, and an npm package."
 }
 
-# The package, made where it outlives the page's next build, and its copy beside the page.
+# The package, made where it outlives the page's next build, and its copy beside the page. The site's still.wasm is built
+# here too, because it shares the package's compiled crates.
 build_package() {
-  local package programs binding status=0
+  local package programs binding still status=0
   package=$(target_folder)/api/raftglass
   programs=$(wasm_target_folder)/$WASM/wasm-release
   local options=(--quiet --locked --package raftglass --profile wasm-release --target "$WASM")
@@ -44,11 +45,15 @@ build_package() {
   # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
   node tools/api.mjs "$programs/raftglass.wasm" "$package" &
   binding=$!
-  for_wasm cargo build "${options[@]}" --bin npm_cli --features npm_cli || status=$?
-  wait "$binding" && [ "$status" -eq 0 ] &&
-    node tools/api.mjs --cli "$programs/npm_cli.wasm" "$package" &&
+  for_wasm cargo build "${options[@]}" --bin npm_cli --bin still --features npm_cli || status=$?
+  wait "$binding" && [ "$status" -eq 0 ] || return
+  node tools/api.mjs --still "$programs/still.wasm" "$package/.." &
+  still=$!
+  node tools/api.mjs --cli "$programs/npm_cli.wasm" "$package" || status=$?
+  wait "$still" && [ "$status" -eq 0 ] &&
     node tools/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
-    mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/
+    mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/ &&
+    cp "$package/../still.wasm" dist/
 }
 
 # tools/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing

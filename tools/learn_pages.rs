@@ -4,7 +4,6 @@
 //! `learn_pages FOLDER` writes their texts to `pages.json` in that folder, together with the animated
 //! pictures.
 
-use raftglass::embed::Speed;
 use raftglass::script::{Challenge, Line, Script, run};
 use raftglass::sim::Micros;
 use raftglass::text::challenges::{self, CHALLENGES, ChallengeCard};
@@ -14,7 +13,7 @@ use raftglass::text::rules::{self, RULES, Rule};
 use raftglass::text::{scripts, write_raft};
 use raftglass::ui::kit::paper::references;
 use raftglass::ui::learn::course::{self, CHAPTERS, FINAL_STEPS, Step};
-use raftglass::ui::picture::{Clip, MAX_SECONDS, picture};
+use raftglass::ui::picture::{Clip, picture};
 use serde_json::{Value, json};
 use std::error::Error;
 use std::ops::Range;
@@ -247,8 +246,7 @@ fn draw_period(
 ) -> Fallible<Value> {
     let failed = |failure| scripts::failure(&failure);
     let end = run(script).map_err(failed)?;
-    let min_speed = u32::try_from(period.end.since(period.start).0.div_ceil(MAX_SECONDS))?;
-    let speed = Speed::from_millionths(min_speed).unwrap_or(Speed::START).max(Speed::START);
+    let speed = Clip::speed_for(period.end.since(period.start));
     let clip = Clip { from: period.start, to: period.end, speed, title: Some(title.to_owned()) };
     let drawn = picture(script.world().map_err(failed)?, end.record(), &clip);
     let svg = drawn.map_err(|error| error.message())?.svg;

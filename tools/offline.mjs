@@ -8,7 +8,7 @@ import { transform } from "esbuild";
 
 const WORKER = "service-worker.js";
 /** What the page runs from. The rest is for hosts of frames and for people. */
-const OF_THE_PAGE = /^(?!embed\.)[^/]+\.(html|css|js|wasm|svg)$/;
+const OF_THE_PAGE = /^(?!embed\.|still\.wasm)[^/]+\.(html|css|js|wasm|svg)$/;
 
 const site = process.argv[2];
 const page = join(site, "index.html");

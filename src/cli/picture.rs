@@ -1,26 +1,35 @@
-//! `raftglass picture`: draws part of a run as an animated SVG.
+//! `raftglass picture`: draws part of a run as an animated SVG, or one moment as a still SVG.
 
 use super::error_formatting::escape_control;
-use super::host::Host;
+use super::host::{Host, ReadError};
+use super::lesson_names::strip_kind_prefix;
 use super::outcome::Outcome;
 use super::parser::Values;
 use super::run_script;
+use crate::lessons;
 use raftglass_embed::Speed;
 use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
-use raftglass_script::script::{self, Failure, NextStep, Runner, Script};
+use raftglass_script::script::{self, Challenge, Script};
 use raftglass_sim::{Micros, ReplayEnd, World};
-use raftglass_text::{self as text, cli as words, picture as labels};
+use raftglass_text::challenges::ChallengeCard;
+use raftglass_text::lessons::Lesson;
+use raftglass_text::{self as text, Label, cli as words, picture as labels};
 use raftglass_view::picture::{self, Clip, Picture};
+
+/// Extensions of image, video and document formats. Any other name is accepted for the output file.
+const OTHER_FORMATS: &str = "apng avi avif bmp doc docx emf eps gif heic heif ico jfif jpeg jpg jxl key m4v mkv mov mp4 \
+    mpeg mpg odg odp ogv pdf png ppt pptx ps svgz tif tiff webm webp wmf wmv";
 
 /// Arguments of `raftglass picture`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct PictureArgs {
-    /// File of the script or saved run. `-` is standard input.
+    /// File of the script or saved run, or name of a lesson or challenge. `-` is standard input.
     file: String,
     from: Micros,
     /// Virtual time at which the picture ends. Default: the end of the run.
     to: Option<Micros>,
-    speed: Speed,
+    speed: Option<Speed>,
+    still: bool,
     title: Option<String>,
     /// Output file, where `-` is standard output. Default: the input's name with the extension `.svg`.
     output: Option<String>,
@@ -32,11 +41,19 @@ impl PictureArgs {
             let parse = |text| script::time(text).ok_or_else(|| labels::no_time(&format!("--{id}")));
             values.text(id).map(parse).transpose()
         };
-        let speed = values.text("speed").map_or(Some(Speed::START), Speed::parse);
+        let speed =
+            values.text("speed").map(|text| Speed::parse(text).ok_or_else(|| labels::NO_SPEED.to_string()));
+        if let Some(file) = values.text("output").filter(|file| names_other_format(file)) {
+            return Err(escape_control(&labels::only_svg(file)));
+        }
+        if values.has("still") && (values.has("from") || values.has("speed")) {
+            return Err(labels::STILL_HAS_NO_RANGE.to_string());
+        }
         Ok(PictureArgs {
             from: time("from")?.unwrap_or(Micros::ZERO),
             to: time("to")?,
-            speed: speed.ok_or_else(|| labels::NO_SPEED.to_string())?,
+            speed: speed.transpose()?,
+            still: values.has("still"),
             title: values.string("title"),
             output: values.string("output"),
             file: values.string("FILE").ok_or_else(|| labels::NO_SCRIPT.to_string())?,
@@ -44,11 +61,21 @@ impl PictureArgs {
     }
 
     /// Draws the picture and writes it to the output file.
-    pub(super) fn run(self, host: &mut dyn Host) -> Outcome {
+    pub(super) fn run(mut self, host: &mut dyn Host) -> Outcome {
+        let has_no_file =
+            |_: &_| matches!(host.read(&self.file), Err(ReadError::Missing | ReadError::Folder));
+        let (source, is_built_in) = match built_in(&self.file).filter(has_no_file) {
+            Some((script, title)) => {
+                self.file = strip_kind_prefix(&self.file).to_owned();
+                self.title.get_or_insert_with(|| title.to_string());
+                (Some(FromFile::Script(script)), true)
+            }
+            None => (run_script::open(&self.file, host), false),
+        };
         let name = if self.file == "-" { "<stdin>" } else { &self.file };
-        let end = match run_script::open(&self.file, host) {
+        let end = match source {
             None => return Outcome::Mistaken,
-            Some(FromFile::Script(script)) => match self.play(&script) {
+            Some(FromFile::Script(script)) => match picture::play(&script, self.to, run_script::MAX_EVENTS) {
                 Ok(world) => world,
                 Err(failure) => {
                     let message = text::scripts::failure(&failure);
@@ -64,7 +91,10 @@ impl PictureArgs {
                 }
             },
         };
-        match self.draw(end).and_then(|picture| self.write(&picture, host)) {
+        // Some challenges start at time 0, so there is nothing to animate.
+        let is_still = self.still || is_built_in && self.to.is_none() && end.now() == Micros::ZERO;
+        let drawn = if is_still { self.draw_still(end) } else { self.draw(end, is_built_in) };
+        match drawn.and_then(|picture| self.write(&picture, host)) {
             Ok(()) => Outcome::Passed,
             Err(message) => {
                 host.complain(&escape_control(&format!("{name}: error: {message}")));
@@ -73,27 +103,18 @@ impl PictureArgs {
         }
     }
 
-    /// Runs a script up to the end time of the picture.
-    fn play(&self, script: &Script) -> Result<World, Failure> {
-        let mut world = script.world()?;
-        let mut runner = Runner::new(script);
-        let end = self.to.unwrap_or(Micros(u64::MAX));
-        while world.events() < run_script::MAX_EVENTS {
-            let next = runner.advance_within(end, &mut world)?;
-            let at_end = world.now() >= end && world.next_event_at().is_none_or(|at| at > end);
-            match next {
-                NextStep::Done => break,
-                NextStep::Pass(later) | NextStep::SetClock(later) if at_end && later > end => break,
-                _ => {}
-            }
-        }
-        Ok(world)
+    fn draw_still(&self, end: World) -> Result<Picture, String> {
+        let world = picture::seek(end, self.to, run_script::MAX_EVENTS);
+        let world = world.ok_or_else(|| words::endless(run_script::MAX_EVENTS))?;
+        Ok(picture::still(&world, self.title.clone()))
     }
 
     /// Draws an animated SVG of the run that led to the cluster state `end`, and extends the run if the
     /// picture ends later.
-    fn draw(&self, mut end: World) -> Result<Picture, String> {
-        let (from, to, speed) = (self.from, self.to.unwrap_or(end.now()), self.speed);
+    fn draw(&self, mut end: World, is_built_in: bool) -> Result<Picture, String> {
+        let (from, to) = (self.from, self.to.unwrap_or(end.now()));
+        let speed =
+            self.speed.unwrap_or(if is_built_in { Clip::speed_for(to.since(from)) } else { Speed::START });
         let clip = Clip { from, to, speed, title: self.title.clone() };
         clip.frames().map_err(|error| error.message())?;
         let record = end.record().clone();
@@ -116,7 +137,10 @@ impl PictureArgs {
             None => format!("{}.svg", self.file_stem()),
         };
         host.write(&file, picture.svg.as_bytes()).map_err(|message| words::not_written(&file, &message))?;
-        let size = labels::size(picture.svg.len(), picture.millis);
+        let size = match picture.millis {
+            0 => format!("{} kB", picture.svg.len().div_ceil(1_000)),
+            millis => labels::size(picture.svg.len(), millis),
+        };
         host.say(&escape_control(&labels::written(&file, &size, &picture.title)));
         Ok(())
     }
@@ -130,6 +154,21 @@ impl PictureArgs {
             _ => name,
         }
     }
+}
+
+fn names_other_format(file: &str) -> bool {
+    let Some((_, extension)) = file.rsplit_once('.') else { return false };
+    OTHER_FORMATS.split(' ').any(|format| format.eq_ignore_ascii_case(extension))
+}
+
+/// Returns the script and title of a built-in lesson, or of a challenge without its solution.
+fn built_in(target: &str) -> Option<(Script, Label)> {
+    let name = strip_kind_prefix(target);
+    if let Some(lesson) = Lesson::named(name).filter(|_| !target.starts_with("challenge=")) {
+        return Some((lessons::script(&format!("lessons/{name}"))?, lesson.title));
+    }
+    let challenge = Challenge::of(&lessons::script(&format!("challenges/{name}"))?)?;
+    Some((challenge.start(), ChallengeCard::named(name)?.title))
 }
 
 /// Replays the active branch of a saved run, and returns the simulated cluster at its end.

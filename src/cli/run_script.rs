@@ -3,6 +3,7 @@
 
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
+use super::lesson_names::not_found_message;
 use super::outcome::Outcome;
 use super::verdict::say_verdict;
 use raftglass_input as typed;
@@ -43,7 +44,7 @@ pub(super) fn open(file: &str, host: &mut dyn Host) -> Option<FromFile> {
     match checker.host.read(file) {
         Ok(bytes) => from_file(&bytes).map_err(|error| checker.report_open_error(&bytes, &error)).ok(),
         Err(error) => {
-            checker.report_read_error(&error);
+            not_found_message(name, &error).iter().for_each(|line| host.complain(&escape_control(line)));
             None
         }
     }

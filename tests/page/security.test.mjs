@@ -92,7 +92,7 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
   const answers = page.getByRole("list", { name: "Answers" }).getByRole("button", { name: AS_TEXT });
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await untouched(page, "a question", answers);
-  await page.goto(`${url.split("?")[0]}?embed&script=${encodeURIComponent(lesson)}&at=300`);
+  await page.goto(`${url.split("?")[0]}?embed&panels=details;logs&script=${encodeURIComponent(lesson)}&at=300`);
   await page.locator("[data-server]").first().waitFor();
   await untouched(page, "a script in the address", page.locator(".lesson", { hasText: AS_TEXT }));
 
@@ -141,7 +141,7 @@ test("with no policy at all the page asks its own host only, and sets nothing bu
 });
 
 test("nothing of the site turns text into markup or code, or names another host", async () => {
-  const sinks = /\b(innerHTML|outerHTML|insertAdjacentHTML|from_html_unchecked|set_inner_html|document\.write|srcdoc)\b|\beval\(|new Function\b/g;
+  const sinks = /\b(innerHTML|outerHTML|insertAdjacentHTML|from_html_unchecked|set_inner_html|document\.write|srcdoc|parseFromString)\b|\beval\(|new Function\b/g;
   const sources = [];
   for (const folder of ["crates", "src", "www"]) {
     const files = await readdir(join(ROOT, folder), { recursive: true });
@@ -154,10 +154,12 @@ test("nothing of the site turns text into markup or code, or names another host"
   }
   // What they draw is numbers and the names of servers, terms and messages: crates/view/src/panels/diagram/tests/drawing.rs and
   // crates/view/src/shell/trace/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
+  // A still picture has a script's title and commands, escaped: crates/view/src/picture/still_tests.rs.
   assert.deepEqual(found.sort(), [
     "src/page/imports/lane_drawing.rs: from_html_unchecked",
     "src/page/panels/diagram/painting.rs: set_inner_html",
     "src/page/panels/rules/multi_run_statistics.rs: from_html_unchecked",
+    "www/embedding/still.js: parseFromString",
   ]);
 
   const built = (await readdir(DIST)).filter((file) => /\.(js|html|css)$/.test(file));

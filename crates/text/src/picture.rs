@@ -15,6 +15,11 @@ pub fn title(servers: usize, from: Micros, to: Micros) -> String {
     )
 }
 
+/// Returns the default title of a still picture of a run.
+pub fn still_title(servers: usize, at: Micros) -> String {
+    t!("Raft with {servers} servers, at {time}", servers, time = seconds(at.0))
+}
+
 pub const BACKWARDS: Label = label!("The end of the picture must be later than its start.");
 
 /// Returns the error for an animation that is too long. Both durations are in seconds.
@@ -66,6 +71,17 @@ pub fn no_time(option: &str) -> String {
 }
 /// Error for `raftglass picture --speed` without a valid speed.
 pub const NO_SPEED: Label = label!("--speed needs a value from 1/1000 to 10, such as 1/50.");
+
+pub const STILL_HAS_NO_RANGE: Label =
+    label!("--still draws one moment, so it does not accept --from or --speed. Choose the moment with --to.");
+
+/// Returns the error for an output file whose extension names a format other than SVG.
+pub fn only_svg(file: &str) -> String {
+    t!(
+        "{file}: raftglass picture writes only SVG. Use a name that ends in .svg. For slides, add --still and insert the SVG file, or convert it with a program such as rsvg-convert or Inkscape.",
+        file
+    )
+}
 
 /// Returns the message that a picture was written, with its Markdown snippet.
 pub fn written(file: &str, size: &str, title: &str) -> String {

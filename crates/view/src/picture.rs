@@ -1,4 +1,5 @@
-//! Exports a part of a run as one animated SVG, for pages that do not allow JavaScript.
+//! Exports a part of a run as one animated SVG, for pages that do not allow JavaScript, or one moment as a
+//! still SVG, for slides and paper.
 //!
 //! | topic | file |
 //! |---|---|
@@ -6,31 +7,45 @@
 //! | the view models of each frame | `recording.rs` |
 //! | the layout, and the SVG file | `svg.rs` |
 //! | CSS keyframes | `animation.rs` |
+//! | the still picture's layout | `still.rs` |
+//! | presentation attributes in place of CSS | `attributes.rs` |
+//! | simulating up to a moment | `moment.rs` |
+//! | the printed form of an embedded figure | `printout.rs` |
 //!
 //! The shapes and text are the same as on the page. `picture.css` copies the page's colours and rules, and a
 //! test keeps them equal.
 
 mod animation;
+mod attributes;
 mod clip;
+mod moment;
+mod printout;
 mod recording;
+mod still;
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
+mod still_tests;
 mod svg;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
 pub use clip::{Clip, MAX_SECONDS, Refusal};
+pub use moment::{play, seek};
+pub use printout::{PrintError, Printout, printout};
+pub use still::still;
 
 use raftglass_sim::{Record, World};
 use recording::Recording;
 
-/// A part of a run, rendered as an animated SVG.
+/// A part or a moment of a run, rendered as an SVG.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Picture {
     /// A standalone SVG file.
     pub svg: String,
     /// The title, for screen readers.
     pub title: String,
-    /// The length of one loop of the animation, in milliseconds of real time.
+    /// The length of one loop of the animation, in milliseconds of real time; 0 for a still picture.
     pub millis: u64,
 }
 

@@ -42,6 +42,13 @@ impl Refusal {
 }
 
 impl Clip {
+    /// Returns the page's default speed, or the slowest one at which `length` plays within [`MAX_SECONDS`].
+    #[must_use]
+    pub fn speed_for(length: Micros) -> Speed {
+        let slowest = u32::try_from(length.0.div_ceil(MAX_SECONDS)).ok().and_then(Speed::from_millionths);
+        slowest.unwrap_or(Speed::START).max(Speed::START)
+    }
+
     /// Returns the virtual time of each frame.
     ///
     /// # Errors

@@ -6,7 +6,7 @@ use crate::shared_models::views::{self, LogView, ServerView};
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
+use raftglass_sim::{Happening, InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
@@ -44,6 +44,43 @@ pub struct Flight {
     pub steps: Vec<(f64, u8)>,
 }
 
+impl Frame {
+    /// Captures the current state of `world`, with the sentence about `narrated`.
+    pub fn new(world: &World, narrated: Option<&Happening>) -> Frame {
+        let leader = views::leader(world);
+        let leader_id = leader.map(|(leader, _)| leader);
+        Frame {
+            servers: views::on_the_ring(world).collect(),
+            timers: world.servers().map(|server| moving::timer(world, server.id())).collect(),
+            logs: world.servers().map(|server| LogView::new(server, world, leader_id)).collect(),
+            leader,
+            sentence: narrated.map(|narrated| text::happening(&narrated.what)),
+        }
+    }
+
+    pub fn sentence_or_default(&self) -> Sentence {
+        self.sentence.clone().unwrap_or_else(|| Sentence::new("", text::NOTHING_YET.to_string()))
+    }
+}
+
+impl Flight {
+    /// Captures a message in the first frame in which it is visible.
+    pub fn new(flight: &InFlight, frame: usize, now: Micros) -> Flight {
+        Flight {
+            id: flight.id,
+            glyph: Glyph::of(&flight.message),
+            ends: (flight.message.from.position(), flight.message.to.position()),
+            weight: moving::weight(&flight.message),
+            first: frame,
+            steps: vec![step(flight, now)],
+        }
+    }
+}
+
+fn step(flight: &InFlight, now: Micros) -> (f64, u8) {
+    (moving::share(flight, now), moving::opacity(flight, now))
+}
+
 impl Recording {
     pub fn new(mut world: World, record: &Record, clip: &Clip) -> Result<Recording, Refusal> {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
@@ -65,32 +102,16 @@ impl Recording {
             for flight in world.in_flight() {
                 recording.record_flight(flight, number, world.now());
             }
-            let leader = views::leader(&world);
-            let leader_id = leader.map(|(leader, _)| leader);
-            recording.frames.push(Frame {
-                servers: views::on_the_ring(&world).collect(),
-                timers: world.servers().map(|server| moving::timer(&world, server.id())).collect(),
-                logs: world.servers().map(|server| LogView::new(server, &world, leader_id)).collect(),
-                leader,
-                sentence: current.map(|current| text::happening(&current.what)),
-            });
+            recording.frames.push(Frame::new(&world, current));
         }
         Ok(recording)
     }
 
     fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
-        let step = (moving::share(flight, now), moving::opacity(flight, now));
         // Search backward, since recent messages are at the end.
         match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
-            Some(known) => known.steps.push(step),
-            None => self.flights.push(Flight {
-                id: flight.id,
-                glyph: Glyph::of(&flight.message),
-                ends: (flight.message.from.position(), flight.message.to.position()),
-                weight: moving::weight(&flight.message),
-                first: frame,
-                steps: vec![step],
-            }),
+            Some(known) => known.steps.push(step(flight, now)),
+            None => self.flights.push(Flight::new(flight, frame, now)),
         }
     }
 }

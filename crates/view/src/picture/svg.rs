@@ -18,17 +18,18 @@ use raftglass_raft::{Index, Term};
 use raftglass_text::{self as text, Sentence, picture as words};
 use std::fmt::Write as _;
 
-const STYLE: &str = include_str!("picture.css");
+pub const STYLE: &str = include_str!("picture.css");
 
 /// The picture's width and its side margins, in CSS pixels.
 const WIDTH: i32 = 640;
-const SIDE_MARGIN: i32 = 20;
+pub const SIDE_MARGIN: i32 = 20;
 /// Height of the narration above the cluster. This and the following heights are in CSS pixels.
 const SENTENCE_HEIGHT: i32 = 60;
 const STAGE_HEIGHT: i32 = 290;
 /// Height of the cluster's drawing with more than five servers, in CSS pixels.
 const LARGE_STAGE_HEIGHT: i32 = 340;
-const HEADER_HEIGHT: i32 = 22;
+pub const LINE_HEIGHT: i32 = 20;
+pub const HEADER_HEIGHT: i32 = 22;
 const ROW_HEIGHT: i32 = 24;
 const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
 const PROGRESS_HEIGHT: i32 = 34;
@@ -74,17 +75,34 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
     let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
     let title = clip.title.clone().unwrap_or_else(|| words::title(servers, clip.from, clip.to));
     let svg = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{height}\" viewBox=\"0 0 {WIDTH} {height}\" \
-         role=\"img\" lang=\"{}\"><title>{}</title><desc>{}</desc><style>{STYLE}{}</style>{}{}{}</svg>\n",
-        text::language().tag(),
-        escaped(&title),
-        escaped(&description(recording)),
+        "{}<style>{STYLE}{}</style>{}{}{}</svg>\n",
+        header(WIDTH, height, &title, &description(recording)),
         writer.animations.rules(millis),
         definitions(recording),
         background(height, stage),
         parts.concat()
     );
     Picture { svg, title, millis }
+}
+
+/// Returns the start tag of a picture, with its title and description.
+pub fn header(width: i32, height: i32, title: &str, description: &str) -> String {
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         role=\"img\" lang=\"{}\"><title>{}</title><desc>{}</desc>",
+        text::language().tag(),
+        escaped(title),
+        escaped(description)
+    )
+}
+
+/// Renders a picture's background and border.
+pub fn sheet(width: i32, height: i32) -> String {
+    format!(
+        "<rect class=\"sheet\" x=\".5\" y=\".5\" width=\"{}\" height=\"{}\" rx=\"10\"/>",
+        width - 1,
+        height - 1
+    )
 }
 
 /// Returns all sentences of the narration in order, for the `<desc>` element.
@@ -98,10 +116,9 @@ fn description(recording: &Recording) -> String {
 fn background(height: i32, stage: i32) -> String {
     let (width, below) = (WIDTH - 1, SENTENCE_HEIGHT + stage);
     format!(
-        "<rect class=\"sheet\" x=\".5\" y=\".5\" width=\"{width}\" height=\"{}\" rx=\"10\"/>\
-         <rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE_HEIGHT}\" width=\"{}\" height=\"{stage}\"/>\
+        "{}<rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE_HEIGHT}\" width=\"{}\" height=\"{stage}\"/>\
          <path class=\"row-line\" d=\"M1 {SENTENCE_HEIGHT}.5H{width}M1 {below}.5H{width}\"/>",
-        height - 1,
+        sheet(WIDTH, height),
         width - 1
     )
 }
@@ -150,19 +167,14 @@ impl SvgWriter<'_> {
 
     fn sentence(&mut self) -> String {
         self.layer(|frame, show| {
-            let nothing_yet = || Sentence::new("", text::NOTHING_YET.to_string());
-            show("told", sentence(&frame.sentence.clone().unwrap_or_else(nothing_yet)));
+            show("told", sentence_lines(&frame.sentence_or_default(), MAX_LINE_WIDTH).concat());
         })
     }
 
     fn lines(&mut self) -> String {
         let ring = self.ring.clone();
         self.layer(|frame, show| {
-            let (links, following) = (
-                lines_between_servers::links(&ring, &frame.servers),
-                lines_between_servers::following(&ring, &frame.servers),
-            );
-            links.iter().chain(&following).for_each(|line| show("", line.to_string()));
+            lines(&ring, frame).iter().for_each(|line| show("", line.to_string()));
         })
     }
 
@@ -267,8 +279,7 @@ impl SvgWriter<'_> {
         };
         let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
         let angle = self.ring.direction(from, to)?.to_degrees().round();
-        let count =
-            flight.weight.as_ref().map(|count| Shape::words("count", 13, -7, count.clone()).to_string());
+        let count = entry_count(flight).map(|count| count.to_string());
         Some(format!(
             "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>{}</g>",
             self.animations.animation(keyframes),
@@ -300,16 +311,8 @@ impl SvgWriter<'_> {
             let visible = window_of(frame);
             for index in (visible.first..visible.first + visible.columns).map(Index) {
                 let x = (index.0 as f64 - 1.0) * COLUMN;
-                let middle = x + (COLUMN - f64::from(cell::GAP)) / 2.0;
-                show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
-                for (row, log) in frame.logs.iter().enumerate() {
-                    let Some(entry) = log.log.get(index) else { continue };
-                    let shapes = cell::shapes(entry, log.conflicts(index), CELL);
-                    let y = HEADER_HEIGHT + ROW_HEIGHT * row as i32;
-                    let inside: String = shapes.iter().map(Shape::to_string).collect();
-                    let cell = format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>");
-                    show(&cell::class(log, index, entry), cell);
-                }
+                let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
+                log_column(index, x, CELL, rows, show);
             }
         });
         let _ = write!(
@@ -353,6 +356,36 @@ impl SvgWriter<'_> {
     }
 }
 
+/// Returns the network links, and the lines from each leader to its followers.
+pub fn lines(ring: &Ring, frame: &Frame) -> Vec<Shape> {
+    let links = lines_between_servers::links(ring, &frame.servers);
+    links.into_iter().chain(lines_between_servers::following(ring, &frame.servers)).collect()
+}
+
+/// Returns the label of a message that carries several entries.
+pub fn entry_count(flight: &Flight) -> Option<Shape> {
+    flight.weight.clone().map(|count| Shape::words("count", 13, -7, count))
+}
+
+/// Renders an index and its entries at `x`. `rows` yields each log with its y coordinate, and `show` receives
+/// each SVG fragment with its CSS class.
+pub fn log_column<'a>(
+    index: Index,
+    x: f64,
+    size: Cell,
+    rows: impl Iterator<Item = (i32, &'a LogView)>,
+    show: &mut dyn FnMut(&str, String),
+) {
+    let middle = x + (size.column - f64::from(cell::GAP)) / 2.0;
+    show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
+    for (y, log) in rows {
+        let Some(entry) = log.log.get(index) else { continue };
+        let inside: String =
+            cell::shapes(entry, log.conflicts(index), size).iter().map(Shape::to_string).collect();
+        show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
+    }
+}
+
 /// Returns the visible columns of the logs, scrolled to the newest entries.
 fn window(logs: &[LogView], width: i32) -> Window {
     let last_index = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
@@ -365,26 +398,27 @@ fn scroll_offset(window: &Window) -> f64 {
     (window.first as f64 - 1.0) * COLUMN + window.cut
 }
 
-/// Renders a sentence and its citation of the paper, wrapped to the picture's width.
-fn sentence(text: &Sentence) -> String {
-    let lines = lines_of(&format!("{} {}", text.sentence, text.section), MAX_LINE_WIDTH);
+/// Renders a sentence and its citation of the paper, as one element per line. See [`lines_of`] for the unit
+/// of `max_width`.
+pub fn sentence_lines(text: &Sentence, max_width: usize) -> Vec<String> {
+    let lines = lines_of(&format!("{} {}", text.sentence, text.section), max_width);
     let first = if lines.len() > 1 { 26 } else { 36 };
-    let mut svg = String::new();
+    let mut svg = Vec::new();
     for (number, line) in lines.iter().enumerate() {
-        let y = first + 20 * number as i32;
+        let y = first + LINE_HEIGHT * number as i32;
         let (line, section) = match line.strip_suffix(text.section) {
             Some(line) if !text.section.is_empty() => {
                 (line, format!("<tspan class=\"cited\">{}</tspan>", text.section))
             }
             _ => (&**line, String::new()),
         };
-        let _ = write!(svg, "<text x=\"{SIDE_MARGIN}\" y=\"{y}\">{}{section}</text>", escaped(line));
+        svg.push(format!("<text x=\"{SIDE_MARGIN}\" y=\"{y}\">{}{section}</text>", escaped(line)));
     }
     svg
 }
 
 /// Formats a number with at most one decimal place.
-fn one_decimal(number: f64) -> String {
+pub fn one_decimal(number: f64) -> String {
     let tenths = (number * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     match (tenths.abs() / 10, tenths.abs() % 10) {

@@ -1,0 +1,54 @@
+//! Tests of the inputs and output files of `raftglass picture`.
+
+use super::harness::TestDir;
+use raftglass::run::share::{SharedRun, to_file};
+use raftglass::script::{self, Script};
+
+fn draw(folder: &TestDir, arguments: &[&str]) -> String {
+    let result = folder.run(&[&["picture", "-o", "-"], arguments].concat(), "");
+    assert_eq!((result.status, &*result.errors), (Some(0), ""), "{arguments:?}");
+    result.output
+}
+
+#[test]
+fn draws_a_lesson_by_name_unless_a_file_has_that_name() {
+    let folder = TestDir::new().with_file("figure-7", "raftglass servers=3\nelect S1");
+    assert!(draw(&folder, &["figure-7", "--still"]).contains("<title>Raft with 3 servers"));
+    assert_eq!(folder.run(&["picture", "lesson=figure-7", "--still"], "").status, Some(0));
+    let written = std::fs::read_to_string(folder.0.join("figure-7.svg")).expect("a picture");
+    assert!(written.contains(">S7<") && !written.contains("@keyframes"));
+    assert!(draw(&folder, &["challenge=elect-s3", "--still"]).contains("<desc>S1 is leader"));
+    assert!(folder.run(&["picture", "figure-9"], "").errors.contains("figure-8"));
+}
+
+#[test]
+fn long_lesson_plays_faster_by_default() {
+    let folder = TestDir::new();
+    assert!(draw(&folder, &["first-election", "--to", "1s"]).contains("@keyframes"));
+    assert_eq!(folder.run(&["picture", "first-election", "--to=1s", "--speed=1/50"], "").status, Some(2));
+}
+
+#[test]
+fn still_shows_the_same_moment_of_a_script_and_of_its_saved_run() {
+    let source = "elect S1\nwait 200ms\ncrash S1";
+    let end = script::run(&Script::parse(source).expect("a script")).expect("the script runs");
+    let saved = to_file(&SharedRun::of(end.record().clone()));
+    let folder = TestDir::new().with_file("a.raft", source).with_file("saved.raft", saved);
+    let early = draw(&folder, &["a.raft", "--still", "--to=100ms"]);
+    assert!(early.contains(">leader<") && !draw(&folder, &["a.raft", "--still"]).contains(">leader<"));
+    assert_eq!(early, draw(&folder, &["saved.raft", "--still", "--to=100ms"]));
+    assert_eq!(folder.run(&["picture", "a.raft", "--still", "--from=1ms"], "").status, Some(2));
+}
+
+#[test]
+fn refuses_the_extension_of_another_format() {
+    let folder = TestDir::new().with_file("a.raft", "elect S1");
+    for file in ["a.png", "a.PNG", "a.svg.jpg", ".gif", "a.pdf", "a.mp4"] {
+        let result = folder.run(&["picture", "a.raft", "-o", file], "");
+        assert!(result.status == Some(2) && result.errors.contains("ends in .svg"), "{file}");
+        assert!(!folder.0.join(file).exists(), "{file}");
+    }
+    for file in ["a.SVG", "a.png.svg", "png", "week.6"] {
+        assert_eq!(folder.run(&["picture", "a.raft", "-o", file], "").status, Some(0), "{file}");
+    }
+}
