@@ -24,6 +24,7 @@ mod dialogs;
 mod dock_sizes;
 mod dock_tabs;
 mod dom;
+mod embedding;
 mod empty_state;
 mod exits;
 mod header;

@@ -2,7 +2,7 @@
 
 import * as fs from "node:fs/promises";
 import { extname, join } from "node:path";
-import { transform } from "esbuild";
+import { build, transform } from "esbuild";
 
 // What the oldest supported browsers understand.
 const TARGET = ["chrome110", "firefox115", "safari16.4"];
@@ -21,6 +21,10 @@ async function minify(path) {
 }
 
 const folder = process.argv[2];
+// A host page fetches one file for the element.
+const element = join(folder, "embed.js");
+await build({ entryPoints: [element], outfile: element, allowOverwrite: true, bundle: true, minify: true, format: "esm", logLevel: "warning" });
+await fs.rm(join(folder, "embedding"), { recursive: true });
 // The examples are there to be read, and the JavaScript API is a package as it stands.
 const shipped = (await fs.readdir(folder, { recursive: true })).filter((file) => !/^(api|examples)\b/.test(file));
 const files = shipped.map((file) => join(folder, file));

@@ -1,14 +1,28 @@
 // The element <raft-glass>: a Raft cluster in a frame, for any page. It is all that a host page loads; what it can do is
 // described in docs/embedding.md, and its types in embed.d.ts.
 
+import { availableHeight, columnHeight, scaleToFit } from "./embedding/fit.js";
+import { course, observePage, pageLanguage, pageTheme } from "./embedding/host-page.js";
+import { positionKey, savedPosition, savePosition } from "./embedding/position.js";
+import { isInSlide, isOnHiddenSlide, pressKey, stepKey } from "./embedding/slides.js";
+import { decode, fetchFile, fetchFileSync, hasUnreadableScript, inlineScript } from "./embedding/source.js";
+import { renderStill } from "./embedding/still.js";
+import { styles } from "./embedding/styles.js";
+
 const PAGE = new URL("index.html", import.meta.url);
 /** Without an origin of its own neither side can tell the other's. */
 const NO_ORIGIN = PAGE.origin === "null" || self.origin === "null";
+
+const PRINT = matchMedia("print");
 
 const SWITCHES = ["paused", "present", "rules", "write"];
 const VALUES = ["servers", "seed", "speed", "panels", "theme", "lang", "script-url", "lesson", "challenge", "practice", "at", "autoplay", "hide", "persist"];
 /** What takes effect while the run goes on. Any other attribute begins anew. */
 const LIVE = ["speed", "paused", "panels", "theme", "lang"];
+/** With one of these attributes, the element's content is only a fallback. */
+const SOURCES = "[src], [script], [script-url], [lesson], [challenge], [practice], [rules], [write], [run]";
+/** Maximum length of a link with a script, which web servers accept. */
+const MAX_LINK_LENGTH = 8_000;
 const EVENTS = ["ready", "leader", "commit", "crash", "violation", "expectation", "answer", "result", "error", "resize"];
 
 /** How long the frame may take to be there, in milliseconds, and to answer. */
@@ -23,40 +37,19 @@ const ENGLISH = {
   start: "Start the cluster",
   silent: "Raftglass does not answer.",
   open: "Open in a new tab",
+  missing: (file, cause) => `Raftglass cannot load “${file}” (${cause}). Publish the file with this page, and check its path.`,
+  local: (file) => `A page that is opened as a file cannot load “${file}”. Open the page from a web server.`,
+  unreadable: "Raftglass cannot read the script in this element. Save it as a file, and name that in the src attribute.",
 };
 const CHINESE = {
   title: "Raft 集群",
   start: "启动集群",
   silent: "Raftglass 没有回应。",
   open: "在新标签页中打开",
+  missing: (file, cause) => `Raftglass 无法加载“${file}”（${cause}）。请将该文件随本页面一起发布，并检查其路径。`,
+  local: (file) => `作为文件打开的页面无法加载“${file}”。请通过网页服务器打开本页面。`,
+  unreadable: "Raftglass 无法读取此元素中的脚本。请将脚本保存为文件，并在 src 属性中指定该文件。",
 };
-
-const STYLES = `
-:host { display: block; color-scheme: light dark; }
-:host([hidden]) { display: none; }
-:host([theme="light"]) { color-scheme: light; }
-:host([theme="dark"]) { color-scheme: dark; }
-.box { position: relative; height: 580px; min-height: 120px; overflow: hidden; border-radius: inherit; }
-iframe { display: block; width: 100%; height: 100%; border: 0; color-scheme: normal; }
-.poster { position: absolute; inset: 0; display: grid; place-content: center; justify-items: center; gap: 20px;
-  background: Canvas; color: CanvasText; font: 600 15px/1.4 system-ui, sans-serif; text-align: center; }
-.poster[hidden] { display: none; }
-svg { width: min(220px, 50vw); opacity: 0.75; }
-button { padding: 10px 22px; border: 0; border-radius: 999px; background: #3346c8; color: #fff; font: inherit; cursor: pointer; }
-button:focus-visible, a:focus-visible { outline: 3px solid Highlight; outline-offset: 3px; }
-p { margin: 0; }
-a { color: inherit; }
-`;
-
-let sheet;
-
-function styles() {
-  if (!sheet) {
-    sheet = new CSSStyleSheet();
-    sheet.replaceSync(STYLES);
-  }
-  return [sheet];
-}
 
 function element(name, properties = {}, ...children) {
   const made = Object.assign(document.createElement(name), properties);
@@ -85,16 +78,13 @@ function ring() {
     shape("circle", { ...leader, r: 15, fill: "#e0993a" }));
 }
 
-/** Whether a text is a script: its first line that says anything is a set-up, as in `raftglass servers=3`. */
-function isScript(text) {
-  const said = text.split("\n").filter((line) => line && !line.startsWith("//"));
-  return /^raftglass( +[\w-]+=\S+)*$/.test(said[0] ?? "") && (said.length > 1 || said[0].includes("="));
-}
-
 class RaftGlass extends HTMLElement {
-  static observedAttributes = [...SWITCHES, ...VALUES, "id", "script", "run", "title", "height"];
+  static observedAttributes = [...SWITCHES, ...VALUES, "id", "src", "course", "script", "run", "title", "height"];
 
-  #box = element("div", { className: "box" });
+  #box = element("figure", { className: "box" });
+  #caption = element("figcaption");
+  /** Inherits the colour of the page's text. */
+  #probe = element("span", { className: "probe" });
   #poster = element("div", { className: "poster" });
   #frame = null;
   /** Whether the frame answers calls. */
@@ -110,6 +100,18 @@ class RaftGlass extends HTMLElement {
   #number = 0;
   #sight = null;
   #patience = 0;
+  /** Removes the listeners that last while the element is connected. */
+  #connection = null;
+  /** The latest attempt to load the script, with the `bytes` of the `src` file once it has arrived. */
+  #source = null;
+  /** The height that the frame has requested, in pixels. */
+  #requestedHeight = 0;
+  /** The page's theme and language, as last sent to the frame. */
+  #sentPage = "";
+  #positionKey = null;
+  #isInViewport = false;
+  /** Whether the run has been on the screen. Until then, the frame draws nothing. */
+  #wasSeen = false;
   #run = async (lines, { timeout = RUN_WITHIN } = {}) => {
     const within = Number(timeout);
     if (Number.isNaN(within)) throw new TypeError("<raft-glass> run: timeout has to be a number of milliseconds");
@@ -120,13 +122,17 @@ class RaftGlass extends HTMLElement {
     super();
     const shadow = this.attachShadow({ mode: "open" });
     shadow.adoptedStyleSheets = styles();
-    this.#box.append(this.#poster);
+    this.#box.append(this.#poster, this.#caption, this.#probe);
     shadow.append(this.#box);
   }
 
   connectedCallback() {
-    addEventListener("message", this.#hear);
-    this.#measure();
+    this.#listen();
+    // Remember the script before the page replaces its tag.
+    inlineScript(this);
+    // Pandoc inlines the file as if it were an image. That role would hide the figure from screen readers.
+    if (this.matches("[src^='data:'][role=img]")) this.removeAttribute("role");
+    this.#update();
     this.#invite();
     if (this.#frame) this.#waitForFrame();
     else if (this.#calls.size || this.getAttribute("loading") === "eager") this.#whole(() => this.#start());
@@ -134,7 +140,7 @@ class RaftGlass extends HTMLElement {
   }
 
   disconnectedCallback() {
-    removeEventListener("message", this.#hear);
+    this.#connection?.abort();
     // Moved, it is back already, and the browser loads its frame again.
     this.#stop(this.isConnected && this.#frame?.getAttribute("src") === this.address);
     queueMicrotask(() => { if (!this.isConnected) this.#rejectAll({ message: "it was removed from its document" }); });
@@ -147,7 +153,7 @@ class RaftGlass extends HTMLElement {
     if (before === value || !this.isConnected) return;
     if (name === "height") this.#measure();
     else if (name === "title") this.#frame?.setAttribute("title", this.#title());
-    else if (this.#frame) this.#change(name);
+    else if (this.#source) this.#change(name);
   }
 
   /** Lets time pass. */
@@ -168,29 +174,125 @@ class RaftGlass extends HTMLElement {
   /** What there is to see. */
   state() { return this.#call("state"); }
   /** The run from its beginning, or that of another script. */
-  reset(script) { return this.#call("reset", script === undefined ? {} : { script: String(script) }, READY_WITHIN); }
+  reset(script) {
+    if (this.#source?.failed) {
+      this.#stop();
+      // A script replaces the one that could not be read. Without one, the call tries that again.
+      if (script !== undefined) {
+        this.#source = {};
+        this.#createFrame(this.#addressWith("script", ""));
+      }
+    }
+    return this.#call("reset", script === undefined ? {} : { script: String(script) }, READY_WITHIN);
+  }
 
   /** The address of the frame. */
   get address() {
+    // The frame gets the file's content from `#context`. Its name identifies the lesson in result codes.
+    const name = this.getAttribute("src")?.replace(/^data:.*/s, "lesson.raft").split(/[?#]/)[0].split("/").pop();
+    return name === undefined ? this.#addressWith("script", this.#script()) : this.#addressWith("script-url", `./${name}`);
+  }
+
+  #addressWith(parameter, script) {
     const query = ["embed"];
     const add = (name, value) => query.push(`${name}=${encodeURIComponent(value)}`);
     for (const name of SWITCHES) if (this.hasAttribute(name)) query.push(name);
     for (const name of VALUES) if (this.hasAttribute(name)) add(name, this.getAttribute(name));
     if (/^[a-z0-9-]{1,40}$/.test(this.id)) add("id", this.id);
-    const script = this.getAttribute("script") ?? this.#inside();
-    if (script) add("script", script);
+    if (script) add(parameter, script);
     const run = this.hasAttribute("run") ? `#run=${this.getAttribute("run")}` : "";
     return `${PAGE.origin === "null" ? PAGE.href : PAGE.origin + PAGE.pathname}?${query.join("&")}${run}`;
   }
 
-  /** The script that stands in the element. */
-  #inside() {
-    const raft = "script[type='text/raft']";
-    // MkDocs leaves the element alone in a paragraph, and puts the script after that.
-    const next = this.matches("p > :only-child:empty") && this.parentElement.nextElementSibling;
-    const child = this.querySelector(`:scope > ${raft}`) ?? (next && next.matches(raft) ? next : null);
-    const text = (child ?? this).textContent.replace(/\r/g, "").split("\n").map((line) => line.trim()).join("\n").trim();
-    return child || isScript(text) ? text : "";
+  #script() {
+    return this.getAttribute("script") ?? inlineScript(this);
+  }
+
+  /** What the frame needs before it opens its run: see src/page/embedding/context.rs. */
+  #context() {
+    const context = new URLSearchParams({ ...this.#page(), course: course(this) });
+    if (isInSlide(this)) context.set("slide", "");
+    const { bytes } = this.#source;
+    if (bytes) {
+      const link = `?${new URLSearchParams({ script: decode(bytes) })}`;
+      context.set("file", Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+      context.set("link", link.length <= MAX_LINK_LENGTH ? link : "");
+    }
+    const isFirstRun = this.#positionKey === null;
+    this.#positionKey = this.hasAttribute("persist") ? "" : positionKey(this, this.address);
+    const position = isFirstRun && this.#positionKey && savedPosition(this.#positionKey);
+    if (position) context.set("position", position);
+    return `raftglass&${context}`;
+  }
+
+  #page() {
+    return { theme: pageTheme(this.#probe), lang: pageLanguage(this) };
+  }
+
+  #listen() {
+    this.#connection?.abort();
+    this.#connection = new AbortController();
+    const { signal } = this.#connection;
+    addEventListener("message", this.#hear, { signal });
+    addEventListener("keydown", this.#takeKey, { signal, capture: true });
+    addEventListener("beforeprint", () => this.#prepareForPrint(), { signal });
+    PRINT.addEventListener("change", () => PRINT.matches && this.#prepareForPrint(), { signal });
+    observePage(this, this.#probe, () => this.#update(), signal);
+    const viewport = new IntersectionObserver((entries) => {
+      this.#isInViewport = entries.at(-1).isIntersecting;
+      this.#update();
+    });
+    viewport.observe(this);
+    signal.addEventListener("abort", () => viewport.disconnect());
+  }
+
+  /** Follows the page: its size, slide, theme and language. */
+  #update() {
+    if (PRINT.matches) return;
+    this.#measure();
+    const isHidden = isOnHiddenSlide(this);
+    this.#box.classList.toggle("on-hidden-slide", isHidden);
+    if (isHidden && this.#frame && this.shadowRoot.activeElement === this.#frame) window.focus();
+    this.#wasSeen ||= this.#open && this.#isInViewport && !isHidden;
+    const page = this.#page();
+    if (this.#answers && this.#sentPage !== JSON.stringify(page)) {
+      this.#sentPage = JSON.stringify(page);
+      this.#post({ notification: "page", ...page });
+    }
+  }
+
+  #takeKey = (event) => {
+    const key = this.#open && !this.hasAttribute("write") && stepKey(this, event);
+    if (!key) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    this.#post({ notification: "key", key });
+  };
+
+  /** Writes the caption, and draws a still picture in place of a frame that has drawn nothing. */
+  #prepareForPrint() {
+    const url = new URL(this.id ? `#${this.id}` : "", location.href);
+    const link = element("a", { href: url, textContent: url });
+    const still = this.#source?.failed ? null : this.#still();
+    this.#caption.replaceChildren(element("b", { textContent: this.title || still?.title || this.#title() }), link);
+    this.#box.classList.toggle("unseen", !this.#wasSeen && !this.#trouble);
+    if (still?.svg) {
+      this.#poster.querySelector(".still")?.remove();
+      this.#poster.prepend(element("div", { className: "still" }, still.svg));
+    }
+  }
+
+  #still() {
+    const src = this.getAttribute("src");
+    const bytes = src === null ? null : this.#source?.bytes ?? fetchFileSync(src);
+    if (src !== null && !bytes?.length || this.hasAttribute("run") || this.#isUnreadable()) return null;
+    const query = new URL(this.#addressWith("script", bytes ? decode(bytes) : this.#script())).searchParams;
+    query.set("lang", pageLanguage(this) || navigator.language);
+    return renderStill(String(query), PAGE);
+  }
+
+  #isUnreadable() {
+    return !this.matches(SOURCES) && hasUnreadableScript(this);
   }
 
   #title() {
@@ -201,10 +303,17 @@ class RaftGlass extends HTMLElement {
     return (this.closest("[lang]")?.lang || navigator.language).startsWith("zh") ? CHINESE : ENGLISH;
   }
 
-  #measure(height) {
+  #measure() {
+    const box = this.#box;
     const wanted = this.getAttribute("height");
-    if (wanted !== null) this.#box.style.height = /^\d+$/.test(wanted) ? `${wanted}px` : wanted;
-    else if (height) this.#box.style.height = `${height}px`;
+    const room = wanted === null ? availableHeight(box) : null;
+    const height = wanted ?? room ?? (this.#requestedHeight || columnHeight(box.clientWidth));
+    box.style.height = /^\d+$/.test(height) ? `${height}px` : height;
+    const isInColumn = wanted === null && room === null;
+    box.classList.toggle("in-column", isInColumn && !this.hasAttribute("panels"));
+    // Panels and exercises scroll instead.
+    const scales = !isInColumn && !this.matches("[panels], [write], [practice], [rules]");
+    box.style.setProperty("--scale", scales ? scaleToFit(box.clientWidth, box.clientHeight) : 1);
   }
 
   /** The picture that stands here until there is a frame. */
@@ -234,9 +343,36 @@ class RaftGlass extends HTMLElement {
   }
 
   #start() {
-    if (this.#frame || !this.isConnected) return;
+    if (this.#source || !this.isConnected) return;
     this.#sight?.disconnect();
-    this.#frame = element("iframe", { title: this.#title(), allow: "clipboard-write; fullscreen", src: this.address });
+    const source = (this.#source = {});
+    const src = this.getAttribute("src");
+    if (this.#isUnreadable()) return this.#fail(this.#words().unreadable);
+    if (src === null) return this.#createFrame();
+    fetchFile(src).then((bytes) => {
+      if (!decode(bytes).trim()) throw new Error("0 bytes");
+      source.bytes = bytes;
+      if (this.#source === source) this.#createFrame();
+    }).catch(({ message }) => {
+      const { missing, local } = this.#words();
+      if (this.#source === source) this.#fail(location.protocol === "file:" ? local(src) : missing(src, message));
+    });
+  }
+
+  /** Shows why there is no script. */
+  #fail(message) {
+    const alert = element("p", { textContent: message });
+    alert.setAttribute("role", "alert");
+    this.#poster.replaceChildren(alert);
+    this.#poster.hidden = false;
+    this.#source.failed = true;
+    this.#box.classList.add("failed");
+    this.#lose({ message });
+    this.#dispatch("error", { message });
+  }
+
+  #createFrame(src = this.address) {
+    this.#frame = element("iframe", { name: this.#context(), title: this.#title(), allow: "clipboard-write; fullscreen", src });
     // From here on the frame says itself how far it is.
     this.#frame.addEventListener("load", () => { this.#poster.hidden = true; });
     this.#box.prepend(this.#frame);
@@ -256,10 +392,12 @@ class RaftGlass extends HTMLElement {
     clearTimeout(this.#patience);
     if (!beginsAgain) {
       this.#frame?.remove();
-      this.#frame = null;
+      if (this.#source?.failed) this.#invite();
+      this.#frame = this.#source = null;
     }
+    this.#box.classList.remove("failed");
     this.#trouble = null;
-    this.#answers = this.#open = this.#anew = false;
+    this.#answers = this.#open = this.#anew = this.#wasSeen = false;
     for (const [number, call] of this.#calls) {
       if (call.method === "set") this.#settle(number);
       else if (call.sent && call.method === "run") this.#settle(number, null, { message: "its run has ended, and another one has started" });
@@ -373,7 +511,7 @@ class RaftGlass extends HTMLElement {
     if (!source || source !== this.#frame?.contentWindow) return;
     if (origin !== PAGE.origin && !NO_ORIGIN) return;
     if (typeof data !== "object" || data?.raftglass !== 1) return;
-    const { call, result, error, event, detail, answers } = data;
+    const { call, result, error, event, detail, answers, notification, value } = data;
     if (typeof call === "number") {
       if (!this.#calls.get(call)?.sent) return;
       if (error === undefined) this.#settle(call, result, null);
@@ -381,12 +519,17 @@ class RaftGlass extends HTMLElement {
     } else if (EVENTS.includes(event) && typeof detail === "object" && detail) {
       this.#react(event, detail, answers);
       this.#dispatch(event, detail);
+    } else if (notification === "position") {
+      if (this.#positionKey) savePosition(this.#positionKey, String(value));
+    } else if (notification === "key" || notification === "unused-key") {
+      pressKey(this, value, notification === "unused-key");
     }
   };
 
   #react(event, detail, answers) {
     if (event === "resize" && detail.height > 0 && detail.height < 10_000) {
-      this.#measure(Math.round(detail.height));
+      this.#requestedHeight = Math.round(detail.height);
+      this.#update();
     } else if (event === "ready" || event === "error" && (answers !== undefined || !this.#open)) {
       // Without a run the frame says what is wrong, and whether it answers calls all the same.
       clearTimeout(this.#patience);
@@ -399,6 +542,8 @@ class RaftGlass extends HTMLElement {
       }
       this.#trouble = this.#open ? null : detail;
       this.#answers = true;
+      this.#sentPage = "";
+      this.#update();
       this.#sendAll();
     }
   }

@@ -5,9 +5,12 @@
 
 // A scope of its own: it is no module, since modules run only after the page is parsed.
 {
-  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/languages.rs), by the browser. */
+  /** What the element knows about its page: see src/page/embedding/context.rs. */
+  const context = new URLSearchParams(window.name);
+
+  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/languages.rs), by the element's page, by the browser. */
   function wanted() {
-    return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), ...preferred()].filter(Boolean));
+    return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), context.get("lang"), ...preferred()].filter(Boolean));
   }
 
   /**
@@ -62,6 +65,8 @@
   const languages = wanted();
   root.dataset.languages = languages.join(" ");
   root.lang = language(languages);
+  const theme = context.get("theme");
+  if (theme) root.dataset.theme = theme;
   if (isFirstVisit()) {
     root.dataset.visit = "first";
     root.dataset.theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";

@@ -84,6 +84,10 @@ pub struct App {
     panels_open: bool,
     /// The source of cancellation tokens for language changes, so that only the latest choice takes effect.
     language_ticket: Ticket,
+    /// Whether the theme follows the element's page, because neither the URL nor the reader has chosen one.
+    follows_host_theme: bool,
+    /// The latest language of the element's page; `None` once the URL or the reader has chosen one.
+    host_language: Option<Language>,
     /// The seed that the *New run* dialog suggests.
     suggested_seed: u64,
     saved_runs: Rc<[SavedRun]>,
@@ -157,6 +161,8 @@ impl Component for App {
             layout: preferences::layout(&options),
             panels_open: preferences::panels_open(&options),
             language_ticket: Ticket::default(),
+            follows_host_theme: options.theme.is_none(),
+            host_language: (options.language.is_none() && !languages::has_preference()).then(text::language),
             options,
             suggested_seed: opening::random_seed(),
             saved_runs: Rc::default(),
@@ -254,6 +260,8 @@ impl Component for App {
         let introduction = self.run.as_ref().and_then(OpenRun::introduction_class).filter(|_| !covered);
         let stage_only = self.run.as_ref().is_some_and(OpenRun::is_stage_only).then_some("stage-only");
         let scene = self.run.as_ref().and_then(|run| stage_only.and(run.scene())).map(|scene| scene.class());
+        let embed_layout = embed.then_some(if stage_only.is_some() { "figure" } else { "embed" });
+        let with_panels = panels.is_some() || *embed && self.run.as_ref().is_some_and(|run| run.panels_open);
         let notices = if covered || writing { self.page_notices() } else { self.notices.clone() };
         let notices = part(Notices { notices, on: self.on.clone() });
         let notices_if = |here: bool| if here { notices.clone() } else { Html::default() };
@@ -263,7 +271,7 @@ impl Component for App {
         let cluster_page = html! {
             <div
                 ref={self.root.clone()}
-                class={classes!("page", embed.then_some("embed"), panels.is_some().then_some("with-panels"), writing.then_some("behind"), introduction, stage_only, scene)}
+                class={classes!("page", embed_layout, with_panels.then_some("with-panels"), writing.then_some("behind"), introduction, stage_only, scene)}
                 data-playing={if playing { "true" } else { "false" }}
                 data-speed={text::speed_number(speed.millionths())}
             >

@@ -16,12 +16,12 @@ pub struct Header {
     pub modified: Option<AttrValue>,
     /// The save status, in a few words.
     pub save_status: Label,
-    /// Whether a lesson or challenge is open without the panels. The toolbar is then reduced.
-    pub in_task: bool,
+    /// Whether the toolbar is reduced: in a lesson, a challenge or an iframe without the panels.
+    pub reduced: bool,
     pub dark: bool,
     /// Whether the run is playing during the introduction; `None` outside of the introduction.
     pub introduction: Option<bool>,
-    /// Whether the panels are open; `None` if they cannot be closed.
+    /// Whether the panels are open; `None` hides *Inspect*.
     pub panels_open: Option<bool>,
     /// Whether the page is in another page's iframe.
     pub embedded: bool,
@@ -51,7 +51,7 @@ impl Part for Header {
                     if !self.embedded {
                         { icon_button("quiet learn-button", text::lessons::LEARN, icons::LEARN, Some(text::lessons::LEARN), on, open(Dialog::Learn)) }
                     }
-                    if !self.in_task {
+                    if !self.reduced {
                         { icon_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
                         { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
                         { icon_button("quiet bare", text::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
@@ -60,7 +60,7 @@ impl Part for Header {
                 { languages::menu(on) }
                 if self.panels_open != Some(false) {
                     { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
-                    if self.introduction.is_none() {
+                    if self.introduction.is_none() && !self.reduced {
                         { icon_button("quiet bare keys-button", text::KEYS, icons::KEYS, None, on, open(Dialog::Help)) }
                     }
                 }

@@ -1,5 +1,5 @@
-//! The page's language, and its menu. `visit.js` lists the preferred languages: from the URL, the stored choice and the
-//! browser. The first known one wins. Catalogues other than English are fetched on demand.
+//! The page's language, and its menu. `visit.js` lists the preferred languages: from the URL, the stored choice, the
+//! element's page and the browser. The first known one wins. Catalogues other than English are fetched on demand.
 
 use crate::page::browser;
 use crate::page::message::Msg;
@@ -29,6 +29,11 @@ pub fn activate(catalogue: Option<Catalogue>) {
 /// Stores the user's choice of language.
 pub fn save_preference(language: Language) {
     browser::set_preference(PREFERENCE_KEY, language.tag());
+}
+
+/// Returns whether the user has chosen a language in the full page.
+pub fn has_preference() -> bool {
+    browser::preference(PREFERENCE_KEY).is_some()
 }
 
 fn root() -> Option<Element> {

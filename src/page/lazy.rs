@@ -105,6 +105,7 @@ pub async fn load(on: &Callback<Msg>) -> Option<Views> {
         "stage-tools.css",
         "lesson.css",
         "media.css",
+        "figure.css",
     ])
     .await;
     LOADED.set(Some(fetched));

@@ -87,6 +87,8 @@ pub enum Msg {
     Language(Language),
     /// Sets the theme; `None` toggles between light and dark.
     Theme(Option<Theme>),
+    /// The theme and language of the element's page, which apply until the URL or the reader chooses others.
+    FollowHost(Theme, Option<Language>),
     /// *Next* was pressed in the introduction.
     IntroductionNext,
     /// *Back* was pressed in the introduction.

@@ -5,6 +5,7 @@ use crate::page::browser::{
     self, Area, Opened, PageSession, ProgressCallback, ReplacedBranches, Request, RunChoice, RunInOtherTab,
     UnreadableRun, WebStorage, task_runs,
 };
+use crate::page::embedding::course;
 use crate::page::message::Msg;
 use crate::page::message::open_request::Access;
 use crate::page::message::script_start::ScriptStart;
@@ -113,7 +114,7 @@ pub fn for_continued_task(options: &Options, run: RunId, setup: Setup) -> OpenTa
 /// Returns the single run of an embedded page or of a URL with `persist`, which is in memory or stored under
 /// its ID. Returns `None` for an ordinary visit.
 pub fn embed_run(options: &Options) -> Option<RunChoice> {
-    let stored = |area| Some(RunChoice::Own(options.id.clone()?, area));
+    let stored = |area| Some(RunChoice::Own(course::run_id(options.id.as_ref()?), area));
     match options.persist {
         Some(Persist::Named) => stored(Area::Local),
         Some(Persist::Session) => stored(Area::Session),

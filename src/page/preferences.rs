@@ -1,6 +1,7 @@
 //! Stored preferences: theme, speed and panels. An option in the URL takes precedence over the stored value.
 
 use crate::page::browser;
+use crate::page::embedding::context;
 use raftglass_embed::{Layout, Options, Speed, Theme};
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ fn save(name: &str, value: &str, options: &Options) {
 
 pub fn theme(options: &Options) -> Theme {
     let stored = || Theme::named(&load(THEME_KEY, options)?);
-    options.theme.or_else(stored).unwrap_or_default()
+    options.theme.or_else(stored).or_else(|| Theme::named(&context::get("theme")?)).unwrap_or_default()
 }
 
 pub fn save_theme(theme: Theme, options: &Options) {
@@ -49,13 +50,13 @@ pub fn layout(options: &Options) -> Layout {
 }
 
 /// Returns whether the panels are open at the start. They are if the URL arranges the page, and for a layout
-/// that was saved before the panels could be closed.
+/// that was saved before the panels could be closed. An embedded page has them only if its URL names them.
 pub fn panels_open(options: &Options) -> bool {
     let stored = || match load(PANELS_OPEN_KEY, options) {
         Some(open) => &*open == "true",
         None => load(PANELS_KEY, options).is_some(),
     };
-    options.embed || options.panels.is_some() || options.hide != Default::default() || stored()
+    options.panels.is_some() || !options.embed && options.hide != Default::default() || stored()
 }
 
 pub fn save_panels(layout: &Layout, open: bool, options: &Options) {

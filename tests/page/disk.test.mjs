@@ -170,7 +170,7 @@ test("an embedded cluster does not touch the storage's other runs", async (t) =>
   await cluster.stop();
   const before = await storage(page);
   const embedded = await context.newPage();
-  await embedded.goto(`${url}&embed`);
+  await embedded.goto(`${url}&embed&panels=details;logs`);
   await bootState(embedded, "running");
   await new Cluster(embedded).commit("set x 6");
   const after = await storage(page);

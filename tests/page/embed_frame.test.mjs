@@ -27,8 +27,20 @@ function measure() {
   };
 }
 
-test("at every size all is in the frame, without a scroll bar, also when something is looked into", async (t) => {
-  const { page, frameOf } = await openHost(t, { body: `<raft-glass id="one" paused seed="3" loading="eager"></raft-glass>`, context: { viewport: { width: 1000, height: 1000 } } });
+test("a figure fits an iframe of any size, without a scroll bar", async (t) => {
+  const script = encodeURIComponent('elect S1\npropose S1 "set x 5"\nwait 100ms\ncrash S3');
+  const { page } = await openCluster(t, { query: `?embed&script=${script}&at=end&paused` });
+  for (const [width, height] of [...SIZES, [600, 580], [640, 200]]) {
+    await page.setViewportSize({ width, height });
+    const found = await atRest(page, () => page.evaluate(measure));
+    assert.deepEqual([found.scrolls, found.outside], [[false, false], []], `${width}×${height}`);
+    assert.ok(found.stage >= (height < 450 ? 90 : 200), `${width}×${height}: a stage of ${found.stage} px`);
+    assert.deepEqual(await violations(page), [], `${width}×${height}`);
+  }
+});
+
+test("with panels, at every size all is in the frame, without a scroll bar, also when something is looked into", async (t) => {
+  const { page, frameOf } = await openHost(t, { body: `<raft-glass id="one" paused seed="3" panels="details;" loading="eager"></raft-glass>`, context: { viewport: { width: 1000, height: 1000 } } });
   const one = page.locator("#one");
   await advanceDuring(page, one.evaluate((glass) => glass.run('elect S1\npropose S1 "set x 5"\nwait 100ms')));
   const frame = await frameOf("#one");
@@ -85,7 +97,7 @@ test("without a height it gets the one that is good for its width, and asks no m
     all.push(...heard);
   }
   assert.ok(Math.abs(heights[800] - 580) <= 20, JSON.stringify(heights));
-  assert.ok(heights[360] > 420 && heights[360] < 700, JSON.stringify(heights));
+  assert.ok(heights[360] > 420 && heights[360] <= 700, JSON.stringify(heights));
   assert.ok(all.length >= 6, `${all.length} messages`);
 });
 
@@ -153,7 +165,7 @@ test("the element's types are right, and strict", async () => {
 
 test("the wheel over the Details soon scrolls the page around a frame", async (t) => {
   const { page } = await openHost(t, {
-    body: `<iframe title="Raft" width="900" height="620" src="index.html?embed&seed=42&at=1500&paused"></iframe><div class="far"></div>`,
+    body: `<iframe title="Raft" width="900" height="620" src="index.html?embed&panels=details;logs&seed=42&at=1500&paused"></iframe><div class="far"></div>`,
   });
   const frame = await (await page.waitForSelector("iframe")).contentFrame();
   await frame.locator(".details .legend").hover();
@@ -165,7 +177,7 @@ test("the wheel over the Details soon scrolls the page around a frame", async (t
 });
 
 test("in the lowest frames nothing lies over the servers", async (t) => {
-  const { page } = await openCluster(t, { query: "?embed&seed=42&paused", context: { viewport: { width: 640, height: 200 } } });
+  const { page } = await openCluster(t, { query: "?embed&panels=details;logs&seed=42&paused", context: { viewport: { width: 640, height: 200 } } });
   const button = page.locator(".stage-tools");
   await button.waitFor({ state: "attached" });
   for (const [width, height, shown] of [[640, 200, false], [800, 240, false], [640, 300, true], [800, 400, true]]) {

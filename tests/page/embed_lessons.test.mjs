@@ -14,9 +14,9 @@ const isWhole = (frame, selector) => frame.locator(selector).first().evaluate((p
   return height > 0 && top >= 0 && bottom <= innerHeight + 1;
 });
 
-test("on a phone it asks for a height with its logs, and other clusters for one without", async (t) => {
+test("on a phone the text, the ring and the logs fit on one screen", async (t) => {
   const { page, frameOf } = await openHost(t, {
-    body: `${LESSON}<raft-glass id="two" seed="3" paused loading="eager"></raft-glass>`,
+    body: LESSON,
     context: { viewport: { width: 390, height: 844 } },
   });
   const frame = await frameOf("#one");
@@ -24,8 +24,8 @@ test("on a phone it asks for a height with its logs, and other clusters for one 
   await until(() => isWhole(frame, ".logs"), Boolean, "the logs");
   assert.ok(await isWhole(frame, ".stage"));
   assert.ok((await frame.locator(".stage").boundingBox()).height > 250);
-  assert.ok((await page.locator("#two").boundingBox()).height < 700);
-  assert.equal(await (await frameOf("#two")).locator(".logs").isVisible(), false);
+  assert.ok(await isWhole(frame, ".lesson-card"));
+  assert.equal((await page.locator("#one").boundingBox()).height, 700);
 });
 
 test("on paper there are its text, the ring and the logs, and nothing to press", async (t) => {
@@ -39,7 +39,7 @@ test("on paper there are its text, the ring and the logs, and nothing to press",
   assert.equal(await frame.getByRole("button", { name: "Next", exact: true }).isVisible(), false);
 });
 
-test("in a frame of Moodle's sizes or of a phone, the logs are in sight and the controls can be scrolled to", async (t) => {
+test("in a frame of Moodle's sizes or of a phone, the logs and the buttons are in sight", async (t) => {
   const { page } = await openHost(t, { body: `<iframe title="Figure 8" src="index.html?embed&lesson=figure-8"></iframe>` });
   const frame = await (await page.waitForSelector("iframe")).contentFrame();
   await advanceUntil(frame.getByRole("button", { name: "Next", exact: true }));
@@ -49,11 +49,7 @@ test("in a frame of Moodle's sizes or of a phone, the logs are in sight and the 
     assert.ok(await frame.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width}×${height} scrolls sideways`);
     await frame.evaluate(() => scrollTo({ top: 0, behavior: "instant" }));
     assert.ok(await isWhole(frame, ".stage"), `${width}×${height}: the cluster`);
-    if (width === 698) assert.ok(await isWhole(frame, ".logs"), "the logs need no scrolling on a laptop");
-    for (const part of [".logs", ".transport", ".side .tabs"]) {
-      await frame.locator(part).evaluate((element) => element.scrollIntoView({ block: "center", behavior: "instant" }));
-      assert.ok(await isWhole(frame, part), `${width}×${height}: ${part}`);
-    }
+    for (const part of [".logs", ".lesson-go"]) await until(() => isWhole(frame, part), Boolean, `${width}×${height}: ${part}`);
   }
 });
 
@@ -63,7 +59,7 @@ test("in a challenge in a small frame, the cluster stays in sight with the butto
     const frame = await (await page.waitForSelector("iframe")).contentFrame();
     await advanceUntil(frame.locator(".goals"));
     await frame.locator(".stage [data-server]").nth(2).click();
-    await frame.locator(".inspecting").waitFor();
-    for (const part of [".inspecting button:has-text('Time out')", ".stage"]) await until(() => isWhole(frame, part), Boolean, `${width}: ${part}`);
+    await frame.locator(".selection-card").waitFor();
+    for (const part of [".selection-card button:has-text('Time out')", ".stage"]) await until(() => isWhole(frame, part), Boolean, `${width}: ${part}`);
   }
 });

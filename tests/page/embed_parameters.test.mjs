@@ -21,7 +21,7 @@ const keys = (page, area) =>
   page.evaluate((area) => Object.keys(window[area]).filter((key) => key.startsWith("raftglass/1/")).sort(), area);
 
 test("a script in the address is watched, in a cluster of its own making", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: query({ embed: "", script: SCRIPT, speed: 10 }) });
+  const { page, cluster } = await openCluster(t, { query: query({ embed: "", panels: "script;logs", script: SCRIPT, speed: 10 }) });
   await advanceUntil(page.getByText(/Everything happened as expected/));
   const { servers } = await cluster.view();
   assert.equal(servers.length, 3);
@@ -140,7 +140,7 @@ test("a frame keeps nothing; with a name it finds its disks again, apart from al
 });
 
 test("a script's run that is kept goes on as it stood, and plays unless it shall not", async (t) => {
-  const from = { embed: "", script: SCRIPT, speed: 10, persist: "named", id: "lesson" };
+  const from = { embed: "", panels: "script;logs", script: SCRIPT, speed: 10, persist: "named", id: "lesson" };
   const { page, cluster } = await openCluster(t, { query: query(from) });
   await advanceUntil(page.getByText(/Everything happened as expected/));
   const { timeUs } = await cluster.view();

@@ -90,7 +90,7 @@ for (const servers of [5, 9]) {
 }
 
 for (const servers of [1, 5, 9]) {
-  for (const mode of ["", "&embed"]) {
+  for (const mode of ["", "&embed&panels=details;logs"]) {
     test(`${servers} servers${mode ? ", embedded" : ""}: ring, logs and controls are in sight together at 800×580`, async (t) => {
       const viewport = { width: 800, height: 580 };
       const { page, cluster } = await openCluster(t, { query: `?speed=10&seed=62&servers=${servers}${mode}`, context: { viewport } });
@@ -105,7 +105,7 @@ for (const servers of [1, 5, 9]) {
 
 test("embedded at 800×580 the page has no scroll bars, and one way to the whole page", async (t) => {
   const { page, cluster } = await openCluster(t, {
-    query: "?embed&speed=10&seed=63", context: { viewport: { width: 800, height: 580 } },
+    query: "?embed&panels=details;logs&speed=10&seed=63", context: { viewport: { width: 800, height: 580 } },
   });
   await cluster.commit("set x 5");
   const beyond = await page.evaluate(() => {

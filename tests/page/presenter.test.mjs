@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
+import { showsStep } from "./harness/course-pages.mjs";
 import { openCluster } from "./harness/open.mjs";
+import { atRest } from "./harness/soon.mjs";
 
 test("a speaker steps from one thing worth telling to the next, and back", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=5&present&speed=1" });
@@ -62,4 +64,21 @@ test("a speaker steps from one thing worth telling to the next, and back", async
   await bar.waitFor();
   await page.getByRole("button", { name: "Exit presenter mode" }).click();
   await bar.waitFor({ state: "detached" });
+});
+
+test("a lesson's text and logs grow with the screen, and a remote control passes its questions", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=figure-8&present&speed=10", defaultScreen: true, context: { viewport: { width: 1024, height: 768 } } });
+  await showsStep(page, /1 of 10/);
+  const heights = () => atRest(page, () => page.evaluate(() => [".lesson-says p", ".entry-command"].map((selector) => {
+    const range = new Range();
+    range.selectNodeContents(document.querySelector(`:is(.lesson-card, .log-row) ${selector}`));
+    return range.getClientRects()[0].height;
+  })));
+  const small = await heights();
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  for (const [index, height] of (await heights()).entries()) assert.ok(height > 1.3 * small[index], `${small[index]} px grew to ${height} px`);
+  for (const [key, step] of [["PageDown", /2 of 10/], ["PageDown", /3 of 10/], ["PageDown", /4 of 10/], ["PageDown", /The answer is/], ["PageUp", /4 of 10/]]) {
+    await page.keyboard.press(key);
+    await showsStep(page, step);
+  }
 });

@@ -30,7 +30,7 @@ function original(said) {
 
 const sentence = (page) => page.locator(".narration").innerText();
 
-for (const [form, query] of [["whole", ""], ["embedded", "&embed"]]) {
+for (const [form, query] of [["whole", ""], ["embedded", "&embed&panels=details;logs"]]) {
   test(`the ${form} page says what is so after it was translated`, async (t) => {
     const { page, cluster } = await openCluster(t, { query: `?speed=10&seed=131${query}` });
     const { id } = await cluster.leader();

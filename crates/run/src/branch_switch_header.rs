@@ -61,7 +61,7 @@ impl RedoHeader {
         let after = line.strip_prefix(AFTER_PREFIX).and_then(|number| number.parse().ok());
         let after = after.ok_or_else(|| error(Header::LINES, line, HeaderLine::Redo))?;
         let actions = lines.map(|(number, line)| {
-            script::parse_line(line).map_err(|_| error(number, line, HeaderLine::Action))
+            script::parse_stored_line(line).map_err(|_| error(number, line, HeaderLine::Action))
         });
         Ok(Some(RedoHeader { after, actions: actions.collect::<Result<_, _>>()? }))
     }

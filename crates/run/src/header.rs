@@ -58,7 +58,7 @@ impl Header {
         let format = HeaderLine::Exactly(FORMAT.to_owned());
         lines.read(&format, |line| [FORMAT, REDO_FORMAT].contains(&line).then_some(()))?;
         let setup = lines.next_line(&HeaderLine::Setup)?;
-        let setup = script::parse_setup(setup).map_err(|error| HeaderError::Setup { error })?;
+        let setup = script::parse_stored_setup(setup).map_err(|error| HeaderError::Setup { error })?;
         let expected_members = members_line(&setup);
         lines.read(&HeaderLine::Exactly(expected_members.clone()), |line| {
             (line == expected_members).then_some(())

@@ -100,7 +100,7 @@ fn read_record(
         let before = actions.len();
         let Some(text) = storage.get(&run.record_key(block)).filter(|_| before < limit) else { break };
         for (line, text) in text.lines().enumerate().take(limit - before) {
-            let placed = script::parse_line(text).map_err(|error| Unreadable::Record {
+            let placed = script::parse_stored_line(text).map_err(|error| Unreadable::Record {
                 block,
                 line: line + 1,
                 error,

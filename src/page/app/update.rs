@@ -66,17 +66,11 @@ impl App {
             Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
             Msg::EnableShortcuts(on) => self.shortcuts_enabled.set(on),
             Msg::Language(language) => {
-                let (ticket, on) = (self.language_ticket.next(), self.on.clone());
-                let fetch = async move {
-                    let catalogue = languages::fetch(language).await;
-                    if catalogue.is_none() {
-                        opening::check_outdated(&on).await;
-                    }
-                    AppMsg::Language(ticket, language, catalogue)
-                };
-                spawn(ctx, Box::pin(fetch));
+                self.host_language = None;
+                self.fetch_language(ctx, language);
             }
             Msg::Theme(requested) => self.set_theme(requested),
+            Msg::FollowHost(theme, language) => self.follow_host(ctx, theme, language),
             Msg::Notice(sentence) => self.show_notice(sentence),
             Msg::DismissNotice(sentence) => self.dismiss_notice(&sentence),
             run_msg => {
@@ -100,6 +94,30 @@ impl App {
             }
         }
         true
+    }
+
+    fn follow_host(&mut self, ctx: &Context<App>, host_theme: embed::Theme, language: Option<Language>) {
+        if let Some(theme) = self.theme.as_mut().filter(|_| self.follows_host_theme) {
+            theme.choose(host_theme);
+        }
+        if let Some(language) = language
+            && self.host_language.is_some_and(|last| last != language)
+        {
+            self.host_language = Some(language);
+            self.fetch_language(ctx, language);
+        }
+    }
+
+    fn fetch_language(&mut self, ctx: &Context<App>, language: Language) {
+        let (ticket, on) = (self.language_ticket.next(), self.on.clone());
+        let fetch = async move {
+            let catalogue = languages::fetch(language).await;
+            if catalogue.is_none() {
+                opening::check_outdated(&on).await;
+            }
+            AppMsg::Language(ticket, language, catalogue)
+        };
+        spawn(ctx, Box::pin(fetch));
     }
 
     /// Switches to a language and stores the choice. `catalogue` has its translated texts: `Some(None)` for
@@ -132,6 +150,7 @@ impl App {
         let Some(theme) = &mut self.theme else { return };
         let chosen = requested.unwrap_or_else(|| theme.toggle());
         theme.choose(chosen);
+        self.follows_host_theme = false;
         preferences::save_theme(chosen, &self.options);
     }
 }

@@ -34,6 +34,11 @@ impl Drop for SizeObserver {
     }
 }
 
+/// Returns the factor by which CSS `zoom` enlarges an element, as it does on a projector.
+pub fn zoom(element: &Element) -> f64 {
+    js_sys::Reflect::get(element, &"currentCSSZoom".into()).ok().and_then(|zoom| zoom.as_f64()).unwrap_or(1.0)
+}
+
 /// Renders a spacer of `height` CSS pixels for the rows of a virtually scrolled list that are not rendered.
 pub fn spacer(height: f64) -> Html {
     html! { <svg class="room" width="1" height={height.to_string()} aria-hidden="true" /> }

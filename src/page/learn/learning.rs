@@ -5,6 +5,7 @@ mod messages;
 mod position;
 mod resume;
 mod scene;
+mod steps;
 
 use super::card;
 use super::card_focus::CardFocus;
@@ -230,9 +231,8 @@ impl Learning {
         played
     }
 
-    /// Saves the learner's progress and updates the card's view model.
+    /// Updates the card's view model.
     pub fn refresh(&mut self, run: &RunState, timeline: &Timeline) {
-        self.save_position(run.session.run());
         if timeline.past_access().travel().is_some() && std::mem::take(&mut self.undoes_restart) {
             run.on.emit(TimelineMsg::DiscardRestart.into());
         }

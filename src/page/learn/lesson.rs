@@ -101,6 +101,7 @@ impl LessonState {
         if first.is_none() || mem::replace(&mut self.judged, first) == first {
             return;
         }
+        self.unanswered.take_if(|(_, answers)| first.is_some_and(|line| answers.contains(&line)));
         let guess = self.guess.take();
         self.unrecorded_guess = None;
         let chosen = judged.iter().find(|answer| Some(answer.line) == guess);
@@ -138,11 +139,7 @@ impl LessonState {
             (self.guess, self.unrecorded_guess, self.verdict) = (Some(chosen), Some(chosen), None);
             return true;
         };
-        let right = answers.filter_map(|line| match lines.get(line) {
-            Some(Line::Answer { right: true, text }) => Some(text.as_str()),
-            _ => None,
-        });
-        let right = if *correct { text.clone() } else { right.collect::<Vec<_>>().join(words::JOINED.say()) };
+        let right = if *correct { text.clone() } else { marked_answers(lines, answers) };
         self.verdict = Some(Rc::new(Verdict {
             question: question_of(lines, chosen),
             chosen: Some((text.clone(), *correct)),
@@ -152,6 +149,16 @@ impl LessonState {
         }));
         self.record(lines, chosen, *correct);
         true
+    }
+
+    /// Shows the right answer to the open question, if the author has marked one. The run reveals the others.
+    fn reveal(&mut self, lines: &[Line]) {
+        let Some((question, answers)) = self.unanswered.clone() else { return };
+        let (question, right_answer) = (text_of(lines, question), marked_answers(lines, answers));
+        if !right_answer.is_empty() {
+            let verdict = Verdict { question, chosen: None, right_answer, explanation: None, decision: None };
+            (self.unanswered, self.verdict) = (None, Some(Rc::new(verdict)));
+        }
     }
 
     /// Records the answer on this line.
@@ -193,6 +200,12 @@ impl Player {
             self.lesson_state.record_guess(&self.script_player, session.world());
         }
         was_waiting
+    }
+
+    /// Continues after a pause. At a question, this reveals the answer, which earns no point.
+    pub fn proceed_without_answer(&mut self) {
+        self.proceed();
+        self.lesson_state.reveal(self.script_player.lines());
     }
 
     /// Repeats the reader's stored answer, while a lesson is fast-forwarded to the step at which it was left.
@@ -268,7 +281,7 @@ impl Player {
     pub fn step_view(&self) -> Option<StepView> {
         let LessonState { unanswered, paragraph, guess, verdict, closed, text_line, prompt, .. } =
             &self.lesson_state;
-        let (lines, is_lesson) = (self.script_player.lines(), self.is_lesson());
+        let (lines, is_lesson) = (self.script_player.lines(), self.is_shown_as_lesson());
         let is_prompting = self.is_prompting();
         let content = match self.script_player.state() {
             _ if self.stopped => StepContent::Stopped,
@@ -276,7 +289,7 @@ impl Player {
             PlayerState::Failed(failure) => StepContent::Failed(failure.clone()),
             PlayerState::Done if is_lesson => {
                 let last = lines.last().is_some_and(|line| matches!(line, Line::Prose(_)));
-                StepContent::End(if last { paragraph.clone() } else { String::new() })
+                StepContent::End(if last || !self.is_lesson() { paragraph.clone() } else { String::new() })
             }
             _ => match (unanswered, *guess) {
                 (Some((question, answers)), _) => {
@@ -359,6 +372,15 @@ pub fn locate_answer(lines: &[Line], answer: usize) -> (usize, usize) {
     let is_question = |line: &usize| matches!(lines.get(*line), Some(Line::Question(_)));
     let question = (0..answer).rev().find(is_question).unwrap_or_default();
     (question, answer_lines(lines, question..answer + 1).count())
+}
+
+/// Returns the text of the answers in `range` that the author has marked as right.
+fn marked_answers(lines: &[Line], range: Range<usize>) -> String {
+    let right = range.filter_map(|line| match lines.get(line) {
+        Some(Line::Answer { right: true, text }) => Some(text.as_str()),
+        _ => None,
+    });
+    right.collect::<Vec<_>>().join(words::JOINED.say())
 }
 
 fn question_of(lines: &[Line], answer: usize) -> String {

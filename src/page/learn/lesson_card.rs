@@ -111,7 +111,7 @@ impl StepView {
     }
 
     /// Returns whether the reader can continue to the next step, with Enter or a button.
-    fn can_continue(&self) -> bool {
+    pub fn can_continue(&self) -> bool {
         match &self.content {
             StepContent::Note(_) | StepContent::Guessed { .. } => true,
             StepContent::Question { answers, .. } => {
@@ -227,6 +227,8 @@ impl Verdict {
             <div class={classes!("feedback", wrong_answer.map(|_| "wrong"))}>
                 if let Some((answer, _)) = wrong_answer {
                     <p class="earlier">{ &self.question }{" "}<span class="guess">{ lessons::guessed(answer) }</span></p>
+                } else if self.chosen.is_none() {
+                    <p class="earlier">{ &self.question }</p>
                 }
                 <p class="verdict">{ verdict }</p>
                 if let Some(explanation) = &self.explanation {

@@ -4,6 +4,7 @@ use super::lesson::{LessonState, question_lines};
 use super::step_history::StepHistory;
 use crate::page::browser::PageSession;
 use crate::page::dom::clock::now_ms;
+use crate::page::dom::url;
 use crate::page::message::script_start::{
     CustomLesson, LoadedChallenge, PlayMode, ScriptStart, Task, has_questions, resume_point,
 };
@@ -51,6 +52,8 @@ pub struct Player {
     /// The lesson step that the player is fast-forwarding to, or 0 if none.
     target_step: usize,
     pub history: StepHistory,
+    /// Whether the page is embedded without panels.
+    pub in_figure: bool,
 }
 
 /// The view model of a playing script, for the script panel.
@@ -80,7 +83,9 @@ impl PlayerView {
 
 impl Player {
     fn new(script_player: ScriptPlayer, start: ScriptStart) -> Player {
+        let options = url::options();
         Player {
+            in_figure: options.embed && options.panels.is_none(),
             script_player,
             seeking_start: start.at > Micros::ZERO,
             target_step: resume_point(&start).map_or(0, |(step, _)| step),
@@ -100,7 +105,18 @@ impl Player {
         let mut start = requested.clone();
         // An embed has only one run, so there is none to go back to.
         start.previous_run.take_if(|before| session.run() == Some(before));
-        Player::new(ScriptPlayer::new(&start.script), start)
+        let mut player = Player::new(ScriptPlayer::new(&start.script), start);
+        if player.starts_at_first_note() {
+            player.target_step = player.target_step.max(1);
+        }
+        player
+    }
+
+    /// Returns whether the script is a lesson that begins with a note. The lines before it are its initial state.
+    fn starts_at_first_note(&self) -> bool {
+        let first_text = self.script_player.lines().iter().find(|line| line.is_text());
+        let plays_from_start = self.start.autoplay && !self.seeking_start && self.solution_of().is_none();
+        plays_from_start && self.is_shown_as_lesson() && matches!(first_text, Some(Line::Prose(_)))
     }
 
     /// Creates a player for the script of a shared run, at the line that the run has reached. Returns `None`
@@ -234,6 +250,13 @@ impl Player {
         self.is_built_in() || question_lines(self.script_player.lines()).next().is_some()
     }
 
+    /// Returns whether the script always shows a text, from its first step to its end. In a figure, that includes
+    /// scripts without questions.
+    pub fn is_shown_as_lesson(&self) -> bool {
+        let is_own = matches!(self.start.task, None | Some(Task::CustomLesson(_)));
+        self.is_lesson() || self.in_figure && is_own && self.start.at == Micros::ZERO && self.has_text()
+    }
+
     /// Returns whether the script has notes, questions or prompts.
     pub fn has_text(&self) -> bool {
         self.script_player.lines().iter().any(Line::is_text)
@@ -260,7 +283,7 @@ impl Player {
     /// Starts fast-forwarding to the next text. Returns `false` unless the script is a lesson between two
     /// steps.
     pub fn skip_to_next_step(&mut self) -> bool {
-        let skips = self.is_lesson() && !self.is_paused();
+        let skips = self.is_shown_as_lesson() && !self.is_paused();
         if skips {
             // A prompt has the number of the step before it.
             self.target_step = self.step().0.max(1);
@@ -413,7 +436,7 @@ impl Player {
         self.lesson_state.update(&self.script_player, session.world());
         // A verdict, a note and a prompt would be too much at once.
         let joins_prompt = self.lesson_state.is_idle() && prompt_is_next(lines, note.end);
-        if joins_prompt || self.is_lesson() && note.end == lines.len() {
+        if joins_prompt || self.is_shown_as_lesson() && note.end == lines.len() {
             self.script_player.resume();
             while self.script_player.watch(session.now(), session) {}
         }

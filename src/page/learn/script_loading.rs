@@ -1,6 +1,7 @@
 //! Fetches and parses scripts, and creates the requests that start a lesson, a challenge or the rules.
 
 use crate::page::dom::url::options;
+use crate::page::embedding::context;
 use crate::page::message::ScriptProblem;
 use crate::page::message::open_request::{OpenRequest, OpenStepResult};
 use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
@@ -163,6 +164,11 @@ pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
         Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {
             parse_script(&fetch_text(&lessons::packed(path)).await?)
         }
+        Some(ScriptSource::Url(url)) if url == path => match context::get("file") {
+            // The element has fetched the file.
+            Some(file) => parse_script(&decode(&file.chars().map(|byte| byte as u8).collect::<Vec<_>>())?),
+            None => parse_script(&fetch_text(path).await?),
+        },
         _ => parse_script(&fetch_text(path).await?),
     }
 }
@@ -206,7 +212,11 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     if bytes.length() as usize > MAX_FILE_BYTES {
         return Err(too_large());
     }
-    match typed::decode(&bytes.to_vec()) {
+    decode(&bytes.to_vec())
+}
+
+fn decode(bytes: &[u8]) -> Result<String, Problems> {
+    match typed::decode(bytes) {
         Ok(text) => Ok(text.into_owned()),
         Err(error) => Err(vec![problem(text::share_error(&ShareError::from(error)))]),
     }

@@ -6,6 +6,7 @@ use super::task_resumption::StoredTask;
 use super::{progress_storage, question_generation};
 use crate::page::browser::{self, RunChoice};
 use crate::page::dom::url;
+use crate::page::embedding::{context, course};
 use crate::page::message::open_request::{Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange};
 use crate::page::message::script_start::{CustomLesson, LoadedChallenge, ScriptStart, Task, has_questions};
 use crate::page::opening;
@@ -107,16 +108,26 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
         ..ScriptStart::new(Rc::new(script), None)
     };
     let stored = stored.filter(|stored| stored.is_open || always_shows_task(&start));
-    let resumed = stored.filter(|stored| match (&mut start.task, &stored.note) {
+    let resumed = stored.filter(|stored| resume_at(&mut start, &stored.note));
+    if let Some(stored) = resumed.filter(|stored| stored.is_outdated(&start.script)) {
+        course::leave_if_unowned(&stored.run);
+    }
+    if let Some(position) = context::get("position").and_then(|position| TaskNote::read(&position)) {
+        resume_at(&mut start, &position);
+    }
+    Ok(start.into_request().replacing(resumed.map(|stored| stored.run.clone())))
+}
+
+/// Makes a lesson start at `position`. Returns `false` if that belongs to another task.
+fn resume_at(start: &mut ScriptStart, position: &TaskNote) -> bool {
+    match (&mut start.task, position) {
         (Some(Task::Lesson(first)), TaskNote::Lesson(mark)) if first.lesson == mark.lesson => {
-            first.clone_from(mark);
-            true
+            first.clone_from(mark)
         }
         (Some(Task::CustomLesson(custom)), TaskNote::OwnLesson(step, answers)) => {
             custom.resume_at = Some((*step, answers.clone()));
-            true
         }
-        _ => false,
-    });
-    Ok(start.into_request().replacing(resumed.map(|stored| stored.run.clone())))
+        _ => return false,
+    }
+    true
 }

@@ -29,6 +29,8 @@ pub enum HostMsg {
     ContinueCall,
     /// A timer has fired. Checks whether the iframe is visible while the host page's script lines run.
     CheckVisibility,
+    /// This key was pressed in the slides that show the figure.
+    SlideKey(&'static str),
 }
 
 #[derive(Clone, Debug)]

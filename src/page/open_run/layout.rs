@@ -5,6 +5,7 @@ use crate::page::command_input::CommandLine;
 use crate::page::controls::Controls;
 use crate::page::dock_tabs::Tabs;
 use crate::page::dom::key_press::target;
+use crate::page::embedding::context;
 use crate::page::header::Header;
 use crate::page::loading::Loading;
 use crate::page::message::{Msg, Selection};
@@ -36,18 +37,21 @@ impl OpenRun {
         let (setup, is_stage_only) = (self.world().setup(), self.is_stage_only());
         let scene = self.scene().filter(|_| is_stage_only);
         let forbidden = scene.and_then(|scene| scene.forbidden.clone());
+        // In an iframe, *Inspect* only closes panels that the reader has opened.
+        let has_inspect = !options.embed || self.panels_open && options.panels.is_none();
         let header = Header {
-            in_task: scene.is_some(),
+            reduced: scene.is_some() || options.embed && is_stage_only,
             modified: setup.rules.modified().then(|| not_raft(setup).into()),
             save_status: opening::save_status_label(&self.save_status),
             dark,
             introduction: introduction.map(|_| self.playback.playing),
-            panels_open: (!options.embed && self.has_optional_panels()).then_some(self.panels_open),
+            panels_open: (has_inspect && self.has_optional_panels()).then_some(self.panels_open),
             embedded: options.embed,
             full_page_url: (options.embed
                 && !options.hide.has(embed::Part::Links)
                 && !options.hide.has(embed::Part::Exits))
-            .then(|| self.full_page_url(options)),
+            .then(|| self.full_page_url(options))
+            .filter(|url| !url.is_empty()),
             on: on(),
         };
         let stage = Stage {
@@ -102,7 +106,7 @@ impl OpenRun {
                 </main>
                 if !is_stage_only {
                     { self.dock(Dock::Side, loading) }
-                } else if scene.is_none() || forbidden.is_some() {
+                } else if forbidden.is_some() || scene.is_none() && shows(embed::Part::Controls) && shows(embed::Part::Command) {
                     { part(QuickActionBar { actions: snapshot.quick_actions.clone(), forbidden, on: on() }) }
                 }
                 if shows(embed::Part::Timeline) {
@@ -172,6 +176,9 @@ impl OpenRun {
 
     /// Returns the URL for *Open full page*, which shows this cluster outside of its iframe.
     fn full_page_url(&self, options: &Options) -> AttrValue {
+        if let Some(link) = context::get("link") {
+            return link.into();
+        }
         let Options { script, seed, language, theme, .. } = options.clone();
         let cluster = Some(self.world().setup()).filter(|_| script.is_none());
         let (servers, seed) = (cluster.map(|setup| setup.servers), cluster.map(|setup| setup.seed).or(seed));

@@ -7,7 +7,7 @@ mod row_height;
 
 pub use input::element_id as entry_element_id;
 
-use crate::page::dom::measure::SizeObserver;
+use crate::page::dom::measure::{SizeObserver, zoom};
 use crate::page::message::{Msg, Selection};
 use crate::page::widgets::memoized_component::{keyed_part, on_click, on_event};
 use crate::page::widgets::{icons, log_marks};
@@ -285,7 +285,8 @@ impl Logs {
     }
 
     fn measure_char_width(&self) -> Option<f64> {
-        let width = self.sample.cast::<Element>()?.get_bounding_client_rect().width();
+        let sample = self.sample.cast::<Element>()?;
+        let width = sample.get_bounding_client_rect().width() / zoom(&sample);
         (width > 0.0).then_some(width / SAMPLE_TEXT.len() as f64)
     }
 

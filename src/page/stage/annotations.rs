@@ -1,5 +1,6 @@
 //! Additions to the ring: the client of the latest command, a lesson's highlights, and a hint for newcomers.
 
+use super::ring::view_box;
 use crate::page::message::Selection;
 use crate::page::run_state::RunState;
 use raftglass_raft::{ServerId, ServerSet};
@@ -64,7 +65,7 @@ fn highlights(scene: &Scene, target: Option<Target>, ring: &Ring) -> Html {
         })
     };
     html! {
-        <svg class="highlights" aria-hidden="true">
+        <svg class="highlights" viewBox={view_box(ring)} aria-hidden="true">
             if let Some(Target::Group(group)) = target {
                 <path class="highlight guide" d={separating_line(group, ring)} />
             }
@@ -115,7 +116,7 @@ fn client_view(client: &ClientView, ring: &Ring, outside: bool) -> Option<Html> 
         CommandState::Unknown => "sender unknown",
     };
     Some(html! {
-        <svg {class} aria-hidden="true">
+        <svg {class} viewBox={view_box(ring)} aria-hidden="true">
             <g transform={format!("translate({} {})", px(at.x), px(at.y))}>
                 <path d={format!("M0 0L{} {}", px(dx * share), px(dy * share))} />
                 <rect x={px(-CLIENT_SIZE.x / 2.0).to_string()} y={px(-CLIENT_SIZE.y / 2.0).to_string()}

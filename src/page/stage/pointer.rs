@@ -2,6 +2,7 @@
 //! another group.
 
 use crate::page::dom::key_press::{is_in, target};
+use crate::page::dom::measure::zoom;
 use crate::page::message::timeline::Gesture;
 use crate::page::message::{MESSAGE_ID, Msg, Selection};
 use crate::page::widgets::memoized_component::on_event;
@@ -82,6 +83,9 @@ fn stage_of(event: &PointerEvent) -> Option<Element> {
 }
 
 fn position(stage: &Element, event: &PointerEvent) -> Point {
-    let stage = stage.get_bounding_client_rect();
-    Point { x: f64::from(event.client_x()) - stage.left(), y: f64::from(event.client_y()) - stage.top() }
+    let (stage, zoom) = (stage.get_bounding_client_rect(), zoom(stage));
+    Point {
+        x: (f64::from(event.client_x()) - stage.left()) / zoom,
+        y: (f64::from(event.client_y()) - stage.top()) / zoom,
+    }
 }

@@ -57,7 +57,7 @@ pub struct Stage {
 impl Part for Stage {
     fn view(&self) -> Html {
         let Stage { node_ref, ring, servers, selected, quorum, overlay, annotations, names, on } = self;
-        let view_box = format!("0 0 {} {}", px(ring.width), px(ring.height));
+        let view_box = view_box(ring);
         let node = |((view, centre), caption): ((&ServerView, &Point), &Caption)| {
             let node = ServerNode {
                 view: *view,
@@ -97,6 +97,11 @@ impl Part for Stage {
             </section>
         }
     }
+}
+
+/// Returns the `viewBox` of a layer of the stage. On paper, where nothing is measured again, all layers scale alike.
+pub fn view_box(ring: &Ring) -> String {
+    format!("0 0 {} {}", px(ring.width), px(ring.height))
 }
 
 /// Renders the gradients of a disc's sheen and shadow.

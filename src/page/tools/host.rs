@@ -14,6 +14,7 @@ mod hidden_page;
 mod pending_calls;
 
 use crate::page::dom::url;
+use crate::page::embedding::{context, course};
 use crate::page::learn::Score;
 use crate::page::learn::learning::Learning;
 use crate::page::message::Msg;
@@ -31,6 +32,7 @@ use hidden_page::HiddenPageCheck;
 use pending_calls::PendingCalls;
 pub use pending_calls::parse_script;
 use raftglass_run::OpenResult;
+use raftglass_view::learn::task::TaskNote;
 use raftglass_view::shell::host_page_events::EventFollower;
 use std::rc::Rc;
 use yew::Callback;
@@ -76,6 +78,7 @@ impl Host {
             channel,
         };
         if let Some(channel) = &host.channel {
+            run.session.run().into_iter().for_each(course::claim);
             channel.open_error.take();
             channel.emit("ready", &ReadyEvent::of(run.session.world()));
             // Handle the calls that were queued while no run was open.
@@ -126,6 +129,13 @@ impl Host {
         }
         if self.pending_calls.has_lines() && run.playback.playing {
             self.hidden_page.schedule(run.on);
+        }
+    }
+
+    /// Tells the element the reader's new position in a lesson, which it restores after *Back* in the browser.
+    pub fn send_position(&self, position: &TaskNote) {
+        if let Some(channel) = self.channel.as_ref().filter(|_| context::is_in_element()) {
+            channel.notify_element("position", &position.to_string());
         }
     }
 

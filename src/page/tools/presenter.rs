@@ -4,7 +4,9 @@
 //! An attribute of the root element stores whether the mode is on, for the style sheets and for the next run.
 
 use crate::page::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
+use crate::page::dom::query::find;
 use crate::page::dom::url;
+use crate::page::embedding::slide_keys;
 use crate::page::message::Msg;
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::message::tools::PresenterMsg;
@@ -18,6 +20,7 @@ use raftglass_text::{palette as text, timeline as words};
 use raftglass_view::shared_models::presenter_keys::{Press, press};
 use raftglass_view::stage::narration::is_worth_telling;
 use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Document, Element, Event};
@@ -29,8 +32,18 @@ pub struct Presenter {
     blank: bool,
     /// The state of playing up to the next notable event, after *Next* was pressed; otherwise `None`.
     seeking: Option<Seeking>,
+    /// The virtual time at which *Next* has given up its search.
+    exhausted_at: Option<Micros>,
     seed: u64,
+    page_keys: Rc<Cell<PageKeys>>,
     _keys: Option<EventListener>,
+}
+
+/// Whether Page Down and Page Up are handled while presenter mode is off.
+#[derive(Clone, Copy, Default)]
+struct PageKeys {
+    down: bool,
+    up: bool,
 }
 
 struct Seeking {
@@ -55,17 +68,33 @@ impl Presenter {
         if !URL_OPTION_APPLIED.replace(true) && url::options().present {
             set_presenting(true);
         }
+        let page_keys = Rc::default();
         Presenter {
+            exhausted_at: None,
             enabled: is_presenting(),
             blank: false,
             seeking: None,
             seed: run.session.world().setup().seed,
-            _keys: listen(run.on),
+            _keys: listen(run.on, Rc::clone(&page_keys)),
+            page_keys,
         }
     }
 
+    pub fn is_blank(&self) -> bool {
+        self.blank
+    }
+
+    /// Returns whether presenter mode is on, and *Next* has not just failed to find a notable event.
+    pub fn may_have_events(&self, run: &RunState) -> bool {
+        self.enabled && self.exhausted_at != Some(run.session.now())
+    }
+
+    pub fn use_page_keys(&self, down: bool, up: bool) {
+        self.page_keys.set(PageKeys { down, up });
+    }
+
     /// Toggles presenter mode or handles one of its buttons. If a script is running (`scripted`), *Next*
-    /// plays up to its next explanatory text.
+    /// plays or pauses it.
     pub fn handle_message(
         &mut self,
         run: &mut RunState,
@@ -133,6 +162,7 @@ impl Presenter {
         timeline.advance_to(run, moment);
         if moment >= seeking.end {
             self.stop(run);
+            self.exhausted_at = Some(run.session.now());
             run.notice(text::NOTHING_TO_TELL.to_string());
         }
         true
@@ -215,12 +245,12 @@ fn exit_full_screen() -> bool {
 }
 
 /// Listens for presenter keys in the capture phase, before the page's other shortcuts.
-fn listen(on: &Callback<Msg>) -> Option<EventListener> {
+fn listen(on: &Callback<Msg>, page_keys: Rc<Cell<PageKeys>>) -> Option<EventListener> {
     let (window, on) = (web_sys::window()?, on.clone());
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(pressed) = KeyPress::without_control(event) else { return };
-        if let Some(command) = command_for_key(event, &pressed) {
+        if let Some(command) = command_for_key(event, &pressed, page_keys.get()) {
             event.prevent_default();
             event.stop_propagation();
             if !pressed.repeat {
@@ -230,12 +260,16 @@ fn listen(on: &Callback<Msg>) -> Option<EventListener> {
     }))
 }
 
-/// Returns the presenter command for a key press, or `None` if presenter mode is off or the focused control
-/// needs the key.
-fn command_for_key(event: &Event, pressed: &KeyPress) -> Option<Press> {
-    let command = press(&pressed.key).filter(|_| is_presenting())?;
+/// Returns the presenter command for a key press, or `None` if the key is not in use, or if the slides or the
+/// focused control need it.
+fn command_for_key(event: &Event, pressed: &KeyPress, page_keys: PageKeys) -> Option<Press> {
+    let command = press(&pressed.key).filter(|_| slide_keys::of_event(event).is_none())?;
     let target = target(event);
     let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
+    let steps_lesson = pressed.key == "PageDown" && page_keys.down || pressed.key == "PageUp" && page_keys.up;
+    if !is_presenting() && (!steps_lesson || within(".dock, .strip") || find(".page.behind").is_some()) {
+        return None;
+    }
     // Enter activates a button, and arrow keys move sliders and the timeline.
     let used_by_control = match pressed.key.as_str() {
         "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(has_keyboard_focus),

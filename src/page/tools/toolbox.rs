@@ -1,6 +1,7 @@
 //! The toolbox: owns all panels and tools of a run, and dispatches events and messages to them.
 
 mod host_calls;
+mod remote_control;
 
 use super::details_scroller::DetailsScroller;
 use super::embedding::EmbeddingTool;
@@ -282,10 +283,7 @@ impl Toolbox {
                 self.learning.handle_message(context.run, context.timeline, msg);
                 context.safety.after_change(context.run);
             }
-            ToolMsg::Presenter(msg) => {
-                let scripted = !context.run.session.is_past() && self.learning.running_player().is_some();
-                self.presenter.handle_message(context.run, context.timeline, scripted, *msg);
-            }
+            ToolMsg::Presenter(msg) => self.handle_presenter_message(context, *msg),
             ToolMsg::Menu(msg) => self.menus.handle_message(context.run, msg),
             ToolMsg::Palette(msg) => {
                 self.palette.handle_message(context.run, context.timeline, msg);
@@ -299,7 +297,11 @@ impl Toolbox {
         self.release_held_lines(context);
         self.notify_host(context);
         context.timeline.update_view_models(context.run);
+        if let Some(position) = self.learning.save_position(context.run.session.run()) {
+            self.host.send_position(&position);
+        }
         self.learning.refresh(context.run, context.timeline);
+        self.update_page_keys();
         self.panels.script.update_progress(self.learning.player.as_ref(), context.run.session.now());
         self.panels
             .rules

@@ -60,7 +60,7 @@ impl StoredBranch {
         match directive {
             Some(Directive::Branch { leaves: None, name }) => self.name = name,
             Some(Directive::Ends { place, .. }) => self.end = Some(place),
-            _ => match script::parse_line(line.strip_prefix(INACTIVE_BRANCH_PREFIX).unwrap_or(line)) {
+            _ => match script::parse_stored_line(line.strip_prefix(INACTIVE_BRANCH_PREFIX).unwrap_or(line)) {
                 Ok(placed) if !self.damaged => self.actions.push(placed),
                 _ => self.damaged = true,
             },
@@ -91,7 +91,7 @@ impl StoredBranches {
             } else if matches!(parse_directive(line), Some(Directive::Run { version }) if version > VERSION) {
                 return None;
             } else if !line.starts_with("//") {
-                break script::parse_setup(line).ok()?;
+                break script::parse_stored_setup(line).ok()?;
             }
         };
         let mut branches = parse_branches(lines);

@@ -131,12 +131,21 @@ pub fn print_line(placed: &Placed) -> String {
 /// # Errors
 /// Returns a [`LineError`] for the first syntax error in the line.
 pub fn parse_line(line: &str) -> Result<Placed, LineError> {
-    lenient::parse(line, |reader| {
-        let Place { at, events: after } = read_place(reader)?;
-        let action = parse_action(reader)?;
-        reader.end()?;
-        Ok(Placed { at, after, action })
-    })
+    lenient::parse(line, read_line)
+}
+
+/// Like [`parse_line`], for a line that [`print_line`] has written to storage. It corrects no typing errors, which
+/// keeps that code out of the web app's first download.
+#[doc(hidden)]
+pub fn parse_stored_line(line: &str) -> Result<Placed, LineError> {
+    read_line(&mut Reader::new(line))
+}
+
+fn read_line(reader: &mut Reader<'_>) -> Result<Placed, LineError> {
+    let Place { at, events: after } = read_place(reader)?;
+    let action = parse_action(reader)?;
+    reader.end()?;
+    Ok(Placed { at, after, action })
 }
 
 fn line(verb: &str, arguments: &[&dyn Argument]) -> String {

@@ -129,6 +129,12 @@ pub fn parse_setup(line: &str) -> Result<Setup, LineError> {
     lenient::parse(line, read_setup)
 }
 
+/// Like [`parse_setup`], for a line that [`print_setup`] has written to storage. It corrects no typing errors.
+#[doc(hidden)]
+pub fn parse_stored_setup(line: &str) -> Result<Setup, LineError> {
+    read_setup(&mut Reader::new(line))
+}
+
 fn read_setup(reader: &mut Reader<'_>) -> Result<Setup, LineError> {
     reader.expect(SETUP_KEYWORD)?;
     let mut setup = Setup::new(0, 0);

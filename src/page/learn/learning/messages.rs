@@ -195,7 +195,7 @@ impl Learning {
         if let Some(player) = &mut self.player {
             run.session.ignore_past_violations();
             if !player.skip_to_next_step() {
-                player.proceed();
+                player.proceed_without_answer();
             }
             run.playback.playing = true;
         }

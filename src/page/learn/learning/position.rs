@@ -12,18 +12,18 @@ use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 
 impl Learning {
     /// Stores the position whenever the script pauses at another step: with the run, and in the learner's
-    /// progress.
-    pub(super) fn save_position(&mut self, run: Option<&RunId>) {
-        let Some(player) = self.player.as_ref().filter(|player| !player.is_fast_forwarding()) else { return };
+    /// progress. Returns the position if it is new.
+    pub fn save_position(&mut self, run: Option<&RunId>) -> Option<TaskNote> {
+        let player = self.player.as_ref().filter(|player| !player.is_fast_forwarding())?;
         let (step, is_over) = (player.step().0, player.is_over());
         if !player.is_paused() && !is_over || self.saved_step == Some((step, is_over)) {
-            return;
+            return None;
         }
         self.saved_step = Some((step, is_over));
         // The end comes after the last step, which may be a question.
         let position = task_note(player, step + usize::from(player.is_done()), player.choices());
-        if let Some((run, position)) = run.zip(position) {
-            progress_storage::save_task(run, &position);
+        if let Some((run, position)) = run.zip(position.as_ref()) {
+            progress_storage::save_task(run, position);
             let keeps_end_card = player.is_done() && (player.is_teaching() || !shows_exits());
             if is_over && !keeps_end_card {
                 task_runs::close_task(run);
@@ -37,6 +37,7 @@ impl Learning {
                 progress.read_to(mark, player.is_done());
             });
         }
+        position
     }
 }
 

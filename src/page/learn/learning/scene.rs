@@ -1,6 +1,7 @@
 //! The picture of the open lesson or challenge, and the action that waits for the reader in it.
 
 use super::{Learning, OpenTask};
+use crate::page::learn::Player;
 use crate::page::learn::card_focus::CardFocus;
 use crate::page::message::Selection;
 use crate::page::message::learning::TaskMsg;
@@ -26,7 +27,8 @@ impl Learning {
             return Some(challenge.view.scene(world));
         }
         let is_open = self.task.is_none() && !self.is_closed;
-        let player = self.player.as_ref().filter(|player| is_open && player.is_interactive())?;
+        let is_shown = |player: &&Player| player.is_interactive() || player.in_figure && self.has_text();
+        let player = self.player.as_ref().filter(|_| is_open).filter(is_shown)?;
         let lines = player.script_player.lines();
         let mut scene = match &self.step {
             Some(step) if !step.between_steps && !step.diverged => {

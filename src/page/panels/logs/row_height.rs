@@ -1,5 +1,8 @@
 //! The height of the log rows, and whether the legend fits below them.
 
+use crate::page::dom::measure::zoom;
+use crate::page::dom::query::find;
+
 #[derive(Clone, Copy, PartialEq, Default)]
 pub struct RowLayout {
     /// Row height in pixels.
@@ -22,8 +25,10 @@ const HEIGHTS: [(i32, &str); 6] = [
 /// The height of the rows beside a large ring, which no panel has, in pixels, with its CSS classes.
 const STAGE_HEIGHT: (i32, &str) = (50, "logs rows-50");
 
-/// Minimum window width at which the logs are beside the ring, in pixels. Must match `www/stage/stage.css`.
-const BESIDE_MIN_WIDTH: i32 = 720;
+/// Returns whether a window of this size in pixels has the layout of a phone. Must match `www/stage/stage.css`.
+fn is_phone(width: i32, height: i32) -> bool {
+    width < 560 || width < 720 && width <= height
+}
 
 /// The space above and below the rows, in pixels.
 const MARGINS: i32 = 34;
@@ -36,8 +41,14 @@ impl RowLayout {
     pub fn on_stage(servers: usize, in_task: bool) -> RowLayout {
         let root = web_sys::window().and_then(|window| window.document()?.document_element());
         let (width, height) = root.map_or((0, 0), |root| (root.client_width(), root.client_height()));
-        let (wide, narrow) = if in_task { (32, 16) } else { (50, 23) };
-        let share = height * if width >= BESIDE_MIN_WIDTH { wide } else { narrow } / 100;
+        let (wide, narrow) = match in_task {
+            // Must match the low window of `www/learn/lesson.css`.
+            true if width >= 832 && height < 520 => (50, 16),
+            true => (32, 16),
+            false => (50, 23),
+        };
+        let share = height * if is_phone(width, height) { narrow } else { wide } / 100;
+        let share = (f64::from(share) / find(".scene").map_or(1.0, |scene| zoom(&scene))) as i32;
         let fits = |(row, _): &(i32, &str)| row * servers as i32 <= share;
         let (height, class) =
             HEIGHTS.into_iter().chain([STAGE_HEIGHT]).rev().find(fits).unwrap_or(HEIGHTS[0]);

@@ -5,12 +5,14 @@
 
 use super::ReadyEvent;
 use crate::page::dom::url::query;
+use crate::page::embedding::slide_keys;
 use crate::page::message::Msg;
 use crate::page::message::open_request::{OpenRequest, Outcome};
 use crate::page::message::tools::HostMsg;
 use gloo_events::EventListener;
 use js_sys::{JsString, Object, Reflect};
 use raftglass_embed::{self as embed, Call, InvalidCall, MAX_TEXT_BYTES, Method, VERSION, Value};
+use raftglass_text::Language;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
@@ -106,7 +108,14 @@ impl Channel {
         // The listener lives as long as the page.
         EventListener::new(&window, "message", move |event| event.dyn_ref().into_iter().for_each(&receive))
             .forget();
+        let sender = channel.clone();
+        slide_keys::listen(&window, move |key| sender.notify_element("key", key)).forget();
         Some(channel)
+    }
+
+    /// Sends the element a notification. These are not part of the public protocol.
+    pub fn notify_element(&self, kind: &str, value: &str) {
+        self.send(&[("notification", kind.into()), ("value", value.into())]);
     }
 
     fn receive(&self, message: &JsValue) {
@@ -114,7 +123,10 @@ impl Channel {
             return;
         }
         match embed::read_call(|name| field(message, name)) {
-            None => {}
+            None => {
+                let on = self.on.borrow().clone();
+                read_notification(message).into_iter().for_each(|msg| on.emit(msg));
+            }
             Some(Err(InvalidCall { number: call_id, why: error })) => {
                 self.send_error(call_id, &Failure::new(error.to_string()));
             }
@@ -193,6 +205,21 @@ impl Channel {
     pub fn post(&self, message: &JsValue) {
         // Ignore errors: the host may be gone.
         self.host.post_message(message, "*").ok();
+    }
+}
+
+/// Parses a notification from the element. Returns `None` for any other message.
+fn read_notification(message: &JsValue) -> Option<Msg> {
+    let text = |name| match field(message, name) {
+        Value::Text(text) => Some(text),
+        _ => None,
+    };
+    match text("notification")?.as_str() {
+        "page" => {
+            Some(Msg::FollowHost(embed::Theme::named(&text("theme")?)?, Language::of_tag(&text("lang")?)))
+        }
+        "key" => Some(HostMsg::SlideKey(slide_keys::named(&text("key")?)?).into()),
+        _ => None,
     }
 }
 

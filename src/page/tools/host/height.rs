@@ -1,11 +1,14 @@
 //! Automatic height of an embedded frame: requests the preferred height from hosts that support resizing.
 //!
-//! The stage (the drawing of the cluster) fills the space that the other parts leave. The requested height is
-//! therefore the current one, with the stage's height replaced by the preferred height for its width. Once
+//! The height of a figure depends only on its width, so that it is the same at every step.
+//!
+//! With panels, the stage (the drawing of the cluster) fills the space that the other parts leave. The requested
+//! height is then the current one, with the stage's height replaced by the preferred height for its width. Once
 //! the host grants it, no further request follows.
 
 use super::channel::{Channel, object};
 use crate::page::dom::measure::SizeObserver;
+use crate::page::dom::query::find;
 use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -21,8 +24,10 @@ const WIDE_LAYOUT_MIN_HEIGHT: f64 = 520.0;
 /// `www/embedded.css`.
 const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 
-/// Selector that matches if panels are needed: a lesson refers to the logs, or the host has named panels.
-const PANELS_NEEDED_SELECTOR: &str = ".page.embed:is(.with-panels, :has(.lesson-card:not(.practice))) .dock";
+/// Returns the height of a figure of this width, in CSS pixels. Must match `www/embedding/fit.js`.
+fn figure_height(width: f64) -> f64 {
+    if width < 590.0 { 700.0 } else { (width * 0.46).clamp(580.0, 1_200.0).round() }
+}
 
 /// Returns the preferred height of the cluster's drawing, in CSS pixels: a clamped fraction of its width. An
 /// 800-pixel-wide page is then 580 pixels high in total.
@@ -50,8 +55,7 @@ impl AutoHeight {
             return;
         }
         let Some(window) = web_sys::window() else { return };
-        let stage =
-            window.document().and_then(|page| page.query_selector(".page.embed .stage").ok().flatten());
+        let stage = find(".page .stage");
         let channel = channel.clone();
         let on_resize = Callback::from(move |size| request_height(&channel, &window, size));
         self.0 = stage.and_then(|stage| SizeObserver::new(&stage, on_resize));
@@ -67,24 +71,17 @@ fn request_height(channel: &Channel, window: &Window, (width, height): (f64, f64
     else {
         return;
     };
-    // A narrow frame shows panels only while it is taller than preferred. Subtracting them gives the same
-    // request however the frame became narrow. A wide frame needs a minimum, because a lower height would
-    // switch the layout, which would then request a greater height again.
-    let wants_panels = || {
-        window
-            .document()?
-            .query_selector(PANELS_NEEDED_SELECTOR)
-            .ok()
-            .flatten()
-            .map(|_| (0.0, NARROW_PANELS_MIN_HEIGHT))
-    };
-    let (panels, min_height) = if frame_width < WIDE_LAYOUT_MIN_WIDTH {
-        wants_panels().unwrap_or_else(|| (height_of_panels(window), 0.0))
+    let requested = if find(".page.with-panels").is_some() {
+        // A lower frame would get a layout without the panels.
+        let min_height = if frame_width < WIDE_LAYOUT_MIN_WIDTH {
+            find(".page .dock").map_or(0.0, |_| NARROW_PANELS_MIN_HEIGHT)
+        } else {
+            WIDE_LAYOUT_MIN_HEIGHT
+        };
+        (frame_height - height + preferred_stage_height(width, frame_width)).round().max(min_height)
     } else {
-        (0.0, WIDE_LAYOUT_MIN_HEIGHT)
+        figure_height(frame_width)
     };
-    let requested =
-        (frame_height - height - panels + preferred_stage_height(width, frame_width)).round().max(min_height);
     // The cast is safe after clamping: no frame is that high.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let requested = requested.clamp(0.0, 10_000.0) as u32;
@@ -99,14 +96,6 @@ pub fn send_height(channel: &Channel) {
         channel.emit("resize", &Size { height });
         send_to_other_hosts(channel, &window, height);
     }
-}
-
-fn height_of_panels(window: &Window) -> f64 {
-    let panel = |dock: &str| {
-        let panel = window.document()?.query_selector(&format!(".page.embed .dock.{dock}")).ok()??;
-        Some(panel.get_bounding_client_rect().height())
-    };
-    ["side", "bottom"].into_iter().filter_map(panel).sum()
 }
 
 /// Sends the resize messages of Embedly and Canvas, for hosts without `embed.js`.

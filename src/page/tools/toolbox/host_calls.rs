@@ -33,6 +33,7 @@ impl Toolbox {
                     self.run_while_hidden(context);
                 }
             }
+            HostMsg::SlideKey(key) => return self.handle_slide_key(context, key),
             HostMsg::ContinueCall => self.continue_seek(context),
         }
         // Calls apply to the run at its starting position, so finish fast-forwarding first, even if the page

@@ -1,0 +1,38 @@
+// Returns the reader to a lesson's step after *Back* or *Forward* in the browser, as it does for the scroll position.
+// A reload or a new visit starts the lesson again, unless the element has `persist`.
+
+import { hash } from "./host-page.js";
+
+const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+
+/** The path of the page that the reader has last returned to. */
+let returnedTo = navigation?.type === "back_forward" ? location.pathname : null;
+addEventListener("popstate", () => { returnedTo = location.pathname; });
+
+/**
+ * Returns the storage key of an element on the current page.
+ * @param {Element} host
+ * @param {string} address
+ */
+export function positionKey(host, address) {
+  const index = [...document.querySelectorAll("raft-glass")].findIndex((element) => element === host);
+  return `raftglass/position/${hash(`${location.pathname} ${index} ${address}`)}`;
+}
+
+/** @param {string} key @param {string} position */
+export function savePosition(key, position) {
+  try {
+    sessionStorage.setItem(key, position);
+  } catch {
+    // Without storage, the lesson starts again.
+  }
+}
+
+/** @param {string} key */
+export function savedPosition(key) {
+  try {
+    return returnedTo === location.pathname ? sessionStorage.getItem(key) : null;
+  } catch {
+    return null;
+  }
+}
