@@ -7,6 +7,7 @@ use raftglass_text::cli as text;
 use raftglass_trace::LARGEST;
 use std::borrow::Cow;
 use std::ffi::OsString;
+use std::hash::{DefaultHasher, Hasher};
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::process::{Command, Stdio};
@@ -124,15 +125,33 @@ fn handle_connection(mut connection: &TcpStream, shown: Option<&ServedTrace>) ->
     connection.set_read_timeout(Some(READ_TIMEOUT))?;
     let mut lines = BufReader::new(connection.take(MAX_REQUEST_BYTES)).lines();
     let Some(request) = lines.next().transpose()? else { return Ok(()) };
-    // Skip the headers, which end with an empty line.
-    while lines.next().transpose()?.is_some_and(|line| !line.is_empty()) {}
+    let mut cached_tags = String::new();
+    // The headers end with an empty line.
+    while let Some(line) = lines.next().transpose()?.filter(|line| !line.is_empty()) {
+        cached_tags.extend(line.to_ascii_lowercase().strip_prefix("if-none-match:"));
+    }
     let mut words = request.split(' ');
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let (status, headers, bytes) = response_for(method, target, shown);
-    let fields: String = headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    let mut fields: String = headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    // With a validator, the figures of a page share one download of each file.
+    if status == "200 OK" && file_of(target) != TRACE {
+        let tag = entity_tag(&bytes);
+        fields.extend(["etag: ", &tag, "\r\n"]);
+        if cached_tags.contains(&tag) {
+            return write!(connection, "HTTP/1.1 304 Not Modified\r\n{fields}connection: close\r\n\r\n");
+        }
+    }
     let length = bytes.len();
     write!(connection, "HTTP/1.1 {status}\r\n{fields}content-length: {length}\r\nconnection: close\r\n\r\n")?;
     if method == "HEAD" { Ok(()) } else { connection.write_all(&bytes) }
+}
+
+/// Returns the `ETag` of a file with these contents.
+fn entity_tag(bytes: &[u8]) -> String {
+    let mut hasher = DefaultHasher::new();
+    hasher.write(bytes);
+    format!("\"{:x}\"", hasher.finish())
 }
 
 type Headers = Vec<(&'static str, &'static str)>;

@@ -87,6 +87,17 @@ for (const [origin, start] of [
       assert.equal((await ask(address, "/", "POST"))[0], 405);
     });
 
+    test("a file that the browser has cached is not sent again", async (t) => {
+      const { address } = await serve(t, start, "0");
+      const { headers } = await fetch(`${address}boot.js`, { method: "HEAD" });
+      const revalidate = async (file) => {
+        const response = await fetch(address + file, { headers: { "If-None-Match": headers.get("etag") } });
+        return [response.status, (await response.text()).length > 0, response.headers.get("access-control-allow-origin")];
+      };
+      assert.deepEqual(await revalidate("boot.js"), [304, false, "*"]);
+      assert.deepEqual(await revalidate("embed.js"), [200, true, "*"]);
+    });
+
     test("a checked trace opens in the browser, at its first wrong answer", async (t) => {
       const file = join(folder, `${origin} trace`);
       await fs.writeFile(file, voteForgotten());

@@ -3,6 +3,7 @@
 // terminal and a server.
 
 import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
 import { closeSync, existsSync, openSync, readFileSync, readSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { STATUS_CODES, createServer } from "node:http";
 import { join } from "node:path";
@@ -104,7 +105,7 @@ function more({ file, trace, grows }, url) {
   }
 }
 
-function answer(files, shown, { method, url }, response) {
+function answer(files, shown, { method, url, headers }, response) {
   const name = fileOf(url);
   if (shown && name === "trace" && ["GET", "HEAD"].includes(method)) {
     const bytes = more(shown, url);
@@ -112,7 +113,13 @@ function answer(files, shown, { method, url }, response) {
   }
   const status = ["GET", "HEAD"].includes(method) ? (files.has(name) ? 200 : 404) : 405;
   const [bytes, kind] = status === 200 ? [files.get(name), name] : [STATUS_CODES[status], ""];
-  response.writeHead(status, [...headersOf(kind), "content-length", bytes.length]).end(bytes);
+  const fields = headersOf(kind);
+  if (status === 200) {
+    const tag = `"${createHash("sha256").update(bytes).digest("hex")}"`;
+    fields.push("etag", tag);
+    if (headers["if-none-match"]?.includes(tag)) return void response.writeHead(304, fields).end();
+  }
+  response.writeHead(status, [...fields, "content-length", bytes.length]).end(bytes);
 }
 
 /** Starts a browser, where there is one: the address has been said in any case. */
