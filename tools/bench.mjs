@@ -3,17 +3,23 @@
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { CASES } from "./bench-cases.mjs";
+import { compare } from "./bench-compare.mjs";
 import { launchChromium } from "./chromium.mjs";
 import { measure, prepareToMeasure } from "./measure.mjs";
 import { THROTTLED, measureLoad } from "./measure-load.mjs";
 import { measureTests } from "./measure-tests.mjs";
-import { serve } from "../tests/page/harness/server.mjs";
+import { DIST, serve } from "../tests/page/harness/server.mjs";
 
 const HELP = `./dev bench page [--seconds N] [--only TEXT] [--url URL] [--json]
   --seconds N   measure each case for N seconds of real time (default 10)
   --only TEXT   only the cases whose name contains TEXT
   --url URL     measure the page at this address instead, as it is and while something else keeps a core busy
-  --json        print the numbers as JSON, one case a line`;
+  --json        print the numbers as JSON, one case a line
+
+./dev bench page --against FOLDER [--rounds N] [--seconds N]
+  --against FOLDER  compare with the built site of another version, and print a Markdown table
+  --rounds N        alternate between the two for N rounds (default 3)
+  --seconds N       measure frames for N seconds in each round (default 2.5, one heartbeat interval)`;
 
 const VIEWPORT = { width: 1280, height: 800 };
 const WRITE_RAFT = "Write Raft";
@@ -121,20 +127,28 @@ async function run({ seconds, only, url, json }) {
 function options() {
   const { values } = parseArgs({
     options: {
-      seconds: { type: "string", default: "10" },
+      seconds: { type: "string" },
+      against: { type: "string" },
+      rounds: { type: "string" },
       only: { type: "string", default: "" },
       url: { type: "string" },
       json: { type: "boolean", default: false },
       help: { type: "boolean", default: false },
     },
   });
+  if (values.against && (values.only || values.url || values.json)) throw new Error("--against takes only --rounds and --seconds");
+  if (values.rounds && !values.against) throw new Error("--rounds needs --against");
+  values.rounds ??= "3";
+  values.seconds ??= values.against ? "2.5" : "10";
+  if (!/^[1-9]\d*$/.test(values.rounds)) throw new Error(`--rounds takes a whole number above 0, not "${values.rounds}"`);
   if (!(Number(values.seconds) > 0)) throw new Error(`--seconds takes a number above 0, not "${values.seconds}"`);
-  return { ...values, seconds: Number(values.seconds) };
+  return { ...values, seconds: Number(values.seconds), rounds: Number(values.rounds) };
 }
 
 try {
   const chosen = options();
   if (chosen.help) console.log(HELP);
+  else if (chosen.against) await compare(chosen.against, DIST, chosen);
   else await run(chosen);
 } catch (error) {
   console.error(error.message);

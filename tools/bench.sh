@@ -148,7 +148,8 @@ speed_heading() {
   node tools/speed-doc.mjs "$(rustc --version)" "$@"
 }
 
-# Writes docs/speed.md from the output of core, service, sim, history, scripts and lab.
+# Writes docs/speed.md from the output of core, service, sim, history, scripts and lab. The last section needs a build of
+# another version, so it is copied.
 bench_doc() {
   local new
   new=$(target_folder)/speed.md
@@ -161,7 +162,8 @@ bench_doc() {
       speed_heading sim 'The simulator' && measure_simulator &&
       speed_heading history 'The past of a run' && measure_history &&
       speed_heading scripts 'Long scripts' && measure_scripts &&
-      speed_heading lab 'The Raft lab' && measure_lab
+      speed_heading lab 'The Raft lab' && measure_lab &&
+      echo && sed -n '/^## The web app$/,$p' docs/speed.md
   } >"$new" || give_up "A benchmark failed; its message is above."
   mv "$new" docs/speed.md
   say "Wrote docs/speed.md."

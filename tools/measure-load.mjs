@@ -32,7 +32,7 @@ async function load(browser, address, viewport) {
   }
 }
 
-const median = (numbers) => numbers.toSorted((one, other) => one - other)[Math.floor(numbers.length / 2)];
+export const median = (numbers) => numbers.toSorted((one, other) => one - other)[Math.floor(numbers.length / 2)];
 
 /** Milliseconds from asking for the page to its first paint, and until its cluster is drawn: medians of some loads. */
 export async function measureLoad(browser, address, viewport) {

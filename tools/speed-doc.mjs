@@ -14,5 +14,5 @@ if (part) {
   console.log(`# Speed
 
 Each section names the command that prints its tables, and the machine on which they were measured. \`./dev bench doc\`
-repeats all measurements and regenerates this page. \`./dev bench page\` measures the web app.`);
+repeats the measurements and regenerates this page, except for the section on the web app.`);
 }

@@ -24,7 +24,7 @@ export const STRICT_CSP = {
   "form-action": "'none'",
 };
 
-const TYPES = {
+export const TYPES = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
