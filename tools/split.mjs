@@ -39,12 +39,14 @@ function number(program, glue) {
   return { program: Buffer.from(bytes, "latin1"), glue };
 }
 
-/** The split files take whatever type a host gives them, as the program does. */
+/** The split files are compiled while they arrive, whatever type a host gives them, as the program is. */
 function fetchAnyType(link) {
-  return link.replaceAll(
-    "WebAssembly.instantiateStreaming(src, imports)",
-    "WebAssembly.instantiate(await (await src).arrayBuffer(), imports)",
-  );
+  const compile = `async function compile(url) {
+    const { body } = await fetch(url);
+    return WebAssembly.compileStreaming(new Response(body, { headers: { "content-type": "application/wasm" } }));
+  }`;
+  const compiling = link.replaceAll("fetch(new URL(", "compile(new URL(");
+  return `${compiling.replaceAll("WebAssembly.instantiateStreaming(src, ", "WebAssembly.instantiate(await src, ")}\n${compile}`;
 }
 
 /** Optimizes the files that were split off into the site, under names with their hash. */

@@ -293,9 +293,9 @@ async function replaceStill() {
   ring.querySelectorAll(".server").forEach((server, place) => {
     const [from, to] = [places[place], now[place]];
     if (!from || !to) return;
-    const [x, y] = [from.x + from.width / 2 - stage.x, from.y + from.height / 2 - stage.y];
-    const before = { transform: `translate(${x}px, ${y}px) scale(${from.width / to.width})` };
-    server.animate([before, {}], { duration: SETTLES, easing: "ease-out" });
+    const transformOrigin = `${to.x - stage.x}px ${to.y - stage.y}px`;
+    const before = { transformOrigin, transform: `translate(${from.x - to.x}px, ${from.y - to.y}px) scale(${from.width / to.width})` };
+    server.animate([before, { transformOrigin }], { duration: SETTLES, easing: "ease-out" });
   });
   ring.querySelector(".links")?.animate([{ opacity: 0 }, {}], SETTLES);
 }
@@ -305,8 +305,8 @@ function isStyled() {
   return getComputedStyle(panel).position === "fixed";
 }
 
-/** How long after its start the page is kept for when there is no network, in milliseconds: what is on the way comes first. */
-const KEEP_AFTER = 4_000;
+/** How long after its start the page is kept for when there is no network, in milliseconds: a short visit does not download all of it. */
+const KEEP_AFTER = 15_000;
 
 /** Not in another page's frame: without a network that page is not there either. */
 function keep(worker) {

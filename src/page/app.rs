@@ -10,7 +10,7 @@ mod write_page;
 use super::empty_state::EmptyState;
 use super::imports::dropped_and_pasted::Inbox;
 use super::imports::{self};
-use super::lazy::{self, Views};
+use super::lazy::{self, Level};
 use super::loading::Loading;
 use super::notices::Notices;
 use super::open_run::OpenRun;
@@ -67,6 +67,8 @@ pub struct App {
     shortcuts_enabled: Rc<Cell<bool>>,
     /// The loading state of the lazily loaded views.
     loading: Loading,
+    /// The highest level of the tools that is loaded or being fetched.
+    requested_level: Level,
     /// A listener that retries loading the views on the host page's next call. Set after loading has failed.
     retry_listener: Option<EventListener>,
     /// The root element's `data-digest` attribute: the hash of the cluster's state, which browser tests read.
@@ -100,8 +102,8 @@ pub struct App {
 /// A message for the root component: a [`Msg`] from a child, or the result of an asynchronous task.
 pub enum AppMsg {
     Page(Msg),
-    /// The lazily loaded views have arrived; `None` if they could not be fetched.
-    ViewsLoaded(Option<Views>),
+    /// Loading the tools has succeeded or failed.
+    ViewsLoaded(bool),
     /// The code of *Write Raft* has arrived; `None` if it could not be fetched.
     WritePageLoaded(Option<Draw>),
     /// The browser's *Back* or *Forward* has changed the URL.
@@ -151,6 +153,7 @@ impl Component for App {
             outdated: false,
             shortcuts_enabled,
             loading: Loading::default(),
+            requested_level: Level::Nothing,
             retry_listener: None,
             digest: None,
             dialog: (options.learn && !write_page.shown).then_some(Dialog::Learn),
@@ -187,8 +190,8 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<App>, msg: AppMsg) -> bool {
         let changed = match msg {
             AppMsg::Page(msg) => self.handle_message(ctx, msg),
-            AppMsg::ViewsLoaded(views) => {
-                self.on_views_loaded(views);
+            AppMsg::ViewsLoaded(succeeded) => {
+                self.on_views_loaded(succeeded);
                 true
             }
             AppMsg::WritePageLoaded(draw) => {
@@ -215,6 +218,7 @@ impl Component for App {
         };
         if changed {
             self.set_digest(None);
+            self.load_more_views(ctx);
         }
         changed
     }
@@ -229,10 +233,11 @@ impl Component for App {
             dialog::open(&root);
         }
         let Some(run) = &mut self.run else {
-            if let Some(views) = lazy::views().filter(|_| self.write_page.standalone) {
+            if let Some(views) = lazy::loaded().lessons.filter(|_| self.write_page.standalone) {
                 return (views.handle_calls_while_writing)(&self.on);
             }
-            let problem = lazy::views().and_then(|views| (views.handle_no_run)(&self.empty_state, &self.on));
+            let problem =
+                lazy::loaded().lessons.and_then(|views| (views.handle_no_run)(&self.empty_state, &self.on));
             if let (Some(problem), Some(pending)) = (problem, &mut self.pending) {
                 pending.request.options.report(Outcome::Failed(&problem));
             }

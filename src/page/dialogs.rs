@@ -29,8 +29,6 @@ pub struct DialogProps {
     /// The new run's `select` for the number of servers, and its `input` for the seed.
     pub fields: (NodeRef, NodeRef),
     pub layout: Layout,
-    /// The pre-rendered contents of a dialog that needs the open run, such as *Share*.
-    pub run_content: Html,
     pub on: Callback<Msg>,
 }
 
@@ -48,7 +46,7 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
         Dialog::Panels => part(PanelsDialog { layout: props.layout, on: props.on.clone() }),
         Dialog::Debug => debug_dialog::view(&props.on),
         Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Palette | Dialog::Learn => {
-            props.run_content.clone()
+            Html::default()
         }
     }
 }

@@ -2,13 +2,15 @@
 
 use super::controls::play_pause_button;
 use super::languages;
+use super::lazy::{self, Level};
+use crate::page::dom::key_press::{is_in, target};
 use crate::page::message::{Dialog, Msg};
 use crate::page::widgets::buttons::{Button, icon_button};
 use crate::page::widgets::icons;
 use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_text::first_minute::SKIP;
 use raftglass_text::{self as text, Label};
-use yew::{AttrValue, Callback, Html, html};
+use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 #[derive(PartialEq)]
 pub struct Header {
@@ -30,12 +32,21 @@ pub struct Header {
     pub on: Callback<Msg>,
 }
 
+/// Starts loading what the button under the pointer opens.
+fn preload(event: MouseEvent) {
+    match target(&event) {
+        Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Lessons),
+        Some(target) if is_in(&target, ".stage-only:not(.figure) button") => lazy::preload(Level::Panels),
+        _ => {}
+    }
+}
+
 impl Part for Header {
     fn view(&self) -> Html {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
         html! {
-            <header class="head">
+            <header class="head" onmouseover={preload}>
                 <h1>{ text::NAME }</h1>
                 if let Some(playing) = self.introduction {
                     { play_pause_button("quiet bare", playing, on) }

@@ -3,29 +3,34 @@
 //! | chunk | contents | loaded |
 //! |---|---|---|
 //! | main program | the open run with its history and safety checks; the views that show an election | at once |
-//! | `later` | panels, dialogs, scripts and lessons, links and files, the host page's interface | after the first paint, or on demand |
+//! | `stage` | timeline, cards, menus, partitions, presenter mode | after the first paint |
+//! | `lessons` | scripts, the course, the host page's interface | with a script, a task or *Learn*, and in an iframe |
+//! | `panels` | panels, dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
 //! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
 //! | `write` | *Write Raft* and the lab's tests | when its page opens |
 //! | one per language | the catalogue of a language other than English | when the language is chosen |
 //!
 //! Code that is reachable only through a `fetched_with!` function below belongs to that function's chunk;
-//! `tools/split.mjs` splits the program there. Until `later` is loaded, [`Loading`](super::loading::Loading)
+//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](super::loading::Loading)
 //! shows a placeholder.
 
 use super::dialogs::{self, DialogProps};
 use super::empty_state::EmptyState;
 use super::imports::{dropped_and_pasted, traces};
 use super::saved_runs::{self, SavedRun};
-use super::tools::{Tools, handle_calls_while_writing, handle_no_run, toolbox};
+use super::tools::{
+    Tools, handle_calls_while_writing, handle_no_run, lesson_tools, panel_tools, stage_tools,
+};
 use super::{opening, style_sheet, write_raft};
 use crate::page::browser::{self, ImportSource};
+use crate::page::learn::question_code::QuestionCode;
 use crate::page::learn::url_script;
 use crate::page::message::open_request::{Fetching, OpenStepResult, Ticket};
 use crate::page::message::script_start::ScriptStart;
 use crate::page::message::{Dialog, Msg, ScriptProblem};
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
-use raftglass_embed::Options;
+use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_script::script::Script;
 use raftglass_text as text;
@@ -33,19 +38,27 @@ use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html};
 
-type MakeTools = fn(&mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Box<dyn Tools>;
+/// How much of the tools is loaded or needed. Each level includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Level {
+    Nothing,
+    Stage,
+    Lessons,
+    Panels,
+}
 
-/// The entry points of the lazily loaded WebAssembly chunk `later`, which has the panels and dialogs.
+type AnyTools = Box<dyn Tools>;
+type CreateStage = fn(&mut PanelContext) -> AnyTools;
+type AddLessons =
+    fn(AnyTools, &mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Option<AnyTools>;
+
+/// The entry points of the chunk `lessons`.
 #[derive(Clone, Copy)]
-pub struct Views {
-    /// Creates the panels and tools of an open run; see [`toolbox::create_tools`].
-    pub tools: MakeTools,
-    /// Renders the contents of a dialog.
-    pub dialog: fn(Dialog, &DialogProps) -> Html,
-    /// Lists the runs that are saved in this browser, given the ID of the open one.
-    pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
+pub struct Lessons {
+    pub extend: AddLessons,
     /// Reports to the host page why no run is open, and returns that error; `None` while a run is being
     /// opened.
     pub handle_no_run: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
@@ -53,18 +66,59 @@ pub struct Views {
     pub handle_calls_while_writing: fn(&Callback<Msg>),
 }
 
-const VIEWS: Views = Views {
-    tools: toolbox::create_tools,
-    dialog: dialogs::dialog,
-    saved_runs: saved_runs::list,
-    handle_no_run,
-    handle_calls_while_writing,
-};
+/// The entry points of the chunk `panels`.
+#[derive(Clone, Copy)]
+pub struct Panels {
+    pub extend: fn(AnyTools, &mut PanelContext) -> Option<AnyTools>,
+    /// Renders the contents of a dialog that needs no run.
+    pub dialog: fn(Dialog, &DialogProps) -> Html,
+    /// Lists the runs that are saved in this browser, given the ID of the open one.
+    pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
+    pub questions: QuestionCode,
+}
 
-browser::fetched_with!(later, fetch_views() -> Views { VIEWS });
-browser::fetched_with!(later, fetch_search() -> () { worker::serve() });
-browser::fetched_with!(later, read_address(options: Options) -> Fetching { url_script::read(&options) });
-browser::fetched_with!(later, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+/// The entry points of the levels that are loaded.
+#[derive(Clone, Copy)]
+pub struct Loaded {
+    pub level: Level,
+    pub stage: Option<CreateStage>,
+    pub lessons: Option<Lessons>,
+    pub panels: Option<Panels>,
+}
+
+/// The style sheets of all levels, in the order of the cascade.
+const STYLE_SHEETS: [&str; 14] = [
+    "later.css",
+    "card.css",
+    "course.css",
+    "embedded.css",
+    "palette.css",
+    "views.css",
+    "diagram.css",
+    "rules.css",
+    "practice.css",
+    "exercise.css",
+    "stage-tools.css",
+    "lesson.css",
+    "media.css",
+    "figure.css",
+];
+
+browser::fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
+browser::fetched_with!(lessons, fetch_lessons() -> Lessons {
+    Lessons { extend: lesson_tools::extend, handle_no_run, handle_calls_while_writing }
+});
+browser::fetched_with!(panels, fetch_panels() -> Panels {
+    Panels {
+        extend: panel_tools::extend,
+        dialog: dialogs::dialog,
+        saved_runs: saved_runs::list,
+        questions: QuestionCode::ENTRY_POINTS,
+    }
+});
+browser::fetched_with!(panels, fetch_search() -> () { worker::serve() });
+browser::fetched_with!(lessons, read_address(options: Options) -> Fetching { url_script::read(&options) });
+browser::fetched_with!(panels, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     dropped_and_pasted::open(source, ticket, on)
 });
 browser::fetched_with!(trace, fetch_trace() -> traces::TraceReader { traces::read });
@@ -72,44 +126,47 @@ browser::fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raf
 browser::fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::pin(write_raft::testing::run()) });
 
 thread_local! {
-    static LOADED: Cell<Option<Views>> = const { Cell::new(None) };
+    static LOADED: Cell<Loaded> =
+        const { Cell::new(Loaded { level: Level::Nothing, stage: None, lessons: None, panels: None }) };
 }
 
-/// Returns the entry points of the panels and dialogs, or `None` if their code has not been loaded.
-pub fn views() -> Option<Views> {
+pub fn loaded() -> Loaded {
     LOADED.get()
 }
 
-/// Loads the code of the panels and dialogs, and their style sheets. Returns `None` if the code cannot be
-/// fetched.
-pub async fn load(on: &Callback<Msg>) -> Option<Views> {
-    if let Some(loaded) = views() {
-        return Some(loaded);
+/// Loads the tools up to `level`, and their style sheets. Returns `false` if the code cannot be fetched.
+pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
+    if loaded().level >= level {
+        return true;
     }
-    let Some(fetched) = fetch_views().await.ok() else {
-        opening::check_outdated(on).await;
-        return None;
-    };
-    // A missing style sheet is not an error: the views still work, unstyled.
-    style_sheet::fetch(&[
-        "later.css",
-        "card.css",
-        "course.css",
-        "embedded.css",
-        "palette.css",
-        "views.css",
-        "diagram.css",
-        "rules.css",
-        "practice.css",
-        "exercise.css",
-        "stage-tools.css",
-        "lesson.css",
-        "media.css",
-        "figure.css",
-    ])
-    .await;
-    LOADED.set(Some(fetched));
-    Some(fetched)
+    // Start all downloads before awaiting any.
+    preload(level);
+    // A missing style sheet is not an error: the tools still work, unstyled.
+    style_sheet::fetch(&STYLE_SHEETS).await;
+    match fetch(level).await {
+        Some(fetched) if level > loaded().level => LOADED.set(fetched),
+        Some(_) => {}
+        None => opening::check_outdated(on).await,
+    }
+    loaded().level >= level
+}
+
+/// Starts downloading the chunks up to `level`. Failures are left to [`load`], which tries again.
+pub fn preload(level: Level) {
+    spawn_local(async { _ = fetch_stage().await });
+    if level >= Level::Lessons {
+        spawn_local(async { _ = fetch_lessons().await });
+    }
+    if level >= Level::Panels {
+        spawn_local(async { _ = fetch_panels().await });
+    }
+}
+
+async fn fetch(level: Level) -> Option<Loaded> {
+    let stage = Some(fetch_stage().await.ok()?);
+    let lessons = if level >= Level::Lessons { Some(fetch_lessons().await.ok()?) } else { None };
+    let panels = if level >= Level::Panels { Some(fetch_panels().await.ok()?) } else { None };
+    Some(Loaded { level, stage, lessons, panels })
 }
 
 /// Runs a Web Worker's job: either testing a student's program, or searching for runs that violate a safety
@@ -129,8 +186,10 @@ pub async fn run_worker() {
 /// Loads the script or the exam question that the URL names.
 pub fn load_url_script(options: Options, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
-        match (load(&on).await, read_address(options).await) {
-            (Some(_), Ok(reading)) => reading.await,
+        let is_exam = matches!(&options.script, Some(ScriptSource::Url(url)) if url.starts_with(PRACTICE));
+        let level = if is_exam { Level::Panels } else { Level::Lessons };
+        match (load(level, &on).await, read_address(options).await) {
+            (true, Ok(reading)) => reading.await,
             _ => OpenStepResult::NotFetched,
         }
     })
@@ -139,12 +198,12 @@ pub fn load_url_script(options: Options, on: Callback<Msg>) -> Fetching {
 /// Opens the run or trace in a link or file.
 pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
-        if views().is_none() {
+        if loaded().level < Level::Panels {
             let label = if let ImportSource::File(_) = source { text::ARRIVING_FILE } else { text::ARRIVING };
             on.emit(Msg::Progress(ticket.clone(), label, (0, 0)));
         }
-        match (load(&on).await, open_import(source, ticket, on).await) {
-            (Some(_), Ok(opening)) => opening.await,
+        match (load(Level::Panels, &on).await, open_import(source, ticket, on).await) {
+            (true, Ok(opening)) => opening.await,
             _ => OpenStepResult::NotFetched,
         }
     })

@@ -19,6 +19,7 @@ mod player;
 pub mod progress_storage;
 mod question;
 mod question_card;
+pub mod question_code;
 mod question_generation;
 mod question_result;
 mod score;

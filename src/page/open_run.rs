@@ -4,16 +4,16 @@ mod frame;
 mod introduction;
 mod last_command;
 mod layout;
+mod tool_loading;
 mod update;
 
 use super::cached_view_models::Snapshot;
 use super::dock_sizes::DockSizes;
-use super::lazy::Views;
+use super::lazy::Level;
 use super::opening;
 use super::tools::{RunEvent, Slot, Tools, restore_shared_view};
 use crate::page::browser::PageSession;
 use crate::page::dom::measure::SizeObserver;
-use crate::page::message::script_start::ScriptStart;
 use crate::page::message::{Msg, Selection};
 use crate::page::panels::panel::PanelContext;
 use crate::page::run_state::{Playback, RunState};
@@ -71,6 +71,12 @@ pub struct OpenRun {
     source_script: Option<Script>,
     /// The lazily loaded panels and tools; `None` until the views are loaded.
     tools: Option<Box<dyn Tools>>,
+    /// The level of `tools`.
+    pub level: Level,
+    /// Whether the run may have a task to resume, which needs the lessons.
+    may_have_task: bool,
+    /// The messages that wait for a higher level of the tools.
+    deferred: Vec<Msg>,
     pub layout: Layout,
     /// Whether the user has opened the panels (*Inspect*).
     pub panels_open: bool,
@@ -148,6 +154,7 @@ impl OpenRun {
         let timeline = Timeline::new(&mut run, metadata);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
+            may_have_task: tool_loading::may_have_task(&session),
             save_status: session.persistence(),
             session,
             playback,
@@ -169,6 +176,8 @@ impl OpenRun {
             safety: SafetyStop::default(),
             source_script,
             tools: None,
+            level: Level::Nothing,
+            deferred: Vec::new(),
             layout,
             panels_open,
             dock_sizes: DockSizes::default(),
@@ -186,18 +195,6 @@ impl OpenRun {
     /// Returns the notices about how the run was opened and whether it is saved.
     pub fn opening_notices(&self) -> impl Iterator<Item = String> {
         opening::notices(&self.session).into_iter().chain(opening::unsaved_notice(&self.save_status))
-    }
-
-    /// Creates the lazily loaded panels and tools, and starts the `requested` script. A second call does
-    /// nothing.
-    pub fn set_tools(&mut self, views: Views, requested: Option<Rc<ScriptStart>>) {
-        if self.tools.is_some() {
-            return;
-        }
-        let source_script = self.source_script.take();
-        self.tools = Some(self.with_context(|context, _| (views.tools)(context, source_script, requested)));
-        self.docks_changed = true;
-        self.refresh_now();
     }
 
     /// Rebuilds all cached text after the language has changed.
@@ -280,7 +277,7 @@ impl OpenRun {
     /// run with its replay. The cost grows with the state, so this returns `None` unless the browser is
     /// controlled by WebDriver.
     pub fn digest(&self) -> Option<String> {
-        let is_needed = self.tools.is_some() && !self.playback.playing && is_automated();
+        let is_needed = !self.playback.playing && self.level >= self.needed_level() && is_automated();
         is_needed.then(|| self.world().digest().to_string())
     }
 

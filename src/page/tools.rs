@@ -1,15 +1,18 @@
-//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded after the first render.
+//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded in three
+//! [levels](super::lazy::Level), each of which wraps the one before it.
 
 mod details_scroller;
 mod embedding;
 mod host;
+pub mod lesson_tools;
 mod live_region;
 mod menu;
 mod palette;
+pub mod panel_tools;
 mod presenter;
 mod share;
+pub mod stage_tools;
 mod svg_export;
-pub mod toolbox;
 
 pub use host::{handle_calls_while_writing, handle_no_run, report_url_error};
 pub use share::restore_shared_view;
@@ -25,12 +28,13 @@ use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::shared_models::geometry::Ring;
 use raftglass_view::shared_models::keys::Command;
+use std::any::Any;
 use std::rc::Rc;
 use yew::{Callback, Html};
 
-/// Interface through which the open run calls its lazily loaded tools. Dynamic dispatch keeps the code of the
-/// [`toolbox`] out of the initial wasm module.
-pub trait Tools {
+/// Interface through which the open run calls its lazily loaded tools. Dynamic dispatch keeps their code
+/// out of the initial wasm module.
+pub trait Tools: Any {
     /// Handles an event. Returns the result documented on its [`RunEvent`] variant, or `false` if there is
     /// none.
     fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
@@ -42,13 +46,24 @@ pub trait Tools {
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 
     /// Returns the kind of the open task, if any.
-    fn task_kind(&self) -> Option<TaskKind>;
+    fn task_kind(&self) -> Option<TaskKind> {
+        None
+    }
 
     /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
-    fn has_text(&self) -> bool;
+    fn has_text(&self) -> bool {
+        false
+    }
 
     /// Returns the picture of the open lesson or challenge. Other texts are always shown beside the panels.
-    fn scene(&self) -> Option<&Scene>;
+    fn scene(&self) -> Option<&Scene> {
+        None
+    }
+}
+
+/// Returns the tools of a lower level as their own type, for the next level to wrap.
+fn downcast<T: Tools>(tools: Box<dyn Any>) -> Option<T> {
+    tools.downcast().ok().map(|tools| *tools)
 }
 
 /// An event that the open run passes to [`Tools::handle`].
@@ -93,8 +108,14 @@ pub enum Slot<'a> {
     Panel(Panel),
     Dialog(Dialog),
     Timeline(&'a Timeline),
-    /// The banners above the cluster: violation, shared run, timeline notification, lesson card.
+    /// The banners above the cluster: a violation, and the timeline's notification.
     Banner(&'a Timeline, &'a SafetyStop),
+    /// The banner of a run from a link or file.
+    SharedRun,
+    /// The card of a lesson, challenge or exam question.
+    TaskCard,
+    /// The card of *Write the rules*.
+    RulesCard,
     /// The explanation of the Raft rule behind a server's decision.
     Reason(&'a HappeningKind),
     /// The client, a lesson's highlights and the hint for newcomers, which are drawn on the ring.

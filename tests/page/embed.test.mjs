@@ -257,7 +257,7 @@ test("an attribute may be given as React gives it, and no method is lost", async
 });
 
 test("MkDocs leaves the element alone in a paragraph, and its script after that", async (t) => {
-  // What Python-Markdown makes of the text for mdBook in docs/embedding.md.
+  // What Python-Markdown makes of the recipe in fixtures/inline-recipes.md.
   const { page } = await openHost(t, {
     body: `<p><raft-glass id="one" paused loading="eager"></p>\n<script type="text/raft">\nraftglass servers=3 seed=7\n\nelect S1\n</script>\n\n<p></raft-glass></p>
       <p><raft-glass id="two" seed="3" paused loading="eager"></raft-glass></p><p>Text.</p>`,

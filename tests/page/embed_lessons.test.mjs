@@ -39,6 +39,20 @@ test("on paper there are its text, the ring and the logs, and nothing to press",
   assert.equal(await frame.getByRole("button", { name: "Next", exact: true }).isVisible(), false);
 });
 
+test("on paper of another width, the highlights stay on their servers", async (t) => {
+  const { page, frameOf } = await openHost(t, { body: LESSON });
+  const frame = await frameOf("#one");
+  await advanceUntil(frame.locator("[data-highlight=S2]"));
+  await page.emulateMedia({ media: "print" });
+  // Within one task, as in printing, so that the ring is not measured again.
+  const [disc, highlight] = await frame.evaluate(() => {
+    document.querySelector(".stage").style.width = "250px";
+    const boxes = ["[data-server=S2] .disc", "[data-highlight=S2]"].map((selector) => document.querySelector(selector).getBoundingClientRect());
+    return boxes.map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 }));
+  });
+  assert.ok(Math.hypot(disc.x - highlight.x, disc.y - highlight.y) < 1, JSON.stringify([disc, highlight]));
+});
+
 test("in a frame of Moodle's sizes or of a phone, the logs and the buttons are in sight", async (t) => {
   const { page } = await openHost(t, { body: `<iframe title="Figure 8" src="index.html?embed&lesson=figure-8"></iframe>` });
   const frame = await (await page.waitForSelector("iframe")).contentFrame();

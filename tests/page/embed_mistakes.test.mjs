@@ -80,9 +80,9 @@ test("calls say when the later part of the page cannot be fetched, and work as s
   const { page, frameOf } = await openHost(t, {
     body: `<raft-glass id="one" loading="click" paused seed="3"></raft-glass>`, script: LISTENING, troublesExpected: true,
   });
-  await page.route(/split_later/, (route) => route.fulfill({ status: 503 }));
+  await page.route(/split_stage/, (route) => route.fulfill({ status: 503 }));
   assert.match((await call(page, "one", "state")).message, /could not be loaded/);
-  await page.unroute(/split_later/);
+  await page.unroute(/split_stage/);
   // It was ready once before, for who only looks.
   await page.evaluate(() => void (globalThis.told.length = 0));
   const frame = await frameOf("#one");
@@ -97,9 +97,9 @@ test("the next call fetches again what could not be fetched, and what was refuse
     script: LISTENING, troublesExpected: true,
   });
   for (const [id, seed] of [["still", 3], ["plays", 4]]) {
-    await page.route(/split_later/, (route) => route.fulfill({ status: 503 }));
+    await page.route(/split_stage/, (route) => route.fulfill({ status: 503 }));
     assert.match((await call(page, id, "run", "crash S1")).message, /could not be loaded/);
-    await page.unroute(/split_later/);
+    await page.unroute(/split_stage/);
     const { result } = await call(page, id, "state");
     assert.equal(result.seed, seed);
     assert.notEqual(result.servers[0].role, "stopped");

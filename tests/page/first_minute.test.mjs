@@ -7,6 +7,7 @@ import { leaderOf } from "./harness/cluster.mjs";
 import { STEP_MS, advance, advanceUntil, rendered } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 const introduction = (page) => page.getByRole("region", { name: "Introduction" });
 const next = (page) => introduction(page).locator("button.main").last();
@@ -82,7 +83,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
 
 test("it moves from the first second on, goes on by itself up to its question, and can be paused", async (t) => {
   const { page, cluster } = await openCluster(t, { before: (page) => page.clock.install() });
-  const arcs = () => page.locator("[data-timer]").evaluateAll((arcs) => arcs.map((arc) => arc.getAttribute("stroke-dashoffset")).join());
+  const arcs = async () => (await arcOffsets(page)).join();
   const before = await arcs();
   await page.clock.runFor(1_000);
   assert.notEqual(await arcs(), before);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { leaderOf } from "./harness/cluster.mjs";
 import { advanceDuring } from "./harness/frames.mjs";
 import { openCluster, openPage } from "./harness/open.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 /** The usual speed, which an address without an introduction asks for. */
 const USUAL = { query: "?speed=1/50" };
@@ -46,14 +47,10 @@ test("the arc around a server is what is left of its real election timeout", asy
   await page.getByRole("button", { name: new RegExp(`^${id}: follower`) }).click();
   const said = await page.getByText(/Election timer: [\d.]+ ms of [\d.]+ ms left/).first().textContent();
   const [, left, whole] = said.match(/: ([\d.]+) ms of ([\d.]+) ms/).map(Number);
-  const arc = page.locator(`[data-timer="${id}"]`);
-  const [length, offset] = await arc.evaluate((element) => [
-    Number(element.getAttribute("pathLength")),
-    Number(element.getAttribute("stroke-dashoffset") ?? NaN),
-  ]);
+  const [offset] = await arcOffsets(page, `[data-timer="${id}"]`);
   assert.ok(left < whole, `${left} of ${whole} ms are left`);
   // A whole arc is the longest timeout of the settings, so that the shortest one runs out first.
-  assert.ok(Math.abs(1 - offset / length - left / 300) < 0.005, `${left} of ${whole} ms, drawn ${offset} of ${length}`);
+  assert.ok(Math.abs(1 - offset / 1000 - left / 300) < 0.005, `${left} of ${whole} ms, drawn ${offset} of 1000`);
 });
 
 test("messages say what they are and who sends them to whom", async (t) => {

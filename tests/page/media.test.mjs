@@ -6,6 +6,7 @@ import { violations } from "./harness/axe.mjs";
 import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 /** The page with all of its style sheets. */
 async function openWhole(t, options) {
@@ -43,7 +44,7 @@ test("in high contrast a leader is told from its followers in the logs as well",
 test("nothing glides any more as soon as somebody wants that", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?speed=0.01&seed=143" });
   // Then the arcs go in tenths.
-  const glides = () => page.locator("[data-timer]").evaluateAll((arcs) => arcs.some((arc) => arc.getAttribute("stroke-dashoffset") % 100));
+  const glides = async () => (await arcOffsets(page)).some((offset) => offset % 100);
   await cluster.until(({ playing }) => playing, "the start");
   await soon(glides, true, passing(page));
   await page.emulateMedia({ reducedMotion: "reduce" });

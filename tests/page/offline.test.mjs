@@ -168,7 +168,7 @@ test("in another page's frame nothing is kept", async (t) => {
   /** Returns whether a document registers the worker within five seconds after it has started. */
   const registers = async (document) => {
     await document.locator('html[data-boot="running"] [data-server]').first().waitFor();
-    await page.clock.fastForward(5_000);
+    await page.clock.fastForward(16_000);
     return page.evaluate(() => Boolean(globalThis.registered));
   };
   assert.equal(await registers(page.frameLocator("iframe")), false);

@@ -26,7 +26,7 @@ function heldBack() {
   const come = new Promise((resolve) => {
     send = resolve;
   });
-  const before = (page) => page.route(/split_later|later\.css/, async (route) => {
+  const before = (page) => page.route(/split_stage|later\.css/, async (route) => {
     await come;
     await route.continue();
   });
@@ -57,7 +57,7 @@ test("what is fetched before the first picture is what the size budget counts", 
   assert.ok(asked.length > before.length, "nothing was fetched later");
 });
 
-test("the rest of the program arrives without being asked for, and does not wait for a leader", async (t) => {
+test("with open panels, the rest of the program arrives without being asked for, and does not wait for a leader", async (t) => {
   const asked = [];
   const before = (page) => page.on("requestfinished", (request) => asked.push(new URL(request.url()).pathname.split("/").pop()));
   const { page, cluster } = await openCluster(t, { query: "?speed=0.001&seed=11", before });
@@ -108,7 +108,7 @@ test("the past of a long paused run opens while no panel is there", async (t) =>
 });
 
 test("panels that cannot be fetched say so, and come at the next try", async (t) => {
-  const host = brokenHost("split_later");
+  const host = brokenHost("split_stage");
   const { page, cluster } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });
   await cluster.stop();
   const notice = page.locator(".notice").filter({ hasText: "could not be loaded" });
@@ -121,7 +121,7 @@ test("panels that cannot be fetched say so, and come at the next try", async (t)
 });
 
 test("the introduction goes back where no panel can be fetched", async (t) => {
-  const { respondInstead } = brokenHost("split_later");
+  const { respondInstead } = brokenHost("split_stage");
   const { page, cluster } = await openCluster(t, { troublesExpected: true, respondInstead });
   const introduction = page.getByRole("region", { name: "Introduction" });
   await advanceUntil(introduction.getByText("asks the others to vote"));
@@ -156,7 +156,7 @@ test("a dialog opens at once and is filled when its part comes; one that was clo
 });
 
 test("a dialog that cannot be fetched says so, and is filled at the next try", async (t) => {
-  const host = brokenHost("split_later");
+  const host = brokenHost("split_stage");
   const { page } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });
   await page.keyboard.press("?");
   const dialog = page.getByRole("dialog");
@@ -199,7 +199,7 @@ for (const [kept, query] of [["saved", ""], ["in memory", "&persist=none"]]) {
 }
 
 test("a saved run of an older page opens, and a reload brings the newer one", async (t) => {
-  const host = await renewedHost("split_later");
+  const host = await renewedHost("split_stage");
   const { page, cluster } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });
   const index = await cluster.commit("set x 5");
   const isThere = () =>
@@ -219,7 +219,7 @@ test("a saved run of an older page opens, and a reload brings the newer one", as
 });
 
 test("a lesson that cannot be opened for lack of a part opens at the next try", async (t) => {
-  const host = brokenHost("split_later");
+  const host = brokenHost("split_stage");
   const { page } = await openPage(t, { query: "?lesson=first-election", troublesExpected: true, respondInstead: host.respondInstead });
   await bootState(page, "running");
   await page.getByRole("heading", { name: "This run could not be opened" }).waitFor();

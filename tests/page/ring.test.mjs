@@ -6,6 +6,7 @@ import { leaderOf } from "./harness/cluster.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { PHONE, swipe } from "./harness/touch.mjs";
 import { soon } from "./harness/soon.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 /** "12.3 ms of 45 ms left", or "in 12.3 ms. Latency: 45 ms", as the share that is left. */
 function shareLeft(words) {
@@ -29,7 +30,7 @@ test("a timer's arc is what is left until its deadline", async (t) => {
     const said = await inspector.getByText(/(Election|Heartbeat) timer: /).innerText();
     // Election timers have one scale, the longest timeout of the settings: the shortest arc runs out first.
     const expected = said.startsWith("Election") ? Number(/([\d.]+) ms/.exec(said)[1]) / 300 : shareLeft(said);
-    const offset = await page.locator(`[data-server="${id}"] .timer`).getAttribute("stroke-dashoffset");
+    const [offset] = await arcOffsets(page, `[data-timer="${id}"]`);
     assertNear(1 - Number(offset) / 1000, expected, 0.01, `what is left of ${id}'s timer`);
     left.add(offset);
   }
@@ -38,7 +39,7 @@ test("a timer's arc is what is left until its deadline", async (t) => {
 
 test("the arcs move while time passes", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=112" });
-  const offsets = () => page.locator("[data-server] .timer").evaluateAll((arcs) => arcs.map((arc) => arc.getAttribute("stroke-dashoffset")));
+  const offsets = () => arcOffsets(page);
   await cluster.leader();
   const before = await offsets();
   const { timeUs } = await cluster.view();

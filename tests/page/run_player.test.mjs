@@ -7,6 +7,7 @@ import { advance, advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 import { dropTrace, labElection, voteForgotten } from "./harness/traces.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 async function openPlayer(t, trace, context = {}) {
   const { page } = await openCluster(t, { query: "?paused&seed=180", context });
@@ -16,11 +17,9 @@ async function openPlayer(t, trace, context = {}) {
   return { page, player, caption: () => player.locator(".player-caption").textContent() };
 }
 
-const attributes = (locator, name) => locator.evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
-
 test("an election of the lab plays with its timers and messages, and the event list follows", async (t) => {
   const { page, player, caption } = await openPlayer(t, labElection());
-  const elapsed = async () => (await attributes(player.locator("[data-timer]"), "stroke-dashoffset")).map(Number);
+  const elapsed = () => arcOffsets(player);
   await soon(caption, "The run begins.");
   await soon(elapsed, [500, 334, 0]);
   await player.getByRole("button", { name: "Play" }).click();
@@ -64,7 +63,7 @@ test("a failed run opens in sight just before its wrong step, and playback stops
   await soon(caption, next);
   const { y, height } = await player.locator(".stage").boundingBox();
   assert.ok(y + height <= 580, "the ring is seen without scrolling");
-  assert.deepEqual(await attributes(player.locator("[data-timer]"), "stroke-dashoffset"), ["1000", "1000", "1000"], "no timer is guessed");
+  assert.deepEqual(await arcOffsets(player), [1000, 1000, 1000], "no timer is guessed");
   await player.getByRole("button", { name: /^S1: follower/ }).click();
   const inspector = player.getByRole("region", { name: "Inspector" });
   await inspector.getByText("The trace has no timers, answers or prints here.").waitFor();

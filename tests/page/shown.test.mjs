@@ -7,6 +7,7 @@ import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 import { PHONE } from "./harness/touch.mjs";
+import { arcOffsets } from "./harness/timers.mjs";
 
 const card = (page) => page.locator(".lesson-card:not(.passing)");
 const step = (page, number) => advanceUntil(card(page).getByText(new RegExp(`^${number} of \\d+$`)));
@@ -29,7 +30,7 @@ test("a disk that loses writes is drawn as one, and so is a server that is cut o
 test("the timer that runs out first has the shortest arc", async (t) => {
   const { page } = await openCluster(t, { query: "?lesson=first-election&speed=10" });
   await step(page, 1);
-  const arcs = await page.locator(".stage .timer").evaluateAll((all) => all.map((arc) => 1000 - Number(arc.getAttribute("stroke-dashoffset"))));
+  const arcs = (await arcOffsets(page)).map((offset) => 1000 - offset);
   // 70, 80, 30, 90 and 100 of at most 300 ms are left.
   assert.deepEqual(arcs.map((arc) => Math.round(arc * 0.3)), [70, 80, 30, 90, 100]);
 });

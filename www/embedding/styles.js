@@ -29,7 +29,7 @@ const PRINT = `@media print {
 .in-column { max-height: 580px; }
 .in-column.unseen { max-height: 440px; }
 .box.failed { max-height: 160px; }
-.unseen iframe, .still ~ *, button { display: none; }
+.unseen iframe, .unseen:has(.still)::after, .still ~ *, button { display: none; }
 .unseen .poster { display: grid; bottom: 40px; }
 .still, .still > svg { position: absolute; display: block; width: 100%; height: 100%; }
 figcaption { position: absolute; inset: auto 12px 4px; display: grid; font: 12px/16px system-ui, sans-serif; text-align: left; }

@@ -72,7 +72,9 @@ pub use error::ShareError;
 pub use export::Export;
 pub use import::Import;
 pub use limits::{MAX_ACTIONS, MAX_BRANCHES, MAX_EVENTS, MAX_FILE_BYTES};
-pub use link::{MAX_LINK_BYTES, from_fragment, script_in_fragment, to_fragment, to_fragment_with};
+pub use link::{
+    MAX_LINK_BYTES, from_fragment, script_in_fragment, to_fragment, to_fragment_with, to_plain_fragment,
+};
 pub use link_repair::names_run;
 #[doc(hidden)]
 pub use link_repair::undo_transport_encoding;

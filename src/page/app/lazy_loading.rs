@@ -1,12 +1,12 @@
-//! Lazy loading of the code of the panels and dialogs (the "views"): when loading starts, and how failures
-//! are handled.
+//! Lazy loading of the tools (the "views"): which level is needed, when loading starts, and how failures are
+//! handled.
 
 use super::{App, AppMsg, spawn};
 use crate::page::browser;
 use crate::page::dom::key_buffer;
-use crate::page::lazy::{self, Views};
+use crate::page::lazy::{self, Level};
 use crate::page::loading::Loading;
-use crate::page::message::Msg;
+use crate::page::message::{Dialog, Msg};
 use crate::page::open_run::OpenRun;
 use gloo_events::EventListener;
 use raftglass_text as text;
@@ -23,23 +23,41 @@ fn has_ring() -> bool {
     document.is_some_and(|document| matches!(document.query_selector("[data-server]"), Ok(Some(_))))
 }
 
+pub(super) fn level_of_dialog(dialog: Dialog) -> Level {
+    if dialog == Dialog::Learn { Level::Lessons } else { Level::Panels }
+}
+
 impl App {
-    /// Starts loading the code of the panels and dialogs, and of *Write Raft* if it is shown, unless it is
-    /// loaded or being fetched.
+    fn needed_level(&self) -> Level {
+        let of_page = match self.dialog {
+            _ if self.write_page.shown => Level::Panels,
+            Some(dialog) => level_of_dialog(dialog),
+            None if self.options.embed => Level::Lessons,
+            None => Level::Stage,
+        };
+        self.run.as_ref().map_or(of_page, |run| run.needed_level().max(of_page))
+    }
+
+    /// Starts loading the tools that the screen needs, and *Write Raft* if it is shown, unless they are loaded or
+    /// being fetched.
     pub(super) fn load_views(&mut self, ctx: &Context<App>) {
         self.load_write_page(ctx);
-        // Reading a file may have loaded the code after the run has opened.
-        if let (Some(views), Some(run)) = (lazy::views(), &mut self.run) {
-            run.set_tools(views, None);
-        }
-        if lazy::views().is_none() && self.loading != Loading::Fetching {
-            self.loading = Loading::Fetching;
+        let level = self.needed_level();
+        if level > self.requested_level {
+            (self.loading, self.requested_level) = (Loading::Fetching, level);
             let on = self.on.clone();
-            spawn(ctx, Box::pin(async move { AppMsg::ViewsLoaded(lazy::load(&on).await) }));
+            spawn(ctx, Box::pin(async move { AppMsg::ViewsLoaded(lazy::load(level, &on).await) }));
         }
     }
 
-    /// Loads the code of the panels and dialogs after the cluster's first paint. Loads it at once if a dialog
+    /// Loads a higher level if the screen has come to need one. After a failure, only the user retries.
+    pub(super) fn load_more_views(&mut self, ctx: &Context<App>) {
+        if self.loading == Loading::Fetching && self.needed_level() > self.requested_level {
+            self.load_views(ctx);
+        }
+    }
+
+    /// Loads the tools after the cluster's first paint. Loads them at once if a dialog
     /// is open, or in an iframe, which may be off screen.
     pub(super) fn load_views_after_paint(&mut self, ctx: &Context<App>) {
         if self.options.embed || self.dialog.is_some() {
@@ -60,23 +78,31 @@ impl App {
         );
     }
 
-    /// Creates the run's panels and tools once their code has loaded. If `views` is `None`, reports the
-    /// failed fetch.
-    pub(super) fn on_views_loaded(&mut self, views: Option<Views>) {
-        let Some(views) = views else {
+    /// Extends the run's tools once they have loaded, or reports the failed fetch.
+    pub(super) fn on_views_loaded(&mut self, succeeded: bool) {
+        if !succeeded {
+            self.requested_level = Level::Nothing;
             self.loading = Loading::Failed { outdated: self.outdated };
             key_buffer::take();
-            if self.options.embed {
+            if self.options.embed && lazy::loaded().level < Level::Lessons {
                 self.reject_host_calls();
             }
             return self.report_fetch_failure(text::LATER_NOT_FETCHED);
-        };
+        }
         self.retry_listener = None;
         self.dismiss_notice(&text::LATER_NOT_FETCHED.say().into());
+        let before = self.run.as_ref().map_or(Level::Nothing, |run| run.level);
         if let Some(run) = &mut self.run {
-            run.set_tools(views, None);
+            run.extend_tools(None);
         }
-        self.fill_dialog();
+        // A dialog that is already filled keeps its focus.
+        if self
+            .dialog
+            .map(level_of_dialog)
+            .is_some_and(|needed| before < needed && needed <= lazy::loaded().level)
+        {
+            self.fill_dialog();
+        }
     }
 
     /// Rejects the host page's queued calls, and retries loading on its next call.
@@ -96,7 +122,7 @@ impl App {
     pub(super) fn fill_dialog(&mut self) {
         // Record this at once: a run without a last-used time counts as saved by an earlier version.
         self.run.as_ref().and_then(OpenRun::id).into_iter().for_each(browser::record_use);
-        if lazy::views().is_some() {
+        if lazy::loaded().level > Level::Nothing {
             self.dialog_needs_reopen = self.dialog.is_some();
             self.prepare_dialog();
         }

@@ -1,6 +1,7 @@
 //! Notices (the toasts above the cluster) and the modal dialog.
 
 use super::App;
+use super::lazy_loading::level_of_dialog;
 use crate::page::dialogs::DialogProps;
 use crate::page::message::{Dialog, Msg};
 use crate::page::open_run::OpenRun;
@@ -55,7 +56,7 @@ impl App {
 
     /// Reloads the list of saved runs if the *New run* dialog is open.
     pub(super) fn refresh_saved_runs(&mut self) {
-        if let (Some(views), Some(Dialog::NewRun)) = (lazy::views(), self.dialog) {
+        if let (Some(views), Some(Dialog::NewRun)) = (lazy::loaded().panels, self.dialog) {
             self.saved_runs = (views.saved_runs)(self.run.as_ref().and_then(OpenRun::id));
         }
     }
@@ -64,12 +65,11 @@ impl App {
     pub(super) fn view_dialog(&self) -> Html {
         let Some(kind) = self.dialog else { return Html::default() };
         let needs_no_run = matches!(kind, Dialog::Help | Dialog::NewRun | Dialog::Panels | Dialog::Debug);
-        let content = match lazy::views() {
-            Some(views) if needs_no_run || self.run.is_some() => {
-                (views.dialog)(kind, &self.dialog_props(kind))
-            }
+        let content = match (lazy::loaded().panels, &self.run) {
+            (Some(panels), _) if needs_no_run => (panels.dialog)(kind, &self.dialog_props()),
+            (_, Some(run)) if run.level >= level_of_dialog(kind) => run.slot(Slot::Dialog(kind)),
             // The dialog needs a run, and would cover the buttons that open one.
-            Some(_) if self.empty_state.needs_user_choice() => return Html::default(),
+            (_, None) if !needs_no_run && self.empty_state.needs_user_choice() => return Html::default(),
             _ => self.loading.dialog(kind, &self.on),
         };
         let class = match kind {
@@ -86,7 +86,7 @@ impl App {
         }
     }
 
-    fn dialog_props(&self, dialog: Dialog) -> DialogProps {
+    fn dialog_props(&self) -> DialogProps {
         DialogProps {
             shortcuts_enabled: self.shortcuts_enabled.get(),
             servers: self.run.as_ref().map_or(opening::DEFAULT_SERVERS, OpenRun::server_count),
@@ -94,7 +94,6 @@ impl App {
             saved_runs: self.saved_runs.clone(),
             fields: self.new_run_fields.clone(),
             layout: self.run.as_ref().map_or(self.layout, |run| run.layout),
-            run_content: self.run.as_ref().map(|run| run.slot(Slot::Dialog(dialog))).unwrap_or_default(),
             on: self.on.clone(),
         }
     }

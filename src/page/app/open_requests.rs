@@ -5,6 +5,7 @@
 use super::{App, AppMsg, spawn};
 use crate::page::browser::{Opened, PageSession, ReplacedBranches};
 use crate::page::empty_state::EmptyState;
+use crate::page::loading::Loading;
 use crate::page::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -176,10 +177,15 @@ impl App {
         true
     }
 
-    /// Renders the progress bar that covers the page while a link or file is read.
+    /// Renders the progress bar that covers the page while a link or file is read, or a click waits for its
+    /// tools.
     pub(super) fn progress_bar(&self) -> Html {
         let progress = self.pending.as_ref().and_then(|pending| pending.progress);
-        let Some((label, done)) = progress else { return Html::default() };
+        let Some((label, done)) = progress else {
+            let is_waiting =
+                self.loading == Loading::Fetching && self.run.as_ref().is_some_and(OpenRun::has_deferred);
+            return html! { if is_waiting { <div class="arriving">{ self.loading.view(&self.on) }</div> } };
+        };
         html! {
             <div class="arriving">
                 { loading::progress_bar(label, done) }
@@ -228,9 +234,7 @@ impl App {
         let (playing, starts_introduction) = (autoplay && script.is_none(), starts_introduction && is_new);
         let playback = Playback::new(playing && !starts_introduction, self.speed);
         let mut run = OpenRun::new(session, playback, self.layout, self.panels_open, self.on.clone());
-        if let Some(views) = lazy::views() {
-            run.set_tools(views, script);
-        }
+        run.extend_tools(script);
         if starts_introduction {
             run.start_introduction();
         }

@@ -41,7 +41,8 @@ pub fn record_use(run: &RunId) {
 /// Returns the time at which a run was last open, in milliseconds since the Unix epoch, if known.
 #[must_use]
 pub fn last_used(run: &RunId) -> Option<f64> {
-    run_note(run, LAST_USED_KEY)?.parse().ok()
+    // Rust's parser of floats would add 13 kB to the download.
+    Some(js_sys::parse_float(&run_note(run, LAST_USED_KEY)?)).filter(|time| !time.is_nan())
 }
 
 /// Formats a time in milliseconds since the Unix epoch as a date and time. `language` is a language tag such

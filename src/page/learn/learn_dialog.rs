@@ -35,7 +35,7 @@ pub struct LearnDialog {
     answer: Option<&'static Question>,
     /// Whether the link in the URL that transfers a learner's progress was truncated.
     link_truncated: bool,
-    printable_exam: PrintableExam,
+    pub printable_exam: PrintableExam,
     /// The task whose script is being fetched.
     loading: Option<Step>,
 }
@@ -89,7 +89,7 @@ impl LearnDialog {
                 question_generation::next_question(filter, Series::default(), filter.length(), previous_run)
                     .into(),
             ),
-            LearnMsg::Print(msg) => self.printable_exam.handle_message(msg, &on),
+            LearnMsg::Print(msg) => self.printable_exam.edit(msg),
             LearnMsg::ShowTab(tab) => {
                 self.tab = tab;
                 if !self.is_open {

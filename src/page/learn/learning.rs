@@ -12,6 +12,7 @@ use super::card_focus::CardFocus;
 use super::challenge::{ChallengeTask, ChallengeView};
 use super::lesson_card::StepView;
 use super::question::{QuestionTask, QuestionView};
+use super::question_code::QuestionCode;
 use super::{Player, Score, script_loading, task_resumption};
 use crate::page::browser::PageSession;
 use crate::page::message::Msg;
@@ -122,9 +123,8 @@ impl Learning {
         }
         self.task = match &player.start.task {
             Some(Task::Challenge(posed)) => ChallengeTask::new(posed.clone()).map(OpenTask::Challenge),
-            Some(Task::Question(posed)) => {
-                Some(OpenTask::Question(QuestionTask::new(posed.clone(), run, &mut self.focus)))
-            }
+            Some(Task::Question(posed)) => QuestionCode::loaded()
+                .map(|code| OpenTask::Question((code.start)(posed.clone(), run, &mut self.focus))),
             _ => None,
         };
         // A lesson that was shared at its end keeps its cluster as it is.
@@ -359,7 +359,9 @@ impl Part for TaskCard {
             TaskView::Lesson(step) => (scripts::LESSON, true, step.as_ref().map(|step| step.card(on))),
             TaskView::Challenge(view) => (challenges::TITLE, true, Some(view.card(on))),
             // No live region is needed, because the focus moves to the new content.
-            TaskView::Question(view) => (practice_ui::TITLE, false, Some(view.card(on))),
+            TaskView::Question(view) => {
+                (practice_ui::TITLE, false, QuestionCode::loaded().map(|code| (code.card)(view, on)))
+            }
         };
         card::region(name, live, card, on)
     }

@@ -1,6 +1,7 @@
 //! Generates exam questions without blocking the page, and creates the requests that open their runs.
 
 use super::progress_storage;
+use super::question_code::QuestionCode;
 use super::task_resumption::StoredTask;
 use crate::page::browser::{self, yield_now};
 use crate::page::dom::clock::now_ms;
@@ -115,25 +116,30 @@ pub fn next_question(
     OpenRequest::fetched(move |_| {
         let (series, run) = (series.clone(), run.clone());
         async move {
-            let question = QuestionGenerator::new(filter, None).finish().await;
+            let Ok(code) = QuestionCode::load().await else { return OpenStepResult::NotFetched };
+            let question = (code.generate)(filter).await;
             let posed = PosedQuestion::next_in_series(series, length, question, filter);
-            OpenStepResult::Next(open_question(posed, run.as_ref(), Speed::START))
+            OpenStepResult::Next((code.open)(posed, run.as_ref(), Speed::START))
         }
     })
 }
 
 /// Returns the request that resumes a stored series at its last question, answered or not. `filter` is the
 /// one in the URL, if any. Returns `None` if the stored task is not a series that began with that filter.
-pub async fn resume(stored: &StoredTask, filter: Option<QuestionFilter>) -> Option<OpenRequest> {
+pub async fn resume(
+    code: QuestionCode,
+    stored: &StoredTask,
+    filter: Option<QuestionFilter>,
+) -> Option<OpenRequest> {
     let TaskNote::Questions(series, length) = &stored.note else { return None };
     let (first, last) = (series.given().next()?.0, series.last()?.0);
     let filter = filter.unwrap_or_else(|| filter_of(series, first, *length));
     matches_filter(&first, &filter).then_some(())?;
-    let question = QuestionGenerator::new(last.into(), None).finish().await;
+    let question = (code.generate)(last.into()).await;
     let posed = PosedQuestion::new(question, filter, series.clone(), *length);
     let posed = PosedQuestion { is_demonstration: stored.is_demonstration(), ..posed };
     let speed = preferences::speed(&options()).unwrap_or(Speed::START);
-    Some(open_question(posed, None, speed).replacing(Some(stored.run.clone())))
+    Some((code.open)(posed, None, speed).replacing(Some(stored.run.clone())))
 }
 
 /// Returns a filter that fits a series of `length` questions, for one whose own filter is not known.
@@ -152,18 +158,23 @@ fn matches_filter(name: &Name, filter: &QuestionFilter) -> bool {
 
 /// Returns the request for the filter in a URL, which resumes `stored` or starts a series. If the filter is
 /// invalid, falls back to any question and shows the error.
-pub async fn open_from_url(filter: &str, options: &Options, stored: Option<&StoredTask>) -> OpenRequest {
+pub async fn open_from_url(
+    code: QuestionCode,
+    filter: &str,
+    options: &Options,
+    stored: Option<&StoredTask>,
+) -> OpenRequest {
     let filter = filter.parse::<QuestionFilter>().and_then(|filter| filter.with_seed(options.seed));
     let fallback_notice = filter.as_ref().err().map(exams::unwanted);
     let filter = filter.unwrap_or_default();
     if let Some(stored) = stored
-        && let Some(request) = resume(stored, Some(filter)).await
+        && let Some(request) = resume(code, stored, Some(filter)).await
     {
         return request;
     }
-    let question = QuestionGenerator::new(filter, None).finish().await;
+    let question = (code.generate)(filter).await;
     let posed = PosedQuestion::next_in_series(Series::default(), filter.length(), question, filter);
-    open_question(PosedQuestion { fallback_notice, ..posed }, None, Speed::START)
+    (code.open)(PosedQuestion { fallback_notice, ..posed }, None, Speed::START)
 }
 
 /// The time budget of one slice of generating, in milliseconds: less than half a frame.

@@ -3,6 +3,7 @@
 //! An attempt at a challenge continues in its stored run. All other tasks are replayed up to their stored
 //! position, in a run that replaces the stored one.
 
+use super::question_code::QuestionCode;
 use super::script_loading::{self, Problems, challenge_start};
 use super::{progress_storage, question_generation};
 use crate::page::browser::{self, WebStorage, run_note, set_run_note};
@@ -135,7 +136,9 @@ impl StoredTask {
             TaskNote::Challenge(Some(card)) | TaskNote::Solution(Some(card), _) => {
                 self.resume_challenge(&script_loading::fetch_challenge(card).await?)
             }
-            TaskNote::Questions(..) => question_generation::resume(self, None).await,
+            TaskNote::Questions(..) => {
+                question_generation::resume(QuestionCode::load().await?, self, None).await
+            }
             _ => self.resume_rules(),
         })
     }

@@ -1,6 +1,7 @@
 //! Creates the request that opens the script or task in the page's URL: on a visit, after a reload, and after
 //! *Back* or *Forward*.
 
+use super::question_code::QuestionCode;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::task_resumption::StoredTask;
 use super::{progress_storage, question_generation};
@@ -78,7 +79,8 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
         }
         Some(ScriptSource::Url(url)) => {
             if let Some(filter) = url.strip_prefix(PRACTICE) {
-                return Ok(question_generation::open_from_url(filter, options, stored).await);
+                let code = QuestionCode::load().await?;
+                return Ok(question_generation::open_from_url(code, filter, options, stored).await);
             }
             let built_in = Lesson::at(url).map(Lesson::path).or_else(|| Some(ChallengeCard::at(url)?.path()));
             (url.as_str(), fetch_script(built_in.as_ref().unwrap_or(url)).await?)

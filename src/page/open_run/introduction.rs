@@ -45,9 +45,9 @@ pub fn restart_msg() -> Msg {
     OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
 }
 
-/// Returns the button that opens the first lesson, or `None` until the lessons are loaded.
+/// Returns the button that opens the first lesson, or `None` while no tools can be loaded.
 fn lesson_button() -> Option<Button> {
-    lazy::views().and(next_button(FinishedTask::Introduction))
+    lazy::loaded().stage.and(next_button(FinishedTask::Introduction))
 }
 
 impl Introduction {

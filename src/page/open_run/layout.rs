@@ -7,6 +7,7 @@ use crate::page::dock_tabs::Tabs;
 use crate::page::dom::key_press::target;
 use crate::page::embedding::context;
 use crate::page::header::Header;
+use crate::page::lazy::Level;
 use crate::page::loading::Loading;
 use crate::page::message::{Msg, Selection};
 use crate::page::panels::logs::Logs;
@@ -84,6 +85,7 @@ impl OpenRun {
                 }
                 <div class="notices">
                     { self.slot(Slot::Banner(&self.timeline, &self.safety)) }
+                    { for [Slot::SharedRun, Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
                     { notices }
                     // Wrap this in a permanent element, so that new notices are inserted before it.
                     <div>{ self.introduction_card().map(part).unwrap_or_default() }</div>
@@ -208,7 +210,8 @@ impl OpenRun {
     fn panel(&self, panel: Panel, loading: Loading) -> Html {
         match panel {
             Panel::Logs => self.logs(),
-            _ if self.tools.is_none() => loading.panel(&self.on),
+            _ if self.is_introducing() => Html::default(),
+            _ if self.level < Level::Panels => loading.panel(&self.on),
             _ => self.slot(Slot::Panel(panel)),
         }
     }

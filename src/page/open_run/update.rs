@@ -25,6 +25,10 @@ const MAX_STEP_TIME: Micros = Micros::from_millis(300);
 impl OpenRun {
     /// Handles a message. Returns whether the page has to be rendered again.
     pub fn handle_message(&mut self, msg: Msg) -> bool {
+        if self.must_defer(&msg) {
+            self.deferred.push(msg);
+            return true;
+        }
         let actions = self.world().record().actions().len();
         match msg {
             Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),

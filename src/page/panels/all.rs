@@ -1,5 +1,6 @@
 //! [`Panels`], the collection that holds the state of every panel.
 
+use super::network::NetworkPanel;
 use super::panel::PanelState;
 use raftglass_embed::Panel;
 use raftglass_sim::World;
@@ -17,15 +18,16 @@ macro_rules! panels {
             }
 
             /// Returns the state of `panel`, or `None` for the logs, which the open run renders itself before
-            /// the other panels are loaded.
-            pub fn get(&self, panel: Panel) -> Option<&dyn PanelState> {
+            /// the other panels are loaded. The stage owns `network`.
+            pub fn get<'a>(&'a self, panel: Panel, network: &'a NetworkPanel) -> Option<&'a dyn PanelState> {
                 match panel {
                     $(Panel::$panel => Some(&self.$field),)+
+                    Panel::Network => Some(network),
                     Panel::Logs => None,
                 }
             }
 
-            /// Calls `act` with the ID and the state of each panel except the logs.
+            /// Calls `act` with the ID and the state of each panel except the logs and the network.
             pub fn each(&mut self, mut act: impl FnMut(Panel, &mut dyn PanelState)) {
                 $(act(Panel::$panel, &mut self.$field);)+
             }
@@ -37,7 +39,6 @@ panels! {
     Details => details: super::details::details_panel::DetailsPanel,
     Events => events: super::events::EventsPanel,
     Clients => clients: super::clients::ClientsPanel,
-    Network => network: super::network::NetworkPanel,
     Script => script: super::script::ScriptPanel,
     Promises => safety: super::invariants::SafetyPanel,
     Diagram => diagram: super::diagram::DiagramPanel,

@@ -21,18 +21,24 @@ pub struct SafetyPanel {
     status: SafetyStatus,
     /// Whether the simulator checks the properties.
     checks_enabled: bool,
-    /// The violation that has stopped the run, until the run continues.
-    stopped_by: Option<Violation>,
-    /// Whether the last frame highlighted a violation's servers and log entries.
-    highlighted: bool,
     /// The warning that names the rules that are switched off.
     rules_warning: Option<AttrValue>,
 }
 
-impl SafetyPanel {
-    pub fn handle_message(&mut self, context: &mut PanelContext, InvariantsMsg::Continue: &InvariantsMsg) {
-        context.safety.before_advance(context.run);
-        context.run.playback.playing = true;
+/// Highlights the servers and log entries of the violation that stops the run.
+#[derive(Default)]
+pub struct ViolationHighlight {
+    is_shown: bool,
+}
+
+impl ViolationHighlight {
+    pub fn paint(&mut self, safety: &SafetyStop) {
+        // In every frame: the elements may have been rendered again.
+        let violation = safety.violation();
+        if self.is_shown || violation.is_some() {
+            highlight::set(violation.and_then(|violation| Highlight::at(&[*violation])));
+        }
+        self.is_shown = violation.is_some();
     }
 }
 
@@ -40,17 +46,10 @@ impl PanelState for SafetyPanel {
     fn new(world: &World) -> SafetyPanel {
         let (checks_enabled, rules_warning) =
             (world.checks_invariants(), modified_rules_warning(world.setup()));
-        SafetyPanel {
-            status: SafetyStatus::default(),
-            checks_enabled,
-            stopped_by: None,
-            highlighted: false,
-            rules_warning,
-        }
+        SafetyPanel { status: SafetyStatus::default(), checks_enabled, rules_warning }
     }
 
     fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
-        self.stopped_by = context.safety.violation().copied();
         if visible {
             let world = context.run.session.world();
             self.checks_enabled = world.checks_invariants();
@@ -61,14 +60,6 @@ impl PanelState for SafetyPanel {
     fn view(&self, on: &Callback<Msg>) -> Html {
         let (status, rules_warning) = (self.status.clone(), self.rules_warning.clone());
         part(PropertyList { status, checks_enabled: self.checks_enabled, rules_warning, on: on.clone() })
-    }
-
-    fn paint(&mut self, _: &mut PanelContext) {
-        // In every frame: the elements may have been rendered again.
-        if self.highlighted || self.stopped_by.is_some() {
-            highlight::set(self.stopped_by.and_then(|violation| Highlight::at(&[violation])));
-        }
-        self.highlighted = self.stopped_by.is_some();
     }
 
     fn retranslate(&mut self, context: &mut PanelContext) {

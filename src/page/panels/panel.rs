@@ -15,7 +15,7 @@ pub struct PanelContext<'a, 'r> {
     pub safety: &'a mut SafetyStop,
 }
 
-/// The state of a panel, with the hooks through which the toolbox updates and renders it.
+/// The state of a panel, with the hooks through which `PanelTools` updates and renders it.
 pub trait PanelState {
     fn new(world: &World) -> Self
     where

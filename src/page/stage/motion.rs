@@ -1,22 +1,31 @@
 //! Animates messages, timers and the clock by writing straight to the DOM in each frame.
 
 mod flights;
+mod timer_arc;
 
 use flights::Flights;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
 use raftglass_text as text;
 use raftglass_view::shared_models::geometry::Ring;
+use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::motion::Motion;
 use raftglass_view::stage::moving::WHOLE;
-use web_sys::{Element, MediaQueryList, Window};
+use timer_arc::TimerArc;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement, MediaQueryList, Window};
 
 /// Animates the messages, timers and clock in the drawing of the cluster. It finds its elements by their
 /// `data-` attributes after yew has rendered them.
 pub struct Painter {
     root: Element,
     clock: Option<Element>,
+    servers: Vec<ServerId>,
+    /// The ring for which the timers were placed.
+    ring: Ring,
     timers: Vec<TimerArc>,
+    /// Whether the last frame has left the arcs as they were.
+    skipped_arcs: bool,
     flights: Flights,
     reduced_motion: Option<MediaQueryList>,
     painted_time: Option<u64>,
@@ -27,13 +36,13 @@ pub struct Painter {
 pub struct PaintInput<'a> {
     pub motion: &'a dyn Motion,
     pub ring: &'a Ring,
-    /// Suffix of a message's `transform` attribute that scales it.
+    /// Suffix of a message's `transform` that scales it.
     pub scale: &'a str,
     /// The message in the inspector.
     pub selected: Option<MessageId>,
     /// The messages that a lesson highlights.
     pub marked: &'a [MessageId],
-    /// Whether to update the clock in this frame.
+    /// Whether to update the clock in this frame, and even the slow arcs.
     pub update_clock: bool,
 }
 
@@ -43,7 +52,10 @@ impl Painter {
         Some(Painter {
             root: root.clone(),
             clock: find(root, "[data-clock]"),
-            timers: servers.map(|server| TimerArc { server, element: None, drawn: None }).collect(),
+            servers: servers.collect(),
+            ring: Ring::default(),
+            timers: Vec::new(),
+            skipped_arcs: false,
             flights: Flights::new(window.document()?, find(root, "[data-flights]")?),
             reduced_motion: window.match_media("(prefers-reduced-motion: reduce)").ok().flatten(),
             painted_time: None,
@@ -65,45 +77,53 @@ impl Painter {
             && self.clock_time.replace(now) != Some(now)
             && let Some(clock) = &self.clock
         {
-            clock.set_text_content(Some(&text::seconds(now)));
+            // Replacing the text node would make the browser check the page's `:has()` rules again.
+            clock
+                .first_child()
+                .unwrap_or_else(|| clock.clone().into())
+                .set_text_content(Some(&text::seconds(now)));
+        }
+        // The servers may be rendered later than the stage, or again.
+        if self.ring != *input.ring || !self.timers.first().is_some_and(TimerArc::is_connected) {
+            self.place(input.ring);
         }
         let reduced_motion = self.reduces_motion();
-        for arc in &mut self.timers {
+        let remaining = |arc: &TimerArc| {
             let exact = input.motion.timer(arc.server);
-            arc.draw(&self.root, if reduced_motion { exact.next_multiple_of(WHOLE / 10) } else { exact });
+            if reduced_motion { exact.next_multiple_of(WHOLE / 10) } else { exact }
+        };
+        // Any rotation makes the browser arrange all layers again, so slow arcs move in every other frame.
+        let is_slow = |arc: &TimerArc| arc.is_near(remaining(arc));
+        self.skipped_arcs = !self.skipped_arcs && !input.update_clock && self.timers.iter().all(is_slow);
+        if !self.skipped_arcs {
+            self.timers.iter_mut().for_each(|arc| arc.draw(remaining(arc)));
         }
         self.flights.paint(input, reduced_motion);
     }
+
+    fn place(&mut self, ring: &Ring) {
+        let places = self.servers.iter().zip(&ring.servers);
+        self.timers = places
+            .filter_map(|(server, centre)| TimerArc::place(&self.root, *server, *centre, ring.radius))
+            .collect();
+        self.ring = ring.clone();
+        // media.css scales the layers on paper.
+        if let Some(stage) = find(&self.root, ".stage") {
+            set_style(&stage, "--ring-width", &format!("{}px", px(ring.width)));
+            set_style(&stage, "--ring-height", &format!("{}px", px(ring.height)));
+        }
+    }
 }
 
-/// Returns the suffix of a message's `transform` attribute that scales it to the size of the ring's servers.
+/// Returns the suffix of a message's `transform` that scales it to the size of the ring's servers.
 pub fn scale_transform(ring: &Ring) -> String {
     let hundredths = (ring.scale() * 100.0) as u32;
     if hundredths > 100 { format!("scale(1.{:02})", hundredths - 100) } else { String::new() }
 }
 
-/// The arc around a server that counts down its timer.
-struct TimerArc {
-    server: ServerId,
-    /// The arc's element. Looked up on first use, because servers may be rendered later than the stage.
-    element: Option<Element>,
-    /// Remaining time as last drawn, from 0 to [`WHOLE`] for the full timeout.
-    drawn: Option<u64>,
-}
-
-impl TimerArc {
-    fn draw(&mut self, root: &Element, remaining: u64) {
-        if self.drawn == Some(remaining) {
-            return;
-        }
-        if self.element.as_ref().is_none_or(|element| !element.is_connected()) {
-            self.element = find(root, &format!("[data-timer='{}']", self.server));
-        }
-        if let Some(element) = &self.element {
-            element.set_attribute("stroke-dashoffset", &(WHOLE - remaining).to_string()).ok();
-            self.drawn = Some(remaining);
-        }
-    }
+/// Sets a style property of an HTML element.
+pub fn set_style(element: &Element, name: &str, value: &str) {
+    element.unchecked_ref::<HtmlElement>().style().set_property(name, value).ok();
 }
 
 fn find(root: &Element, selector: &str) -> Option<Element> {

@@ -57,7 +57,6 @@ pub struct Stage {
 impl Part for Stage {
     fn view(&self) -> Html {
         let Stage { node_ref, ring, servers, selected, quorum, overlay, annotations, names, on } = self;
-        let view_box = view_box(ring);
         let node = |((view, centre), caption): ((&ServerView, &Point), &Caption)| {
             let node = ServerNode {
                 view: *view,
@@ -79,19 +78,19 @@ impl Part for Stage {
                 onpointermove={on_pointer_move(ring, on)}
                 onpointerup={on_pointer_end(Gesture::End, on)}
                 onpointercancel={on_pointer_end(Gesture::Cancel, on)}>
-                <svg class="ring" viewBox={view_box.clone()} role="group" aria-label={text::CLUSTER}>
-                    { gradients() }
-                    <g class="links">
-                        { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
-                        <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
-                    </g>
+                <div class="ring" role="group" aria-label={text::CLUSTER}>
+                    <svg role="none">
+                        { gradients() }
+                        <g class="links">
+                            { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
+                            <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
+                        </g>
+                    </svg>
                     { for servers.iter().zip(&ring.servers).zip(&ring.captions).map(node) }
                     { quorum.as_ref().map(|quorum| entry_marks(quorum, ring)).unwrap_or_default() }
-                </svg>
+                </div>
                 { annotations.clone() }
-                <svg class="flights" viewBox={view_box} onclick={on_message_click(on)}>
-                    <g role="list" aria-label={text::MESSAGES} data-flights="" />
-                </svg>
+                <div class="flights" role="list" aria-label={text::MESSAGES} data-flights="" onclick={on_message_click(on)} />
                 // Always render a child here, so that yew keeps the sibling elements.
                 { overlay.as_ref().map(|overlay| dyn_part(overlay.cover.clone())).unwrap_or_default() }
             </section>
@@ -149,5 +148,5 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
             </g>
         })
     });
-    html! { <g class="entry-marks" aria-hidden="true">{ for marks }</g> }
+    html! { <svg class="entry-marks" aria-hidden="true">{ for marks }</svg> }
 }

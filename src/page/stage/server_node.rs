@@ -35,30 +35,35 @@ impl Part for ServerNode {
         let (name, status) =
             (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());
         let label = names.say(if status.is_empty() { name } else { text::server_name_and(&name, &status) });
+        let transform = format!("translate({x} {y})");
         html! {
-            <g {class} transform={format!("translate({x} {y})")}>
-                <g
-                    class="server-button"
-                    role="button"
-                    tabindex="0"
-                    aria-label={label}
-                    aria-pressed={if *selected { "true" } else { "false" }}
-                    data-server={view.id.to_string()}
-                    data-role={view.class()}
-                    data-term={view.term.to_string()}
-                    data-commit-index={view.commit_index.to_string()}
-                    data-last-index={view.last.index.to_string()}
-                    onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}
-                    onkeydown={on_press(on, Msg::Select(Selection::Server(view.id)))}
-                >
-                    { shapes(&shape.disc()) }
-                    <circle class="memory" r={radius.to_string()} />
-                    <circle class="timer" r={shape.ring().to_string()} pathLength="1000" stroke-dasharray="1000"
-                        transform="rotate(-90)" data-timer={view.id.to_string()} />
-                </g>
+            <div {class}>
+                <svg role="none">
+                    <g
+                        class="server-button"
+                        transform={transform.clone()}
+                        role="button"
+                        tabindex="0"
+                        aria-label={label}
+                        aria-pressed={if *selected { "true" } else { "false" }}
+                        data-server={view.id.to_string()}
+                        data-role={view.class()}
+                        data-term={view.term.to_string()}
+                        data-commit-index={view.commit_index.to_string()}
+                        data-last-index={view.last.index.to_string()}
+                        onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}
+                        onkeydown={on_press(on, Msg::Select(Selection::Server(view.id)))}
+                    >
+                        { shapes(&shape.disc()) }
+                        <circle class="memory" r={radius.to_string()} />
+                    </g>
+                </svg>
+                <div class="timer-arc" data-timer={view.id.to_string()}><div><div /></div><div><div /></div></div>
                 // Hidden from screen readers: the button's accessible name has the same information.
-                <g class="server-words" aria-hidden="true">{ shapes(&shape.words()) }{ shapes(&[shape.disk()]) }</g>
-            </g>
+                <svg aria-hidden="true">
+                    <g class="server-words" {transform}>{ shapes(&shape.words()) }{ shapes(&[shape.disk()]) }</g>
+                </svg>
+            </div>
         }
     }
 }

@@ -7,6 +7,7 @@ use crate::page::dom::measure::SizeObserver;
 use crate::page::dom::wheel::{self, WheelInput};
 use crate::page::message::timeline::TimelineMsg;
 use crate::page::run_state::RunState;
+use crate::page::stage::motion::set_style;
 use gloo_events::EventListener;
 use raftglass_text::timeline as text;
 use raftglass_view::shared_models::views;
@@ -48,7 +49,7 @@ impl Painter {
         self.attach(run);
         let Some(elements) = &self.elements else { return };
         let (now, end, past) = (run.session.now(), access.head(run.session).now(), run.session.is_past());
-        // Whole pixels: a smaller step is invisible, but would repaint the strip.
+        // Whole pixels keep the edges sharp.
         let pixels = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-20.0, 1e6).round() as i64;
         let drawn = (pixels(now), pixels(end), past);
         if self.drawn.replace(drawn) != Some(drawn) {
@@ -114,11 +115,15 @@ impl Painter {
 impl StripElements {
     fn draw(&self, (now, end, past): (i64, i64, bool)) {
         let [playhead, ahead, beyond_end] = &self.moving;
-        let shaded_width = if past { (end - now).max(0) } else { 0 };
-        playhead.set_attribute("transform", &format!("translate({now} 0)")).ok();
-        beyond_end.set_attribute("x", &end.to_string()).ok();
-        ahead.set_attribute("x", &now.to_string()).ok();
-        ahead.set_attribute("width", &shaded_width.to_string()).ok();
+        for (layer, x) in [(playhead, now), (beyond_end, end)] {
+            set_style(layer, "transform", &format!("translate({x}px)"));
+        }
+        if past {
+            ahead.set_attribute("x", &now.to_string()).ok();
+            ahead.set_attribute("width", &(end - now).max(0).to_string()).ok();
+        } else {
+            ahead.remove_attribute("width").ok();
+        }
         if let Some(page) = &self.page {
             let result =
                 if past { page.set_attribute("data-past", "") } else { page.remove_attribute("data-past") };

@@ -45,17 +45,25 @@ impl Part for Strip {
                 <svg width={width.clone()} height="44" aria-hidden="true">
                     <g>{ for drawing.scale.iter().map(|mark| axis_tick(mark, drawing.width)) }</g>
                     <g>{ for drawing.bands.iter().map(|each| band(each, drawing.end)) }</g>
-                    <rect class="tl-unlived" data-tl={BEYOND_END} y={(BAND_TOP - 1).to_string()} height={(BAND_HEIGHT + 2).to_string()} width={width.clone()} />
+                </svg>
+                <div class="tl-layer" data-tl={BEYOND_END}>
+                    <svg width={width.clone()} height="44" aria-hidden="true">
+                        <rect class="tl-unlived" y={(BAND_TOP - 1).to_string()} height={(BAND_HEIGHT + 2).to_string()} width={width.clone()} />
+                    </svg>
+                </div>
+                <svg class="tl-marks" width={width} height="44" aria-hidden="true">
                     <path class="tl-commits" d={commit_ticks_path(&drawing.commits)} />
                     <g>{ for drawing.lanes.iter().map(|lane| branch_lane(lane, drawing)) }</g>
                     <g>{ for drawing.glyphs.iter().zip(drawing.tooltips.iter()).map(|(glyph, title)| marker(glyph, title)) }</g>
-                    <rect class="tl-ahead" data-tl={AHEAD} height="44" width={width} />
-                    <g class="tl-playhead" data-tl={PLAYHEAD}>
+                    <rect class="tl-ahead" data-tl={AHEAD} height="44" />
+                </svg>
+                <div class="tl-layer tl-playhead" data-tl={PLAYHEAD}>
+                    <svg width="1" height="44" aria-hidden="true">
                         <path class="tl-line" d="M0 2V44" />
                         <path class="tl-handle" d="M-5 0H5V6L0 12-5 6Z" />
                         <circle class="tl-knob" cy="21" r="8" />
-                    </g>
-                </svg>
+                    </svg>
+                </div>
             </div>
         }
     }

@@ -13,7 +13,9 @@ use crate::page::message::{Msg, Selection};
 use crate::page::run_state::RunState;
 use crate::page::widgets::download;
 use raftglass_embed::{Panel, Speed};
-use raftglass_run::share::{Export, Selected, SharedRun, View, to_file, to_fragment_with, with_script};
+use raftglass_run::share::{
+    Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
+};
 use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
 use raftglass_sim::{Place, ReplayError, World};
@@ -200,7 +202,7 @@ fn start_export(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Ex
 pub fn link_fragment(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
     let mut export = start_export(run, branches)?.ok()?;
     while !export.advance(u64::MAX).ok()? {}
-    Some(to_fragment_with(&export.into_run(), script))
+    Some(to_plain_fragment(&export.into_run(), script))
 }
 
 fn banner_text(session: &PageSession) -> Option<BannerText> {

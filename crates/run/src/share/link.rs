@@ -7,7 +7,7 @@ use super::error::ShareError;
 use super::limits::MAX_FILE_BYTES;
 use super::link_repair::{RUN_PREFIX, after_run_prefix, base64_chars, base64_prefix};
 use super::parse::parse_run;
-use super::serialize::{VERSION, to_link_text};
+use super::serialize::{VERSION, to_link_text, to_plain_link_text};
 use super::shared_run::SharedRun;
 use base64::Engine as _;
 use base64::alphabet::URL_SAFE;
@@ -39,6 +39,13 @@ pub fn to_fragment(run: &SharedRun) -> String {
 #[must_use]
 pub fn to_fragment_with(run: &SharedRun, script: Option<&Script>) -> String {
     pack(&with_script(to_link_text(run), script))
+}
+
+/// Like [`to_fragment_with`], but never shortened by a reference to a built-in script, so it needs no script runner.
+#[doc(hidden)]
+#[must_use]
+pub fn to_plain_fragment(run: &SharedRun, script: Option<&Script>) -> String {
+    pack(&with_script(to_plain_link_text(run), script))
 }
 
 /// Compresses `text` and encodes it as a fragment with version, length and checksum.

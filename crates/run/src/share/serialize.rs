@@ -28,15 +28,15 @@ pub fn to_file(run: &SharedRun) -> String {
 pub(super) fn to_link_text(run: &SharedRun) -> String {
     let mut text = String::new();
     let base = run.branches.first().and_then(|branch| Shipped::best_base_for(&branch.record));
-    let skipped = base.map_or(0, |(_, after)| after);
-    match base {
-        Some((shipped, after)) => {
-            let (id, hash) = (shipped.id.to_owned(), shipped.hash);
-            push_line(&mut text, &Directive::Based { id, hash, engine: run.setup.engine, after });
-        }
-        None => push_line(&mut text, &script::print_setup(&run.setup)),
-    }
-    write_body(run, skipped, TextFormat::Link, text)
+    let Some((shipped, after)) = base else { return to_plain_link_text(run) };
+    let (id, hash) = (shipped.id.to_owned(), shipped.hash);
+    push_line(&mut text, &Directive::Based { id, hash, engine: run.setup.engine, after });
+    write_body(run, after, TextFormat::Link, text)
+}
+
+/// Serializes a run for a link, with all its actions instead of a reference to a built-in script.
+pub(super) fn to_plain_link_text(run: &SharedRun) -> String {
+    write_body(run, 0, TextFormat::Link, script::print_setup(&run.setup) + "\n")
 }
 
 /// Appends everything that follows the setup, omitting the first `skipped` actions of the active branch.

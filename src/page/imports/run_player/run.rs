@@ -97,7 +97,7 @@ impl Run {
             scale,
             selected: None,
             marked: &[],
-            update_clock: false,
+            update_clock: true,
         });
         self.painter = Some(painter);
     }

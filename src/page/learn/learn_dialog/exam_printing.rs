@@ -28,7 +28,18 @@ impl Default for PrintableExam {
 }
 
 impl PrintableExam {
-    pub fn handle_message(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
+    /// Handles the form's number fields.
+    pub fn edit(&mut self, msg: PrintMsg) {
+        self.repeats = false;
+        match msg {
+            PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
+            PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
+            PrintMsg::SaveSheet | PrintMsg::SaveKey => {}
+        }
+    }
+
+    /// Handles the form's buttons. This code is loaded with the panels, because lessons do not need it.
+    pub fn save(&mut self, msg: PrintMsg, on: &Callback<Msg>) {
         let save = |name: &str, text: String| {
             let content = Content::Text(text.into(), "text/html");
             if download::save(File { name: name.to_owned(), content }, on).is_none() {
@@ -36,11 +47,9 @@ impl PrintableExam {
             }
         };
         // This generates all questions, which is too slow for every change of a number.
-        self.repeats =
-            matches!(msg, PrintMsg::SaveSheet | PrintMsg::SaveKey) && self.exam.repeats_questions();
+        self.repeats = self.exam.repeats_questions();
         match msg {
-            PrintMsg::Questions(questions) => self.exam.questions = questions.clamp(1, Exam::MAX_QUESTIONS),
-            PrintMsg::Versions(versions) => self.exam.versions = versions.clamp(1, Exam::MAX_VERSIONS),
+            PrintMsg::Questions(_) | PrintMsg::Versions(_) => {}
             PrintMsg::SaveSheet if self.exam.versions == 1 => save("exam.html", sheet(&self.exam)),
             PrintMsg::SaveSheet => {
                 sheets(&self.exam).for_each(|(letter, sheet)| save(&format!("exam-{letter}.html"), sheet));

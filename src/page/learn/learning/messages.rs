@@ -6,6 +6,7 @@ use crate::page::dom::url::options;
 use crate::page::learn::card_focus::{self, Scroll};
 use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::lesson_card::StepContent;
+use crate::page::learn::question_code::QuestionCode;
 use crate::page::learn::task_resumption::{self, StoredTask};
 use crate::page::learn::{progress_storage, script_loading};
 use crate::page::message::learning::TaskMsg;
@@ -48,7 +49,11 @@ impl Learning {
                 challenge.handle_message(run, msg);
             }
             (_, Some(OpenTask::Rules)) => {}
-            (msg, Some(OpenTask::Question(question))) => question.handle_message(run, &mut self.focus, msg),
+            (msg, Some(OpenTask::Question(question))) => {
+                if let Some(code) = QuestionCode::loaded() {
+                    (code.handle_message)(question, run, &mut self.focus, msg);
+                }
+            }
             (msg, None) => self.handle_lesson_message(run, timeline, msg),
         }
         self.recover_if_finished(run);

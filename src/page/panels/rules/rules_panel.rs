@@ -38,7 +38,7 @@ pub struct RulesPanel {
     model: RulesView,
     search_workers: Workers,
     question_workers: Workers,
-    /// The script of a run that the user has asked to watch, until the toolbox takes and opens it.
+    /// The script of a run that the user has asked to watch, until `PanelTools` takes and opens it.
     pending_script: Option<Script>,
     /// Listens for the choices in other tabs, during the exercise.
     storage_listener: Option<EventListener>,

@@ -2,7 +2,7 @@
 //! come and go in a second. A message has no tooltip here: a click opens it in the inspector. In the diagram
 //! it has one (`panels/diagram/tooltip.rs`).
 
-use super::PaintInput;
+use super::{PaintInput, set_style};
 use crate::page::message::MESSAGE_ID;
 use raftglass_sim::MessageId;
 use raftglass_view::shared_models::views::term_colour;
@@ -20,7 +20,7 @@ const MAX_SPARE_ELEMENTS: usize = 12;
 
 pub struct Flights {
     document: Document,
-    layer: Element,
+    list: Element,
     /// One pool of SVG elements for each message icon that has been drawn.
     pools: Vec<ElementPool>,
     /// The messages currently drawn, sorted by id.
@@ -40,6 +40,9 @@ struct ElementPool {
 /// The element of one message in flight, and the attribute values last written to it.
 struct Sprite {
     id: MessageId,
+    /// The HTML element that moves, as a layer of its own.
+    layer: Element,
+    /// The drawing in the layer.
     element: Element,
     /// The index of the pool that the element belongs to.
     pool: usize,
@@ -56,9 +59,9 @@ struct Sprite {
 }
 
 impl Flights {
-    pub fn new(document: Document, layer: Element) -> Flights {
-        layer.set_text_content(None);
-        Flights { document, layer, pools: Vec::new(), sprites: Vec::new(), frame: 0, buffer: String::new() }
+    pub fn new(document: Document, list: Element) -> Flights {
+        list.set_text_content(None);
+        Flights { document, list, pools: Vec::new(), sprites: Vec::new(), frame: 0, buffer: String::new() }
     }
 
     pub fn paint(&mut self, input: &PaintInput, reduced_motion: bool) {
@@ -80,7 +83,6 @@ impl Flights {
         self.sprites.retain(|sprite| {
             let in_flight = sprite.frame == frame;
             if !in_flight {
-                sprite.element.remove();
                 recycle(pools, sprite);
             }
             in_flight
@@ -103,10 +105,13 @@ impl Flights {
     fn create_sprite(&mut self, id: MessageId, label: &MessageLabel) -> Option<Sprite> {
         let pool = self.pool_for(label.icon, label.cargo.is_some())?;
         let ElementPool { spare, template, .. } = self.pools.get_mut(pool)?;
-        let element = match spare.pop() {
-            Some(element) => element,
-            None => template.clone_node_with_deep(true).ok()?.dyn_into().ok()?,
+        let layer: Element = match spare.pop() {
+            Some(layer) => layer,
+            None => {
+                self.list.append_child(&template.clone_node_with_deep(true).ok()?).ok()?.dyn_into().ok()?
+            }
         };
+        let element = layer.first_element_child()?.first_element_child()?;
         element.set_attribute(MESSAGE_ID, &id.0.to_string()).ok()?;
         element.set_attribute("data-message", label.kind).ok()?;
         element.set_attribute("data-from", &label.from.to_string()).ok()?;
@@ -121,9 +126,10 @@ impl Flights {
             button.set_attribute("aria-label", &format!("{}: {}", label.name, cargo.command)).ok()?;
             load(&element, cargo);
         }
-        self.layer.append_child(&element).ok()?;
+        set_style(&layer, "display", "");
         Some(Sprite {
             id,
+            layer,
             element,
             pool,
             position: (i64::MIN, 0),
@@ -154,9 +160,10 @@ impl Sprite {
         if replace(&mut self.position, position) != position {
             buffer.clear();
             let (x, y) = position;
-            if write!(buffer, "translate({}.{} {}.{}){}", x / 10, x % 10, y / 10, y % 10, input.scale).is_ok()
+            if write!(buffer, "translate({}.{}px,{}.{}px){}", x / 10, x % 10, y / 10, y % 10, input.scale)
+                .is_ok()
             {
-                self.element.set_attribute("transform", buffer).ok();
+                set_style(&self.layer, "transform", buffer);
             }
         }
         self.rotate_wake(input.ring.direction(from, to));
@@ -194,12 +201,16 @@ fn toggle_class(element: &Element, class: &str, current: &mut bool, wanted: bool
 }
 
 /// Puts the element of a message that is no longer in flight back into its pool, unless the pool is full.
+/// It is hidden, not removed: adding or removing an element makes the browser check all `:has()` rules again.
 fn recycle(pools: &mut [ElementPool], sprite: &Sprite) {
-    if let Some(pool) = pools.get_mut(sprite.pool)
-        && pool.spare.len() < MAX_SPARE_ELEMENTS
-    {
-        pool.spare.push(sprite.element.clone());
+    let Some(pool) = pools.get_mut(sprite.pool).filter(|pool| pool.spare.len() < MAX_SPARE_ELEMENTS) else {
+        return sprite.layer.remove();
+    };
+    set_style(&sprite.layer, "display", "none");
+    for name in [MESSAGE_ID, "data-message", "class"] {
+        sprite.element.remove_attribute(name).ok();
     }
+    pool.spare.push(sprite.layer.clone());
 }
 
 /// Draws the entries that a message carries into its element.
@@ -213,7 +224,7 @@ fn load(element: &Element, cargo: &Cargo) -> Option<()> {
     Some(())
 }
 
-/// Creates the SVG element that is cloned for each message with this icon, or with entries in its place.
+/// Creates the layer that is cloned for each message with this icon, or with entries in its place.
 fn template(document: &Document, icon: MessageIcon, has_cargo: bool) -> Option<Element> {
     let create = |name: &str, attributes: &[(&str, &str)]| {
         let element = document.create_element_ns(SVG_NAMESPACE, name).ok()?;
@@ -243,5 +254,8 @@ fn template(document: &Document, icon: MessageIcon, has_cargo: bool) -> Option<E
         append(&button, &[hit, outline, create("path", &[("class", "mark"), ("d", icon.mark)])?])?;
     }
     append(&item, &[wake, count, button])?;
-    Some(item)
+    let (layer, drawing) = (document.create_element("div").ok()?, create("svg", &[("role", "none")])?);
+    append(&drawing, &[item])?;
+    append(&layer, &[drawing])?;
+    Some(layer)
 }

@@ -107,7 +107,7 @@ impl MenuView {
         for (name, length) in [("left", place.x), ("top", place.y), ("max-height", place.height)] {
             style.set_property(name, &format!("{length}px")).ok();
         }
-        Some(())
+        root.set_attribute("data-placed", "").ok()
     }
 }
 

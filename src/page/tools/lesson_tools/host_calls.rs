@@ -1,6 +1,6 @@
 //! The methods of the embedding API: applies each call of the host page to the run.
 
-use super::{Toolbox, Tools as _};
+use super::{LessonTools, Tools as _};
 use crate::page::dom::clock::now_ms;
 use crate::page::learn::Player;
 use crate::page::message::Msg;
@@ -24,7 +24,7 @@ const TIME_SLICE_MS: f64 = 50.0;
 /// Length of each simulated frame on a hidden page, in milliseconds of real time at maximum speed.
 const SIMULATED_FRAME_MS: f64 = 10.0;
 
-impl Toolbox {
+impl LessonTools {
     pub(super) fn handle_host_message(&mut self, context: &mut PanelContext, msg: HostMsg) {
         match msg {
             HostMsg::Called => {}

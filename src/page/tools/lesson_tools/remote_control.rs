@@ -1,16 +1,16 @@
 //! Routes the keys of a remote control: to the lesson, to presenter mode, or back to the slides.
 
-use super::Toolbox;
+use super::LessonTools;
 use crate::page::message::ToolMsg;
 use crate::page::message::tools::PresenterMsg;
 use crate::page::panels::panel::PanelContext;
 use raftglass_view::shared_models::presenter_keys::{Press, press};
 
-impl Toolbox {
+impl LessonTools {
     pub(super) fn handle_presenter_message(&mut self, context: &mut PanelContext, msg: PresenterMsg) {
         match msg {
             PresenterMsg::Press(press @ (Press::Next | Press::Back))
-                if self.learning.has_steps() && !self.presenter.is_blank() =>
+                if self.learning.has_steps() && !self.stage.presenter.is_blank() =>
             {
                 if let Some(step) = self.learning.step_message(press) {
                     self.handle_message(context, &ToolMsg::Task(step));
@@ -18,7 +18,7 @@ impl Toolbox {
             }
             _ => {
                 let scripted = !context.run.session.is_past() && self.learning.running_player().is_some();
-                self.presenter.handle_message(context.run, context.timeline, scripted, msg);
+                self.stage.presenter.handle_message(context.run, context.timeline, scripted, msg);
             }
         }
     }
@@ -27,7 +27,7 @@ impl Toolbox {
     pub(super) fn handle_slide_key(&mut self, context: &mut PanelContext, key: &'static str) {
         let has_step = |press: &Press| match self.learning.has_steps() {
             true => self.learning.step_message(*press).is_some(),
-            false => *press == Press::Next && self.presenter.may_have_events(context.run),
+            false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),
         };
         if let Some(press) = press(key).filter(has_step) {
             self.handle_presenter_message(context, PresenterMsg::Press(press));
@@ -40,6 +40,6 @@ impl Toolbox {
     pub(super) fn update_page_keys(&self) {
         let has_step = |press| self.learning.step_message(press).is_some();
         let next = has_step(Press::Next) && !self.learning.is_at_graded_question();
-        self.presenter.use_page_keys(next, has_step(Press::Back));
+        self.stage.presenter.use_page_keys(next, has_step(Press::Back));
     }
 }
