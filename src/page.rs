@@ -69,6 +69,11 @@ pub fn mount() {
     }
     crate::page::browser::rescue::install();
     let Some(element) = document.get_element_by_id("app") else { return };
+    // These need the lessons at once, so the download starts before the first render.
+    let options = dom::url::options();
+    if options.embed || options.script.is_some() {
+        lazy::preload(lazy::Level::Lessons);
+    }
     match languages::preferred() {
         Language::English => {
             languages::activate(None);

@@ -27,6 +27,12 @@ join_sheets() {
   mv "$sheet.joined" "$sheet"
 }
 
+# Appends the other style sheets of the lazily loaded tools to later.css, in the order of the cascade.
+join_lazy_sheets() {
+  local sheets=({card,course,embedded,palette,views,diagram,rules,practice,exercise,stage-tools,lesson,media,figure}.css)
+  (cd "$site" && cat "${sheets[@]}" >>later.css && rm "${sheets[@]}")
+}
+
 # What makes it smaller, quicker to load and complete.
 finish() {
   local program=${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/wasm-release/raftglass.wasm features="page"
@@ -43,6 +49,7 @@ finish() {
 }
 
 join_sheets
+join_lazy_sheets
 cp -r www/questions "$site/"
 if [ "$TRUNK_PROFILE" = release ]; then
   [ -d node_modules/esbuild ] || {

@@ -11,7 +11,7 @@ import { brotliCompressSync, constants } from "node:zlib";
 const BUDGET = 350_000;
 const FETCHED = /\.(html|css|js|wasm)$/;
 /** The parts that tools/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
-const LATER = /^((split|chunk)_.*\.wasm|(later|card|course|embedded|figure|palette|views|diagram|rules|practice|exercise|stage-tools|lesson|media|trace)\.css|search\.js|write\/.*)$/;
+const LATER = /^((split|chunk)_.*\.wasm|(later|trace)\.css|search\.js|write\/.*)$/;
 /** What only other pages fetch: hosts of a frame, and of the JavaScript API, those without scripts; and what is fetched long after. */
 const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|(api|embedding|examples|learn)\/.*)$/;
 

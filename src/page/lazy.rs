@@ -21,7 +21,7 @@ use super::saved_runs::{self, SavedRun};
 use super::tools::{
     Tools, handle_calls_while_writing, handle_no_run, lesson_tools, panel_tools, stage_tools,
 };
-use super::{opening, style_sheet, write_raft};
+use super::{opening, preferences, style_sheet, write_raft};
 use crate::page::browser::{self, ImportSource};
 use crate::page::learn::question_code::QuestionCode;
 use crate::page::learn::url_script;
@@ -86,24 +86,6 @@ pub struct Loaded {
     pub panels: Option<Panels>,
 }
 
-/// The style sheets of all levels, in the order of the cascade.
-const STYLE_SHEETS: [&str; 14] = [
-    "later.css",
-    "card.css",
-    "course.css",
-    "embedded.css",
-    "palette.css",
-    "views.css",
-    "diagram.css",
-    "rules.css",
-    "practice.css",
-    "exercise.css",
-    "stage-tools.css",
-    "lesson.css",
-    "media.css",
-    "figure.css",
-];
-
 browser::fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
 browser::fetched_with!(lessons, fetch_lessons() -> Lessons {
     Lessons { extend: lesson_tools::extend, handle_no_run, handle_calls_while_writing }
@@ -134,7 +116,8 @@ pub fn loaded() -> Loaded {
     LOADED.get()
 }
 
-/// Loads the tools up to `level`, and their style sheets. Returns `false` if the code cannot be fetched.
+/// Loads the tools up to `level`, and their style sheet, which `tools/site.sh` joins.
+/// Returns `false` if the code cannot be fetched.
 pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     if loaded().level >= level {
         return true;
@@ -142,7 +125,7 @@ pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     // Start all downloads before awaiting any.
     preload(level);
     // A missing style sheet is not an error: the tools still work, unstyled.
-    style_sheet::fetch(&STYLE_SHEETS).await;
+    style_sheet::fetch(&["later.css"]).await;
     match fetch(level).await {
         Some(fetched) if level > loaded().level => LOADED.set(fetched),
         Some(_) => {}
@@ -187,7 +170,8 @@ pub async fn run_worker() {
 pub fn load_url_script(options: Options, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let is_exam = matches!(&options.script, Some(ScriptSource::Url(url)) if url.starts_with(PRACTICE));
-        let level = if is_exam { Level::Panels } else { Level::Lessons };
+        let level =
+            if is_exam || preferences::panels_open(&options) { Level::Panels } else { Level::Lessons };
         match (load(level, &on).await, read_address(options).await) {
             (true, Ok(reading)) => reading.await,
             _ => OpenStepResult::NotFetched,

@@ -115,3 +115,16 @@ test("courses keep their own progress, also after an edit, and pages of one cour
     await showsStep(frame, new RegExp(`${step + 1} of 4`));
   }
 });
+
+test("it follows the page's theme and language, and does not move the reader's scroll position", async (t) => {
+  const figure = `<raft-glass paused loading="eager"></raft-glass>`;
+  const { page, visit } = await openCourses(t, { "page.html": `<style>.night { color: #ccc }</style>${figure}${"<p>Text".repeat(100)}` });
+  const frame = await visit("page.html");
+  const look = () => frame.evaluate(() => `${document.documentElement.dataset.theme} ${document.documentElement.lang}`);
+  await page.locator("raft-glass").evaluate((element) => element.state());
+  await soon(look, "light en");
+  await page.evaluate(() => scrollTo(0, 1500));
+  await page.locator("html").evaluate((root) => Object.assign(root, { className: "night", lang: "zh" }) && null);
+  await soon(look, "dark zh-Hans");
+  assert.equal(await page.evaluate(() => scrollY), 1500);
+});

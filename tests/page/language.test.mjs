@@ -144,7 +144,7 @@ test("a program that does not arrive is told of in Chinese", async (t) => {
 });
 
 test("nothing is cut off or overlaps in Chinese", async (t) => {
-  for (const [width, height, query] of [[800, 580, "?seed=7&paused&embed"], [390, 844, "?seed=7&paused"]]) {
+  for (const [width, height, query] of [[800, 580, "?seed=7&paused&embed&panels=details;logs"], [390, 844, "?seed=7&paused"]]) {
     const { page, context } = await openCluster(t, { query, context: { locale: "zh-CN", viewport: { width, height } } });
     const cut = await page.evaluate(() => {
       const shown = [...document.querySelectorAll("#app button, #app .badge, #app .leads, #app label")];

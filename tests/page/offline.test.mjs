@@ -125,7 +125,7 @@ test("what is no file of the page's is not kept for one", async (t) => {
   const page404 = { headers: { "content-type": "text/html" }, body: "<!doctype html><title>Not here</title>" };
   const { page } = await openCluster(t, {
     context: { serviceWorkers: "allow" },
-    respondInstead: (file) => file === "palette.css" && page404,
+    respondInstead: (file) => file === "later.css" && page404,
     troublesExpected: true,
   });
   const installed = await page.evaluate(async () => {

@@ -27,9 +27,9 @@ test("an election of the lab plays with its timers and messages, and the event l
   assert.deepEqual((await elapsed()).map((arc) => Math.round(arc / 10)), [67, 50, 17], "100 ms have passed");
   const request = player.getByRole("listitem").filter({ has: page.getByRole("button", { name: "RequestVote from S1 to S2", exact: true }) });
   await advanceUntil(request);
-  const before = await request.getAttribute("transform");
+  const before = await request.boundingBox();
   await advance(page, 200);
-  assert.notEqual(await request.getAttribute("transform"), before);
+  assert.notDeepEqual(await request.boundingBox(), before);
   assert.match(await player.locator(".clock").textContent(), /0\.300 s$/, "the clock shows the true time");
   await advanceUntil(player.getByRole("button", { name: /^S1: leader, term 1/ }));
   const waitingDiagram = page.locator(".around-lanes.is-behind");

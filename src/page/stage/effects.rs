@@ -74,7 +74,7 @@ impl Effects {
 /// Shows that a stopped server has lost its memory, or that a running one has read it from its disk.
 fn animate_memory(world: &World, server: ServerId) -> Option<()> {
     let effect = if world.server(server)?.running().is_some() { "restart" } else { "crash" };
-    let element = find(&format!("main [data-server={server}]"))?.parent_element()?;
+    let element = find(&format!("main [data-server={server}]"))?.closest(".server").ok()??;
     element.set_attribute("data-effect", effect).ok()?;
     Timeout::new(DURATION_MS, move || {
         if element.get_attribute("data-effect").as_deref() == Some(effect) {

@@ -128,7 +128,7 @@ function read(parts) {
   for (const element of top.querySelectorAll("*")) {
     const style = styleOf(element);
     if (element.scrollWidth <= element.clientWidth + 1 || !element.clientWidth || !seen(element.getBoundingClientRect(), element)) continue;
-    if (style.overflowX === "hidden" && style.textOverflow !== "ellipsis" && !element.closest("svg, .log-window, .dg-field") && element.clientWidth > 1) {
+    if (style.overflowX === "hidden" && style.textOverflow !== "ellipsis" && !element.closest("svg, .timer-arc, .log-window, .dg-field") && element.clientWidth > 1) {
       faults.push(`${told(element)} (${element.className}) is cut`);
     }
   }

@@ -31,7 +31,7 @@ pub fn set(highlight: Option<Highlight>) {
     for button in select_all(&document, "[data-server]") {
         mark(
             button.get_attribute("data-server").and_then(|name| parse_server_id(&name)),
-            button.parent_element(),
+            button.closest(".server").ok().flatten(),
         );
     }
     if highlight.index != Index::ZERO {

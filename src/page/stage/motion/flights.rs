@@ -46,7 +46,7 @@ struct Sprite {
     element: Element,
     /// The index of the pool that the element belongs to.
     pool: usize,
-    /// Position in tenths of a pixel.
+    /// Position in whole pixels, at which a layer stays sharp.
     position: (i64, i64),
     /// Rotation of the wake (the trail behind the message), in degrees; `None` before it is drawn.
     angle: Option<i16>,
@@ -156,13 +156,11 @@ impl Sprite {
         let (from, to) = message.link;
         let Some(point) = input.ring.on_the_way(from, to, progress) else { return };
         // If the stage is too small for the ring, clamp the message to the stage's edge.
-        let position = ((point.x.max(0.0) * 10.0) as i64, (point.y.max(0.0) * 10.0) as i64);
+        let position = (point.x.max(0.0).round() as i64, point.y.max(0.0).round() as i64);
         if replace(&mut self.position, position) != position {
             buffer.clear();
             let (x, y) = position;
-            if write!(buffer, "translate({}.{}px,{}.{}px){}", x / 10, x % 10, y / 10, y % 10, input.scale)
-                .is_ok()
-            {
+            if write!(buffer, "translate({x}px,{y}px){}", input.scale).is_ok() {
                 set_style(&self.layer, "transform", buffer);
             }
         }
