@@ -24,6 +24,10 @@ fn check_valid_prefix(line: &str) -> Result<(), LineError> {
     match Script::parse(line) {
         Ok(_) => Ok(()),
         Err(errors) if errors[0].error.found == FoundText::End => Ok(()),
+        // A verb that lacks its arguments is reported with its `-all` form.
+        Err(errors) if matches!(errors[0].error.expected, Expected::OneOf([all]) if all.strip_suffix("-all") == Some(line.trim())) => {
+            Ok(())
+        }
         Err(mut errors) => Err(errors.remove(0).error),
     }
 }
