@@ -5,7 +5,7 @@
 
 // A scope of its own: it is no module, since modules run only after the page is parsed.
 {
-  /** What the element knows about its page: see src/page/embedding/context.rs. */
+  /** The settings of the host page: see src/page/embedding/context.rs. */
   const context = new URLSearchParams(window.name);
 
   /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/languages.rs), by the element's page, by the browser. */

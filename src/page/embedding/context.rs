@@ -1,4 +1,4 @@
-//! What the element knows about its page when it creates the iframe. `www/embed.js` passes it as a query string in
+//! The settings of the host page when the element creates the iframe. `www/embed.js` passes them as a query string in
 //! the iframe's name, which can be read before any message arrives, and is not sent to the server.
 //!
 //! | key | value |
