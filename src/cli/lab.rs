@@ -217,6 +217,11 @@ impl TestArgs {
         self.program.iter().map(Into::into).collect()
     }
 
+    /// Returns which optional findings fail a test.
+    fn policy(&self) -> raftglass_lab::Policy {
+        raftglass_lab::Policy { strict: self.strict, counts_duplicates: self.is_selection }
+    }
+
     /// Returns the number of runs at a time.
     fn threads(&self) -> usize {
         let wanted = self.jobs.unwrap_or_else(|| std::thread::available_parallelism().map_or(1, usize::from));

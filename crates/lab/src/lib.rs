@@ -21,6 +21,7 @@
 //! | the `safety` part: adversarial schedules | `schedules.rs` |
 //! | checking a run against Figure 2 | `review.rs` |
 //! | a judged run of a scenario, with hints on its failure | `judged_run.rs`, `observer.rs`, `hints.rs` |
+//! | whether a run passes | `assessment.rs` |
 //! | the linearizability checker | `linearizability.rs` |
 //! | test failures and run statistics | `verdict.rs` |
 
@@ -28,6 +29,7 @@
 
 mod agreement;
 mod answer;
+mod assessment;
 mod churn;
 mod cluster;
 mod command_origin;
@@ -56,6 +58,7 @@ mod trace;
 mod verdict;
 
 pub use answer::{AnswerError, MAX_MESSAGES, ValueKind};
+pub use assessment::{Assessment, Gap, Policy, Status};
 pub use cluster::Setup;
 pub use harness::{ELECTION_TIMEOUT, Lab};
 pub use hints::{Hint, RequestKind};

@@ -87,7 +87,7 @@ impl Review {
         Some((ServerId::new(number)?, Micros(time.checked_sub(TRACE_EPOCH)?)))
     }
 
-    fn wrong_steps(&self) -> impl Iterator<Item = WrongStep<'_>> {
+    pub(super) fn wrong_steps(&self) -> impl Iterator<Item = WrongStep<'_>> {
         self.judgement.faults().filter_map(|(event, fault)| self.step(event, fault))
     }
 

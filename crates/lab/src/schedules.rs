@@ -12,10 +12,12 @@ mod attacks;
 mod cluster;
 mod file;
 mod moves;
+mod search;
 mod shrinking;
 mod step;
 
 pub use file::InvalidLine;
+pub use search::{Recorded, Search};
 pub use shrinking::shrink;
 pub use step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 

@@ -1,7 +1,7 @@
 //! The results of the lab's tests, independent of how the tests ran and of the output format.
 
 use super::debugging::Debugging;
-use raftglass_lab::StepLog;
+use raftglass_lab::{Status, StepLog};
 use raftglass_sim::Micros;
 use raftglass_text::lab::Findings;
 
@@ -80,7 +80,7 @@ impl Results {
         let runs = self.tests.iter().filter_map(|test| test.reported.as_ref());
         runs.filter(|run| run.trace.is_some())
             .rev()
-            .max_by_key(|run| (run.findings.status(), !run.findings.story.is_empty()))
+            .max_by_key(|run| (run.findings.status, !run.findings.story.is_empty()))
     }
 
     /// Returns whether the trace of `run` is the one that is written.
@@ -98,13 +98,13 @@ impl TestResult {
     /// Counts a run, and keeps it if it is the one to report. The order of the calls has no effect.
     pub(super) fn add(&mut self, run: RunResult) {
         self.runs += 1;
-        if run.findings.failure.is_some() {
+        if run.findings.status == Status::Failed {
             self.failed += 1;
         } else {
             self.warned += u64::from(!run.findings.steps.is_empty());
             self.unjudged += u64::from(run.findings.not_judged.is_some());
         }
-        let rank = |run: &RunResult| (run.findings.status(), std::cmp::Reverse(run.seed));
+        let rank = |run: &RunResult| (run.findings.status, std::cmp::Reverse(run.seed));
         if self.reported.as_ref().is_none_or(|reported| rank(&run) > rank(reported)) {
             self.reported = Some(run);
         }
@@ -120,7 +120,8 @@ mod tests {
         let run = |seed: u64| RunResult {
             seed,
             findings: Findings {
-                failure: (seed >= 3).then(String::new),
+                status: [Status::Passed, Status::NotJudged, Status::Failed, Status::Failed]
+                    [seed as usize - 1],
                 not_judged: (seed == 2).then(String::new),
                 ..Findings::default()
             },

@@ -2,6 +2,7 @@
 
 use super::results::{RunResult, TestResult};
 use super::{TestArgs, parallel, start_error};
+use raftglass_lab::Status;
 
 /// Runs each of `tests` with each seed of `args`, and adds the runs to it. `run_once` gets the index in
 /// `tests` and the seed. Calls `on_progress` after each run with the numbers of finished and failed runs.
@@ -24,7 +25,7 @@ pub(super) fn run(
     };
     let mut failed = 0;
     parallel::for_each(total, args.threads(), work, |done, (index, run)| {
-        failed += u64::from(run.findings.failure.is_some());
+        failed += u64::from(run.findings.status == Status::Failed);
         if let Some(test) = tests.get_mut(index) {
             test.add(run);
         }

@@ -43,12 +43,16 @@ fn run_once(args: &TestArgs, test: &Test, seed: u64, keeps_trace: bool) -> RunRe
         seed,
         time: if let Some(Failure::Program(failure)) = failure { failure.time } else { figures.time },
         requests: figures.sent,
-        findings: Findings::of_scenario(&judged, transcript.has_unchecked_command()).strict_if(args.strict),
+        findings: Findings::of_scenario(
+            &judged,
+            &judged.assess(transcript.has_unchecked_command()),
+            args.policy(),
+        ),
         details: failure.map(program_failure_details).unwrap_or_default(),
         repeat: args.repeat_command(test.name, seed),
         ..RunResult::default()
     };
-    if keeps_trace || run.findings.status() != Status::Passed {
+    if keeps_trace || run.findings.status != Status::Passed {
         run.debugging = Some(Debugging::new(transcript, judged.review.as_ref(), failure, run.time));
         run.trace = Some((judged.trace, judged.steps));
     }

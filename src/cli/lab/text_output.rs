@@ -23,7 +23,7 @@ pub(super) fn print(results: &Results, host: &mut dyn Host) {
                 say_verdict(None, "failed", &format!("{}: {}", name.trim(), words::NEEDS_DISK), printer.host)
             }
             Some(run) => {
-                let verdict = if run.findings.failure.is_some() { "failed" } else { "ok" };
+                let verdict = if run.findings.status == Status::Failed { "failed" } else { "ok" };
                 say_verdict(None, verdict, &headline(name.trim(), test, run), printer.host);
                 printer.print_run(test, run, results.is_traced(run));
                 if let Some(files) = results.files.as_ref().filter(|_| results.is_traced(run)) {
@@ -80,7 +80,7 @@ impl Printer<'_> {
 
     /// Prints the lines below the headline of a test.
     fn print_run(&mut self, test: &TestResult, run: &RunResult, is_traced: bool) {
-        let status = run.findings.status();
+        let status = run.findings.status;
         let location = |line: usize| if is_traced { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
         run.findings.story.iter().for_each(|line| self.say_indented(line));
         if self.is_new(&run.details.concat()) {

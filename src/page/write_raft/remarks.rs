@@ -2,7 +2,7 @@
 
 use super::program::ProgramError;
 use super::recorded_program::Interpreter;
-use raftglass_lab::{Failure, ProgramFault, Review};
+use raftglass_lab::{Assessment, Failure, ProgramFault, Review};
 use raftglass_text::lab::{self, Findings, Status};
 use raftglass_text::write_raft::in_line;
 use raftglass_text::write_raft::results::{self as words, capitalized, sentence};
@@ -12,16 +12,16 @@ use raftglass_view::learn::test_result::{Outcome, RemarkKind, TestResult};
 /// Maximum number of characters shown of an event or an answer.
 const MAX_CODE_CHARS: usize = 500;
 
-/// Sets the outcome, the remarks and the error line of `result`. `failure` and `review` belong to the run that
+/// Sets the outcome, the remarks and the error line of `result`. `assessment` belongs to the run that
 /// `interpreter` ran last.
 pub fn describe(
     result: &mut TestResult,
     mut findings: Findings,
-    failure: Option<&Failure>,
-    review: Option<&Review>,
+    assessment: &Assessment<'_>,
     interpreter: &Interpreter,
 ) {
-    result.outcome = match (findings.status(), failure) {
+    let Assessment { failure, review, .. } = *assessment;
+    result.outcome = match (findings.status, failure) {
         (_, Some(Failure::Program(_))) => Outcome::ProgramError,
         (Status::Failed, _) => Outcome::Failed,
         (Status::NotJudged, _) => Outcome::NotJudged,

@@ -6,9 +6,9 @@ use crate::page::browser::worker;
 use crate::page::languages;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array, global};
-use raftglass_lab::schedules::{self, SCHEDULES};
-use raftglass_lab::{ALL, Test};
-use raftglass_text::lab::{self, Findings, PassedSchedules};
+use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
+use raftglass_lab::{ALL, Policy, Test};
+use raftglass_text::lab::{self, Findings};
 use raftglass_text::{Language, write_raft::results as words};
 use raftglass_view::learn::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
 use std::fmt;
@@ -16,6 +16,9 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 use yew::AttrValue;
+
+/// The verdicts are those of the CLI for a test that is named.
+const POLICY: Policy = Policy { strict: false, counts_duplicates: true };
 
 /// One test for a worker to run.
 #[derive(Clone)]
@@ -128,52 +131,53 @@ impl Job {
     async fn run_scenario(&self, test: &Test) -> Option<Report> {
         let interpreter = self.interpreter().await?;
         let run = test.run_and_judge(self.seed, Box::new(interpreter.servers(self.seed, test.servers)));
-        let (findings, failure) = (Findings::of_scenario(&run, false), run.report.verdict.as_ref().err());
+        let assessment = run.assess(false);
+        let findings = Findings::of_scenario(&run, &assessment, POLICY);
         let mut result = self.result(Outcome::Passed);
-        remarks::describe(&mut result, findings, failure, run.review.as_ref(), &interpreter);
+        remarks::describe(&mut result, findings, &assessment, &interpreter);
         Some(self.done(result, &|| run.trace_with_steps()))
     }
 
-    /// Runs the `safety` part. Its trace is that of the failure, or else of the first schedule.
+    /// Runs the `safety` part. Its trace is that of the finding, or else of the first schedule.
     async fn run_schedules(&self, has_disk: bool) -> Option<Report> {
-        let (mut passed, mut first) = (PassedSchedules::default(), None);
+        let (mut search, mut note) = (Search::default(), (!has_disk).then_some(lab::NO_RESTARTS));
         for index in 0..if self.has_passed { 1 } else { SCHEDULES } {
             Report::Progress(index).post();
-            let interpreter = self.interpreter().await?;
-            let new_servers = &mut |seed, servers| Box::new(interpreter.servers(seed, servers)) as _;
-            let run = schedules::explore(self.seed, index, has_disk, new_servers);
-            if run.has_failed() {
-                return self.shrink(run, interpreter).await;
+            let explore = &|new_servers: NewServers<'_>| {
+                Some(schedules::explore(self.seed, index, has_disk, new_servers))
+            };
+            let recorded = record(self.interpreter().await?, explore)?;
+            search.add(index, recorded);
+            if let Some(failed) = search.failed() {
+                Report::Progress(SCHEDULES).post();
+                let short =
+                    record(self.interpreter().await?, &|new_servers| schedules::shrink(failed, new_servers));
+                note = short.is_none().then_some(lab::NOT_SHRUNK);
+                search.reported = short.or(search.reported);
+                break;
             }
-            passed.add(index, &run, false);
-            first.get_or_insert((run, interpreter));
         }
-        let (run, interpreter) = first?;
-        let mut findings = passed.findings(has_disk);
-        // One schedule may lack a leader.
-        findings.not_judged.take_if(|_| self.has_passed);
+        let (Recorded { run, recording, .. }, assessment) = (search.reported.as_ref()?, search.assess());
+        let mut findings = Findings::of_schedule(run, &assessment, POLICY);
+        findings.note = note.map(|note| note.to_string());
         let mut result = self.result(Outcome::Passed);
-        remarks::describe(&mut result, findings, None, run.review.as_ref(), &interpreter);
-        result.remarks.push((RemarkKind::Sentence, words::first_schedule(SCHEDULES)));
-        Some(self.done(result, &|| run.trace_with_steps()))
-    }
-
-    /// Shrinks and describes a failed schedule.
-    async fn shrink(&self, original: schedules::Run, first_interpreter: Interpreter) -> Option<Report> {
-        Report::Progress(SCHEDULES).post();
-        let interpreter = self.interpreter().await?;
-        let new_servers = &mut |seed, servers| Box::new(interpreter.servers(seed, servers)) as _;
-        let short = schedules::shrink(&original, new_servers);
-        let note = short.is_none().then(|| lab::NOT_SHRUNK.to_string());
-        let (run, interpreter) = short.map_or((original, first_interpreter), |run| (run, interpreter));
-        let findings = Findings { note, ..Findings::of_schedule(&run, false) };
-        let mut result = self.result(Outcome::Passed);
-        remarks::describe(&mut result, findings, run.failure.as_ref(), run.review.as_ref(), &interpreter);
-        if run.has_duplicates() {
+        remarks::describe(&mut result, findings, &assessment, recording);
+        if assessment.needs_duplicate {
             result.remarks.push((RemarkKind::Sentence, words::NEEDS_DUPLICATE.to_string()));
+        } else if assessment.failure.is_none() && assessment.steps.is_empty() {
+            result.remarks.push((RemarkKind::Sentence, words::first_schedule(SCHEDULES)));
         }
         Some(self.done(result, &|| run.trace_with_steps()))
     }
+}
+
+/// Calls `work` with a function that starts new servers in `interpreter`, and returns its run.
+fn record(
+    interpreter: Interpreter,
+    work: &dyn Fn(NewServers<'_>) -> Option<Run>,
+) -> Option<Recorded<Interpreter>> {
+    let run = work(&mut |seed, servers| Box::new(interpreter.servers(seed, servers)))?;
+    Some(Recorded { run, has_encoded_commands: false, recording: interpreter })
 }
 
 /// Runs each job that the page sends, and reports its result. This is the worker's entry point.

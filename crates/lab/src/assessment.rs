@@ -1,0 +1,117 @@
+//! Decides whether a run of the lab passes. The CLI and the web app only format the result.
+
+use super::judged_run::JudgedRun;
+use super::review::{Review, WrongStep};
+use super::verdict::Failure;
+
+/// The verdict on a run, ordered from best to worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Status {
+    /// Nothing was found.
+    #[default]
+    Passed,
+    /// The run passes, but has a finding.
+    Warning,
+    /// The run passes, but a part of it could not be checked.
+    NotJudged,
+    /// The run fails its test.
+    Failed,
+}
+
+/// Selects the optional findings that fail a test.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Policy {
+    /// Whether every warning and every [`Gap`] fails.
+    pub strict: bool,
+    /// Whether a failure counts if it needs a duplicated request, which MIT's tests never cause.
+    pub counts_duplicates: bool,
+}
+
+/// The reason why a part of a run could not be checked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Gap {
+    /// The servers sent no messages.
+    NoMessages,
+    /// The messages could not be compared with Figure 2. [`Assessment::review`] has the details.
+    Messages,
+    /// The messages of this many schedules could not be compared with Figure 2.
+    Schedules(u64),
+    /// A server applied a command that no message has as a plain string.
+    EncodedCommands,
+    /// No server became leader in any schedule.
+    NoLeader,
+}
+
+/// The findings of a run, from which [`Assessment::status`] decides its verdict.
+#[derive(Default)]
+pub struct Assessment<'a> {
+    /// The failure that ended the run.
+    pub failure: Option<&'a Failure>,
+    /// The check of the run's messages against Figure 2.
+    pub review: Option<&'a Review>,
+    /// The steps to report, in the order of the trace.
+    pub steps: Vec<WrongStep<'a>>,
+    /// Whether one of `steps` can break safety.
+    pub has_unsafe_step: bool,
+    /// Whether the failure or the unsafe step needs a request that arrives twice.
+    pub needs_duplicate: bool,
+    /// What could not be checked.
+    pub gap: Option<Gap>,
+}
+
+impl Assessment<'_> {
+    /// Returns the verdict.
+    #[must_use]
+    pub fn status(&self, policy: Policy) -> Status {
+        let has_failed = self.failure.is_some() || self.has_unsafe_step;
+        let has_warning = has_failed || !self.steps.is_empty();
+        if has_failed && (policy.counts_duplicates || !self.needs_duplicate)
+            || policy.strict && (has_warning || self.gap.is_some())
+        {
+            Status::Failed
+        } else if self.gap.is_some() {
+            Status::NotJudged
+        } else if has_warning {
+            Status::Warning
+        } else {
+            Status::Passed
+        }
+    }
+}
+
+impl Gap {
+    /// Returns what could not be checked in the run of `review`. A trace that is only too long is no gap.
+    pub(super) fn of(review: Option<&Review>, has_encoded_commands: bool) -> Option<Gap> {
+        match review {
+            None => Some(Gap::NoMessages),
+            Some(review) if !review.is_conclusive() && !review.is_only_truncated() => Some(Gap::Messages),
+            Some(_) => has_encoded_commands.then_some(Gap::EncodedCommands),
+        }
+    }
+}
+
+impl JudgedRun {
+    /// Returns the findings of the run. `has_encoded_commands` is whether
+    /// [`Lines::on_unchecked_command`](crate::Lines::on_unchecked_command) was called.
+    #[must_use]
+    pub fn assess(&self, has_encoded_commands: bool) -> Assessment<'_> {
+        let (failure, review) = (self.report.verdict.as_ref().err(), self.review.as_ref());
+        let unsafe_step = review.and_then(Review::unsafe_step);
+        let mut steps: Vec<_> = review.into_iter().flat_map(Review::wrong_steps).collect();
+        if let Some(step) = unsafe_step {
+            steps.retain(|other| other.event != step.event);
+            steps.insert(steps.partition_point(|other| other.event < step.event), step);
+        }
+        // A program's own failure explains why there is little to judge.
+        let gap =
+            Gap::of(review, has_encoded_commands).filter(|_| !matches!(failure, Some(Failure::Program(_))));
+        Assessment {
+            failure,
+            review,
+            steps,
+            has_unsafe_step: unsafe_step.is_some(),
+            gap,
+            ..Assessment::default()
+        }
+    }
+}
