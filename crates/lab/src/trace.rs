@@ -24,9 +24,10 @@ pub(super) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> St
         }
         writer.write_event(*time, trace_event);
     }
-    // Requests without a reply are written as lost replies, because their effect is unknown.
+    // Requests without a reply are written as lost replies, with the time until their delivery.
     for call in std::mem::take(&mut writer.unanswered).into_values() {
-        writer.write_lost(call.0.sent, call, "reply");
+        let way = writer.times.get(&call.0.number).map_or(0, |time| time.saturating_sub(call.0.sent));
+        writer.write_lost(call.0.sent, call, "reply", &format!(",\"delivered\":{way}"));
     }
     let end = events.last().map_or(0, |(time, _)| time + 1);
     writer.write_line(end, format_args!("\"event\":\"end\",\"failed\":{failed}"));
@@ -77,8 +78,8 @@ impl<'a> Writer<'a> {
                 }
                 return;
             }
-            TraceEvent::LostRequest(call) => return self.write_lost(time, call, "request"),
-            TraceEvent::LostReply(call) => return self.write_lost(time, call, "reply"),
+            TraceEvent::LostRequest(call) => return self.write_lost(time, call, "request", ""),
+            TraceEvent::LostReply(call) => return self.write_lost(time, call, "reply", ""),
         };
         self.write_line(time, format_args!("\"event\":\"{event}\",\"at\":{}", server.number()));
     }
@@ -94,12 +95,12 @@ impl<'a> Writer<'a> {
         self.write_line(delivered_at, format_args!("{numbers},{request},{reply}"));
     }
 
-    fn write_lost(&mut self, time: u64, call: &Call, direction: &str) {
+    fn write_lost(&mut self, time: u64, call: &Call, direction: &str, more_fields: &str) {
         let (number, sent) = (call.0.number, TRACE_EPOCH + call.0.sent);
         let (from, to) = (call.from().number(), call.to().number());
         let request = as_text(call.message());
         let numbers = format!("\"n\":{number},\"sent\":{sent},\"from\":{from},\"to\":\"{to}\"");
-        self.write_line(time, format_args!("{numbers},\"lost\":\"{direction}\",{request}"));
+        self.write_line(time, format_args!("{numbers},\"lost\":\"{direction}\",{request}{more_fields}"));
     }
 }
 

@@ -229,10 +229,12 @@ fn outcome(call: &Call) -> Label {
         Outcome::Handled { reply, .. } => match (is_vote, reply.agreed) {
             (true, true) => label!("granted"),
             (true, false) => label!("refused"),
+            (false, true) if call.is_partly_acknowledged() => label!("not fully acknowledged"),
             (false, true) => label!("accepted"),
             (false, false) => label!("rejected"),
         },
         Outcome::NotDelivered => label!("lost"),
+        Outcome::ReplyLost if call.delivered_after.is_some() => label!("no reply"),
         Outcome::ReplyLost => label!("reply lost"),
     }
 }

@@ -59,7 +59,7 @@ fn wrong_reply_to_append_entries() {
     };
     assert_says(&accept(entry(1, 5), None), "contains the entry before the new ones (index #1, term 5).");
     assert_says(&accept(EMPTY, None), "its prevLogIndex is before the first entry");
-    let earlier = Some(Earlier { line: 4, was_sender: false, loss: None });
+    let earlier = Some(Earlier { line: 4, was_sender: false, is_only_named: false, loss: None });
     assert_says(&accept(entry(1, 5), earlier), "lacked the entry before the new ones (index #1, term 5).");
 }
 

@@ -63,7 +63,7 @@ pub(super) fn check(test: &Test) -> Vec<(usize, Fault)> {
                 said: Reply { term: *term, agreed: true },
                 right: Reply { term: right_term, agreed: false },
                 why: Some(why),
-                earlier: (voted_for != *from).then_some(Earlier { line, was_sender: false, loss: None }),
+                earlier: (voted_for != *from).then_some(Earlier { line, ..Earlier::default() }),
             },
         ));
     }

@@ -6,7 +6,7 @@
 //! server's role and commit index at the time of sending.
 
 use super::event::{Call, EventKind, Reply, Request, Test};
-use super::facts::{Facts, reply_arrival_times};
+use super::facts::{Facts, is_stateless_rpc, reply_arrival_times};
 use super::possible_state::reference_output;
 use super::verdict::Fault;
 use raftglass_raft::{
@@ -56,6 +56,8 @@ pub(super) fn check(
     known_commit: &mut BTreeMap<ServerId, KnownCommit>,
 ) -> Vec<(usize, Fault)> {
     let mut faults = Vec::new();
+    // The commit index of any leader, if servers pass it on to each other.
+    let mut shared = KnownCommit::default();
     for ((term, server), mut events) in leader_events(facts) {
         events.sort_unstable();
         let known = known_commit.entry(server).or_default();
@@ -67,14 +69,20 @@ pub(super) fn check(
                         leader.receive_reply(call, matched.get(&event_index).copied().unwrap_or_default());
                     }
                     known.add(time, leader.raft.commit_index());
+                    if facts.test.shares_commit_index {
+                        shared.add(time, leader.raft.commit_index());
+                    }
                 }
                 LeaderEvent::SendsAppend(event_index) => {
                     let Some(call) = call(facts.test, event_index) else { continue };
-                    let fault = leader.fault(call, known.known_at(time));
+                    let fault = leader.fault(call, known.known_at(time).max(shared.known_at(time)));
                     faults.extend(fault.map(|fault| (event_index, fault)));
                 }
             }
         }
+    }
+    for known in known_commit.values_mut() {
+        shared.0.iter().for_each(|(time, index)| known.add(*time, *index));
     }
     // A missing line may hold the vote or acknowledgement, so keep only the faults in the part of the trace
     // that is known to be complete. No missing line can elect a server in a term that another has won.
@@ -100,6 +108,9 @@ fn call(test: &Test, event_index: usize) -> Option<&Call> {
 /// each with its time in microseconds.
 fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, LeaderEvent)>> {
     let arrivals = reply_arrival_times(facts.test);
+    // A request that is not in Figure 2 may acknowledge an earlier one, at any time after its delivery.
+    let has_other_requests = (facts.test.calls())
+        .any(|(_, call)| matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name)));
     let mut leader_events: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (event_index, event) in facts.test.events.iter().enumerate() {
         let EventKind::Call(call) = &event.what else { continue };
@@ -108,8 +119,11 @@ fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, Lead
             continue;
         }
         let events = leader_events.entry((*term, *from)).or_default();
-        if let Some(arrives) = arrivals.get(&event_index) {
-            events.push((*arrives, LeaderEvent::ReplyArrives(event_index)));
+        let open_since = call.unanswered_at().or(call.is_partly_acknowledged().then_some(event.time));
+        if let Some(arrives) =
+            open_since.filter(|_| has_other_requests).or(arrivals.get(&event_index).copied())
+        {
+            events.push((arrives, LeaderEvent::ReplyArrives(event_index)));
         }
         if matches!(body, Body::AppendEntries { .. }) {
             events.push((call.sent, LeaderEvent::SendsAppend(event_index)));
@@ -159,17 +173,19 @@ impl<'a> ReferenceLeader<'a> {
         self.commit_blocker = blockers.next_back().or(self.commit_blocker);
     }
 
-    /// Delivers the reply to `call` to the reference server, if it is positive and not of a later term. An
-    /// acknowledgement covers the entries sent, or up to `matched` if that is higher.
+    /// Delivers the reply to `call` to the reference server, unless it is of a later term. A request without a
+    /// reply counts as accepted. An acceptance covers the entries sent, or up to `matched` if that is higher,
+    /// and a rejection only up to `matched`.
     fn receive_reply(&mut self, call: &Call, matched: Index) {
         let Request::Message(Message { from, to, term, body }) = &call.request else { return };
-        let Some((_, Reply { agreed: true, term: reply_term })) = call.handled() else { return };
-        if reply_term > *term {
+        let reply = call.handled().map_or(Reply { term: *term, agreed: true }, |(_, reply)| reply);
+        if reply.term > *term || !reply.agreed && matched == Index::ZERO {
             return;
         }
         let body = match body {
             Body::AppendEntries { prev_log, entries, .. } => {
-                let match_index = prev_log.index.plus(entries.len()).max(matched);
+                let sent = if reply.agreed { prev_log.index.plus(entries.len()) } else { Index::ZERO };
+                let match_index = sent.max(matched);
                 self.append_up_to(match_index);
                 Body::AppendEntriesReply(AppendReply::Matched { match_index })
             }

@@ -44,7 +44,12 @@ pub(super) fn check(test: &Test) -> Option<(usize, Fault)> {
         match &event.what {
             EventKind::Call(call) => {
                 if let Some(fault) = period.observe(event_index, event.time, call) {
-                    return Some((period.since, fault));
+                    let times = test.events[period.since].time..=event.time;
+                    // A request without a reply may have reset the timer, or be the server's own election.
+                    let is_open = test
+                        .calls()
+                        .any(|(_, call)| call.unanswered_at().is_some_and(|time| times.contains(&time)));
+                    return (!is_open).then_some((period.since, fault));
                 }
             }
             EventKind::Start(server) | EventKind::Crash(server) => {

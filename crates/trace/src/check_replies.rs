@@ -10,6 +10,7 @@ use super::check_leaders::KnownCommit;
 use super::event::{Call, EventKind, Reply, Request, last_entry_id};
 use super::facts::{Facts, common_prefix};
 use super::infer_sender_state::{request_fault, state_after_sending};
+use super::open_requests::OpenRequests;
 use super::possible_state::{ExpectedReply, PossibleState, StateKey};
 use super::server_states::Condition;
 use super::server_timeline::{ServerEvent, server_events};
@@ -31,6 +32,8 @@ const ORDERINGS_PER_EVENT: usize = 8;
 /// Maximum number of concurrent RPC handlers (those with the lowest event indexes) that the search tries as
 /// having taken effect early.
 const MAX_RUNNING_HANDLERS: usize = 16;
+/// Maximum number of hypotheses (possible states) that a request without a reply still splits in two.
+const MAX_SPLIT_HYPOTHESES: usize = 8;
 
 /// A possible state of the server, with the running handlers that have already taken effect in it.
 #[derive(Clone, Debug)]
@@ -58,6 +61,8 @@ pub(super) struct ReplyChecker<'a> {
     hypotheses: Vec<Hypothesis>,
     /// Event indexes of the handlers that have started but not ended.
     running: BTreeSet<usize>,
+    /// The requests that got no reply, or were acknowledged only in part.
+    open: OpenRequests,
     /// Number of states that the search over handler orders may still try for this server.
     orderings_left: usize,
     /// Event indexes of the handlers that were running at a crash. Their replies are assumed undelivered and
@@ -79,8 +84,8 @@ pub(super) struct ReplyChecker<'a> {
     pub(super) known_commit: KnownCommit,
     /// Upper bound on the commit index that the server can have reached as leader.
     max_leader_commit: Index,
-    /// For each accepted AppendEntries, by event index: the last index up to which the server's log may match
-    /// the leader's.
+    /// For each AppendEntries whose reply is positive or names an index, by event index: the last index up to
+    /// which the server's log may match the leader's.
     pub(super) matched: BTreeMap<usize, Index>,
     /// Verdicts so far, each with its event index.
     pub(super) verdicts: Vec<(usize, Verdict)>,
@@ -110,6 +115,7 @@ impl<'a> ReplyChecker<'a> {
             server,
             hypotheses: Vec::new(),
             running: BTreeSet::new(),
+            open: OpenRequests::default(),
             orderings_left: ORDERINGS_PER_EVENT * (facts.test.events.len() + MAX_ORDERINGS),
             interrupted: BTreeSet::new(),
             is_down: false,
@@ -130,9 +136,23 @@ impl<'a> ReplyChecker<'a> {
     /// `server_events`.
     pub(super) fn step(&mut self, time: u64, server_event: ServerEvent) {
         match server_event {
-            ServerEvent::HandlerStart(event) => _ = self.running.insert(event),
+            ServerEvent::HandlerStart(event) => match self.call(event) {
+                Some(call) if call.delivered_after.is_some() => self.on_unanswered(call),
+                _ => _ = self.running.insert(event),
+            },
             ServerEvent::Send(event) => self.on_send(event),
-            ServerEvent::HandlerEnd(event) => self.on_handler_end(event, time),
+            ServerEvent::HandlerEnd(event) => {
+                let Some(call) = self.call(event) else { return };
+                if call.is_partly_acknowledged() {
+                    self.add_open_request(call);
+                }
+                self.on_handler_end(event, time);
+                if self.open.is_log_uncertain() {
+                    self.assume_commit_learned(call);
+                }
+                self.matched.extend(self.match_index(call).map(|index| (event, index)));
+                self.open.settle(call);
+            }
             ServerEvent::Crash => self.on_crash(),
             ServerEvent::Start => {
                 if self.has_started {
@@ -176,6 +196,7 @@ impl<'a> ReplyChecker<'a> {
             .filter(|call| call.handled().is_none())
             .filter_map(Call::parties)
             .any(|(.., request_term)| request_term > term)
+            || self.open.term > term
     }
 
     /// Returns whether the server is up. If the test has no start events, it counts as up from the beginning.
@@ -192,6 +213,29 @@ impl<'a> ReplyChecker<'a> {
         match &self.facts.test.events.get(event)?.what {
             EventKind::Call(call) => Some(call),
             _ => None,
+        }
+    }
+
+    /// Records that the effect of `call` is unknown, unless the server has certainly left its term.
+    fn add_open_request(&mut self, call: &Call) {
+        let current = self.possible_states().map(|state| state.server.term()).min();
+        if call.parties().map(|(.., term)| term) >= current {
+            let had = self.possible_states().map(|state| state.server.log().last()).max();
+            self.open.add(call, had.unwrap_or_default());
+            self.assume_commit_learned(call);
+        }
+    }
+
+    /// Handles the delivery of a request that gets no reply. The states with and without its entries are kept, so
+    /// that later replies can be verified.
+    fn on_unanswered(&mut self, call: &Call) {
+        self.add_open_request(call);
+        if call.prev_log().is_some() && self.hypotheses.len() <= MAX_SPLIT_HYPOTHESES {
+            for Hypothesis { state, applied_early } in self.hypotheses.clone() {
+                let after = next_states_without_reply(self.facts, &state, call).pop();
+                self.hypotheses.extend(after.map(|(state, _)| Hypothesis { state, applied_early }));
+            }
+            self.dedup();
         }
     }
 
@@ -281,7 +325,10 @@ impl<'a> ReplyChecker<'a> {
             self.assume_commit_learned(call);
         }
         if after.is_empty() {
-            let verdict = self.on_mismatch(call, observed);
+            let verdict = match self.on_mismatch(call, observed) {
+                Verdict::Wrong(fault) if self.open.may_explain(&fault) => Verdict::Unsure,
+                verdict => verdict,
+            };
             self.hypotheses.extend(without_change);
             return self.verdicts.push((event, verdict));
         }
@@ -299,7 +346,6 @@ impl<'a> ReplyChecker<'a> {
         let is_settled = is_verified && !was_down && self.running.is_empty();
         self.lost_track &= !(is_settled && observed.agreed && has_entries(&call.request));
         self.record_commit(call, observed);
-        self.matched.extend(self.match_index(call).filter(|_| observed.agreed).map(|index| (event, index)));
         let verdict = match self.stale_term_fault(call, observed).filter(|_| !was_down) {
             Some(fault) => Verdict::Wrong(Box::new(fault)),
             None if is_verified => Verdict::Right,
@@ -483,16 +529,19 @@ impl<'a> ReplyChecker<'a> {
     }
 
     /// Returns the last index up to which the server's log may match that of the sender of `call`. Returns
-    /// `None` if `call` is not an AppendEntries or either log is unknown.
+    /// `None` if `call` is not an AppendEntries, its reply acknowledges nothing, or either log is unknown.
     fn match_index(&self, call: &Call) -> Option<Index> {
         let Request::Message(Message { from, term, body: Body::AppendEntries { .. }, .. }) = &call.request
         else {
             return None;
         };
         let leader_log = self.facts.log_of(*from, *term)?;
+        call.handled().filter(|(_, reply)| reply.agreed || call.acknowledged.is_some())?;
+        let claimed = call.acknowledged.filter(|_| self.lost_track || self.open.is_log_uncertain());
         self.hypotheses
             .iter()
             .map(|hypothesis| common_prefix(hypothesis.state.server.log(), leader_log))
+            .chain(claimed.map(|index| index.min(leader_log.last_index())))
             .max()
     }
 
@@ -540,6 +589,7 @@ impl<'a> ReplyChecker<'a> {
             .hypotheses
             .iter()
             .map(|hypothesis| request_fault(self.facts, &hypothesis.state, call))
+            .map(|fault| fault.filter(|fault| !self.open.may_explain(fault)))
             .collect();
         // A running handler may already have changed the state.
         let is_sure = self.running.is_empty() && !self.lost_track && !self.is_down;
@@ -574,7 +624,7 @@ fn declared_commit(request: &Request) -> Index {
 fn commit_as_leader(call: &Call) -> Index {
     let accepted = match &call.request {
         Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. })
-            if call.handled().is_some_and(|(_, reply)| reply.agreed) =>
+            if call.handled().is_some_and(|(_, reply)| reply.agreed) || call.delivered_after.is_some() =>
         {
             last_entry_id(*prev_log, entries).index
         }

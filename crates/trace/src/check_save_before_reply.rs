@@ -12,6 +12,9 @@ use std::ops::Range;
 /// Finds granted votes and accepted new entries with no save event (write of persistent state) between the
 /// start and the end of the handler. Returns each fault with its event index.
 ///
+/// For a vote, the interval begins at the candidate's first request of the term. Entries are not checked if an
+/// earlier request delivered them, or if the reply acknowledges only a part of them.
+///
 /// Any save in that interval counts, since its contents are not recorded. Nothing is reported unless the
 /// implementation `persists` at all, and the trace is known to have no malformed or missing line.
 pub(super) fn check(facts: &Facts<'_>) -> Vec<(usize, Fault)> {
@@ -41,23 +44,35 @@ pub(super) fn check(facts: &Facts<'_>) -> Vec<(usize, Fault)> {
     let evidence = log_evidence(facts);
     let entries = evidence.values().flat_map(|evidence| new_entries(evidence));
     let acknowledged = sole_votes(facts).into_values().flatten().chain(entries);
+    let first_requests = first_requests(test);
     let unsaved = acknowledged.filter_map(|event_index| {
         let event = test.events.get(event_index).filter(|event| event.time >= trace_start)?;
         let (call, message) = message(event)?;
-        let (end, _) = call.handled().filter(|(_, reply)| reply.agreed)?;
+        let (end, _) = call.handled().filter(|(_, reply)| reply.agreed && !call.is_partly_acknowledged())?;
         // The reply of a server that is stopped mid-handler is never delivered.
         uptime_at(message.to, event.time).filter(|uptime| uptime.contains(&end))?;
-        if saves_between(&saves, message.to, event.time, end) {
+        let entry = call.last_entry();
+        let start = if entry.is_some() { event.time } else { *first_requests.get(&call.parties()?)? };
+        if saves_between(&saves, message.to, start, end) {
             return None;
         }
-        let entry = match &message.body {
-            Body::AppendEntries { prev_log, entries, .. } => Some(last_entry_id(*prev_log, entries)),
-            _ => None,
-        };
         let Message { from, to, term, .. } = message;
         Some((event_index, Fault::NotSaved { server: *to, asked_by: *from, term: *term, entry }))
     });
     unsaved.collect()
+}
+
+/// Returns the time of the first delivered request, in microseconds, for each sender, receiver and term.
+fn first_requests(test: &Test) -> BTreeMap<(ServerId, ServerId, Term), u64> {
+    let mut first = BTreeMap::new();
+    for (event, call) in test.calls() {
+        let delivered = call.handled().map(|_| event.time).or(call.unanswered_at());
+        if let Some((parties, time)) = call.parties().zip(delivered) {
+            let known = first.entry(parties).or_insert(time);
+            *known = time.min(*known);
+        }
+    }
+    first
 }
 
 /// Sorted times of each server's saves, in microseconds.
@@ -141,7 +156,7 @@ fn sole_votes(facts: &Facts<'_>) -> BTreeMap<(ServerId, Term), Option<usize>> {
 /// entry, and the event index if the server received a non-empty AppendEntries.
 type LogEvidence = (u64, u64, EntryId, Option<usize>);
 
-/// Returns, for each server, the last entry of every AppendEntries and snapshot that it sent or handled (even
+/// Returns, for each server, the last entry of every AppendEntries and snapshot that it sent or received (even
 /// if rejected), sorted by start time.
 fn log_evidence(facts: &Facts<'_>) -> BTreeMap<ServerId, Vec<LogEvidence>> {
     let mut evidence: BTreeMap<_, Vec<LogEvidence>> = BTreeMap::new();
@@ -160,6 +175,8 @@ fn log_evidence(facts: &Facts<'_>) -> BTreeMap<ServerId, Vec<LogEvidence>> {
         evidence.entry(from).or_default().push((call.sent, call.sent, last, None));
         if let Some((end, _)) = call.handled() {
             evidence.entry(to).or_default().push((event.time, end, last, has_entries.then_some(event_index)));
+        } else if let Some(time) = call.unanswered_at() {
+            evidence.entry(to).or_default().push((time, time, last, None));
         }
     }
     evidence.values_mut().for_each(|all| all.sort_unstable());

@@ -1,10 +1,11 @@
 //! Finds the earlier line that a faulty event of the same server contradicts, and the likely cause of a lost
 //! log entry.
 
-use super::event::{Event, EventKind, Request, last_entry_id};
+use super::event::{Call, Event, EventKind, Request, last_entry_id};
 use super::facts::Facts;
 use super::verdict::{Earlier, Fault, Loss, LossKind};
 use raftglass_raft::{Body, Decision, EntryId, Index, Message, ServerId, Term, VoteRefusal};
+use std::collections::BTreeMap;
 
 /// Sets the field `earlier` of `fault`, which was found in the event with index `event_index`.
 pub(super) fn add_earlier_line(facts: &Facts<'_>, event_index: usize, fault: &mut Fault) {
@@ -47,6 +48,7 @@ impl<'a> History<'a> {
         let requests = self.facts.test.calls().filter_map(|(event, call)| {
             let Request::Message(message) = &call.request else { return None };
             let agreed = message.to == self.server && call.handled().is_some_and(|(_, reply)| reply.agreed);
+            let agreed = agreed && !call.is_partly_acknowledged();
             let time = if message.from == self.server { call.sent } else { agreed.then_some(event.time)? };
             Some((time, event, message))
         });
@@ -67,31 +69,75 @@ impl<'a> History<'a> {
             matches!(message.body, Body::RequestVote { .. })
                 && (message.from, message.term) == (candidate, term)
         })?;
-        Some(Earlier { line: event.line, was_sender: candidate == self.server, loss: None })
+        Some(Earlier { line: event.line, was_sender: candidate == self.server, ..Earlier::default() })
     }
 
     /// Returns the first line in which the server accepted or sent `entry`, with the first event after the
     /// last such line that may have removed it. Requests are considered only if `may_be_truncated` is set.
     fn entry(&self, entry: EntryId, may_be_truncated: bool) -> Option<Earlier> {
-        let covers = |(_, _, message): &(u64, &Event, &Message)| {
+        let follows_it = |event: &Event| event.call().and_then(Call::prev_log) == Some(entry);
+        let covers = |(_, event, message): &(u64, &Event, &Message)| {
             let log = self.facts.log_of(message.from, message.term);
             let names_it =
                 message.from == self.server && message.body == Body::RequestVote { last_log: entry };
             names_it
+                || follows_it(event)
                 || last_index(message).is_some_and(|last| last >= entry.index)
                     && log.is_some_and(|log| log.contains(entry))
         };
         let evidence = || self.requests().filter(covers).filter(|_| entry.index > Index::ZERO);
         let (_, first, message) = evidence().min_by_key(|(time, ..)| *time)?;
-        let (since, ..) = evidence().max_by_key(|(time, ..)| *time)?;
+        let (since, _, latest) = evidence().max_by_key(|(time, ..)| *time)?;
         let losses = self.facts.test.events.iter().filter_map(|event| {
             let (end, kind) = self.possible_loss(event, entry)?;
             let is_between = since <= end && event.time <= self.fault_time();
             (is_between && (may_be_truncated || kind == LossKind::Restart))
                 .then_some((end, Loss { line: event.line, kind }))
         });
-        let loss = losses.min_by_key(|(end, _)| *end).map(|(_, loss)| loss);
-        Some(Earlier { line: first.line, was_sender: message.from == self.server, loss })
+        // A leader may also have deleted the entry when it stepped down.
+        let was_leader = latest.from == self.server && last_index(latest).is_some();
+        let loss = losses.clone().min_by_key(|(end, _)| *end).map(|(_, loss)| loss).filter(|loss| {
+            losses.clone().all(|(_, other)| other.kind == loss.kind)
+                && !was_leader
+                && !self.still_has(entry)
+                && !self.may_reject_known_entries()
+        });
+        let is_only_named =
+            evidence().all(|(_, event, message)| message.from == self.server && follows_it(event));
+        Some(Earlier { line: first.line, was_sender: message.from == self.server, is_only_named, loss })
+    }
+
+    /// Returns whether the server accepts a request that follows `entry` after the fault, without having
+    /// received the entry again.
+    fn still_has(&self, entry: EntryId) -> bool {
+        let next = self.facts.test.calls().map(|(_, call)| call).find(|call| {
+            call.parties().is_some_and(|(_, to, _)| to == self.server)
+                && call.last_entry().is_some_and(|last| last.index >= entry.index)
+                && call.handled().is_some_and(|(end, reply)| {
+                    end >= self.fault.time && (reply.agreed || call.prev_log().is_none())
+                })
+        });
+        next.and_then(Call::prev_log).is_some_and(|prev| prev.index >= entry.index)
+    }
+
+    /// Returns whether the faulty request has only entries that the server had, and no server has accepted such
+    /// a request before. The repetition may then be the reason for the rejection.
+    fn may_reject_known_entries(&self) -> bool {
+        let mut newest: BTreeMap<ServerId, EntryId> = BTreeMap::new();
+        for (event, call) in self.facts.test.calls() {
+            let is_fault = std::ptr::eq(event, self.fault);
+            let Some(((from, to, _), last)) = call.parties().zip(call.last_entry()) else { continue };
+            let is_known = call.prev_log() != Some(last) && newest.get(&to) >= Some(&last);
+            let is_accepted = call.handled().is_some_and(|(_, reply)| reply.agreed);
+            if is_fault || is_known && is_accepted {
+                return is_fault && is_known;
+            }
+            for server in [from].into_iter().chain(is_accepted.then_some(to)) {
+                let known = newest.entry(server).or_default();
+                *known = last.max(*known);
+            }
+        }
+        false
     }
 
     /// Returns how `event` may have removed `entry` from the server's log, with its end time in microseconds.

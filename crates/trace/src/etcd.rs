@@ -324,6 +324,8 @@ impl SentRequest {
             sent: self.time,
             request: self.request,
             misplaced: None,
+            delivered_after: None,
+            acknowledged: None,
             outcome: Outcome::NotDelivered,
         };
         Event { line: self.line, time: self.time, what: EventKind::Call(Box::new(call)) }

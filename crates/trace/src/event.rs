@@ -1,10 +1,11 @@
 //! The data model of a parsed trace: tests, events and calls.
 
 use super::facts;
+use super::guessed_fields::GuessedField;
 use super::server_states::ServerState;
 use super::steps::Step;
 use super::unclear_fields::UnclearField;
-use raftglass_raft::{Command, Entry, EntryId, Message, ServerId, ServerSet, Term};
+use raftglass_raft::{Body, Command, Entry, EntryId, Index, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 
 /// A parsed trace file.
@@ -82,6 +83,10 @@ pub struct Test {
     /// Time in microseconds from which steps are missing, because of a size limit or an unreadable line. From
     /// then on, the timers, terms and roles in `steps` are out of date. `None` if no step is known to be missing.
     pub steps_end: Option<u64>,
+    /// The fields of the trace's RPCs that were identified without an unambiguous name.
+    pub guessed: Vec<GuessedField>,
+    /// Whether a RequestVote or a reply carries a commit index, so that a server may learn it from any other.
+    pub shares_commit_index: bool,
 }
 
 /// Report of a hung server: the same goroutines have been blocked at the same source lines for at least a
@@ -208,6 +213,11 @@ pub struct Call {
     pub misplaced: Option<Misplaced>,
     /// Whether the call was handled or lost.
     pub outcome: Outcome,
+    /// For a request that was delivered but got no reply, the time from sending to delivery in microseconds.
+    /// Its outcome is [`Outcome::ReplyLost`].
+    pub delivered_after: Option<u64>,
+    /// The index that the reply to an AppendEntries names as the end of the follower's entries, if any.
+    pub acknowledged: Option<Index>,
 }
 
 /// Indexes of an AppendEntries whose entries do not directly follow `prevLogIndex`, or whose `prevLogIndex`
@@ -285,7 +295,49 @@ impl Call {
     /// ```
     #[must_use]
     pub fn new(sent: u64, request: Request, outcome: Outcome) -> Call {
-        Call { number: None, sent, request, misplaced: None, outcome }
+        Call {
+            number: None,
+            sent,
+            request,
+            misplaced: None,
+            outcome,
+            delivered_after: None,
+            acknowledged: None,
+        }
+    }
+
+    /// Returns the delivery time, in microseconds, of a request that got no reply.
+    pub(super) fn unanswered_at(&self) -> Option<u64> {
+        Some(self.sent.saturating_add(self.delivered_after?))
+    }
+
+    /// Returns the entry at which an AppendEntries or a snapshot ends.
+    pub(super) fn last_entry(&self) -> Option<EntryId> {
+        match &self.request {
+            Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) => {
+                Some(last_entry_id(*prev_log, entries))
+            }
+            Request::Snapshot { last, .. } => Some(*last),
+            _ => None,
+        }
+    }
+
+    /// Returns the entry before the new ones, if the request is an AppendEntries.
+    pub(super) fn prev_log(&self) -> Option<EntryId> {
+        match &self.request {
+            Request::Message(Message { body: Body::AppendEntries { prev_log, .. }, .. }) => Some(*prev_log),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the reply names an index before the end of the request, and either is positive or names
+    /// one of the new entries.
+    #[must_use]
+    pub fn is_partly_acknowledged(&self) -> bool {
+        self.acknowledged.zip(self.handled()).is_some_and(|(index, (_, reply))| {
+            self.last_entry().is_some_and(|last| index < last.index)
+                && (reply.agreed || self.prev_log().is_some_and(|prev| index > prev.index))
+        })
     }
 
     /// Returns the sender, the receiver and the term of a request of Figure 2 or §7; `None` for

@@ -3,7 +3,7 @@
 
 use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test};
 use super::leader_stickiness::may_ignore_candidates;
-use super::name_heuristics::{RpcKind, rpc_kind};
+use super::name_heuristics::{RpcKind, is_response_rpc, rpc_kind};
 use super::server_states::ServerState;
 use super::stale_reply_terms::adopts_term_after_reply;
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
@@ -92,11 +92,9 @@ impl<'a> Facts<'a> {
     fn new(test: &'a Test, assume_complete: bool) -> Facts<'a> {
         let calls = || test.calls().map(|(_, call)| call);
         let handled = |call: &&Call| call.handled().is_some();
-        let is_unknown =
-            |call: &Call| matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name));
         let members = members(test);
         let starts_fresh = starts_fresh(test, members);
-        let is_readable = starts_fresh && (assume_complete || !calls().filter(handled).any(is_unknown));
+        let is_readable = starts_fresh && (assume_complete || !test.events.iter().any(is_unparsed_call));
         let unparsed_times = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
         let unparsed_times: BTreeSet<u64> = unparsed_times.map(|event| event.time).collect();
         let gaps = test.gaps.iter().copied().filter(|gap| !unparsed_times.contains(gap));
@@ -294,12 +292,13 @@ pub(super) fn is_stateless_rpc(name: &str) -> bool {
     rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
 }
 
-/// Returns whether `event` is a handled call that could not be parsed and may have changed the receiver's
+/// Returns whether `event` is a delivered call that could not be parsed and may have changed the receiver's
 /// Raft state (Figure 2).
 pub(super) fn is_unparsed_call(event: &Event) -> bool {
     let EventKind::Call(call) = &event.what else { return false };
-    matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
-        && call.handled().is_some()
+    let Request::Other { name, .. } = &call.request else { return false };
+    !is_stateless_rpc(name)
+        && (call.handled().is_some() || call.delivered_after.is_some() && !is_response_rpc(name))
 }
 
 /// Returns whether all servers can be assumed to begin with empty state.

@@ -3,10 +3,11 @@
 //!
 //! A *role* is a field of Figure 2. An assignment of the traced fields to roles is scored by the number of
 //! calls that would violate invariants of Raft under it. If several differing assignments fit, the RPC counts
-//! as not understood, so that a wrong guess never causes a fault.
+//! as not understood. A field that only its values identify is recorded as a guess, and never proves a fault.
 
 use super::field_samples::{Cell, RpcSamples, Table};
-use super::name_heuristics::{FieldMeaning, RpcKind, field_meaning, name_matches};
+use super::guessed_fields::{GuessedField, guessed_entry_term, guessed_fields};
+use super::name_heuristics::{FieldMeaning, RpcKind, field_meaning, name_matches, names_other_value};
 use std::collections::BTreeMap;
 
 /// Maximum number of assignments of traced fields to those of Figure 2 that are tried for one struct. With
@@ -24,7 +25,7 @@ pub(super) struct Role {
     pub(super) name: &'static str,
     pub(super) meaning: FieldMeaning,
     /// Returns whether a value has the right type for this field.
-    accepts: fn(Cell) -> bool,
+    pub(super) accepts: fn(Cell) -> bool,
 }
 
 const TERM: Role = Role { name: "term", meaning: FieldMeaning::Term, accepts: is_number };
@@ -91,6 +92,8 @@ pub(super) struct FieldNames {
     pub(super) entry_term: Option<String>,
     /// Fields that together hold an entry's command.
     pub(super) command: Vec<String>,
+    /// The fields among these that have no unambiguous name.
+    pub(super) guessed: Vec<GuessedField>,
 }
 
 /// For each field of Figure 2, the column (traced field) of the sample table that holds it, if any.
@@ -105,6 +108,7 @@ pub(super) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<Fie
         |column: usize| calls.args.names.get(column).is_some_and(|name| field_meaning(name).is_some());
     let may_be = |column: usize, role: &Role| match role.meaning {
         FieldMeaning::Server => senders.contains(&column),
+        _ if ["from", "to"].iter().any(|address| name_matches(&calls.args.names[column], address)) => false,
         // The commit index starts at zero, so a constant positive field cannot be it.
         FieldMeaning::Commit if calls.args.is_constant(column) => {
             calls.args.cell(0, Some(column)).number() <= Some(0)
@@ -119,13 +123,29 @@ pub(super) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<Fie
     let lacks_term = kind != RpcKind::Snapshot && args.first().copied().flatten().is_none();
     // An entry's term is useless without its index.
     let lacks_index = matches!(args.get(2..4), Some([None, Some(_)]));
-    if lacks_term || lacks_index || kind == RpcKind::Append && hides_entries(&calls.args, &args) {
+    // A message with no reply, no position in the log and no entries may itself be a reply.
+    let may_be_reply = [1, 3, 4].iter().all(|role| args.get(*role).is_none_or(Option::is_none))
+        && calls.replies.columns() == 0;
+    if lacks_term
+        || lacks_index
+        || may_be_reply
+        || kind == RpcKind::Append && hides_entries(&calls.args, &args)
+    {
         return None;
     }
     let prev_log = args.get(2).copied().flatten().filter(|_| kind == RpcKind::Append);
     let term = args.first().copied().flatten();
     let sender = args.get(1).copied().flatten();
-    let reply = assign_roles(&calls.replies, reply, false, &|_, _| true, &|fields| {
+    // A term, an index or a server's number is no result, even if it is always 0 or 1.
+    let may_be = |column: usize, role: &Role| {
+        let name = &calls.replies.names[column];
+        role.meaning != FieldMeaning::Agreed
+            || matches!(field_meaning(name), None | Some(FieldMeaning::Agreed))
+                && !names_other_value(name)
+                && name != "to"
+            || calls.replies.column(column).all(|cell| cell.number().is_none())
+    };
+    let reply = assign_roles(&calls.replies, reply, false, &may_be, &|fields| {
         (!result_is_sender_id(calls, sender, fields)).then(|| reply_violations(calls, term, prev_log, fields))
     });
     // Replies to snapshots are not checked, so their fields need not be identified.
@@ -134,8 +154,13 @@ pub(super) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<Fie
         kind: Some(kind),
         args: column_names(&calls.args, &args),
         reply: column_names(&calls.replies, &reply),
+        guessed: guessed_fields(&calls.args, roles(kind).0, &args),
         ..FieldNames::default()
     };
+    names.guessed.retain(|field| calls.lacks_sender || field.meaning != FieldMeaning::Server);
+    if kind != RpcKind::Snapshot {
+        names.guessed.extend(guessed_fields(&calls.replies, roles(kind).1, &reply));
+    }
     if kind == RpcKind::Append && calls.entries_column.is_some() {
         if args.get(4).copied().flatten() != calls.entries_column {
             return None;
@@ -149,6 +174,7 @@ pub(super) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<Fie
             .flatten()
             .collect();
         names.entry_term = calls.entries.names.get(term).cloned();
+        names.guessed.extend(guessed_entry_term(&calls.entries, term));
     }
     Some(names)
 }
@@ -220,6 +246,9 @@ fn assign_roles(
             .copied()
             .filter(|column| meaning_of(*column) == Some(role.meaning) && can_fill(*column, role))
             .collect();
+        if candidates.len() > 1 {
+            candidates.retain(|column| !names_other_value(&table.names[*column]));
+        }
         // An implementation that counts commands separately from entries sends both numbers. Prefer the log
         // index.
         let refers_to_log = |column: &usize| table.names[*column].to_ascii_lowercase().contains("log");

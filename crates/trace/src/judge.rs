@@ -110,7 +110,9 @@ impl Test {
             judgement.doubt = strict
                 .fault()
                 .filter(|(_, fault)| judgement.first.is_none() || !is_old_term(fault))
-                .map(|(event, fault)| (event, Box::new(fault.clone())));
+                .map(|(event, fault)| (event, Box::new(fault.clone())))
+                .or(judgement.doubt)
+                .or(strict.doubt);
         }
         judgement
     }
@@ -215,12 +217,26 @@ impl Judgement {
         }
     }
 
+    /// Withdraws the faults that depend on a guessed field. The first becomes `doubt`, unless a harmful fault
+    /// remains.
+    fn withdraw_guesses(&mut self, test: &Test) {
+        for (event_index, verdict) in self.verdicts.iter_mut().enumerate() {
+            if matches!(verdict, Verdict::Wrong(fault) if test.guesses_behind(fault).next().is_some())
+                && let Verdict::Wrong(fault) = mem::replace(verdict, Verdict::Unsure)
+            {
+                self.doubt.get_or_insert((event_index, fault));
+            }
+        }
+        self.doubt.take_if(|_| self.verdicts.iter().any(is_harmful));
+    }
+
     /// Selects the faults to report (`first` and `old_term`), marks all other faults as possible consequences
     /// (`Verdict::Follows`), and updates the counts.
     ///
     /// A later fault may be a consequence of the first one. `Fault::OldTerm` is assumed to have no
     /// consequences, so it becomes `first` only if there is no other fault.
     fn select_first_fault(&mut self, test: &Test) {
+        self.withdraw_guesses(test);
         let first = |old_term: bool| {
             let is_match = |verdict: &Verdict| matches!(verdict, Verdict::Wrong(fault) if is_old_term(fault) == old_term);
             self.verdicts.iter().position(is_match)

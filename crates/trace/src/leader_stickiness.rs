@@ -25,6 +25,10 @@ struct LastContact {
 /// contact with a leader than every request whose term was adopted. Returns `true` if no request was ignored,
 /// and `false` if one was ignored without such contact.
 pub(super) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
+    // An AppendEntries without a reply may or may not have been a contact.
+    if test.calls().any(|(_, call)| call.delivered_after.is_some() && call.prev_log().is_some()) {
+        return true;
+    }
     let mut servers: BTreeMap<ServerId, LastContact> = BTreeMap::new();
     let (mut longest_ignored, mut shortest_adopted) = (None, u64::MAX);
     for (time, observation) in observations(test) {

@@ -20,11 +20,11 @@
 //! | the lab's steps: events, answers and prints | `steps.rs` |
 //! | splitting a trace into tests | `split_tests.rs`, `split_groups.rs`, `unnamed_groups.rs`, `runs.rs`, `test_endings.rs`, `unjudgeable.rs` |
 //! | etcd's TLA+ traces | `etcd.rs` |
-//! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs`, `unclear_fields.rs` |
+//! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs`, `unclear_fields.rs`, `guessed_fields.rs`, `reply_indexes.rs` |
 //! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `html_report_times.rs` |
 //! | the judge and its assumptions | `judge.rs` |
 //! | inferences from a whole test | `facts.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
-//! | tracking a server's state | `possible_state.rs`, `server_timeline.rs`, `transitions.rs`, `infer_sender_state.rs` |
+//! | tracking a server's state | `possible_state.rs`, `server_timeline.rs`, `transitions.rs`, `infer_sender_state.rs`, `open_requests.rs` |
 //! | checking replies | `check_replies.rs`, `check_double_votes.rs`, `check_save_before_reply.rs` |
 //! | checking leaders | `check_leaders.rs`, `check_leader_logs.rs` |
 //! | checking applies and liveness | `check_applies.rs`, `check_liveness.rs` |
@@ -54,6 +54,7 @@ mod event;
 mod facts;
 mod field_inference;
 mod field_samples;
+mod guessed_fields;
 mod gzip;
 mod heartbeat_only_replication;
 mod hints;
@@ -70,11 +71,13 @@ mod log_envelopes;
 mod maelstrom_logs;
 mod name_heuristics;
 mod no_entries_replicated;
+mod open_requests;
 mod parse_calls;
 mod parse_hangs;
 mod possible_state;
 mod read;
 mod repeated_requests;
+mod reply_indexes;
 mod runs;
 mod server_id_column;
 mod server_states;
@@ -99,6 +102,7 @@ pub use cooperative_yield::Pause;
 pub use event::{
     Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Test, Trace, Unread, Waiting,
 };
+pub use guessed_fields::GuessedField;
 pub use heartbeat_only_replication::Pace;
 pub use hints::Hint;
 #[doc(hidden)]

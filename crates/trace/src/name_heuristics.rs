@@ -45,6 +45,27 @@ fn contains_any(name: &str, words: &[&str]) -> bool {
     words.iter().any(|word| name.contains(word))
 }
 
+/// Returns whether `name` contains one of the lowercase `words`, ignoring case.
+pub(super) fn mentions(name: &str, words: &[&str]) -> bool {
+    let contains = |word: &&str| {
+        name.as_bytes().windows(word.len()).any(|part| part.eq_ignore_ascii_case(word.as_bytes()))
+    };
+    words.iter().any(contains)
+}
+
+/// Returns whether a field's name has a keyword of Figure 2, but describes another value, as `nextIndex` and
+/// `commitTerm` do.
+pub(super) fn names_other_value(name: &str) -> bool {
+    mentions(name, &["next", "first", "start", "match", "appli", "hint"])
+        || mentions(name, &["term"])
+            && (mentions(name, &["commit", "conflict"]) || name_matches(name, "xterm"))
+}
+
+/// Returns whether an RPC is named like a reply that travels as a request of its own.
+pub(super) fn is_response_rpc(name: &str) -> bool {
+    mentions(name, &["reply", "resp", "result"]) || name.ends_with("Ack") || name.ends_with("_ack")
+}
+
 /// Guesses the meaning of a field from keywords in its name.
 pub(super) fn field_meaning(name: &str) -> Option<FieldMeaning> {
     let name: String = normalized(name).map(char::from).collect();

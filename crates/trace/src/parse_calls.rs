@@ -4,10 +4,14 @@ use super::clock::CallTimes;
 use super::event::{Call, Misplaced, Outcome, Reply, Request};
 use super::field_inference::{FieldNames, Role, infer_field_names, roles};
 use super::field_samples::{Cell, RpcSamples};
+use super::guessed_fields::GuessedField;
 use super::index_base::number;
 use super::index_base::{IndexBase, is_null};
 use super::json::{Field, Json};
-use super::name_heuristics::{RpcKind, is_negated_result, is_pre_vote_flag, name_matches, rpc_kind};
+use super::name_heuristics::{
+    RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, mentions, name_matches, rpc_kind,
+};
+use super::reply_indexes::ReplyIndexes;
 use super::unclear_fields::FieldProblems;
 use raftglass_raft::{Body, Command, Entry, Message, ServerId, ServerSet, Term};
 use std::borrow::Cow;
@@ -28,11 +32,11 @@ pub(super) struct Survey {
 }
 
 impl Survey {
-    /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote.
+    /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote or a reply.
     pub(super) fn add_call(&mut self, object: &Json<'_>) {
         let Some(rpc) = object.get("rpc").and_then(Json::as_str) else { return };
         let (args, reply) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
-        if !args.is_empty() && !is_pre_vote(&args) {
+        if !args.is_empty() && !is_pre_vote(&args) && !is_response(rpc, &args) {
             let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
             let calls = self.rpcs.entry(rpc.to_owned()).or_default();
             let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
@@ -61,6 +65,10 @@ pub(super) struct CallParser {
     pub(super) unknown: BTreeMap<String, Vec<String>>,
     /// The fields that keep calls from being parsed, by RPC name.
     pub(super) problems: BTreeMap<String, FieldProblems>,
+    /// The indexes that replies name.
+    pub(super) reply_indexes: ReplyIndexes,
+    /// Whether a RequestVote or a reply mentions a commit index.
+    pub(super) shares_commit_index: bool,
     /// Whether the first entry has index 0 and `null` denotes an empty log.
     from_zero: bool,
     /// Index numbering inferred for the current test.
@@ -148,9 +156,23 @@ impl CallParser {
         first.filter(|first| self.offsets.values().all(|offset| offset == first)).unwrap_or(0)
     }
 
+    /// Returns the guessed fields of all RPCs, at most one for each field of Figure 2.
+    pub(super) fn guessed_fields(&self) -> Vec<GuessedField> {
+        let mut fields: Vec<GuessedField> = Vec::new();
+        for field in self.rpcs.iter().flatten().flat_map(|(_, names)| &names.guessed) {
+            if !fields
+                .iter()
+                .any(|known| (known.paper_name, known.meaning) == (field.paper_name, field.meaning))
+            {
+                fields.push(field.clone());
+            }
+        }
+        fields
+    }
+
     /// Parses a call. Returns `None` if `object` has no `rpc` name. A call whose request or reply is not
     /// understood becomes `Request::Other`.
-    pub(super) fn parse_call(&mut self, object: &Json<'_>, times: CallTimes) -> Option<Call> {
+    pub(super) fn parse_call(&mut self, object: &Json<'_>, line: usize, times: CallTimes) -> Option<Call> {
         let name = object.get("rpc")?.as_str()?;
         let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.server_id(to));
         let from = object.get("from").and_then(|from| self.server_id(from));
@@ -162,8 +184,17 @@ impl CallParser {
                 .or_else(surveyed)
             {
                 Some(RpcKind::Vote) if is_pre_vote(&args) => (PRE_VOTE, Some(RpcKind::Stateless)),
+                Some(kind) if kind != RpcKind::Stateless && is_response(name, &args) => (name, None),
                 kind => (name, kind),
             };
+        // The index may also be inside a message that is embedded as text.
+        let has_commit =
+            |field: &Field<'_>| mentions(&field.name, &["commit"]) || mentions(field.raw, &["commit"]);
+        self.shares_commit_index = self.shares_commit_index
+            || reply_fields.iter().any(has_commit)
+            || kind != Some(RpcKind::Append)
+                && kind != Some(RpcKind::Snapshot)
+                && args.iter().any(has_commit);
         if let Some(at) = object.get("at") {
             self.receiver_styles.extend(NameStyle::of(at));
         }
@@ -181,6 +212,12 @@ impl CallParser {
                     Some(Request::Message(message)) if self.is_bare_heartbeat(name, kind) => {
                         Reply { agreed: reply.term <= message.term, ..reply }
                     }
+                    // An unset `reject` in a later term only announces that term.
+                    Some(Request::Message(message))
+                        if reply.term > message.term && self.is_negated_append(name) =>
+                    {
+                        Reply { agreed: false, ..reply }
+                    }
                     _ => reply,
                 });
                 // An unparsable reply makes the whole call unparsed.
@@ -190,7 +227,8 @@ impl CallParser {
                 )
             }
         };
-        if request.is_none() && !args.is_empty() && kind != Some(RpcKind::Stateless) {
+        let is_one_way_reply = || !matches!(outcome, Outcome::Handled { .. }) && is_response(name, &args);
+        if request.is_none() && !args.is_empty() && kind != Some(RpcKind::Stateless) && !is_one_way_reply() {
             if let Some(kind) = kind {
                 let names = self.field_names(name).flatten();
                 let reply = matches!(outcome, Outcome::Handled { .. }).then_some(&*reply_fields);
@@ -206,7 +244,26 @@ impl CallParser {
         }
         let request = request.unwrap_or_else(|| Request::Other { from, to, name: name.to_owned() });
         let number = object.get("n").and_then(Json::as_u64);
-        Some(Call { number, sent: times.sent, request, misplaced: misplaced.flatten(), outcome })
+        let delivered_after =
+            object.get("delivered").and_then(Json::as_u64).filter(|_| outcome == Outcome::ReplyLost);
+        let misplaced = misplaced.flatten();
+        let call = Call { number, misplaced, delivered_after, ..Call::new(times.sent, request, outcome) };
+        self.reply_indexes.add(
+            line,
+            &call,
+            reply_of(object).unwrap_or(&Json::Null),
+            "",
+            self.index_base.offset(),
+        );
+        Some(call)
+    }
+
+    /// Returns whether `rpc` is an AppendEntries whose result is true for a rejection.
+    fn is_negated_append(&self, rpc: &str) -> bool {
+        self.field_names(rpc).flatten().is_some_and(|names| {
+            names.kind == Some(RpcKind::Append)
+                && matches!(names.reply.get(1), Some(Some(name)) if is_negated_result(name))
+        })
     }
 
     /// Returns the one of `fields` for each role (field of Figure 2), by the inferred `names` or else by the
@@ -439,6 +496,14 @@ fn entry_list<'f, 'a>(entries: &'f Json<'a>) -> Option<&'f [Json<'a>]> {
 /// and pre-votes.
 fn is_pre_vote(args: &[Field<'_>]) -> bool {
     args.iter().any(|field| field.value.as_bool() == Some(true) && is_pre_vote_flag(&field.name))
+}
+
+/// Returns whether a request is the reply to an earlier one. A handler with such a name has the arguments of
+/// Figure 2.
+fn is_response(rpc: &str, args: &[Field<'_>]) -> bool {
+    is_response_rpc(rpc)
+        && (args.iter().any(|field| mentions(&field.name, &["success", "grant"]))
+            || !args.iter().any(|field| mentions(&field.name, &["prev", "candidate", "included"])))
 }
 
 /// Returns the fields of an object, flattened by one level: `Index` inside `LastLog` also appears as

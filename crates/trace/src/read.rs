@@ -275,7 +275,7 @@ impl Reader {
             return Some(());
         }
         let call_times = self.clock.call_times(object, time);
-        let call = self.parser.parse_call(object, call_times)?;
+        let call = self.parser.parse_call(object, line, call_times)?;
         self.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
@@ -339,10 +339,12 @@ impl Reader {
         self.trace.index_offset = self.parser.common_offset();
         self.trace.has_too_many_servers = self.parser.has_too_many_servers;
         let mixes_names = self.parser.mixes_names();
+        let guessed = self.parser.guessed_fields();
         self.trace.unclear =
             self.parser.problems.into_iter().map(|(rpc, problems)| (rpc, problems.finish())).collect();
         (self.trace.names, self.trace.unknown) = (self.parser.names, self.parser.unknown);
         self.trace.tests = self.splitter.finish();
+        self.parser.reply_indexes.assign(&mut self.trace.tests);
         self.steps.distribute(&mut self.trace.tests);
         // All groups of a test share its ending.
         mark_missing_ends(&mut self.trace);
@@ -350,6 +352,8 @@ impl Reader {
         self.trace.tests = self.trace.tests.drain(..).flat_map(|test| self.groups.split(test)).collect();
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
+            test.guessed.clone_from(&guessed);
+            test.shares_commit_index = self.parser.shares_commit_index;
             let mixed = mixes_names.then_some(Unread::MixedNames);
             test.unread =
                 test.unread.take().or_else(|| unjudgeable_reason(test, &self.trace.unknown)).or(mixed);

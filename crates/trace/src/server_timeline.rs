@@ -38,8 +38,11 @@ pub(super) fn server_events(test: &Test, server: ServerId, blur: u64) -> Vec<(u6
                 // mid-handler. That handler starts when the request is sent and never ends.
                 let never_ends = call.outcome == Outcome::ReplyLost
                     && call.number.is_some_and(|number| !handled.contains(&number));
-                if never_ends && to == Some(server) {
-                    events.push((call.sent, ServerEvent::HandlerStart(event_index)));
+                if (never_ends || call.delivered_after.is_some()) && to == Some(server) {
+                    events.push((
+                        call.unanswered_at().unwrap_or(call.sent),
+                        ServerEvent::HandlerStart(event_index),
+                    ));
                 }
                 // In a numbered trace, an unnumbered call comes from a crashed instance that is still
                 // running. It implies nothing about the restarted server.

@@ -90,7 +90,7 @@ fn form_of(role: &Role) -> FieldForm {
 }
 
 /// Returns the name of a field as Figure 2 spells it.
-fn paper_name(role: &Role) -> &'static str {
+pub(super) fn paper_name(role: &Role) -> &'static str {
     const NAMES: [&str; 10] = [
         "candidateId",
         "leaderId",

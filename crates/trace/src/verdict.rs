@@ -222,13 +222,17 @@ pub enum Fault {
 }
 
 /// An earlier line of the same server that a [`Fault`] contradicts.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Earlier {
     /// Line number in the file, from 1.
     pub line: usize,
     /// Whether the server sent the request in that line, as opposed to accepting it.
     pub was_sender: bool,
-    /// For a log entry, the first later event that may have removed it from the log.
+    /// Whether only the server's own `prevLogIndex` and `prevLogTerm` show the entry, so that it may never have
+    /// existed.
+    pub is_only_named: bool,
+    /// For a log entry, the first later event that may have removed it from the log. `None` if another cause
+    /// fits equally well.
     pub loss: Option<Loss>,
 }
 
@@ -332,8 +336,8 @@ pub struct Judgement {
     /// kind.
     pub old_term: Option<usize>,
     /// A suspected fault with its event index, set only if `first` is `None` or a [`Fault::OldTerm`]. It is a
-    /// real fault unless an earlier call is missing or not understood, or calls with the same timestamp ran
-    /// in another order.
+    /// real fault unless an earlier call is missing or not understood, calls with the same timestamp ran in
+    /// another order, or a field was guessed wrongly ([`Test::guesses_behind`](crate::Test::guesses_behind)).
     pub doubt: Option<(usize, Box<Fault>)>,
     /// The number of replies that were found to be correct or faulty, that is, have a verdict other than
     /// [`Verdict::None`] and [`Verdict::Unsure`].

@@ -1,5 +1,6 @@
 //! Tests of reading and judging traces of other Raft implementations.
 
+mod acknowledgements;
 mod builder;
 mod clock_skew;
 mod clocks;

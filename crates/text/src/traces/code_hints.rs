@@ -1,5 +1,6 @@
 //! Hints on where in a program to look for the cause of an error.
 
+use super::contradictions::only_named_entry;
 use crate::Label;
 use raftglass_raft::{Body, Message};
 use raftglass_trace::{Event, Fault, FaultPlace, LossKind, Request};
@@ -17,6 +18,7 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         None => {}
     }
     match (fault, fault.place()) {
+        _ if only_named_entry(fault).is_some() => label!("where your leader sends AppendEntries"),
         (Fault::NotElected { .. } | Fault::SecondLeader { .. }, _) => {
             label!("where your candidate counts votes")
         }

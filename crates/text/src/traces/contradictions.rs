@@ -1,7 +1,7 @@
 //! Describes errors in which a server contradicts an earlier line of the trace.
 
 use crate::Numbering;
-use raftglass_raft::{EntryId, Index, ServerId};
+use raftglass_raft::{Decision, EntryId, Index, ServerId, VoteRefusal};
 use raftglass_trace::{Earlier, Fault, Judgement, Loss, LossKind, Test, Trace, old_vote};
 
 /// Returns the line number and a description of the probable cause of a test's first error, if one is known.
@@ -56,8 +56,8 @@ pub(super) fn rejected_own_entry(
         term = entry.term
     );
     let conclusion = match earlier.loss {
-        Some(_) => t!("It has lost the entry since."),
-        None => t!("Either it has lost the entry since, or its check of that entry is wrong."),
+        Some(_) => t!("It has probably lost the entry since."),
+        None => t!("Either it has lost the entry since, or it rejects a request that it must accept."),
     };
     [rejects.as_str(), &had_entry(earlier), conclusion].join(" ")
 }
@@ -97,11 +97,28 @@ pub(super) fn other_last_entry(
         )
     };
     let conclusion = match earlier.and_then(|earlier| earlier.loss) {
-        Some(_) => t!("It has lost the entry since."),
+        Some(_) => t!("It has probably lost the entry since."),
         None => t!("Either these two fields are wrong, or its log has changed as Figure 2 does not allow."),
     };
     let sentences = [Some(asks), earlier.map(had_entry), Some(conclusion.to_owned())];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the entry that `fault` contradicts, with its line, if only the server's own `prevLogIndex` shows it.
+pub(super) fn only_named_entry(fault: &Fault) -> Option<(EntryId, usize)> {
+    match fault {
+        Fault::LostLog { had, earlier: Some(earlier), .. }
+        | Fault::Answer {
+            why:
+                Some(
+                    Decision::AcceptEntries { prev_log: had, .. }
+                    | Decision::RefuseVote { because: VoteRefusal::NewerLog { mine: had, .. }, .. },
+                ),
+            earlier: Some(earlier),
+            ..
+        } if earlier.is_only_named => Some((*had, earlier.line)),
+        _ => None,
+    }
 }
 
 fn had_entry(earlier: &Earlier) -> String {
@@ -116,6 +133,7 @@ fn had_entry(earlier: &Earlier) -> String {
 /// Returns a sentence that names the line of the vote or request that `fault` contradicts, if there is one.
 pub(super) fn earlier_line(fault: &Fault) -> Option<String> {
     match fault {
+        _ if only_named_entry(fault).is_some() => None,
         Fault::Answer { vote: true, earlier, .. } | Fault::SecondVote { earlier, .. } => {
             Some(t!("The earlier vote is in line {line}.", line = earlier.as_ref()?.line))
         }

@@ -16,7 +16,7 @@ pub fn fault(trace: &Trace, fault: &Fault) -> Sentence {
             why: Some(Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. }),
             earlier: Some(earlier),
             ..
-        } => match earlier.loss {
+        } if !earlier.is_only_named => match earlier.loss {
             Some(_) => lost_log(*server, *asked_by, *term, earlier),
             None => return vote_for_older_log(trace, fault, earlier),
         },

@@ -6,6 +6,8 @@ use raftglass_trace::{FieldForm, Judgement, Test, Trace, UnclearField, Unread};
 
 const NOTHING_JUDGED: Label =
     label!("no reply in this test can be judged: the trace lacks the earlier events");
+const PAPER_NAMES: &str = "RequestVote(term, lastLogIndex, lastLogTerm) → (term, voteGranted); \
+    AppendEntries(term, prevLogIndex, prevLogTerm, entries, leaderCommit) → (term, success)";
 const TRUNCATED: Label =
     label!("the test continues beyond the limit of the trace; its events up to there were judged");
 
@@ -34,9 +36,23 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
             sentence
         ))
     };
+    let guessed = || {
+        let (event, doubt) = judgement.doubt.as_ref()?;
+        let line = test.events.get(*event)?.line;
+        let mut sentences =
+            vec![t!("line {line} cannot be judged, because the meaning of a field was guessed.", line)];
+        sentences.extend(test.guesses_behind(doubt).map(|field| {
+            t!(
+                "If “{name}” is Figure 2's “{wanted}”, rename it; otherwise add “{wanted}”.",
+                name = &*field.name,
+                wanted = field.paper_name
+            )
+        }));
+        (sentences.len() > 1).then(|| sentences.join(" "))
+    };
     let truncated = || test.truncated.then(|| TRUNCATED.to_string());
     let unread = test.unread.as_ref().map(|why| unreadable_reason(trace, test, judgement, why));
-    unread.or(nothing).or_else(doubt).or_else(truncated)
+    unread.or_else(guessed).or(nothing).or_else(doubt).or_else(truncated)
 }
 
 /// Explains why the calls of the RPC `name`, which has these `fields`, are not understood.
@@ -50,6 +66,9 @@ fn unclear_rpc(trace: &Trace, name: &str, fields: &[String], judged: usize) -> S
         ),
         _ => t!("{name} cannot be judged.", name),
     }];
+    if unclear.is_empty() {
+        sentences.push(t!("Rename the RPC and its fields as in {rpcs}.", rpcs = PAPER_NAMES));
+    }
     sentences.extend(unclear.iter().map(unclear_field));
     sentences.extend((judged > 0).then(|| t!("Replies to other RPCs that were judged: {judged}.", judged)));
     sentences.join(" ")

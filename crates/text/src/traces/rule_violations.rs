@@ -1,6 +1,6 @@
 //! Describes the errors found in the trace of another Raft.
 
-use super::contradictions::{earlier_line, other_last_entry, rejected_own_entry};
+use super::contradictions::{earlier_line, only_named_entry, other_last_entry, rejected_own_entry};
 use crate::Numbering;
 use crate::decisions::{Sentence, decision, reason, waits_for_own_term};
 use crate::servers::server_list;
@@ -23,6 +23,17 @@ pub fn fault_here(fault: &Fault) -> Sentence {
 }
 
 fn describe(numbering: Numbering, fault: &Fault) -> Sentence {
+    if let Some((entry, line)) = only_named_entry(fault) {
+        let sentence = t!(
+            "{server} sent prevLogIndex {index} and prevLogTerm {term} in line {line}, but now acts as if it lacked that \
+             entry. It never sent the entry itself. Either those two fields were wrong, or it has lost the entry since.",
+            server = fault.server(),
+            index = numbering.index(entry.index),
+            term = entry.term,
+            line
+        );
+        return Sentence::new(t!("Figure 2"), sentence);
+    }
     match fault {
         Fault::Answer {
             server,
@@ -60,7 +71,8 @@ fn describe(numbering: Numbering, fault: &Fault) -> Sentence {
             t!("Figure 2"),
             t!(
                 "{server} accepts entry {index} (term {term}) from {asked_by}, but saves nothing before it \
-                 replies. After a restart, the entry would be lost.",
+                 replies. Either it does not save the entry, or it does not append it, for example because its log has \
+                 another entry at that index.",
                 server,
                 index = numbering.index(entry.index),
                 term = entry.term,

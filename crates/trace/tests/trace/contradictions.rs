@@ -7,7 +7,12 @@ use raftglass_trace::{Earlier, Fault, Loss, LossKind};
 const ACCEPTED: usize = 7;
 
 fn accepted(loss: Option<(usize, LossKind)>) -> Option<Earlier> {
-    Some(Earlier { line: ACCEPTED, was_sender: false, loss: loss.map(|(line, kind)| Loss { line, kind }) })
+    Some(Earlier {
+        line: ACCEPTED,
+        was_sender: false,
+        is_only_named: false,
+        loss: loss.map(|(line, kind)| Loss { line, kind }),
+    })
 }
 
 /// Returns the earlier line that the fault in the last line contradicts.
@@ -54,7 +59,10 @@ fn a_restart_is_the_cause_only_if_there_was_one() {
 fn a_second_vote_names_the_first() {
     let mut lines = TraceBuilder::elected("two votes");
     lines.vote(2, 1, 1, (0, 0), (1, true));
-    assert_eq!(earlier(&lines), Some(Earlier { line: 5, was_sender: false, loss: None }));
+    assert_eq!(
+        earlier(&lines),
+        Some(Earlier { line: 5, was_sender: false, is_only_named: false, loss: None })
+    );
 }
 
 #[test]
@@ -127,6 +135,36 @@ fn a_vote_for_an_older_log_names_the_entry_and_a_restart_that_may_have_lost_it()
         }
         lines.vote(0, 1, 4, (1, 1), (4, true));
         let loss = (restarts && !shows_entry_again).then_some(restart);
-        assert_eq!(earlier(&lines), Some(Earlier { line, was_sender: false, loss }));
+        assert_eq!(earlier(&lines), Some(Earlier { line, was_sender: false, is_only_named: false, loss }));
+    }
+}
+
+#[test]
+fn a_former_leader_may_have_lost_an_entry_when_it_stepped_down_or_never_had_it() {
+    for is_only_named in [false, true] {
+        let mut lines = TraceBuilder::replicated("a former leader", 1);
+        lines.vote(1, 2, 2, (1, 1), (2, true));
+        let (prev, entries) = if is_only_named { (2, &[][..]) } else { (1, &[1][..]) };
+        lines.append((0, 1, 1), (prev, 1), entries, 0, (2, false));
+        let line = lines.count();
+        lines.append((1, 0, 2), (1, 1), &[], 0, (2, true));
+        lines.vote(0, 2, 3, (1, 1), (3, true));
+        assert_eq!(earlier(&lines), Some(Earlier { line, was_sender: true, is_only_named, loss: None }));
+    }
+}
+
+#[test]
+fn a_restart_is_no_cause_if_the_request_is_a_repetition_or_the_entry_is_still_there() {
+    for (prev, entries, accepts_later, is_lost) in
+        [(2, &[][..], false, true), (2, &[], true, false), (1, &[1], false, false)]
+    {
+        let mut lines = TraceBuilder::replicated("a rejection", 2);
+        lines.event("crash", 1);
+        lines.event("start", 1);
+        lines.append((0, 1, 1), (prev, 1), entries, 0, (1, false));
+        if accepts_later {
+            lines.append((0, 1, 1), (2, 1), &[], 0, (1, true));
+        }
+        assert_eq!(judged(&lines.text).0.expect("a fault").1.loss().is_some(), is_lost, "{}", lines.text);
     }
 }

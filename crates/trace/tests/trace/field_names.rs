@@ -96,13 +96,7 @@ fn names_of_other_programs_are_understood() {
     for names in [
         &[("CandidateId", "Candidate"), ("VoteGranted", "Grant")][..],
         &[("Term", "ElectionTerm")],
-        &[
-            ("Term", "t"),
-            ("CandidateId", "c"),
-            ("LastLogIndex", "i"),
-            ("LastLogTerm", "l"),
-            ("VoteGranted", "g"),
-        ],
+        &[("LastLogIndex", "i"), ("LastLogTerm", "l"), ("VoteGranted", "ok")],
         // Kleppmann's lectures.
         &[
             ("Term", "cTerm"),
@@ -247,4 +241,34 @@ fn entries_may_be_a_list_inside_of_a_field_of_that_name() {
     assert_correct(&nested(&lines.text));
     lines.append((0, 1, 1), (1, 1), &[], 0, (1, false));
     assert_eq!(summarize(&nested(&lines.text)), Summary::Wrong);
+}
+
+#[test]
+fn a_fault_that_depends_on_a_guessed_field_is_only_suspected() {
+    for (field, paper_name) in
+        [("Term", "term"), ("CandidateId", "candidateId"), ("VoteGranted", "voteGranted")]
+    {
+        let trace = Trace::read(renamed(&two_votes(), field, "q").as_bytes()).unwrap();
+        let judgement = trace.tests[0].judge();
+        assert_eq!(judgement.first, None, "{field}");
+        let (_, fault) = judgement.doubt.expect(field);
+        let guesses: Vec<_> =
+            trace.tests[0].guesses_behind(&fault).map(|guess| (&*guess.name, guess.paper_name)).collect();
+        assert_eq!(guesses, [("q", paper_name)]);
+    }
+}
+
+#[test]
+fn a_term_is_no_result_and_a_sender_is_no_commit_index() {
+    let mut lines = TraceBuilder::replicated("a position", 1);
+    lines.append((0, 1, 1), (2, 1), &[], 0, (1, true));
+    let text = lines.text.replace("\"Success\":true", r#""last_position":{"term":1,"index":1}"#);
+    assert_eq!(summarize(&text), Summary::Inconclusive);
+
+    let mut lines = TraceBuilder::replicated("no zeros", 2);
+    lines.vote(2, 1, 2, (2, 1), (2, true));
+    lines.append((2, 1, 2), (2, 1), &[], 0, (2, true));
+    let text =
+        lines.text.replace(",\"LeaderCommit\":0", "").replace("\"LeaderId\":2", "\"LeaderId\":2,\"from\":2");
+    assert_eq!(summarize(&text), Summary::Right);
 }
