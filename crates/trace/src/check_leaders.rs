@@ -6,7 +6,7 @@
 //! server's role and commit index at the time of sending.
 
 use super::event::{Call, EventKind, Reply, Request, Test};
-use super::facts::{Facts, is_stateless_rpc, reply_arrival_times};
+use super::facts::{Facts, may_acknowledge, reply_arrival_times};
 use super::possible_state::reference_output;
 use super::verdict::Fault;
 use raftglass_raft::{
@@ -109,8 +109,7 @@ fn call(test: &Test, event_index: usize) -> Option<&Call> {
 fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, LeaderEvent)>> {
     let arrivals = reply_arrival_times(facts.test);
     // A request that is not in Figure 2 may acknowledge an earlier one, at any time after its delivery.
-    let has_other_requests = (facts.test.calls())
-        .any(|(_, call)| matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name)));
+    let has_other_requests = facts.test.calls().any(|(_, call)| may_acknowledge(call));
     let mut leader_events: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (event_index, event) in facts.test.events.iter().enumerate() {
         let EventKind::Call(call) = &event.what else { continue };

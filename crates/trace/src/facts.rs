@@ -292,6 +292,11 @@ pub(super) fn is_stateless_rpc(name: &str) -> bool {
     rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
 }
 
+/// Returns whether `call` is not in Figure 2, and so may acknowledge an earlier request.
+pub(super) fn may_acknowledge(call: &Call) -> bool {
+    matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
+}
+
 /// Returns whether `event` is a delivered call that could not be parsed and may have changed the receiver's
 /// Raft state (Figure 2).
 pub(super) fn is_unparsed_call(event: &Event) -> bool {

@@ -3,6 +3,7 @@
 //! Such an index only ever excuses a step, so a wrongly chosen field cannot cause a fault.
 
 use super::event::{Call, EventKind, Outcome, Request, Test};
+use super::facts::may_acknowledge;
 use super::json::Json;
 use super::name_heuristics::{field_meaning, mentions};
 use raftglass_raft::{Body, Index, Message};
@@ -19,8 +20,8 @@ type CallKey = (usize, u64);
 #[derive(Default)]
 pub(super) struct ReplyIndexes {
     fields: Vec<ReplyField>,
-    /// Whether a request has declared an entry committed.
-    has_commit: bool,
+    /// Whether there is a request that is not in Figure 2, and may acknowledge entries.
+    has_other_requests: bool,
 }
 
 #[derive(Default)]
@@ -30,8 +31,14 @@ struct ReplyField {
     is_excluded: bool,
     /// The values, in the numbering of Figure 2.
     values: Vec<(CallKey, i64)>,
-    /// Highest value in a positive reply, as written in the trace.
-    highest: Option<i64>,
+    /// Highest value so far.
+    highest: i64,
+    /// Highest end of a request whose positive reply has the field.
+    accepted_end: Option<i64>,
+    /// Maximum of the value minus the end of the request, in the replies that raised `accepted_end`.
+    lead_on_new_entries: Option<i64>,
+    /// Maximum of `leaderCommit` minus `highest`, once an entry is committed.
+    commit_lead: Option<i64>,
     /// Number of positive replies to a request that ends with an entry.
     accepted: usize,
     /// Number of those in which the value is the index of that entry, and in which it is the next index.
@@ -45,9 +52,13 @@ impl ReplyIndexes {
             body: Body::AppendEntries { prev_log, entries, leader_commit }, ..
         }) = &call.request
         else {
+            self.has_other_requests = self.has_other_requests || may_acknowledge(call);
             return;
         };
-        self.has_commit |= *leader_commit > Index::ZERO;
+        let commit = i64::try_from(leader_commit.0).unwrap_or(i64::MAX);
+        for field in self.fields.iter_mut().filter(|_| commit > 0) {
+            field.commit_lead = field.commit_lead.max(Some(commit - field.highest));
+        }
         let end = i64::try_from(prev_log.index.plus(entries.len()).0).unwrap_or(i64::MAX);
         for item in reply.fields().iter().filter(|item| prefix.len() + item.name.len() <= MAX_NAME_BYTES) {
             if !item.value.fields().is_empty() {
@@ -57,8 +68,13 @@ impl ReplyIndexes {
             let Some(field) = self.field(prefix, &item.name) else { continue };
             let value = raw.saturating_add(offset);
             field.values.push(((line, call.sent), value));
+            field.highest = field.highest.max(value);
             if call.handled().is_some_and(|(_, reply)| reply.agreed) {
-                field.highest = field.highest.max(Some(raw));
+                if !entries.is_empty() && Some(end) > field.accepted_end {
+                    field.lead_on_new_entries =
+                        field.lead_on_new_entries.max(Some(value.saturating_sub(end)));
+                }
+                field.accepted_end = field.accepted_end.max(Some(end));
                 if end > 0 {
                     field.accepted += 1;
                     field.hits[0] += usize::from(value == end);
@@ -84,43 +100,54 @@ impl ReplyIndexes {
 
     /// Sets `Call::acknowledged` in `tests`. Of several indexes in a reply, the lowest counts.
     pub(super) fn assign(&self, tests: &mut [Test]) {
-        let mut indexes: Vec<(CallKey, i64)> = Vec::new();
-        for field in self.fields.iter().filter(|field| field.is_index(self.has_commit)) {
-            let is_next = mentions(&field.name, &["next"]) || field.hits[1] > field.hits[0];
-            indexes
-                .extend(field.values.iter().map(|(key, value)| (*key, value.saturating_sub(is_next.into()))));
+        let mut indexes: Vec<(CallKey, i64, bool)> = Vec::new();
+        for field in self.fields.iter().filter(|field| field.is_index(self.has_other_requests)) {
+            let (shift, is_match_index) = (field.shift(), field.is_match_index());
+            indexes.extend(
+                field.values.iter().map(|(key, value)| (*key, value.saturating_sub(shift), is_match_index)),
+            );
         }
         indexes.sort_unstable();
         for event in tests.iter_mut().flat_map(|test| &mut test.events) {
             let EventKind::Call(call) = &mut event.what else { continue };
             let key = (event.line, call.sent);
-            let first = indexes.get(indexes.partition_point(|(other, _)| *other < key));
-            if let Some((_, index)) = first.filter(|(other, _)| *other == key)
+            let first = indexes.get(indexes.partition_point(|(other, ..)| *other < key));
+            if let Some((_, index, is_match_index)) = first.filter(|(other, ..)| *other == key)
                 && let Some((.., term)) = call.parties()
                 && let Outcome::Handled { reply, .. } = &mut call.outcome
             {
                 call.acknowledged = Some(Index(u64::try_from(*index).unwrap_or(0)));
                 // A reply that acknowledges nothing in a later term only announces that term.
-                reply.agreed &= *index > 0 || reply.term <= term;
+                reply.agreed &= !is_match_index || *index > 0 || reply.term <= term;
             }
         }
     }
 }
 
 impl ReplyField {
-    /// Returns whether the name or the values show an acknowledged index. `has_commit` is whether any entry
-    /// was committed.
-    fn is_index(&self, has_commit: bool) -> bool {
-        let Some(highest) = self.highest else { return false };
+    /// Returns whether the name alone shows an acknowledgement, as opposed to a hint for rejections.
+    fn is_match_index(&self) -> bool {
+        mentions(&self.name, &["match", "acked"])
+    }
+
+    /// Returns 1 if the field holds the index after the last entry, and otherwise 0.
+    fn shift(&self) -> i64 {
+        i64::from(mentions(&self.name, &["next"]) || self.hits[1] > self.hits[0])
+    }
+
+    /// Returns whether the name or the values show an acknowledged index.
+    fn is_index(&self, has_other_requests: bool) -> bool {
         let words = ["index", "idx", "last", "next", "len", "pos", "offset", "durable", "stored", "persist"];
-        // A field that stays 0 while entries are committed is only filled in for rejections.
-        let is_named = mentions(&self.name, &["match", "acked"])
-            || (mentions(&self.name, &words) || self.name.eq_ignore_ascii_case("ack"))
-                && (highest > 0 || !has_commit);
+        let is_named = mentions(&self.name, &words) || self.name.eq_ignore_ascii_case("ack");
         let hits = self.hits[0].max(self.hits[1]);
         // A server's number or a flag can equal a small index by chance.
-        let is_evident =
+        let may_track =
             field_meaning(&self.name).is_none() || mentions(&self.name, &["log", "entr", "accept"]);
-        is_named || is_evident && hits > 0 && hits * 2 >= self.accepted
+        let tracks_end = may_track && hits > 0 && hits * 2 >= self.accepted;
+        // If the field never covers new entries and leaders commit beyond it, they rely on `success` alone.
+        let is_hint = self.lead_on_new_entries < Some(self.shift())
+            && self.commit_lead > Some(-self.shift())
+            && !has_other_requests;
+        self.accepted_end.is_some() && (self.is_match_index() || (is_named || tracks_end) && !is_hint)
     }
 }

@@ -39,6 +39,8 @@ pub(super) fn unjudgeable_reason(test: &Test, unknown: &BTreeMap<String, Vec<Str
     if !is_answered {
         return Some(Unread::NoAnswer);
     }
+    let unanswered = test.calls().filter(|(_, call)| call.delivered_after.is_some());
+    entries += unanswered.filter(|(_, call)| call.last_entry() != call.prev_log()).count();
     // Logs grew although no request carried entries, so the entries were not recognized.
     if had_empty_log && log_grew && entries == 0 && unparsed_calls.is_empty() {
         return Some(Unread::Rpc { name: "AppendEntries".to_owned(), fields: Vec::new() });

@@ -67,7 +67,6 @@ fn entries_may_be_saved_after_an_earlier_request() {
 fn a_request_without_a_reply_may_take_effect_at_any_time() {
     for rejections in 0..3 {
         let mut lines = TraceBuilder::elected("no reply");
-        lines.append((0, 2, 1), (0, 0), &[1], 0, (1, true));
         lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
         drop_reply(&mut lines);
         (0..rejections).for_each(|_| lines.append((0, 1, 1), (1, 1), &[], 0, (1, false)));
@@ -117,6 +116,7 @@ fn success_covers_only_the_index_in_the_reply() {
         (r#""last_log":{"term":1,"index":1}"#, true),
         (r#""q":1"#, true),
         (r#""ConflictIndex":1"#, false),
+        (r#""nextIndex":1"#, false),
         (r#""LastIndex":0"#, false),
     ] {
         let mut lines = TraceBuilder::elected("a part of a batch");
