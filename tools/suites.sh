@@ -25,7 +25,10 @@ kind_of() {
 
 # ---- Static checks --------------------------------------------------------------------------------------------
 
-run_format() { cargo fmt --all --check -- --color never; }
+# The lab's adapter for raft-rs is a workspace of its own. The step `examples` builds and tests it, through docs/library.md.
+ADAPTER=examples/raft_rs/Cargo.toml
+
+run_format() { cargo fmt --all --check -- --color never && cargo fmt --manifest-path "$ADAPTER" --check -- --color never; }
 
 set_up_lint() { need_node_modules && need_shellcheck; }
 run_lint() {
@@ -40,7 +43,8 @@ run_clippy() {
   cargo clippy --locked "${PACKAGES[@]}" --all-targets --features learn_pages,json,tracing -- -D warnings || return
   [ "$QUICK" = no ] || return 0
   cargo clippy --locked --package raftglass --no-default-features --lib -- -D warnings &&
-    cargo clippy --locked --package raftglass --no-default-features --features sim --lib -- -D warnings
+    cargo clippy --locked --package raftglass --no-default-features --features sim --lib -- -D warnings &&
+    cargo clippy --locked --manifest-path "$ADAPTER" --target-dir "$(target_folder)/doc-examples" --all-targets -- -D warnings
 }
 
 set_up_clippy_wasm() { need_wasm; }
