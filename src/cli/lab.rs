@@ -99,7 +99,7 @@ pub(super) struct TestArgs {
     strict: bool,
     /// The number of runs at a time, or `None` for one per processor.
     jobs: Option<usize>,
-    /// The number of nodes for a Maelstrom program, or `None` for the default.
+    /// The number of servers for the `safety` part or a Maelstrom program, or `None` for the default.
     nodes: Option<u64>,
     /// The program to start for each server, followed by its arguments.
     program: Vec<String>,
@@ -148,8 +148,12 @@ impl LabCommand {
         let mut safety = names.iter().any(|name| selection::is_safety(name));
         let mut tests: Vec<usize> = names.iter().flat_map(|name| select_tests(name)).collect();
         let has_tests = safety || replay.is_some() || !tests.is_empty();
-        if maelstrom && (has_tests || jobs.is_some()) || !maelstrom && nodes.is_some() {
+        let takes_nodes = maelstrom || safety && tests.is_empty() && replay.is_none();
+        if maelstrom && (has_tests || jobs.is_some()) || !takes_nodes && nodes.is_some() {
             return Err(words::OPTION_OF_OTHER_MODE.to_string());
+        }
+        if safety && nodes.is_some_and(|nodes| !(1..=u64::from(schedules::MAX_SERVERS)).contains(&nodes)) {
+            return Err(words::invalid_node_count(schedules::MAX_SERVERS));
         }
         if program.is_empty() {
             return Err(words::NO_PROGRAM.to_string());

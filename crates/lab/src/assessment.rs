@@ -1,8 +1,10 @@
 //! Decides whether a run of the lab passes. The CLI and the web app only format the result.
 
+use super::evidence::Severity;
 use super::judged_run::JudgedRun;
 use super::review::{Review, WrongStep};
 use super::verdict::Failure;
+use raftglass_trace::Fault;
 
 /// The verdict on a run, ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -38,8 +40,8 @@ pub enum Gap {
     Schedules(u64),
     /// A server applied a command that no message has as a plain string.
     EncodedCommands,
-    /// No server became leader in any schedule.
-    NoLeader,
+    /// The servers used up their events before the time in which they must make progress.
+    Progress,
 }
 
 /// The findings of a run, from which [`Assessment::status`] decides its verdict.
@@ -50,26 +52,49 @@ pub struct Assessment<'a> {
     /// The check of the run's messages against Figure 2.
     pub review: Option<&'a Review>,
     /// The steps to report, in the order of the trace.
-    pub steps: Vec<WrongStep<'a>>,
-    /// Whether one of `steps` can break safety.
-    pub has_unsafe_step: bool,
+    pub steps: Vec<(WrongStep<'a>, Severity)>,
     /// Whether the failure or the unsafe step needs a request that arrives twice.
     pub needs_duplicate: bool,
     /// What could not be checked.
     pub gap: Option<Gap>,
+    /// Whether the test judges by harm and progress, so that the gap matters only to a strict policy.
+    pub is_gap_covered: bool,
 }
 
-impl Assessment<'_> {
+impl<'a> Assessment<'a> {
+    /// Collects the findings of a run, without a gap.
+    pub(super) fn new(failure: Option<&'a Failure>, review: Option<&'a Review>) -> Assessment<'a> {
+        let mut steps = review.map(Review::findings).unwrap_or_default();
+        for (step, severity) in &mut steps {
+            let is_confirmed = match step.fault {
+                Fault::NotElected { term, .. } | Fault::SecondLeader { term, .. } => {
+                    matches!(failure, Some(Failure::TwoLeaders(_, _, shared)) if shared == term)
+                }
+                _ => *severity == Severity::Suspicious && failure.is_some_and(Failure::is_harm),
+            };
+            if is_confirmed {
+                *severity = Severity::Unsafe;
+            }
+        }
+        Assessment { failure, review, steps, ..Assessment::default() }
+    }
+
+    /// Returns whether a step can break safety.
+    #[must_use]
+    pub fn has_unsafe_step(&self) -> bool {
+        self.steps.iter().any(|(_, severity)| *severity == Severity::Unsafe)
+    }
+
     /// Returns the verdict.
     #[must_use]
     pub fn status(&self, policy: Policy) -> Status {
-        let has_failed = self.failure.is_some() || self.has_unsafe_step;
+        let has_failed = self.failure.is_some() || self.has_unsafe_step();
         let has_warning = has_failed || !self.steps.is_empty();
         if has_failed && (policy.counts_duplicates || !self.needs_duplicate)
             || policy.strict && (has_warning || self.gap.is_some())
         {
             Status::Failed
-        } else if self.gap.is_some() {
+        } else if self.gap.is_some() && !self.is_gap_covered {
             Status::NotJudged
         } else if has_warning {
             Status::Warning
@@ -96,22 +121,9 @@ impl JudgedRun {
     #[must_use]
     pub fn assess(&self, has_encoded_commands: bool) -> Assessment<'_> {
         let (failure, review) = (self.report.verdict.as_ref().err(), self.review.as_ref());
-        let unsafe_step = review.and_then(Review::unsafe_step);
-        let mut steps: Vec<_> = review.into_iter().flat_map(Review::wrong_steps).collect();
-        if let Some(step) = unsafe_step {
-            steps.retain(|other| other.event != step.event);
-            steps.insert(steps.partition_point(|other| other.event < step.event), step);
-        }
         // A program's own failure explains why there is little to judge.
         let gap =
             Gap::of(review, has_encoded_commands).filter(|_| !matches!(failure, Some(Failure::Program(_))));
-        Assessment {
-            failure,
-            review,
-            steps,
-            has_unsafe_step: unsafe_step.is_some(),
-            gap,
-            ..Assessment::default()
-        }
+        Assessment { gap, ..Assessment::new(failure, review) }
     }
 }

@@ -5,6 +5,7 @@ use super::event_queue::EventQueue;
 use super::network::Network;
 use super::safety::SafetyChecker;
 use super::servers::{Actions, Call, Event, PendingCall, Servers};
+use super::storm::StormDetector;
 use super::tasks::TaskId;
 use super::verdict::{Counted, Failure};
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
@@ -51,6 +52,9 @@ pub(super) struct Cluster {
     members: ServerSet,
     states: Vec<ServerState>,
     servers: Box<dyn Servers>,
+    storms: StormDetector,
+    /// Number of commands that leaders have accepted.
+    commands: u64,
 }
 
 /// The lab's state for one server.
@@ -76,6 +80,8 @@ impl Cluster {
             members: ServerSet::up_to(setup.servers),
             states: (0..setup.servers).map(|_| state()).collect(),
             servers,
+            storms: StormDetector::new(setup.servers),
+            commands: 0,
         };
         for server in cluster.members.iter() {
             cluster.log_event(|| TraceEvent::Started(server));
@@ -130,6 +136,7 @@ impl Cluster {
     /// unless the server is a running leader.
     pub(super) fn propose(&mut self, id: ServerId, command: &str) -> Option<EntryId> {
         let index = self.dispatch(id, Event::Command(command))?;
+        self.commands += 1;
         Some(EntryId { index, term: self.states[id.position()].actions.term })
     }
 
@@ -234,6 +241,7 @@ impl Cluster {
         for applied in &actions.applied {
             self.log_event(|| TraceEvent::Applied(id, applied.clone()));
             self.safety.apply(id, actions.term, applied);
+            self.storms.on_progress(id);
         }
         let incarnation = self.states[id.position()].incarnation;
         for (after, number) in actions.wake.drain(..) {
@@ -252,9 +260,9 @@ impl Cluster {
 
     fn send_request(&mut self, from: ServerId, to: ServerId, message: Vec<u8>) {
         self.network.sent += 1;
-        if self.network.sent > MAX_REQUESTS {
-            let (what, got, limit) = (Counted::Requests, self.network.sent, MAX_REQUESTS);
-            self.safety.fail(Failure::TooMuch { what, got, limit });
+        let (got, storm) = (self.network.sent, self.storms.count(to, self.queue.now(), self.commands));
+        if let Some(limit) = storm.or((got > MAX_REQUESTS).then_some(MAX_REQUESTS)) {
+            self.safety.fail(Failure::TooMuch { what: Counted::Requests, got, limit });
         }
         self.network.bytes += message.len() as u64;
         let [caller, callee] = [from, to].map(|id| &self.states[id.position()]);

@@ -70,6 +70,10 @@ impl EventLog {
         verdict
     }
 
+    pub(super) fn remove_saves(&mut self) {
+        self.events.retain(|(_, event)| !matches!(event, TraceEvent::Saved(_)));
+    }
+
     /// Logs requests as lost at the time when they were sent.
     pub(super) fn add_lost_requests(&mut self, calls: impl Iterator<Item = Call>) {
         self.events.extend(calls.map(|call| (call.0.sent, TraceEvent::LostRequest(call))));

@@ -56,6 +56,8 @@ pub enum Hint {
     RepliesAsRequests,
     /// A limit on requests was exceeded, mostly by this many requests of this kind.
     Excess(RequestKind, u64),
+    /// Entries are acknowledged without a save, which does not count before the part on persistence.
+    LogNotSaved,
 }
 
 /// A kind of request that carries no new entry.
@@ -228,12 +230,14 @@ impl Evidence<'_> {
         let leaders = self.connected_servers().filter(|(_, server)| server.leads);
         let (leader, state) = leaders.max_by_key(|(_, server)| server.term)?;
         let is_own = |message: &Message| lab_id(message.from) == Some(leader) && message.term == state.term;
-        let (sent, commit) = self.calls().values().rev().find_map(|call| match message(call)? {
+        let requests = self.calls().into_values().filter_map(|call| match message(call)? {
             own @ Message { body: Body::AppendEntries { leader_commit, .. }, .. } if is_own(own) => {
-                Some((call.sent, *leader_commit))
+                Some((*leader_commit, call.sent))
             }
             _ => None,
-        })?;
+        });
+        // A leader may tell a follower that is behind less than it has committed.
+        let (commit, sent) = requests.max()?;
         let mut matched: BTreeMap<ServerId, Index> = BTreeMap::new();
         for (heard, message) in self.accepted() {
             if let Body::AppendEntries { prev_log, entries, .. } = &message.body

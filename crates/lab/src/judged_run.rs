@@ -8,8 +8,9 @@ use super::observer::Observer;
 use super::review::Review;
 use super::servers::Servers;
 use super::step_log::StepLog;
-use super::suite::{Report, Test};
+use super::suite::{Part, Report, Test};
 use super::trace::{TRACE_EPOCH, format_trace};
+use raftglass_trace::Fault;
 use std::rc::Rc;
 
 /// The times after the first wrong step at which a trace may end, in microseconds. The later ones are for
@@ -50,14 +51,22 @@ impl Test {
         let report = self.run_in(&lab);
         let members = lab.servers().into_iter().collect();
         let connected = lab.servers().into_iter().filter(|server| lab.is_connected(*server)).collect();
-        let event_log = lab.finish().unwrap_or_default();
+        let mut event_log = lab.finish().unwrap_or_default();
         // End the servers before the check, which can take a while.
         drop(lab);
-        let trace = format_trace(&event_log, self.name, report.verdict.is_err());
-        let review = Review::of(&trace);
+        let mut trace = format_trace(&event_log, self.name, report.verdict.is_err());
+        let mut review = Review::of(&trace);
+        let unsaved = review.as_ref().filter(|_| self.part != Part::Persistence).and_then(unsaved_entry);
+        if unsaved.is_some() {
+            // Before the part on persistence, saving only the term and the vote is no worse than saving nothing.
+            event_log.remove_saves();
+            trace = format_trace(&event_log, self.name, report.verdict.is_err());
+            review = Review::of(&trace);
+        }
         let observations = &observations.borrow();
-        let hints =
+        let mut hints =
             Evidence { report: &report, observations, review: review.as_ref(), members, connected }.hints();
+        hints.extend(unsaved);
         let failed =
             review.as_ref().filter(|review| report.verdict.is_err() || review.unsafe_step().is_some());
         let cut = failed.and_then(|review| self.cut(&event_log, review));
@@ -73,7 +82,13 @@ impl Test {
     /// same verdict, and its review. Returns `None` if there is no such step, or it is harmless.
     fn cut(&self, event_log: &EventLog, whole: &Review) -> Option<(u64, String, Review)> {
         let (event, fault) = whole.judgement.fault().filter(|(_, fault)| !fault.is_harmless())?;
-        let time = whole.test()?.events.get(event)?.time.checked_sub(TRACE_EPOCH)?;
+        // A step that may be harmless does not explain a failure, so the trace must go on.
+        let last = match whole.unsafe_step() {
+            Some(step) => step.event,
+            None if whole.first_lead().is_some() => return None,
+            None => event,
+        };
+        let time = whole.test()?.events.get(last)?.time.checked_sub(TRACE_EPOCH)?;
         CUT_MARGINS.into_iter().find_map(|margin| {
             let trace = format_trace(&event_log.until(time + margin)?, self.name, true);
             let review = Review::of(&trace)?;
@@ -83,4 +98,9 @@ impl Test {
             is_same.then_some((time + margin, trace, review))
         })
     }
+}
+
+/// Returns a hint if the run's unsafe step is an entry that is acknowledged without a save.
+fn unsaved_entry(review: &Review) -> Option<Hint> {
+    matches!(review.unsafe_step()?.fault, Fault::NotSaved { entry: Some(_), .. }).then_some(Hint::LogNotSaved)
 }

@@ -13,13 +13,13 @@
 //! | the scenarios | `elections.rs`, `agreement.rs`, `disconnection_scenarios.rs`, `rpc_count_scenarios.rs`, `persistence.rs`, `churn.rs` |
 //! | the API for scenarios | `harness.rs`, `tasks.rs` |
 //! | the interface that a Raft implements | `servers.rs` |
-//! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs` |
+//! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs`, `storm.rs` |
 //! | external programs as servers: the protocol of `docs/lab.md` | `program.rs`, `answer.rs`, `command_origin.rs` |
 //! | Maelstrom programs, in real time | `maelstrom.rs` |
 //! | recording a run and exporting it as a trace | `event_log.rs`, `step_log.rs`, `trace.rs` |
 //! | safety checks at each applied entry and election | `safety.rs` |
 //! | the `safety` part: adversarial schedules | `schedules.rs` |
-//! | checking a run against Figure 2 | `review.rs` |
+//! | checking a run against Figure 2 | `review.rs`, `evidence.rs` |
 //! | a judged run of a scenario, with hints on its failure | `judged_run.rs`, `observer.rs`, `hints.rs` |
 //! | whether a run passes | `assessment.rs` |
 //! | the linearizability checker | `linearizability.rs` |
@@ -37,6 +37,7 @@ mod disconnection_scenarios;
 mod elections;
 mod event_log;
 mod event_queue;
+mod evidence;
 mod harness;
 mod hints;
 mod judged_run;
@@ -52,6 +53,7 @@ mod safety;
 pub mod schedules;
 mod servers;
 mod step_log;
+mod storm;
 mod suite;
 mod tasks;
 mod trace;
@@ -60,6 +62,7 @@ mod verdict;
 pub use answer::{AnswerError, MAX_MESSAGES, ValueKind};
 pub use assessment::{Assessment, Gap, Policy, Status};
 pub use cluster::Setup;
+pub use evidence::Severity;
 pub use harness::{ELECTION_TIMEOUT, Lab};
 pub use hints::{Hint, RequestKind};
 pub use judged_run::JudgedRun;

@@ -71,6 +71,10 @@ impl Servers for Observer {
         self.servers.has(id, index, command)
     }
 
+    fn has_saved(&self, id: ServerId, command: &str) -> bool {
+        self.servers.has_saved(id, command)
+    }
+
     fn take_exchange(&mut self) -> Option<Exchange> {
         self.servers.take_exchange()
     }

@@ -287,6 +287,10 @@ impl<L: Lines> Servers for Programs<L> {
         failure.map_or(Ok(()), Err)
     }
 
+    fn has_saved(&self, id: ServerId, command: &str) -> bool {
+        self.servers[id.position()].disk.values().any(|value| contains_command(value, command))
+    }
+
     fn take_exchange(&mut self) -> Option<Exchange> {
         self.exchange.take()
     }
@@ -294,6 +298,16 @@ impl<L: Lines> Servers for Programs<L> {
     fn stop(&mut self, id: ServerId) {
         self.transport.stop(id);
     }
+}
+
+/// Returns whether `text` has `command` as a whole word, however it is quoted.
+pub(super) fn contains_command(text: &str, command: &str) -> bool {
+    // `contains` is much faster than `match_indices`, and most texts have no match.
+    text.contains(command)
+        && text.match_indices(command).any(|(at, _)| {
+            !text[..at].ends_with(char::is_alphanumeric)
+                && !text[at + command.len()..].starts_with(char::is_alphanumeric)
+        })
 }
 
 fn as_str(bytes: &[u8]) -> &str {
@@ -402,7 +416,7 @@ mod tests {
     fn busy_looping_servers_hit_the_request_limit() {
         let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(BusyLoop, 1, 3)), false);
         assert!(
-            matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, .. })),
+            matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, got: ..10_000, .. })),
             "{report:?}"
         );
     }

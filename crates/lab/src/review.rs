@@ -1,9 +1,11 @@
-//! Checks the trace of a run against Figure 2, and separates unsafe steps from those that only cost time.
+//! Checks the trace of a run against Figure 2, and weighs the steps that depart from it.
 
+use super::evidence::{Evidence, Severity};
 use super::trace::TRACE_EPOCH;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 use raftglass_trace::{Fault, FaultPlace, Judgement, Test, Trace, Verdict};
+use std::cell::OnceCell;
 
 /// The trace of one run, with the verdicts on its steps.
 pub struct Review {
@@ -39,22 +41,48 @@ impl Review {
         self.trace.tests.first()
     }
 
-    /// Returns the first step that can break safety, even if this run survived it. After a warning, the state of
-    /// a server is uncertain, so only those steps count that are wrong in any state.
+    /// Returns the first step that can break safety, even if this run survived it.
     #[must_use]
     pub fn unsafe_step(&self) -> Option<WrongStep<'_>> {
-        self.wrong_steps().find(|step| can_break_safety(step.fault)).or_else(|| {
-            self.judgement.verdicts.iter().enumerate().find_map(|(event, verdict)| match verdict {
-                Verdict::Follows(fault) if is_unsafe_in_any_state(fault) => self.step(event, fault),
-                _ => None,
-            })
-        })
+        self.first(Severity::Unsafe)
     }
 
-    /// Returns the first deviation from Figure 2 that can only cost time.
+    /// Returns the first departure from Figure 2 that is not known to be unsafe.
     #[must_use]
     pub fn warning(&self) -> Option<WrongStep<'_>> {
-        self.wrong_steps().find(|step| !can_break_safety(step.fault))
+        self.findings().into_iter().find(|(_, severity)| *severity != Severity::Unsafe).map(|(step, _)| step)
+    }
+
+    /// Returns the steps to report, in the order of the trace: the checker's own, and the first unsafe one. Steps
+    /// of a safe extension are left out beside an unsafe one.
+    #[must_use]
+    pub fn findings(&self) -> Vec<(WrongStep<'_>, Severity)> {
+        let (mut findings, mut has_unsafe_step) = (Vec::new(), false);
+        for (step, severity) in self.departures() {
+            let is_first_unsafe =
+                severity == Severity::Unsafe && !std::mem::replace(&mut has_unsafe_step, true);
+            if is_first_unsafe || self.judgement.faults().any(|(event, _)| event == step.event) {
+                findings.push((step, severity));
+            }
+        }
+        findings.retain(|(_, severity)| !has_unsafe_step || *severity != Severity::Extension);
+        findings
+    }
+
+    /// Returns the first of the [findings](Review::findings) that may or may not be harmless.
+    #[must_use]
+    pub fn first_lead(&self) -> Option<WrongStep<'_>> {
+        self.findings().into_iter().find(|(_, severity)| severity.is_lead()).map(|(step, _)| step)
+    }
+
+    /// Returns the first step of this severity.
+    pub(super) fn first(&self, severity: Severity) -> Option<WrongStep<'_>> {
+        self.departures().find(|(_, other)| *other == severity).map(|(step, _)| step)
+    }
+
+    /// Returns the step that departs from Figure 2 if the checker's guesses are right.
+    pub(super) fn doubt(&self) -> Option<WrongStep<'_>> {
+        self.judgement.doubt.as_ref().and_then(|(event, fault)| self.step(*event, fault))
     }
 
     /// Returns whether the messages were understood well enough to rule out a wrong step, or to find one.
@@ -87,35 +115,22 @@ impl Review {
         Some((ServerId::new(number)?, Micros(time.checked_sub(TRACE_EPOCH)?)))
     }
 
-    pub(super) fn wrong_steps(&self) -> impl Iterator<Item = WrongStep<'_>> {
-        self.judgement.faults().filter_map(|(event, fault)| self.step(event, fault))
+    /// Returns every step that departs from Figure 2, including possible consequences of earlier ones.
+    fn departures(&self) -> impl Iterator<Item = (WrongStep<'_>, Severity)> {
+        let evidence = OnceCell::new();
+        self.judgement.verdicts.iter().enumerate().filter_map(move |(event, verdict)| {
+            let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = verdict else { return None };
+            let (test, is_first) = (self.test()?, matches!(verdict, Verdict::Wrong(_)));
+            let severity = evidence.get_or_init(|| Evidence::of(test)).severity(
+                test.events.get(event)?,
+                fault,
+                is_first,
+            );
+            Some((self.step(event, fault)?, severity))
+        })
     }
 
     fn step<'a>(&self, event: usize, fault: &'a Fault) -> Option<WrongStep<'a>> {
         Some(WrongStep { event, line: self.test()?.events.get(event)?.line, fault })
     }
-}
-
-/// Returns whether a fault can lead to a violation of Figure 3. A refusal cannot, unless it shows that the
-/// server has lost an entry.
-fn can_break_safety(fault: &Fault) -> bool {
-    match fault {
-        Fault::Answer { said, right, .. } => said.agreed && !right.agreed || fault.loss().is_some(),
-        Fault::OldTerm { .. } | Fault::NobodyLeads { .. } => false,
-        _ => true,
-    }
-}
-
-/// Returns whether a fault follows from the messages alone, without an assumption about a server's state.
-fn is_unsafe_in_any_state(fault: &Fault) -> bool {
-    matches!(
-        fault,
-        Fault::NotSaved { .. }
-            | Fault::NotElected { .. }
-            | Fault::SecondLeader { .. }
-            | Fault::NotCommitted { .. }
-            | Fault::ChangedTerm { .. }
-            | Fault::ChangedEntry { .. }
-            | Fault::OtherCommand { .. }
-    )
 }

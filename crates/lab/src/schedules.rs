@@ -1,24 +1,29 @@
-//! The `safety` part of the lab: short adversarial schedules that check safety only.
+//! The `safety` part of the lab: short adversarial schedules that look for harm and stalls.
 //!
 //! A *schedule* is a list of steps, each of which gives one event to one server. Messages wait until a step
 //! delivers them, so they can be lost, reordered, duplicated and delayed across terms. Timers can fire late,
 //! but never early.
 //!
-//! [`explore`] generates a schedule while it runs, from what the servers send. If the run fails, [`shrink`]
-//! makes it short, and [`replay`] repeats it.
+//! [`explore`] generates a schedule while it runs, from what the servers answer. After a suspicious step,
+//! [`pursue`] tries to reach harm. If the run fails, [`shrink`] makes it short, and [`replay`] repeats it.
 
 mod attacker;
 mod attacks;
 mod cluster;
+mod disruptions;
 mod file;
 mod moves;
+mod pursuit;
 mod search;
 mod shrinking;
+mod stall;
 mod step;
 
 pub use file::InvalidLine;
+pub use pursuit::pursue;
 pub use search::{Recorded, Search};
 pub use shrinking::shrink;
+pub use stall::{Stall, Wait};
 pub use step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 
 use super::review::{Review, WrongStep};
@@ -28,14 +33,15 @@ use super::trace::format_trace;
 use super::verdict::Failure;
 use cluster::SteppedCluster;
 use moves::{Adversary, Move};
-use raftglass_sim::Micros;
 
 /// The name of the part, which is also the name of the test in its traces.
 pub const NAME: &str = "safety";
 /// Number of schedules for each seed. Those without duplicated messages come first.
 pub const SCHEDULES: u64 = 40;
-/// Number of events and requests after which a schedule ends without failing.
+/// Number of events and requests after which a schedule only checks progress. Timers without effect do not count.
 pub const MAX_TRAFFIC: u64 = 20_000;
+/// Maximum number of servers in a schedule.
+pub const MAX_SERVERS: u8 = 7;
 
 /// Creates servers that have not run before, given a seed and their number.
 pub type NewServers<'a> = &'a mut dyn FnMut(u64, u8) -> Box<dyn Servers>;
@@ -46,7 +52,7 @@ pub struct Run {
     pub schedule: Schedule,
     /// The effects of each step of `schedule`.
     pub records: Vec<StepRecord>,
-    /// The violation of Figure 3, or the error of a program, that ended the run.
+    /// The violation of Figure 3, the stall or the error of a program, that ended the run.
     pub failure: Option<Failure>,
     /// The run in the format of `docs/trace.md`.
     pub trace: String,
@@ -57,17 +63,33 @@ pub struct Run {
     pub review: Option<Review>,
     /// Whether the run exceeded [`MAX_TRAFFIC`], so that any further steps were skipped.
     pub has_reached_limit: bool,
-    /// The adversary's moves, from which the steps came. Empty after a replay.
-    moves: Vec<Move>,
+    /// The adversary's moves, each with the number of steps before it. Empty after a replay.
+    moves: Vec<(usize, Move)>,
+    /// The number of steps after which the servers' answers first looked suspicious.
+    steps_to_lead: Option<usize>,
+    /// Whether a check of progress was cut short.
+    is_progress_unchecked: bool,
 }
 
 /// Generates and runs schedule number `index` of `seed`, where `index` is below [`SCHEDULES`]. Servers are
-/// restarted only if `restarts` is set.
+/// restarted only if `restarts` is set. The run is [continued](pursue) after a suspicious step.
 pub fn explore(seed: u64, index: u64, restarts: bool, new_servers: NewServers<'_>) -> Run {
-    let plan = attacker::Plan::new(seed, index, restarts);
+    explore_with_size(seed, index, restarts, None, new_servers)
+}
+
+/// Like [`explore`], but with `servers` servers, from 1 to [`MAX_SERVERS`]. With `None`, there are 2 to 5.
+pub fn explore_with_size(
+    seed: u64,
+    index: u64,
+    restarts: bool,
+    servers: Option<u8>,
+    new_servers: NewServers<'_>,
+) -> Run {
+    let plan = attacker::Plan::new(seed, index, restarts, servers);
     let mut adversary = Adversary::new(SteppedCluster::new(plan.seed, plan.servers, new_servers));
     plan.play(&mut adversary);
-    adversary.finish()
+    let run = adversary.finish();
+    pursue(&run, restarts, new_servers).unwrap_or(run)
 }
 
 /// Runs a schedule. Steps that cannot take effect, such as the delivery of a message that these servers do not
@@ -81,7 +103,8 @@ pub fn replay(schedule: &Schedule, new_servers: NewServers<'_>) -> Run {
 }
 
 impl Run {
-    fn new(cluster: SteppedCluster, moves: Vec<Move>) -> Run {
+    fn new(cluster: SteppedCluster, moves: Vec<(usize, Move)>) -> Run {
+        let (steps_to_lead, is_progress_unchecked) = (cluster.steps_to_lead, cluster.is_progress_unchecked);
         let has_reached_limit = cluster.has_reached_limit();
         let (schedule, records, failure, event_log) = cluster.finish();
         let trace = format_trace(&event_log, NAME, failure.is_some());
@@ -94,6 +117,8 @@ impl Run {
             steps: event_log.into_steps(),
             has_reached_limit,
             moves,
+            steps_to_lead,
+            is_progress_unchecked,
         }
     }
 
@@ -124,14 +149,29 @@ impl Run {
     /// Returns whether any server became leader. A run without a leader shows little.
     #[must_use]
     pub fn had_leader(&self) -> bool {
-        self.records.iter().any(|record| record.became_leader)
+        self.records
+            .iter()
+            .flat_map(|record| record.parts.iter().chain([record]))
+            .any(|record| record.became_leader)
     }
 
-    /// Returns the number of steps up to and including the unsafe one, or of all steps if there is none.
-    fn steps_to_failure(&self) -> usize {
-        let time = self.unsafe_step().and_then(|step| self.review.as_ref()?.server_and_time(step));
-        let steps =
-            |(_, time): (_, Micros)| self.records.partition_point(|record| record.timestamp <= time.0);
-        time.map_or(self.records.len(), steps)
+    /// Returns whether the run fails for a stall, and for nothing else.
+    fn has_stalled(&self) -> bool {
+        matches!(self.failure, Some(Failure::Stall(_))) && self.unsafe_step().is_none()
+    }
+
+    /// Returns the number of steps up to and including `step`.
+    fn steps_until(&self, step: WrongStep<'_>) -> Option<usize> {
+        let (_, time) = self.review.as_ref()?.server_and_time(step)?;
+        Some(self.records.partition_point(|record| record.timestamp <= time.0))
+    }
+
+    /// Returns the moves that repeat the first `steps` steps.
+    fn moves_until(&self, steps: usize) -> Vec<Move> {
+        let begun = &self.moves[..self.moves.partition_point(|(before, _)| *before < steps)];
+        let Some(((before, last), earlier)) = begun.split_last() else {
+            return self.schedule.steps.iter().take(steps).map(|step| Move::Step(*step)).collect();
+        };
+        earlier.iter().map(|(_, next)| *next).chain([Move::Limit(steps - before), *last]).collect()
     }
 }

@@ -24,6 +24,12 @@ pub trait Servers {
         true
     }
 
+    /// Returns whether a server's disk has `command` as a plain string. The `safety` part aims its faults by it.
+    /// Default: `false`, so that it aims by [`Actions::saved`] alone.
+    fn has_saved(&self, _server: ServerId, _command: &str) -> bool {
+        false
+    }
+
     /// Returns the texts of the latest call to `handle`, even if it failed, for the steps of a trace. Returns
     /// `None` if the server was not given the event. Default: `None`, so that the trace has no steps.
     fn take_exchange(&mut self) -> Option<Exchange> {

@@ -111,9 +111,23 @@ pub enum Failure {
     Program(Box<super::program::ProgramFailure>),
     /// The test took more than two minutes of virtual time, or waited while no event was scheduled.
     TooLong,
+    /// A connected majority did not apply a new command, in the `safety` part.
+    Stall(Box<super::schedules::Stall>),
 }
 
 impl Failure {
+    /// Returns whether the failure violates a safety property of Figure 3.
+    #[must_use]
+    pub fn is_harm(&self) -> bool {
+        matches!(
+            self,
+            Failure::TwoLeaders(..)
+                | Failure::OtherCommand { .. }
+                | Failure::LeaderLacks(..)
+                | Failure::Lost { .. }
+        )
+    }
+
     /// Returns the server whose answer failed the test, if one did.
     #[must_use]
     pub fn server(&self) -> Option<ServerId> {
@@ -143,7 +157,7 @@ pub enum Counted {
     TenCommands,
     /// RPC requests delivered in one second without commands.
     IdleSecond,
-    /// RPC requests sent in the whole test.
+    /// RPC requests sent in the whole test. The limit is lower while they follow each other without effect.
     Requests,
 }
 

@@ -1,13 +1,15 @@
 //! Tests the `safety` part: it finds bugs, passes correct Rafts, and gives short runs that replay.
 
+mod evidence;
 pub mod raft_with_bugs;
+mod stalls;
 
 use crate::lab::node_servers::NodeServers;
 use crate::lab::seeds::seeds;
 use crate::lab::timeouts_and_disk_models::{Disk, Options};
 use raft_with_bugs::{BUGS, Bug, Rafts, Style};
 use raftglass_lab::schedules::{self, Action, InvalidLine, Run, SCHEDULES, Schedule};
-use raftglass_lab::{Lines, NoAnswer, Programs, Servers, Setup};
+use raftglass_lab::{Failure, Lines, NoAnswer, Programs, Servers, Setup};
 use raftglass_raft::ServerId;
 
 fn servers(style: Style) -> impl FnMut(u64, u8) -> Box<dyn Servers> {
@@ -16,7 +18,7 @@ fn servers(style: Style) -> impl FnMut(u64, u8) -> Box<dyn Servers> {
 
 fn with_bug(bug: Bug) -> Style {
     // This bug shows only if a leader does not send all of its entries.
-    Style { bug: Some(bug), is_slow: bug == Bug::CommitsToEndOfLog }
+    Style { bug: Some(bug), is_slow: bug == Bug::CommitsToEndOfLog, ..Style::default() }
 }
 
 fn first_failure(style: Style) -> Option<Run> {
@@ -73,8 +75,12 @@ fn a_story_ends_with_its_wrong_step() {
 #[test]
 fn correct_rafts_pass_and_are_judged() {
     for (seed, index) in sample() {
-        let run =
-            schedules::explore(seed, index, true, &mut servers(Style { bug: None, is_slow: seed % 2 == 0 }));
+        let run = schedules::explore(
+            seed,
+            index,
+            true,
+            &mut servers(Style { is_slow: seed % 2 == 0, ..Style::default() }),
+        );
         assert!(
             !run.has_failed(),
             "seed {seed}, schedule {index}: {:?} {:?}",
@@ -126,22 +132,31 @@ impl Lines for Talkative {
 }
 
 #[test]
-fn the_traffic_limit_ends_a_schedule_without_failing_it() {
+fn the_traffic_limit_ends_the_attacks_and_a_storm_fails() {
     let run = schedules::explore(1, 0, true, &mut |seed, servers| {
         Box::new(Programs::new(Talkative, seed, servers))
     });
-    assert!(!run.has_failed() && run.records.len() <= 41, "{}", run.records.len());
+    assert!(run.has_reached_limit && run.records.len() <= 42, "{}", run.records.len());
+    assert!(matches!(&run.failure, Some(Failure::Stall(stall)) if stall.is_storm), "{:?}", run.failure);
 }
 
 #[test]
 fn an_invalid_schedule_names_its_line() {
     let header = "schedule servers 3 seed 7\n";
-    let steps = "1 timer S1\n2 request 1 S2\n3 reply 2\n4 command S1\n5 request 4 S3 1\n6 restart S3\n";
+    let steps = "1 timer S1\n2 request 1 S2\n3 reply 2\n4 command S1\n5 request 4 S3 1\n6 restart S3\n7 connect S1 S3\n";
     let text = format!("{header}{steps}");
     assert_eq!(text.parse::<Schedule>().map(|schedule| schedule.to_string()), Ok(text.clone()));
     assert_eq!(text.replace('\n', " \r\n\r\n").parse::<Schedule>(), text.parse());
-    for line in ["7 timer S4", "7 timer S0", "6 timer S1", "7 reply", "timer S1", "7 request 1 S2 -1"] {
-        assert_eq!(format!("{text}{line}").parse::<Schedule>(), Err(InvalidLine(8)), "{line}");
+    for line in [
+        "8 timer S4",
+        "8 timer S0",
+        "7 timer S1",
+        "8 reply",
+        "timer S1",
+        "8 request 1 S2 -1",
+        "8 connect S1 S1",
+    ] {
+        assert_eq!(format!("{text}{line}").parse::<Schedule>(), Err(InvalidLine(9)), "{line}");
     }
     for text in ["", "schedule servers 200 seed 1", "{\"t\":1}"] {
         assert_eq!(text.parse::<Schedule>(), Err(InvalidLine(1)), "{text}");

@@ -32,7 +32,11 @@ impl Lines for Printing {
 }
 
 fn printing(bug: Option<Bug>) -> Printing {
-    Printing { rafts: Rafts::new(Style { bug, is_slow: false }), printed: String::new(), timer_answer: None }
+    Printing {
+        rafts: Rafts::new(Style { bug, ..Style::default() }),
+        printed: String::new(),
+        timer_answer: None,
+    }
 }
 
 fn run(name: &str, lines: Printing) -> JudgedRun {

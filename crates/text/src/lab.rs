@@ -1,5 +1,6 @@
 //! The lab's tests: their descriptions, why one failed, and the output of `raftglass lab`.
 
+mod departures;
 mod findings;
 mod hints;
 mod maelstrom;
@@ -7,6 +8,7 @@ mod program;
 mod results;
 mod schedules;
 mod skeleton;
+mod stalls;
 
 pub use findings::*;
 pub use hints::*;
@@ -129,6 +131,7 @@ pub fn failure(failure: &Failure) -> String {
             )
         }
         Failure::Program(failure) => program_failure(failure),
+        Failure::Stall(stall) => stalls::stall(stall),
         Failure::TooLong => t!("the test timed out after 120 seconds of virtual time").to_owned(),
     }
 }
@@ -164,7 +167,7 @@ pub const NO_PROGRAM: Label = label!(
 );
 /// Error for options of `raftglass lab` that do not go together.
 pub const OPTION_OF_OTHER_MODE: Label =
-    label!("--nodes is only for --maelstrom, which takes no tests, --jobs or --replay.");
+    label!("--nodes is only for safety alone, or for --maelstrom, which takes no tests, --jobs or --replay.");
 pub const NO_PROCESSES: Label = label!(
     "The npm package cannot run the lab's tests. Use a release binary, or run cargo install --path . in a clone of Raftglass."
 );

@@ -27,7 +27,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     };
     let mut results = scenarios::run(args, has_disk, host);
     match &schedule {
-        Some(schedule) => results.tests.push(safety::replay(args, schedule)),
+        Some(schedule) => results.tests.push(safety::replay(args, schedule, has_disk)),
         None if args.safety => results.tests.push(safety::run(args, has_disk, host)),
         None => {}
     }

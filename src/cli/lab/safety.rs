@@ -23,6 +23,7 @@ const SCHEDULE_FILE: &str = "lab.schedule";
 pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestResult {
     let mut test = TestResult::new(NAME, NAME);
     let (first_seed, seeds) = args.seeds;
+    let selection = args.nodes.map_or_else(|| NAME.to_owned(), |nodes| format!("{NAME} --nodes {nodes}"));
     for position in 0..seeds {
         let seed = first_seed.wrapping_add(position);
         let progress =
@@ -33,9 +34,9 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         }
         let mut note = (!has_disk && search.failed().is_none()).then(|| words::NO_RESTARTS.to_string());
         // Only one failure is reported. Shrinking is still needed to see if a duplicate is essential.
-        if let Some(failed) = search.failed().filter(|run| test.failed == 0 || run.has_duplicates()) {
+        if let Some(run) = search.finding().filter(|run| test.failed == 0 || run.has_duplicates()) {
             host.progress(&words::SHRINKING);
-            match record(args, |new_servers| schedules::shrink(failed, new_servers)) {
+            match record(args, |new_servers| schedules::shrink(run, new_servers)) {
                 Some(short) => search.reported = Some(short),
                 None => note = Some(words::NOT_SHRUNK.to_string()),
             }
@@ -43,9 +44,9 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         let Some(reported) = &search.reported else { break };
         let assessment = search.assess();
         let mut result = describe(args, reported, &assessment);
-        result.findings.note = note;
+        result.findings.add_note(note);
         result.findings.hints.extend(assessment.needs_duplicate.then(|| words::NEEDS_DUPLICATE.to_string()));
-        result.schedule = search.failed().map(|run| run.schedule.to_string());
+        result.schedule = search.finding().map(|run| run.schedule.to_string());
         if search.failed().is_none() {
             result.extent = Some(words::schedules_run(SCHEDULES, search.steps));
             if assessment.steps.is_empty() {
@@ -55,7 +56,7 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         result.seed = seed;
         result.repeat = match result.schedule {
             Some(_) => args.command_with(&["--replay", SCHEDULE_FILE]),
-            None => args.repeat_command(NAME, seed),
+            None => args.repeat_command(&selection, seed),
         };
         test.add(result);
     }
@@ -76,16 +77,19 @@ pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule,
     raftglass_input::normalize_line_endings(&text).parse().map_err(invalid)
 }
 
-/// Runs one schedule.
-pub(super) fn replay(args: &TestArgs, schedule: &Schedule) -> TestResult {
+/// Runs one schedule, and continues it after a suspicious step.
+pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> TestResult {
     let mut test = TestResult::new(NAME, NAME);
     let Some(recorded) = record(args, |new_servers| Some(schedules::replay(schedule, new_servers))) else {
         return test;
     };
+    let continued = record(args, |new_servers| schedules::pursue(&recorded.run, has_disk, new_servers));
+    let short = record(args, |new_servers| schedules::shrink(&continued.as_ref()?.run, new_servers));
+    let recorded = short.or(continued).unwrap_or(recorded);
     let (mut result, run) = (describe(args, &recorded, &recorded.assess()), &recorded.run);
-    let (steps, skipped) = (schedule.steps.len(), schedule.steps.len() - run.records.len());
+    let (steps, skipped) = (schedule.steps.len(), schedule.steps.len().saturating_sub(run.records.len()));
     let note = if run.has_reached_limit { words::steps_beyond_limit } else { words::steps_skipped };
-    result.findings.note = (skipped > 0 && !run.has_failed()).then(|| note(skipped, steps));
+    result.findings.add_note((skipped > 0 && !run.has_failed()).then(|| note(skipped, steps)));
     result.extent = Some(words::steps_run(run.records.len()));
     result.repeat = args.command_with(&["--replay", args.replay.as_deref().unwrap_or_default()]);
     test.add(result);
@@ -112,13 +116,15 @@ fn search(
     restarts: bool,
     mut on_progress: impl FnMut(u64),
 ) -> Search<Transcript> {
+    let size = args.nodes.and_then(|nodes| u8::try_from(nodes).ok());
     let first_failed = AtomicU64::new(SCHEDULES);
     let work = |index| {
         if index > first_failed.load(Ordering::Relaxed) || start_error::has_occurred() {
             return None;
         }
-        let recorded =
-            record(args, |new_servers| Some(schedules::explore(seed, index, restarts, new_servers)))?;
+        let recorded = record(args, |new_servers| {
+            Some(schedules::explore_with_size(seed, index, restarts, size, new_servers))
+        })?;
         if recorded.run.has_failed() {
             first_failed.fetch_min(index, Ordering::Relaxed);
         }

@@ -88,11 +88,7 @@ impl Printer<'_> {
         }
         for (position, step) in run.findings.steps.iter().enumerate() {
             let step = location(step.line) + &step.with_section();
-            self.say_indented(&match (status, position) {
-                (Status::Failed, 0) => words::wrong_step(&step),
-                (Status::Failed, _) => words::next_wrong_step(&step),
-                _ => words::warning(&step),
-            });
+            self.say_indented(&run.findings.step_line(position, &step));
         }
         if let Some((line, cause)) = &run.findings.cause {
             self.say_indented(&words::cause(&format!("{}{cause}", location(*line))));

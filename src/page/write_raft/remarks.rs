@@ -38,8 +38,8 @@ pub fn describe(
     if let Some(ProgramError { line, message }) = interpreter.take_error().filter(|_| has_failed) {
         result.line = line;
         add(RemarkKind::Failure, line.map_or_else(|| message.clone(), |line| in_line(line, &message)));
-    } else if let Some(message) = findings.failure {
-        add(RemarkKind::Failure, sentence(&message));
+    } else if let Some(message) = &findings.failure {
+        add(RemarkKind::Failure, sentence(message));
     }
     if let Some(Failure::Program(failure)) = failure {
         let shorten = |line: &str| truncated(line.trim(), MAX_CODE_CHARS);
@@ -55,12 +55,7 @@ pub fn describe(
         }
     }
     for (position, step) in findings.steps.iter().enumerate() {
-        let text = with_times(&step.with_section());
-        let text = match position {
-            _ if !has_failed => lab::warning(&text),
-            0 => lab::wrong_step(&text),
-            _ => lab::next_wrong_step(&text),
-        };
+        let text = findings.step_line(position, &with_times(&step.with_section()));
         add(RemarkKind::Sentence, capitalized(&text));
     }
     if let Some((_, cause)) = &findings.cause {

@@ -148,18 +148,19 @@ impl Job {
             };
             let recorded = record(self.interpreter().await?, explore)?;
             search.add(index, recorded);
-            if let Some(failed) = search.failed() {
-                Report::Progress(SCHEDULES).post();
-                let short =
-                    record(self.interpreter().await?, &|new_servers| schedules::shrink(failed, new_servers));
-                note = short.is_none().then_some(lab::NOT_SHRUNK);
-                search.reported = short.or(search.reported);
+            if search.failed().is_some() {
                 break;
             }
         }
+        if let Some(run) = search.finding() {
+            Report::Progress(SCHEDULES).post();
+            let short = record(self.interpreter().await?, &|new_servers| schedules::shrink(run, new_servers));
+            note = short.is_none().then_some(lab::NOT_SHRUNK);
+            search.reported = short.or(search.reported);
+        }
         let (Recorded { run, recording, .. }, assessment) = (search.reported.as_ref()?, search.assess());
         let mut findings = Findings::of_schedule(run, &assessment, POLICY);
-        findings.note = note.map(|note| note.to_string());
+        findings.add_note(note.map(|note| note.to_string()));
         let mut result = self.result(Outcome::Passed);
         remarks::describe(&mut result, findings, &assessment, recording);
         if assessment.needs_duplicate {

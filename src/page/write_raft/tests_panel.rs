@@ -317,8 +317,11 @@ async fn parse(trace: &[u8], test: usize) -> Recording {
     let Some(judgement) = judgements.into_iter().next() else { return Recording::Empty };
     let mut review = Review { trace, judgement };
     if test == SAFETY {
-        // The result of a schedule names only the unsafe step, so the player must stop there.
-        let step = review.unsafe_step().map(|step| (step.event, Box::new(step.fault.clone())));
+        // The result of a schedule leaves out slow steps, so the player must not stop at one.
+        let step = review
+            .first_lead()
+            .or(review.unsafe_step())
+            .map(|step| (step.event, Box::new(step.fault.clone())));
         review.judgement.first = step.as_ref().map(|(event, _)| *event);
         if let Some((event, fault)) = step {
             review.judgement.verdicts[event] = Verdict::Wrong(fault);

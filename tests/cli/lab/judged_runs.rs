@@ -20,6 +20,28 @@ fn unsafe_step_fails_a_scenario_that_passed() {
 
 #[test]
 #[ignore = "needs Python"]
+fn unsaved_log_counts_only_from_the_persistence_part_on() {
+    let program = with_bug("self.save[str(index)] = entry", "pass");
+    let printed = lab(&["BasicAgree", "--strict"], &program);
+    assert!(printed.output.contains("The persistence tests will require it"), "{printed:?}");
+    assert_eq!((printed.status, lab(&["Persist1"], &program).status), (Some(0), Some(1)));
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn safe_extension_only_departs_from_figure_2() {
+    // In a cluster of three, the leader and one follower are a majority.
+    let commit = r#"min(args["leaderCommit"], last_new)"#;
+    let early = format!("last_new if self.log[last_new][0] == self.current_term else {commit}");
+    let printed = lab(&["BasicAgree", "FailNoAgree"], &with_bug(commit, &early));
+    let (three, five) =
+        printed.output.split_once("failed: 2B FailNoAgree").expect("a failure on five servers");
+    assert!(three.starts_with("ok: ") && three.contains("This departs from Figure 2"), "{three}");
+    assert!(!three.contains("cannot know") && five.contains("cannot know"), "{printed:?}");
+}
+
+#[test]
+#[ignore = "needs Python"]
 fn warning_fails_only_under_strict() {
     let program = with_bug(r#"{"term": self.current_term, "voteGranted""#, r#"{"term": 0, "voteGranted""#);
     let printed = lab(&["InitialElection"], &program);

@@ -47,15 +47,29 @@ fn failure_is_a_short_story_with_files_that_replay() {
 }
 
 #[test]
-#[ignore = "needs Python, and is slow"]
-fn slow_program_that_elects_nobody_is_not_judged() {
-    let skeleton = include_str!("../../../src/cli/lab/skeleton/my_raft.py");
-    let printed = lab(&["safety", "--strict"], skeleton);
+#[ignore = "needs Python"]
+fn program_that_elects_nobody_stalls() {
+    let printed = lab(&["safety"], include_str!("../../../src/cli/lab/skeleton/my_raft.py"));
+    for expected in [
+        ": a connected majority elected no leader in ",
+        "\n   1. new messages and timers are on time for S",
+        "\n  hint: S",
+    ] {
+        assert!(printed.output.contains(expected), "{expected}: {printed:?}");
+    }
+    assert_eq!(printed.status, Some(1));
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn cluster_of_one_runs_on_request() {
+    let printed = lab(&["safety", "--nodes", "1"], RAFT);
+    assert!(printed.output.contains("elected no leader") && printed.status == Some(1), "{printed:?}");
+    let printed = lab(&["safety", "--nodes", "8"], RAFT);
     assert!(
-        printed.output.contains("\n  not judged: no server became leader in any schedule\n"),
+        printed.errors.contains("--nodes must be a number from 1 to 7.") && printed.status == Some(2),
         "{printed:?}"
     );
-    assert_eq!(printed.status, Some(1));
 }
 
 #[test]

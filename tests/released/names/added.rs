@@ -36,3 +36,7 @@ mod steps { use raftglass::{lab::{Exchange, StepLog}, trace::Step}; }
 fn take_exchange<S: lab::Servers>(servers: &mut S) { is::<Option<lab::Exchange>>(servers.take_exchange()); }
 // Limits and malformed replies in the lab.
 mod lab_limits { use raftglass::lab::{maelstrom::MalformedReply, schedules::MAX_TRAFFIC}; }
+// Verdicts, leads and stalls in the lab.
+mod lab_verdicts { use raftglass::lab::{Assessment, Gap, Policy, Severity, Status}; }
+mod guessed_fields { use raftglass::trace::GuessedField; }
+mod lab_search { use raftglass::lab::schedules::{MAX_SERVERS, Recorded, Search, Stall, Wait, explore_with_size, pursue}; }

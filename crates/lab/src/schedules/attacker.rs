@@ -1,9 +1,10 @@
 //! Plans a schedule, and gives its attacks random choices and sequences of moves.
 
-use super::SCHEDULES;
 use super::attacks::ATTACKS;
+use super::disruptions::DISRUPTIONS;
 use super::moves::Agreements::{self, Deliver, Hold};
 use super::moves::{Adversary, Move};
+use super::{MAX_SERVERS, SCHEDULES};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Generator;
 
@@ -11,6 +12,8 @@ use raftglass_sim::Generator;
 const SIZES: [u8; 8] = [3, 5, 4, 3, 5, 2, 5, 4];
 /// Number of schedules at the end that duplicate messages.
 const WITH_DUPLICATES: u64 = 8;
+/// Number of disruptions after the attacks. Each one makes a default run about 4 % slower.
+const DISRUPTIONS_PER_SCHEDULE: usize = 4;
 
 /// The parameters of one schedule.
 pub(super) struct Plan {
@@ -22,9 +25,9 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub(super) fn new(seed: u64, index: u64, restarts: bool) -> Plan {
+    pub(super) fn new(seed: u64, index: u64, restarts: bool, servers: Option<u8>) -> Plan {
         let mut rng = Generator::new(seed, b"safety", index);
-        let servers = SIZES[(index % SIZES.len() as u64) as usize];
+        let servers = servers.unwrap_or(SIZES[(index % SIZES.len() as u64) as usize]).clamp(1, MAX_SERVERS);
         Plan { seed: rng.below(1_000_000), servers, index, restarts, rng }
     }
 
@@ -38,7 +41,16 @@ impl Plan {
             restarts: self.restarts,
             duplicates: self.index + WITH_DUPLICATES >= SCHEDULES,
             noise: 0,
+            moves_left: usize::MAX,
         };
+        if let [server] = attacker.servers[..] {
+            for _ in 0..3 {
+                attacker.propose(server, 0, 2);
+                attacker.restart(50, server);
+                attacker.connect_any();
+            }
+            return;
+        }
         let mut attacks = ATTACKS;
         shuffle(&mut attacks, &mut attacker.rng);
         for (position, attack) in attacks.iter().enumerate() {
@@ -52,6 +64,16 @@ impl Plan {
                 // A RequestVote shows where its sender's log ends.
                 attacker.servers.clone().into_iter().for_each(|server| attacker.make(Move::Timer(server)));
             }
+        }
+        attacker.noise = 0;
+        attacker.adversary.show_logs();
+        attacker.connect_any();
+        let mut disruptions = DISRUPTIONS;
+        shuffle(&mut disruptions, &mut attacker.rng);
+        for disruption in &disruptions[..DISRUPTIONS_PER_SCHEDULE] {
+            attacker.connect(&attacker.servers.clone(), 100);
+            attacker.assign_roles();
+            disruption(&mut attacker);
         }
     }
 }
@@ -68,6 +90,8 @@ pub(super) struct Attacker<'a> {
     duplicates: bool,
     /// The chance of a random move before each planned one, in percent.
     noise: u64,
+    /// The number of planned moves after which the others are skipped.
+    pub(super) moves_left: usize,
 }
 
 impl Attacker<'_> {
@@ -97,7 +121,37 @@ impl Attacker<'_> {
         (self.servers[0], self.servers[1], self.servers[2..].to_vec())
     }
 
+    /// Returns the current leader, or any server if there is none, and the other servers.
+    pub(super) fn leader_and_others(&self) -> (ServerId, Vec<ServerId>) {
+        let last = self.servers.len() - 1;
+        (self.servers[last], self.servers[..last].to_vec())
+    }
+
+    /// Connects all of `servers` with a chance of `percent`, and otherwise the first ones that make a majority.
+    pub(super) fn connect(&mut self, servers: &[ServerId], percent: u64) {
+        let count = if self.chance(percent) { servers.len() } else { self.needed + 1 };
+        self.adversary.make(Move::Connect(servers.iter().copied().take(count).collect()));
+    }
+
+    /// Connects a random majority.
+    pub(super) fn connect_any(&mut self) {
+        shuffle(&mut self.servers, &mut self.rng);
+        self.connect(&self.servers.clone(), 25);
+    }
+
+    pub(super) fn counts_ticks(&self, follower: ServerId) -> bool {
+        self.adversary.cluster.has_short_timer(follower)
+    }
+
+    pub(super) fn restart_at_commit(&mut self, leader: ServerId) {
+        if self.restarts {
+            self.adversary.make(Move::RestartAtCommit(leader));
+        }
+    }
+
     pub(super) fn make(&mut self, planned: Move) {
+        let Some(moves_left) = self.moves_left.checked_sub(1) else { return };
+        self.moves_left = moves_left;
         if self.chance(self.noise) {
             self.random_move();
         }
@@ -105,7 +159,7 @@ impl Attacker<'_> {
     }
 
     pub(super) fn restart(&mut self, percent: u64, server: ServerId) {
-        if self.chance(percent) && self.restarts {
+        if self.chance(percent) && self.restarts && self.moves_left > 0 {
             self.adversary.make(Move::Restart(server));
         }
     }

@@ -6,7 +6,7 @@ use super::moves::Agreements::{Deliver, Hold};
 use super::moves::Move;
 use raftglass_raft::ServerId;
 
-type Attack = fn(&mut Attacker<'_>);
+pub(super) type Attack = fn(&mut Attacker<'_>);
 
 /// The attacks of each schedule, in random order. They share a cluster, because starting its processes costs more
 /// than they do. Those with many variants are listed twice.
@@ -26,7 +26,7 @@ pub(super) const ATTACKS: [Attack; 12] = [
 ];
 
 /// Returns the first `count` servers, or all if there are fewer.
-fn first(servers: &[ServerId], count: usize) -> &[ServerId] {
+pub(super) fn first(servers: &[ServerId], count: usize) -> &[ServerId] {
     &servers[..count.min(servers.len())]
 }
 

@@ -1,11 +1,18 @@
 //! A cluster in which nothing happens except the steps of a schedule.
 
+mod copies;
+mod message;
+mod recovery;
+
+pub(super) use message::Message;
+
 use super::step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 use super::{MAX_TRAFFIC, NewServers};
 use crate::event_log::{EventLog, TraceEvent};
 use crate::safety::SafetyChecker;
 use crate::servers::{Actions, Call, Event, PendingCall, Servers};
 use crate::verdict::Failure;
+use copies::Copies;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,6 +23,10 @@ use std::rc::Rc;
 const STEP_DURATION: Micros = Micros::from_millis(1);
 /// Maximum number of timers that one step fires. Enough for ticks of 10 ms and an election timeout of 5 s.
 const MAX_TIMERS_PER_STEP: usize = 600;
+/// Maximum number of all events and requests in a run, including those that [`MAX_TRAFFIC`] leaves out.
+const MAX_TOTAL_TRAFFIC: u64 = 1_000_000;
+/// The longest timer that is taken for a tick or for deferred work, and not for an election timeout.
+const MAX_TICK: Micros = Micros::from_millis(100);
 
 pub(super) struct SteppedCluster {
     servers: Box<dyn Servers>,
@@ -34,7 +45,19 @@ pub(super) struct SteppedCluster {
     delivering_steps: BTreeMap<u64, u32>,
     calls: u64,
     events: u64,
-    commands: u64,
+    /// The events and calls that do not count towards [`MAX_TRAFFIC`].
+    free_traffic: u64,
+    copies: Copies,
+    /// The longest time that a server has waited, or has asked to.
+    longest_timeout: Micros,
+    /// The last server that became leader.
+    pub(super) latest_leader: Option<ServerId>,
+    /// The number of steps after which the answers first looked suspicious.
+    pub(super) steps_to_lead: Option<usize>,
+    /// Whether a check of progress was cut short.
+    pub(super) is_progress_unchecked: bool,
+    /// Whether a stall is declared early. Another run must then confirm it.
+    pub(super) is_trial: bool,
 }
 
 #[derive(Default)]
@@ -43,29 +66,13 @@ struct ServerState {
     incarnation: u32,
     /// The deadline and ID of each timer.
     timers: BTreeSet<(Micros, u64)>,
+    /// The delay of the latest timer.
+    delay: Micros,
+    /// The servers from which a message of the current term has arrived.
+    heard: ServerSet,
+    /// The number of the server's latest event.
+    last_event: u64,
     actions: Actions,
-}
-
-/// A request or a reply.
-pub(super) struct Message {
-    pub(super) address: Address,
-    pub(super) from: ServerId,
-    pub(super) to: ServerId,
-    /// The sender's term.
-    pub(super) term: Term,
-    pub(super) is_delivered: bool,
-    call: Call,
-    reply: Option<Vec<u8>>,
-}
-
-impl Message {
-    pub(super) fn is_reply(&self) -> bool {
-        self.reply.is_some()
-    }
-
-    pub(super) fn bytes(&self) -> &[u8] {
-        self.reply.as_deref().unwrap_or(self.call.message())
-    }
 }
 
 impl SteppedCluster {
@@ -87,7 +94,13 @@ impl SteppedCluster {
             delivering_steps: BTreeMap::new(),
             calls: 0,
             events: 0,
-            commands: 0,
+            free_traffic: 0,
+            copies: Copies::default(),
+            longest_timeout: Micros::ZERO,
+            latest_leader: None,
+            steps_to_lead: None,
+            is_progress_unchecked: false,
+            is_trial: false,
         }
     }
 
@@ -111,19 +124,71 @@ impl SteppedCluster {
         &self.records
     }
 
-    fn has_ended(&self) -> bool {
-        self.safety.has_failed() || self.has_reached_limit()
+    pub(super) fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// Returns the number of the latest step, or 0.
+    pub(super) fn last_step(&self) -> u32 {
+        self.schedule.steps.last().map_or(0, |step| step.number)
+    }
+
+    pub(super) fn has_timer(&self, server: ServerId) -> bool {
+        !self.states[server.position()].timers.is_empty()
+    }
+
+    /// Returns whether a server counts ticks or has deferred work, to judge by its timer.
+    pub(super) fn has_short_timer(&self, server: ServerId) -> bool {
+        self.has_timer(server) && self.states[server.position()].delay <= MAX_TICK
+    }
+
+    fn traffic(&self) -> u64 {
+        self.events + self.calls
+    }
+
+    fn is_exhausted(&self) -> bool {
+        self.traffic() > MAX_TOTAL_TRAFFIC
     }
 
     pub(super) fn has_reached_limit(&self) -> bool {
-        self.events + self.calls > MAX_TRAFFIC
+        self.traffic() - self.free_traffic > MAX_TRAFFIC || self.is_exhausted()
     }
 
     /// Executes a step and returns its record, or `None` if it cannot take effect.
     pub(super) fn execute(&mut self, step: Step) -> Option<&StepRecord> {
-        let server = self.acting_server(step.action).filter(|_| !self.has_ended())?;
+        let is_allowed = !self.has_reached_limit() || matches!(step.action, Action::Connect(_));
+        let server = self.acting_server(step.action).filter(|_| is_allowed && !self.safety.has_failed())?;
         self.now = self.now.plus(STEP_DURATION);
         self.schedule.steps.push(step);
+        let term = self.term(server);
+        let mut record = self.new_record(server);
+        match step.action {
+            Action::Timer(_) => self.fire_timers(&mut record),
+            Action::Command(_) => self.propose(&mut record),
+            Action::Restart(_) => {
+                self.servers.stop(server);
+                self.event_log.add(self.now, TraceEvent::Stopped(server));
+                self.event_log.add(self.now, TraceEvent::Started(server));
+                self.start(&mut record);
+            }
+            Action::Deliver(address) => self.deliver(self.addresses[&address], step.number, &mut record),
+            Action::Connect(servers) => {
+                let counted = self.traffic() - self.free_traffic;
+                record.parts = self.recover(servers, step.number);
+                self.free_traffic = self.traffic() - counted;
+            }
+        }
+        record.new_term = Some(self.term(server)).filter(|new| *new > term);
+        record.time = self.now;
+        if self.steps_to_lead.is_none() && self.is_suspicious(&record) {
+            self.steps_to_lead = Some(self.records.len() + 1);
+        }
+        self.records.push(record);
+        self.records.last()
+    }
+
+    /// Returns the record for the next event of `server`, and starts the server if it has not run yet.
+    fn new_record(&mut self, server: ServerId) -> StepRecord {
         let mut record = StepRecord {
             server,
             time: self.now,
@@ -133,32 +198,19 @@ impl SteppedCluster {
             became_leader: false,
             saved: false,
             applied: Vec::new(),
+            parts: Vec::new(),
             timestamp: self.event_log.next_timestamp(self.now),
         };
-        let term = self.term(server);
         if self.states[server.position()].incarnation == 0 {
             self.start(&mut record);
         }
-        match step.action {
-            Action::Timer(_) => self.fire_timers(&mut record),
-            Action::Command(_) => {
-                self.commands += 1;
-                let command = format!("c{}", self.commands);
-                self.dispatch(Event::Command(&command), &mut record);
-                record.command = Some(command);
-            }
-            Action::Restart(_) => {
-                self.servers.stop(server);
-                self.event_log.add(self.now, TraceEvent::Stopped(server));
-                self.event_log.add(self.now, TraceEvent::Started(server));
-                self.start(&mut record);
-            }
-            Action::Deliver(address) => self.deliver(address, step.number, &mut record),
-        }
-        record.new_term = Some(self.term(server)).filter(|new| *new > term);
-        record.time = self.now;
-        self.records.push(record);
-        self.records.last()
+        record
+    }
+
+    fn propose(&mut self, record: &mut StepRecord) {
+        let command = self.copies.new_command(record.server, self.events);
+        self.dispatch(Event::Command(&command), record);
+        record.command = Some(command);
     }
 
     /// Returns the server to which an action gives an event, or `None` if the action is impossible now.
@@ -171,6 +223,10 @@ impl SteppedCluster {
             Action::Deliver(address) => {
                 let message = self.messages.get(*self.addresses.get(&address)?)?;
                 (!message.is_reply() || self.awaits(message)).then_some(message.to)
+            }
+            Action::Connect(servers) => {
+                let exist = servers.iter().all(|server| state(server).is_some());
+                servers.iter().next().filter(|_| exist && servers.len() >= self.members().majority())
             }
         }
     }
@@ -190,22 +246,26 @@ impl SteppedCluster {
     fn fire_timers(&mut self, record: &mut StepRecord) {
         let server = record.server;
         let progress = |cluster: &Self| (cluster.messages.len(), cluster.term(server), cluster.leads(server));
-        let before = progress(self);
+        let (before, start) = (progress(self), self.now);
         for _ in 0..MAX_TIMERS_PER_STEP {
             let Some((deadline, id)) = self.states[server.position()].timers.pop_first() else { return };
             self.now = self.now.max(deadline);
             self.dispatch(Event::Timer(id), record);
-            if progress(self) != before || self.has_ended() {
+            if progress(self) != before || self.safety.has_failed() {
+                self.longest_timeout = self.longest_timeout.max(self.now.since(start));
                 return;
             }
+            self.free_traffic += 1;
         }
     }
 
-    fn deliver(&mut self, address: Address, step: u32, record: &mut StepRecord) {
-        let Some(message) = self.addresses.get(&address).and_then(|index| self.messages.get_mut(*index))
-        else {
-            return;
-        };
+    /// Delivers the message at `index` of `messages`.
+    fn deliver(&mut self, index: usize, step: u32, record: &mut StepRecord) {
+        let (message, state) = (&mut self.messages[index], &mut self.states[record.server.position()]);
+        if message.term == state.actions.term {
+            state.heard.insert(message.from);
+        }
+        let rpc = message.rpc().to_owned();
         let is_duplicate = mem::replace(&mut message.is_delivered, true);
         let mut call = message.call.clone();
         if let Some(reply) = message.reply.clone() {
@@ -222,19 +282,28 @@ impl SteppedCluster {
             }));
         }
         self.delivering_steps.insert(call.0.number, step);
-        record.request =
-            Some(Delivery { from: call.from(), rpc: rpc_name(&call), call: call.0.number, is_duplicate });
+        record.request = Some(Delivery { from: call.from(), rpc, call: call.0.number, is_duplicate });
         self.event_log.add(self.now, TraceEvent::RequestDelivered(call.clone()));
         self.dispatch(Event::Request(&call), record);
     }
 
-    /// Gives an event to the server of `record`, checks its output, and keeps its messages and timers.
+    /// Gives an event to the server of `record`. A timer without a delay continues the work on the same event, such
+    /// as a write.
     fn dispatch(&mut self, event: Event<'_>, record: &mut StepRecord) {
+        let mut due = self.handle(event, record);
+        while let Some(id) = due.pop().filter(|_| !self.is_exhausted()) {
+            due.extend(self.handle(Event::Timer(id), record));
+        }
+    }
+
+    /// Gives an event to the server of `record`, checks its output, and keeps its messages and timers. Returns the
+    /// IDs of the timers without a delay, last first.
+    fn handle(&mut self, event: Event<'_>, record: &mut StepRecord) -> Vec<u64> {
         if self.safety.has_failed() {
-            return;
+            return Vec::new();
         }
         self.events += 1;
-        let (server, now) = (record.server, self.now);
+        let (server, now, sent) = (record.server, self.now, self.messages.len());
         let mut actions = mem::take(&mut self.states[server.position()].actions);
         actions.clear();
         let (term, led_term) = (actions.term, actions.leads.then_some(actions.term));
@@ -252,10 +321,19 @@ impl SteppedCluster {
             self.event_log.add(now, TraceEvent::Replied(call.clone(), reply.clone()));
             let address = Address::Reply(self.delivering_steps.get(&call.0.number).copied().unwrap_or(0));
             let (to, term, reply) = (call.from(), actions.term, Some(reply));
-            self.keep(Message { address, from: server, to, term, is_delivered: false, call, reply });
+            self.keep(Message {
+                address,
+                from: server,
+                to,
+                term,
+                time: now,
+                is_delivered: false,
+                call,
+                reply,
+            });
         }
         if actions.leads && led_term != Some(actions.term) {
-            record.became_leader = true;
+            (record.became_leader, self.latest_leader) = (true, Some(server));
             self.safety
                 .on_elected(server, actions.term, |index, command| self.servers.has(server, index, command));
         }
@@ -268,15 +346,17 @@ impl SteppedCluster {
             self.send_request(server, to, actions.term, message);
         }
         let (at_once, later): (Vec<_>, Vec<_>) = actions.wake.drain(..).partition(|(after, _)| after.0 == 0);
+        self.track_copies(server, actions.saved, sent);
         let state = &mut self.states[server.position()];
+        state.delay = later.last().map_or(state.delay, |(after, _)| *after);
+        state.last_event = self.events;
+        if actions.term != term {
+            state.heard = ServerSet::EMPTY;
+        }
+        self.longest_timeout = self.longest_timeout.max(state.delay);
         state.timers.extend(later.into_iter().map(|(after, id)| (now.plus(after), id)));
         state.actions = actions;
-        // A timer without a delay continues the work on the same event, such as a write.
-        for (_, id) in at_once {
-            if !self.has_ended() {
-                self.dispatch(Event::Timer(id), record);
-            }
-        }
+        at_once.into_iter().rev().map(|(_, id)| id).collect()
     }
 
     fn send_request(&mut self, from: ServerId, to: ServerId, term: Term, message: Vec<u8>) {
@@ -285,7 +365,7 @@ impl SteppedCluster {
         let [from_incarnation, to_incarnation] = [from, to].map(|id| self.states[id.position()].incarnation);
         let call =
             Call(Rc::new(PendingCall { from, to, message, number, sent, from_incarnation, to_incarnation }));
-        let step = self.schedule.steps.last().map_or(0, |step| step.number);
+        let step = self.last_step();
         let address = |position| Address::Request { step, to, position };
         let position = match self.addresses.range(address(0)..=address(u32::MAX)).next_back() {
             Some((Address::Request { position, .. }, _)) => position + 1,
@@ -296,6 +376,7 @@ impl SteppedCluster {
             from,
             to,
             term,
+            time: self.now,
             is_delivered: false,
             call,
             reply: None,
@@ -317,10 +398,4 @@ impl SteppedCluster {
         }
         (self.schedule, self.records, self.safety.verdict().err(), self.event_log)
     }
-}
-
-/// Returns the name of a program's RPC, whose message begins with `"rpc":"NAME"`.
-fn rpc_name(call: &Call) -> String {
-    let message = std::str::from_utf8(call.message()).ok().and_then(|text| text.strip_prefix("\"rpc\":\""));
-    message.and_then(|rest| rest.split('"').next()).unwrap_or_default().to_owned()
 }

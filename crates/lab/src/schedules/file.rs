@@ -1,13 +1,13 @@
 //! The file format of a schedule: a header, and one step a line. `docs/lab.md` describes it.
 
 use super::step::{Action, Address, Schedule, Step};
-use raftglass_raft::ServerId;
+use raftglass_raft::{ServerId, ServerSet};
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 /// The cluster sizes that a file may name.
-const SERVERS: RangeInclusive<u8> = 2..=7;
+const SERVERS: RangeInclusive<u8> = 1..=super::MAX_SERVERS;
 
 /// The number of the first line of a schedule's file that is not understood, from 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,6 +29,11 @@ impl fmt::Display for Schedule {
                     writeln!(f, "request {step} {to} {position}")
                 }
                 Action::Deliver(Address::Reply(step)) => writeln!(f, "reply {step}"),
+                Action::Connect(servers) => {
+                    write!(f, "connect")?;
+                    servers.iter().try_for_each(|server| write!(f, " {server}"))?;
+                    writeln!(f)
+                }
             }?;
         }
         Ok(())
@@ -73,6 +78,10 @@ fn parse_step(words: &[&str], servers: u8) -> Option<Step> {
         ["request", step, to] => Action::Deliver(request(step, to, "0")?),
         ["request", step, to, position] => Action::Deliver(request(step, to, position)?),
         ["reply", step] => Action::Deliver(Address::Reply(step.parse().ok()?)),
+        ["connect", ref names @ ..] => {
+            let connected: ServerSet = names.iter().map(|name| server(name)).collect::<Option<_>>()?;
+            (2 * connected.len() > usize::from(servers)).then_some(Action::Connect(connected))?
+        }
         _ => return None,
     };
     Some(Step { number: number.parse().ok()?, action })

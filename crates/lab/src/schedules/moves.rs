@@ -3,9 +3,8 @@
 
 use super::Run;
 use super::cluster::{Message, SteppedCluster};
-use super::step::{Action, Address, Step, StepRecord};
+use super::step::{Action, Address, Step};
 use raftglass_raft::{ServerId, ServerSet};
-use raftglass_trace::quoted;
 
 /// Number of attempts at starting or winning an election, or at getting a command sent.
 const ATTEMPTS: usize = 3;
@@ -43,6 +42,15 @@ pub(super) enum Move {
     Duplicate(ServerId, ServerId, usize),
     /// Delivers the replies that were held back from a server.
     Release(ServerId),
+    /// Delivers the reply to the latest step.
+    LastReply,
+    /// Restarts a leader as soon as a message makes it apply an entry, unless servers are connected before.
+    RestartAtCommit(ServerId),
+    Connect(ServerSet),
+    /// Ends the next move after so many steps.
+    Limit(usize),
+    /// Repeats a step of a schedule.
+    Step(Step),
 }
 
 /// Whether votes and acknowledgements are delivered or held back. Refusals are always delivered.
@@ -57,33 +65,58 @@ pub(super) enum Agreements {
 struct Response {
     agreed: bool,
     saved: bool,
+    held: bool,
 }
 
 pub(super) struct Adversary {
     pub(super) cluster: SteppedCluster,
-    moves: Vec<Move>,
+    /// The moves so far, each with the number of steps before it.
+    moves: Vec<(usize, Move)>,
     /// Indexes of the messages that were held back.
     held: Vec<usize>,
+    /// The number of steps at which the current move ends.
+    max_steps: usize,
+    restart_at_commit: Option<ServerId>,
 }
 
 impl Adversary {
     pub(super) fn new(cluster: SteppedCluster) -> Adversary {
-        Adversary { cluster, moves: Vec::new(), held: Vec::new() }
+        Adversary {
+            cluster,
+            moves: Vec::new(),
+            held: Vec::new(),
+            max_steps: usize::MAX,
+            restart_at_commit: None,
+        }
     }
 
-    /// Fires every server's timer, and ends the run. The resulting requests show each log and commit index.
     pub(super) fn finish(mut self) -> Run {
+        // Every run ends like this, so these moves are not recorded.
+        let moves = std::mem::take(&mut self.moves);
+        self.show_logs();
+        Run::new(self.cluster, moves)
+    }
+
+    /// Fires every running server's timer. The resulting requests show each log and commit index.
+    pub(super) fn show_logs(&mut self) {
         for server in self.cluster.members().iter() {
-            if self.cluster.records().iter().any(|record| record.server == server) {
-                self.step(Action::Timer(server));
+            if self.cluster.has_timer(server) {
+                self.make(Move::Timer(server));
             }
         }
-        Run::new(self.cluster, self.moves)
     }
 
     pub(super) fn make(&mut self, next: Move) {
-        self.moves.push(next);
+        self.moves.push((self.cluster.records().len(), next));
         match next {
+            Move::Limit(steps) => return self.max_steps = self.cluster.records().len() + steps,
+            Move::Step(step) => _ = self.cluster.execute(step),
+            Move::LastReply => self.step(Action::Deliver(Address::Reply(self.cluster.last_step()))),
+            Move::RestartAtCommit(leader) => self.restart_at_commit = Some(leader),
+            Move::Connect(servers) => {
+                self.restart_at_commit = None;
+                self.step(Action::Connect(servers));
+            }
             Move::Timer(server) => self.step(Action::Timer(server)),
             Move::Propose(server) => self.step(Action::Command(server)),
             Move::Restart(server) => self.step(Action::Restart(server)),
@@ -121,6 +154,7 @@ impl Adversary {
                 }
             }
         }
+        self.max_steps = usize::MAX;
     }
 
     /// Returns the leader with the highest term.
@@ -130,8 +164,11 @@ impl Adversary {
     }
 
     fn step(&mut self, action: Action) {
-        let number = self.cluster.records().len() as u32 + 1;
-        self.cluster.execute(Step { number, action });
+        if let Some(number) = self.cluster.last_step().checked_add(1)
+            && self.cluster.records().len() < self.max_steps
+        {
+            self.cluster.execute(Step { number, action });
+        }
     }
 
     /// Returns the indexes of the requests from `from` to `to` that satisfy `filter`, oldest first.
@@ -149,13 +186,15 @@ impl Adversary {
         messages.rfind(|message| (message.from, message.to) == (from, to) && !message.is_reply())
     }
 
-    /// Returns the waiting requests of the last step in which `from` sent any to `to`.
+    /// Returns the waiting requests among the last that `from` sent to `to` at one time.
     fn newest(&self, from: ServerId, to: ServerId) -> Vec<usize> {
-        let step = |message: &Message| match message.address {
-            Address::Request { step, .. } | Address::Reply(step) => step,
+        let last = self.last_request(from, to).map(|message| message.time);
+        let messages = self.cluster.messages();
+        let start = messages.partition_point(|message| last.is_none_or(|last| message.time < last));
+        let is_waiting = |message: &Message| {
+            (message.from, message.to) == (from, to) && !message.is_reply() && !message.is_delivered
         };
-        let last = self.last_request(from, to).map(step);
-        self.requests(from, to, |message| !message.is_delivered && Some(step(message)) == last)
+        (start..messages.len()).filter(|index| is_waiting(&messages[*index])).collect()
     }
 
     /// Returns the waiting requests of the last term in which `from` sent any to `to`.
@@ -172,7 +211,10 @@ impl Adversary {
         let (server, saved) = (record.server, record.saved);
         // A wrong election or commit shows only in the leader's next request.
         let is_news = record.became_leader || !record.applied.is_empty();
-        if is_news && self.cluster.leads(server) && self.cluster.messages().len() == sent {
+        if !record.applied.is_empty() && self.restart_at_commit.take_if(|leader| *leader == server).is_some()
+        {
+            self.step(Action::Restart(server));
+        } else if is_news && self.cluster.leads(server) && self.cluster.messages().len() == sent {
             self.step(Action::Timer(server));
         }
         saved
@@ -182,24 +224,40 @@ impl Adversary {
         self.exchange(requests, Agreements::Deliver);
     }
 
-    /// Delivers requests, each followed by what the recipient sends back at once: a reply, or a request that
-    /// serves as one.
+    /// Delivers requests, each followed by what the recipient sends back: a reply, or a request that serves as one.
     fn exchange(&mut self, requests: impl IntoIterator<Item = usize>, agreements: Agreements) -> Response {
         let mut response = Response::default();
         for request in requests {
-            let (sender, sent) = (self.cluster.messages()[request].from, self.cluster.messages().len());
-            response.saved |= self.deliver(request);
+            let (Message { from, to, term, .. }, sent) =
+                (&self.cluster.messages()[request], self.cluster.messages().len());
+            let (from, to, term) = (*from, *to, *term);
+            let mut saved = self.deliver(request);
+            let is_silent = self.cluster.messages().len() == sent && self.cluster.term(to) == term;
+            if is_silent && !self.cluster.leads(to) && self.cluster.has_short_timer(to) {
+                // The response may wait for a write or for the next tick.
+                self.step(Action::Timer(to));
+                saved |= self.cluster.records().last().is_some_and(|record| record.saved);
+            }
+            response.saved |= saved;
+            // Without a flag in the response, a save shows a vote or a new entry.
+            let command = self.cluster.latest_command(from).filter(|_| self.cluster.leads(from));
+            let has_stored = saved
+                && agreements == Agreements::Hold
+                && command.is_none_or(|command| self.cluster.may_hold(to, command));
             for index in sent..self.cluster.messages().len() {
                 let message = &self.cluster.messages()[index];
-                if message.to != sender {
+                if message.to != from {
                     continue;
                 }
-                response.agreed = seems_to_agree(message);
-                if response.agreed && agreements == Agreements::Hold {
+                let flag = message.agreement();
+                response.held = agreements == Agreements::Hold && flag.unwrap_or(has_stored);
+                if response.held {
                     self.held.push(index);
                 } else {
                     self.deliver(index);
                 }
+                // A refusal usually makes the sender try again.
+                response.agreed = flag.unwrap_or_else(|| self.newest(from, to).is_empty());
             }
         }
         response
@@ -228,6 +286,9 @@ impl Adversary {
                 // A leader refuses pre-votes.
                 self.others(server).for_each(|other| self.outlast_leader(other));
             }
+            if attempt == 1 {
+                self.others(server).for_each(|other| _ = self.outlast_lease(other));
+            }
             let term = self.cluster.term(server);
             self.step(Action::Timer(server));
             // If the term has not changed, these requests are for a pre-vote.
@@ -252,17 +313,32 @@ impl Adversary {
         }
     }
 
+    /// Lets a follower that counts ticks forget its leader; no time passes for it otherwise. Returns whether it is one.
+    fn outlast_lease(&mut self, server: ServerId) -> bool {
+        let counts_ticks = !self.cluster.leads(server) && self.cluster.has_short_timer(server);
+        if counts_ticks {
+            self.step(Action::Timer(server));
+        }
+        counts_ticks
+    }
+
     fn elect(&mut self, candidate: ServerId, voters: ServerSet) {
         for _ in 0..ATTEMPTS {
             self.campaign(candidate);
             let term = self.cluster.term(candidate);
-            let is_behind = voters.iter().any(|voter| voter != candidate && self.cluster.term(voter) >= term);
+            let mut is_behind =
+                voters.iter().any(|voter| voter != candidate && self.cluster.term(voter) >= term);
             for voter in voters.iter() {
                 if !self.cluster.leads(candidate) && self.cluster.term(candidate) == term {
                     self.deliver_all(self.newest(candidate, voter));
                 }
             }
-            // Another attempt helps only if the term was too low.
+            for voter in voters.iter() {
+                if !self.cluster.leads(candidate) && self.cluster.term(voter) < term {
+                    is_behind |= self.outlast_lease(voter);
+                }
+            }
+            // Another attempt helps only if the term was too low, or a voter was loyal to its leader.
             if self.cluster.leads(candidate) || !is_behind {
                 return;
             }
@@ -272,9 +348,7 @@ impl Adversary {
     fn heal(&mut self) {
         let members = self.cluster.members();
         // The latest leader most likely has the best log.
-        let records = self.cluster.records().iter();
-        let latest = records.rev().find(|record| record.became_leader).map(|record| record.server);
-        for candidate in latest.into_iter().chain(members.iter()) {
+        for candidate in self.cluster.latest_leader.into_iter().chain(members.iter()) {
             self.elect(candidate, members);
             if self.cluster.leads(candidate) {
                 // A new entry replaces the followers' uncommitted ones.
@@ -286,21 +360,15 @@ impl Adversary {
         }
     }
 
-    /// Returns the leader's latest command as a JSON string, if these servers send commands as such.
-    fn latest_command(&self, leader: ServerId) -> Option<String> {
-        let commands = || self.cluster.records().iter().filter(|record| record.command.is_some());
-        let text = |record: &StepRecord| quoted(record.command.as_deref().unwrap_or_default());
-        let first = text(commands().next()?);
-        let is_readable = self.cluster.messages().iter().any(|message| contains(message, &first));
-        commands().rfind(|record| record.server == leader).filter(|_| is_readable).map(text)
-    }
-
     /// Exchanges requests until the follower has the leader's latest command. Only the acknowledgement of that
     /// command is held back.
     fn replicate(&mut self, leader: ServerId, follower: ServerId, agreements: Agreements) {
-        let command = self.latest_command(leader);
-        let has_command =
-            |message: &Message| command.as_ref().is_none_or(|command| contains(message, command));
+        let command = self
+            .cluster
+            .latest_command(leader)
+            .filter(|_| self.cluster.sends_plain_commands())
+            .map(str::to_owned);
+        let has_command = |message: &Message| command.as_ref().is_none_or(|command| message.has(command));
         let (mut heartbeats, mut idle) = (0, 0);
         for _ in 0..MAX_ROUND_TRIPS {
             let needs_heartbeat = self.newest(leader, follower).is_empty();
@@ -313,30 +381,25 @@ impl Adversary {
             }
             let requests = self.newest(leader, follower);
             let is_last = requests.iter().any(|index| has_command(&self.cluster.messages()[*index]));
-            let Response { agreed, saved } =
+            let Response { agreed, saved, held } =
                 self.exchange(requests, if is_last { agreements } else { Agreements::Deliver });
             idle = if agreed && !saved { idle + usize::from(needs_heartbeat) } else { 0 };
-            let was_sent = || {
-                !self
-                    .requests(leader, follower, |message| message.is_delivered && has_command(message))
-                    .is_empty()
+            let is_delivery = |message: &Message| {
+                (message.from, message.to) == (leader, follower)
+                    && !message.is_reply()
+                    && message.is_delivered
             };
-            let is_held =
-                agreed && is_last && agreements == Agreements::Hold && (command.is_some() || needs_heartbeat);
+            let was_sent = || {
+                self.cluster
+                    .messages()
+                    .iter()
+                    .rev()
+                    .any(|message| is_delivery(message) && has_command(message))
+            };
+            let is_held = held && (command.is_some() || needs_heartbeat || saved);
             if is_held || idle >= ATTEMPTS || idle > 0 && was_sent() {
                 return;
             }
         }
     }
-}
-
-fn contains(message: &Message, text: &str) -> bool {
-    std::str::from_utf8(message.bytes()).is_ok_and(|message| message.contains(text))
-}
-
-/// Returns whether a reply looks like a vote or an acknowledgement. This only aims the faults; no verdict depends
-/// on it.
-fn seems_to_agree(message: &Message) -> bool {
-    let is_json = message.bytes().starts_with(b"\"");
-    !is_json || contains(message, "true")
 }

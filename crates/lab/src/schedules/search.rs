@@ -2,6 +2,8 @@
 
 use super::Run;
 use crate::assessment::{Assessment, Gap};
+use crate::evidence::Severity;
+use raftglass_trace::Fault;
 use std::cmp::Reverse;
 
 /// A run of a schedule, with what its caller recorded about the servers, such as their prints.
@@ -19,21 +21,25 @@ impl<T> Recorded<T> {
     #[must_use]
     pub fn assess(&self) -> Assessment<'_> {
         let (run, review) = (&self.run, self.run.review.as_ref());
-        let (unsafe_step, has_failed) = (run.unsafe_step(), run.has_failed());
-        Assessment {
-            failure: run.failure.as_ref(),
-            review,
-            steps: Vec::from_iter(unsafe_step),
-            has_unsafe_step: unsafe_step.is_some(),
-            needs_duplicate: has_failed && run.has_duplicates(),
-            gap: Gap::of(review, self.has_encoded_commands).filter(|_| !has_failed),
+        let mut assessment = Assessment::new(run.failure.as_ref(), review);
+        // Timers fire late in a schedule, so a slow step matters only if the cluster stalls.
+        let may_stall = |fault: &Fault| matches!(fault, Fault::Answer { .. }) && run.has_stalled();
+        assessment.steps.retain(|(step, severity)| *severity != Severity::Slow || may_stall(step.fault));
+        if run.has_failed() {
+            assessment.needs_duplicate = run.has_duplicates();
+        } else if run.is_progress_unchecked {
+            assessment.gap = Some(Gap::Progress);
+        } else if run.schedule.servers > 1 {
+            assessment.gap = Gap::of(review, self.has_encoded_commands);
+            assessment.is_gap_covered = assessment.gap != Some(Gap::NoMessages);
         }
+        assessment
     }
 }
 
 /// The schedules of one seed. Keeps the first of those with the most serious findings.
 pub struct Search<T> {
-    /// The run to report. A failed one should be replaced by the result of [`shrink`](super::shrink).
+    /// The run to report. One with a finding should be replaced by the result of [`shrink`](super::shrink).
     pub reported: Option<Recorded<T>>,
     /// Total number of steps.
     pub steps: u64,
@@ -42,13 +48,13 @@ pub struct Search<T> {
     schedules: u64,
     /// Number of schedules with a gap.
     gaps: u64,
-    had_leader: bool,
+    is_progress_unchecked: bool,
 }
 
 impl<T> Default for Search<T> {
     fn default() -> Search<T> {
         let rank = (false, false, Reverse(u64::MAX));
-        Search { reported: None, steps: 0, rank, schedules: 0, gaps: 0, had_leader: false }
+        Search { reported: None, steps: 0, rank, schedules: 0, gaps: 0, is_progress_unchecked: false }
     }
 }
 
@@ -59,7 +65,7 @@ impl<T> Search<T> {
         self.schedules += 1;
         self.steps += recorded.run.records.len() as u64;
         self.gaps += u64::from(assessment.gap.is_some());
-        self.had_leader |= recorded.run.had_leader();
+        self.is_progress_unchecked |= recorded.run.is_progress_unchecked;
         let has_failed = recorded.run.has_failed();
         let rank = (has_failed, !has_failed && !assessment.steps.is_empty(), Reverse(index));
         if rank > self.rank {
@@ -73,12 +79,18 @@ impl<T> Search<T> {
         self.reported.as_ref().map(|recorded| &recorded.run).filter(|_| self.rank.0)
     }
 
+    /// Returns the reported run, if it has failed or has a step to warn of.
+    #[must_use]
+    pub fn finding(&self) -> Option<&Run> {
+        self.reported.as_ref().map(|recorded| &recorded.run).filter(|_| self.rank.0 || self.rank.1)
+    }
+
     /// Returns the findings of all schedules.
     #[must_use]
     pub fn assess(&self) -> Assessment<'_> {
         let mut assessment = self.reported.as_ref().map(Recorded::assess).unwrap_or_default();
-        if self.failed().is_none() && !self.had_leader {
-            assessment.gap = Some(Gap::NoLeader);
+        if self.failed().is_none() && self.is_progress_unchecked {
+            (assessment.gap, assessment.is_gap_covered) = (Some(Gap::Progress), false);
         } else if self.failed().is_none() && (1..self.schedules).contains(&self.gaps) {
             assessment.gap = Some(Gap::Schedules(self.gaps));
         }

@@ -13,34 +13,81 @@ use raftglass_sim::Removal;
 const MAX_RUNS: usize = 120;
 
 /// Returns a short run that also fails, with its steps numbered from 1. It is the last run for which
-/// `new_servers` is called.
+/// `new_servers` is called. A run that has only a warning is cut after that step.
 ///
-/// Returns `None` if the servers do not repeat the failure, or if a program hung or exceeded a limit, because
+/// Returns `None` if the servers do not repeat the finding, or if a program hung or exceeded a limit, because
 /// each further run would take seconds.
 pub fn shrink(run: &Run, new_servers: NewServers<'_>) -> Option<Run> {
+    if !run.has_failed() {
+        let lead = |run: &Run| run.steps_until(run.review.as_ref()?.first_lead()?);
+        return confirm(run, lead(run)?, new_servers, |short| !short.has_failed() && lead(short).is_some());
+    }
+    // A failure counts for less if it needs a duplicate.
+    let is_single = |next: &Move| !matches!(next, Move::Duplicate(..));
+    let single = run
+        .has_duplicates()
+        .then(|| play(run, moves(run).into_iter().filter(is_single).collect(), false, new_servers));
+    let single = single.filter(|single| fails_like(single, run));
     if let Some(Failure::Program(failure)) = &run.failure
         && matches!(&failure.fault, ProgramFault::Silence(reason) if !matches!(reason, NoAnswer::Ended(_)))
     {
-        return None;
+        return single;
     }
-    let Schedule { seed, servers, .. } = run.schedule;
-    let play = |moves: Vec<Move>| {
-        let mut adversary = Adversary::new(SteppedCluster::new(seed, servers, new_servers));
-        moves.into_iter().for_each(|next| adversary.make(next));
-        adversary.finish()
-    };
-    let fewer_moves = minimize(run, |run| run.moves.clone(), play);
+    let run = single.as_ref().unwrap_or(run);
+    // Trial runs save most of the wait for a stall, but can mistake a slow cluster for one.
+    shorten(run, run.has_stalled(), new_servers)
+        .or_else(|| shorten(run.has_stalled().then_some(run)?, false, new_servers))
+}
+
+fn moves(run: &Run) -> Vec<Move> {
+    // The moves after a failure have no effect.
+    let effective = run.moves.iter().take_while(|(before, _)| *before < run.records.len());
+    effective.map(|(_, next)| *next).collect()
+}
+
+/// Returns the number of steps up to and including the unsafe one, or of all steps if there is none.
+fn steps_to_failure(run: &Run) -> usize {
+    run.unsafe_step().and_then(|step| run.steps_until(step)).unwrap_or(run.records.len())
+}
+
+/// Creates a cluster like that of `run`.
+fn new_cluster(run: &Run, is_trial: bool, new_servers: NewServers<'_>) -> SteppedCluster {
+    let mut cluster = SteppedCluster::new(run.schedule.seed, run.schedule.servers, new_servers);
+    cluster.is_trial = is_trial;
+    cluster
+}
+
+fn play(run: &Run, moves: Vec<Move>, is_trial: bool, new_servers: NewServers<'_>) -> Run {
+    let mut adversary = Adversary::new(new_cluster(run, is_trial, new_servers));
+    moves.into_iter().for_each(|next| adversary.make(next));
+    adversary.finish()
+}
+
+fn shorten(run: &Run, is_trial: bool, new_servers: NewServers<'_>) -> Option<Run> {
+    let fewer_moves = minimize(run, moves, |moves| play(run, moves, is_trial, new_servers));
     let run = fewer_moves.as_ref().unwrap_or(run);
-    let steps = |run: &Run| -> Vec<Step> {
-        run.schedule.steps.iter().copied().take(run.steps_to_failure()).collect()
-    };
-    let fewer_steps = minimize(run, steps, |steps| replay(&Schedule { seed, servers, steps }, new_servers));
+    let steps = |run: &Run| run.schedule.steps[..steps_to_failure(run)].to_vec();
+    let fewer_steps = minimize(run, steps, |steps: Vec<Step>| {
+        let mut cluster = new_cluster(run, is_trial, new_servers);
+        steps.into_iter().for_each(|step| _ = cluster.execute(step));
+        Run::new(cluster, Vec::new())
+    });
     let run = fewer_steps.as_ref().unwrap_or(run);
+    confirm(run, steps_to_failure(run), new_servers, |short| fails_like(short, run))
+}
+
+/// Replays the first `steps` steps of `run`, numbered from 1, and returns the result if it is `accepted`.
+fn confirm(
+    run: &Run,
+    steps: usize,
+    new_servers: NewServers<'_>,
+    accepted: impl Fn(&Run) -> bool,
+) -> Option<Run> {
     // Later steps can be needed to show that an earlier one was wrong.
-    [steps(run), run.schedule.steps.clone()].into_iter().find_map(|steps| {
-        let mut schedule = Schedule { seed, servers, steps };
+    [steps, run.records.len()].into_iter().find_map(|count| {
+        let mut schedule = Schedule { steps: run.schedule.steps[..count].to_vec(), ..run.schedule };
         schedule.renumber();
-        Some(replay(&schedule, new_servers)).filter(|renumbered| fails_like(renumbered, run))
+        Some(replay(&schedule, new_servers)).filter(&accepted)
     })
 }
 
@@ -69,10 +116,14 @@ fn minimize<T: Clone>(
     }
 }
 
-/// Returns whether `candidate` fails, and is as much about safety as `run`: the crash of a program does not
-/// replace an unsafe step.
+/// Returns whether `candidate` fails like `run`, or for a reason of safety. Neither a stall nor the crash of a program
+/// replaces another kind of failure.
 fn fails_like(candidate: &Run, run: &Run) -> bool {
-    let only_crashes =
-        |run: &Run| matches!(run.failure, Some(Failure::Program(_))) && run.unsafe_step().is_none();
-    candidate.has_failed() && (only_crashes(run) || !only_crashes(candidate))
+    match (&candidate.failure, &run.failure) {
+        _ if candidate.unsafe_step().is_some() => true,
+        (Some(Failure::Program(_)), Some(Failure::Program(_)))
+        | (Some(Failure::Stall(_)), Some(Failure::Stall(_))) => run.unsafe_step().is_none(),
+        (None | Some(Failure::Program(_) | Failure::Stall(_)), _) => false,
+        _ => true,
+    }
 }

@@ -1,7 +1,7 @@
 //! The steps of a schedule, and the record of their effects.
 
 use crate::servers::Applied;
-use raftglass_raft::{ServerId, Term};
+use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use std::collections::BTreeMap;
 
@@ -36,6 +36,9 @@ pub enum Action {
     Restart(ServerId),
     /// Delivers a message. A request that was delivered before arrives as a duplicate.
     Deliver(Address),
+    /// Connects a majority, cuts off the other servers, and fires timers on time. Each leader gets a command, and
+    /// all connected servers must apply one. Earlier messages stay in flight.
+    Connect(ServerSet),
 }
 
 /// Identifies a message by the step that caused it, so that other steps can be removed.
@@ -73,6 +76,8 @@ pub struct StepRecord {
     pub saved: bool,
     /// The entries that the server applied.
     pub applied: Vec<Applied>,
+    /// For [`Action::Connect`], the events in which a server became leader, got a command or applied entries.
+    pub parts: Vec<StepRecord>,
     /// A lower bound of the step's timestamps in the event log.
     pub(super) timestamp: u64,
 }

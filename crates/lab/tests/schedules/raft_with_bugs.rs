@@ -50,6 +50,50 @@ bugs! {
     LeaderEntryNotSaved,
     FollowerEntryNotSaved,
     OverwriteNotSaved,
+    LeaderSavesAtHeartbeat,
+    NoTimerAfterStepDown,
+    NextIndexNotLowered,
+    OneRequestInFlight,
+}
+
+/// A safe departure from Figure 2.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Extension {
+    CommitsWhatAllStore,
+    FollowerOfThreeCommits,
+    FollowerRelays,
+    VotesForLeader,
+}
+
+/// What the lab can read of the messages and disks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Readable {
+    #[default]
+    Everything,
+    Commands,
+    Nothing,
+}
+
+impl Readable {
+    /// Returns the texts that are replaced in each answer, and restored in each event.
+    fn replacements(self) -> &'static [(&'static str, &'static str)] {
+        const ALL: &[(&str, &str)] = &[
+            ("\"data\":\"c", "\"data\":\"xc"),
+            ("RequestVote", "Msg1"),
+            ("AppendEntries", "Msg2"),
+            ("lastLog", "k1"),
+            ("prevLog", "k2"),
+            ("\"success\":true", "\"k3\":\"a\""),
+            ("\"success\":false", "\"k3\":\"b\""),
+            ("\"voteGranted\":true", "\"k4\":\"a\""),
+            ("\"voteGranted\":false", "\"k4\":\"b\""),
+        ];
+        match self {
+            Readable::Everything => &[],
+            Readable::Commands => &ALL[1..],
+            Readable::Nothing => ALL,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Default)]
@@ -57,6 +101,8 @@ pub struct Style {
     pub bug: Option<Bug>,
     /// Whether a leader sends one entry at a time, and new ones only with every other heartbeat.
     pub is_slow: bool,
+    pub extension: Option<Extension>,
+    pub readable: Readable,
 }
 
 pub struct Rafts {
@@ -77,7 +123,10 @@ impl Lines for Rafts {
     }
 
     fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
-        Ok(self.servers.get_mut(&server).unwrap().handle(&Json::read(line).unwrap().0))
+        let replacements = || self.style.readable.replacements().iter();
+        let line = replacements().fold(line.to_owned(), |line, (plain, coded)| line.replace(coded, plain));
+        let answer = self.servers.get_mut(&server).unwrap().handle(&Json::read(&line).unwrap().0);
+        Ok(replacements().fold(answer, |answer, (plain, coded)| answer.replace(plain, coded)))
     }
 
     fn stop(&mut self, _: ServerId) {}
@@ -108,6 +157,8 @@ struct Raft {
     commit: usize,
     applied: usize,
     heartbeats: usize,
+    in_flight: [bool; 8],
+    random: f64,
     now: usize,
     deadline: usize,
     answer: Vec<String>,
@@ -120,14 +171,13 @@ fn number(object: &Json<'_>, name: &str) -> usize {
 }
 
 fn parse_entries(list: Option<&Json<'_>>) -> Vec<(usize, String)> {
-    let entry = |entry: &Json<'_>| {
-        (number(entry, "term"), entry.get("command").unwrap().as_str().unwrap().to_owned())
-    };
+    let entry =
+        |entry: &Json<'_>| (number(entry, "term"), entry.get("data").unwrap().as_str().unwrap().to_owned());
     list.map(Json::items).unwrap_or_default().iter().map(entry).collect()
 }
 
 fn format_entries(entries: &[(usize, String)]) -> String {
-    let entries = entries.iter().map(|(term, command)| format!(r#"{{"term":{term},"command":"{command}"}}"#));
+    let entries = entries.iter().map(|(term, command)| format!(r#"{{"term":{term},"data":"{command}"}}"#));
     format!("[{}]", entries.collect::<Vec<_>>().join(","))
 }
 
@@ -136,8 +186,14 @@ impl Raft {
         self.style.bug == Some(bug)
     }
 
+    fn does(&self, extension: Extension) -> bool {
+        self.style.extension == Some(extension)
+    }
+
     fn handle(&mut self, event: &Json<'_>) -> String {
         self.now = number(event, "time");
+        let Some(Json::Number(random)) = event.get("random") else { panic!("no random number") };
+        self.random = random.parse().unwrap();
         let is_vote = event.get("rpc").and_then(Json::as_str) == Some("RequestVote");
         let (from, args) = (number(event, "from"), event.get("args").unwrap_or(&Json::Null));
         match event.get("event").and_then(Json::as_str).unwrap() {
@@ -169,7 +225,7 @@ impl Raft {
     }
 
     fn set_timer(&mut self) {
-        let millis = if self.role == Role::Leader { 100 } else { 250 + 40 * self.id };
+        let millis = if self.role == Role::Leader { 100 } else { 250 + (250.0 * self.random) as usize };
         self.deadline = self.now + millis;
         self.answer.retain(|field| !field.starts_with("\"timer"));
         self.answer.push(format!(r#""timer":{millis}"#));
@@ -200,7 +256,11 @@ impl Raft {
         if term > self.term {
             (self.term, self.vote, self.role) = (term, 0, Role::Follower);
             self.save_vote();
-            self.set_timer();
+            if self.has(Bug::NoTimerAfterStepDown) {
+                self.answer.push(r#""timer":null"#.to_owned());
+            } else {
+                self.set_timer();
+            }
         }
     }
 
@@ -209,6 +269,9 @@ impl Raft {
         self.set_timer();
         if self.role == Role::Leader {
             self.heartbeats += 1;
+            if self.has(Bug::LeaderSavesAtHeartbeat) {
+                self.save_log();
+            }
             return self.broadcast();
         }
         (self.term, self.vote, self.role) = (self.term + 1, self.id, Role::Candidate);
@@ -231,7 +294,7 @@ impl Raft {
 
     fn command(&mut self, command: &str) {
         self.log.push((self.term, command.to_owned()));
-        if !self.has(Bug::LeaderEntryNotSaved) {
+        if !self.has(Bug::LeaderEntryNotSaved) && !self.has(Bug::LeaderSavesAtHeartbeat) {
             self.save_log();
         }
         self.answer.push(format!(r#""index":{}"#, self.last()));
@@ -251,7 +314,13 @@ impl Raft {
         } else {
             self.log.len()
         };
-        let (term, id, commit, prev_term) = (self.term, self.id, self.commit, self.log[prev].0);
+        let end = if self.has(Bug::OneRequestInFlight) && self.in_flight[to] { prev + 1 } else { end };
+        self.in_flight[to] |= end > prev + 1;
+        self.send_entries(to, self.id, prev, end);
+    }
+
+    fn send_entries(&mut self, to: usize, leader: usize, prev: usize, end: usize) {
+        let (term, id, commit, prev_term) = (self.term, leader, self.commit, self.log[prev].0);
         let entries = format_entries(&self.log[prev + 1..end]);
         self.send.push(format!(
             r#"{{"to":{to},"rpc":"AppendEntries","args":{{"term":{term},"leaderId":{id},"prevLogIndex":{prev},"prevLogTerm":{prev_term},"entries":{entries},"leaderCommit":{commit}}}}}"#
@@ -301,6 +370,7 @@ impl Raft {
                 .is_some_and(|entry| is_unchecked || entry.0 == number(args, "prevLogTerm"));
             if success {
                 self.store(prev, &entries);
+                self.extend(number(args, "leaderId"), prev, prev + entries.len());
             }
             if success || self.has(Bug::CommitsOnRefusal) {
                 let end = if self.has(Bug::CommitsToEndOfLog) { self.last() } else { prev + entries.len() };
@@ -312,6 +382,24 @@ impl Raft {
             self.term,
             self.last()
         ));
+    }
+
+    /// Takes an extension's steps after accepting the entries after `prev`, up to `last`.
+    fn extend(&mut self, leader: usize, prev: usize, last: usize) {
+        if self.does(Extension::VotesForLeader) && self.vote != leader {
+            self.vote = leader;
+            self.save_vote();
+        }
+        if self.does(Extension::FollowerOfThreeCommits)
+            && self.peers.len() == 2
+            && self.log[last].0 == self.term
+        {
+            self.commit = self.commit.max(last);
+        }
+        let next = self.peers.iter().find(|peer| **peer > self.id && **peer != leader);
+        if let Some(next) = next.filter(|_| self.does(Extension::FollowerRelays) && last > prev) {
+            self.send_entries(*next, leader, prev, last + 1);
+        }
     }
 
     fn store(&mut self, prev: usize, entries: &[(usize, String)]) {
@@ -363,6 +451,7 @@ impl Raft {
         if 2 * self.votes.len() + usize::from(self.has(Bug::HalfElects)) > self.peers.len() + 1 {
             (self.role, self.next) = (Role::Leader, [self.log.len(); 8]);
             self.votes.clear();
+            self.in_flight = [false; 8];
             if !self.has(Bug::MatchIndexKept) {
                 self.matched = [0; 8];
             }
@@ -376,6 +465,10 @@ impl Raft {
 
     fn count_copy(&mut self, from: usize, agreed: bool, args: &Json<'_>, reply: &Json<'_>) {
         let (prev, entries) = (number(args, "prevLogIndex"), args.get("entries").unwrap().items().len());
+        self.in_flight[from] &= entries == 0;
+        if !agreed && self.has(Bug::NextIndexNotLowered) {
+            return;
+        }
         let matched = match self.style.bug {
             Some(Bug::MatchIndexFromRefusal) if !agreed => number(reply, "length"),
             _ if !agreed => 0,
@@ -393,7 +486,9 @@ impl Raft {
         for index in self.commit + 1..=self.last() {
             let copies = 1 + self.peers.iter().filter(|peer| self.matched[**peer] >= index).count();
             let checked = if self.has(Bug::LastTermCheckedForCommit) { self.last() } else { index };
-            let is_own = self.log[checked].0 == self.term || self.has(Bug::OldTermCommitted);
+            let is_own = self.log[checked].0 == self.term
+                || self.has(Bug::OldTermCommitted)
+                || self.does(Extension::CommitsWhatAllStore) && copies > self.peers.len();
             if is_own && 2 * copies + usize::from(self.has(Bug::HalfCommits)) > self.peers.len() + 1 {
                 self.commit = index;
             }

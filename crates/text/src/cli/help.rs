@@ -53,7 +53,8 @@ pub const LAB_STRICT: Label = label!("Also fail on warnings, runs that cannot be
 pub const LAB_OPEN: Label = label!("Show the run that is saved as lab.trace in the web app");
 pub const LAB_REPLAY: Label = label!("Repeat the schedule of a failed safety test");
 pub const LAB_MAELSTROM: Label = label!("Test a program that uses Maelstrom's lin-kv protocol");
-pub const LAB_NODES: Label = label!("Number of nodes for --maelstrom (default: 3)");
+pub const LAB_NODES: Label =
+    label!("Number of servers for safety (default: 2 to 5) or --maelstrom (default: 3)");
 pub const LAB_STATUSES: Label = label!(
     "0  All tests passed
 1  A test failed

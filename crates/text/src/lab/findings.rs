@@ -1,8 +1,10 @@
 //! The findings of one run of the lab as sentences, for both the CLI and the page.
 
+use super::departures::departure;
 use super::{
-    COMMANDS_ENCODED, NO_LEADER_IN_SCHEDULES, NO_MESSAGES, STRICT_NOT_JUDGED, STRICT_WARNING,
-    UNSAFE_SCHEDULE, UNSAFE_STEP, describe_hint, failure, schedules_not_judged, story_ending, story_heading,
+    COMMANDS_ENCODED, JUDGED_BY_ANSWERS, NO_MESSAGES, PROGRESS_NOT_CHECKED, STRICT_NOT_JUDGED,
+    STRICT_WARNING, UNSAFE_SCHEDULE, UNSAFE_STEP, describe_hint, failure, schedules_not_judged, stalls,
+    story_ending, story_heading,
 };
 use crate::{Sentence, traces};
 use raftglass_lab::schedules::Run;
@@ -42,6 +44,8 @@ pub struct FaultyStep {
     pub text: String,
     /// Whether this is the step to fix first.
     pub is_main: bool,
+    /// Whether the step may be harmless, so that it remains a warning in a failed run.
+    pub is_lead: bool,
 }
 
 impl FaultyStep {
@@ -69,8 +73,10 @@ impl Findings {
     /// Describes the `assessment` of the `safety` part, which reports `run`.
     pub fn of_schedule(run: &Run, assessment: &Assessment<'_>, policy: Policy) -> Findings {
         let mut findings = Findings::new(assessment, policy, &UNSAFE_SCHEDULE);
-        findings.steps.iter_mut().for_each(|step| step.is_main = true);
-        if let Some(error) = assessment.failure.filter(|_| findings.steps.is_empty()) {
+        if let Some(Failure::Stall(stall)) = assessment.failure {
+            findings.hints.extend(stall.waits.iter().filter_map(stalls::wait));
+        }
+        if let Some(error) = assessment.failure.filter(|_| !assessment.has_unsafe_step()) {
             let section = match error {
                 Failure::TermDecreased(..) => Some("§5.1"),
                 Failure::TwoLeaders(..) => Some("§5.2"),
@@ -80,7 +86,8 @@ impl Findings {
             // No message explains the failure, so the end of the run is its wrong step.
             if section.is_some() || findings.status == Status::Warning {
                 let line = run.trace.lines().count();
-                findings.steps.push(FaultyStep { line, section, text: failure(error), is_main: true });
+                findings.steps =
+                    vec![FaultyStep { line, section, text: failure(error), is_main: true, is_lead: false }];
             }
         }
         if run.has_failed() {
@@ -88,6 +95,24 @@ impl Findings {
             findings.story.insert(0, story_heading(run));
         }
         findings
+    }
+
+    /// Returns the report line for `steps[position]`, which is described as `text`.
+    pub fn step_line(&self, position: usize, text: &str) -> String {
+        let mut is_wrong = self.steps.iter().take(position + 1).map(|step| !step.is_lead);
+        if self.status != Status::Failed || is_wrong.next_back() == Some(false) {
+            super::warning(text)
+        } else if is_wrong.any(|is_wrong| is_wrong) {
+            super::next_wrong_step(text)
+        } else {
+            super::wrong_step(text)
+        }
+    }
+
+    /// Adds a remark to `note`.
+    pub fn add_note(&mut self, note: Option<String>) {
+        self.note =
+            self.note.take().into_iter().chain(note).reduce(|first, second| format!("{first}; {second}"));
     }
 
     /// Returns the main wrong step, if any.
@@ -100,7 +125,7 @@ impl Findings {
         let (status, review) = (assessment.status(policy), assessment.review);
         let reason = || match assessment.failure {
             Some(error) => failure(error),
-            None if assessment.has_unsafe_step => unsafe_step.to_owned(),
+            None if assessment.has_unsafe_step() => unsafe_step.to_owned(),
             None if assessment.gap.is_some() => STRICT_NOT_JUDGED.to_string(),
             None => STRICT_WARNING.to_string(),
         };
@@ -111,13 +136,24 @@ impl Findings {
             note: describe_gap(Gap::Messages, review.filter(|review| review.is_only_truncated())),
             ..Findings::default()
         };
-        let Some(review) = review else { return findings };
-        for step in &assessment.steps {
-            let Sentence { sentence: text, section } = traces::fault(&review.trace, step.fault);
-            let is_main = review.judgement.first == Some(step.event);
-            findings.steps.push(FaultyStep { line: step.line, section: Some(section), text, is_main });
+        if assessment.is_gap_covered && status != Status::Failed && findings.not_judged.take().is_some() {
+            findings.note = Some(JUDGED_BY_ANSWERS.to_string());
         }
-        if let Some(test) = review.test().filter(|_| findings.main_step().is_some()) {
+        let Some(review) = review else { return findings };
+        let first = assessment.steps.iter().find(|(step, _)| review.judgement.first == Some(step.event));
+        let main = first.or(assessment.steps.last()).map(|(step, _)| step.event);
+        for (step, severity) in &assessment.steps {
+            let Sentence { sentence: text, section } = departure(&review.trace, step.fault, *severity);
+            let (is_main, is_lead) = (main == Some(step.event), severity.is_lead());
+            findings.steps.push(FaultyStep {
+                line: step.line,
+                section: Some(section),
+                text,
+                is_main,
+                is_lead,
+            });
+        }
+        if let Some(test) = review.test().filter(|_| first.is_some_and(|(_, severity)| !severity.is_lead())) {
             findings.cause = traces::cause(&review.trace, test, &review.judgement);
         }
         findings
@@ -130,7 +166,7 @@ fn describe_gap(gap: Gap, review: Option<&Review>) -> Option<String> {
         Gap::Messages => traces::not_judged(&review?.trace, review?.test()?, &review?.judgement)?,
         Gap::Schedules(schedules) => schedules_not_judged(schedules),
         Gap::EncodedCommands => COMMANDS_ENCODED.to_string(),
-        Gap::NoLeader => NO_LEADER_IN_SCHEDULES.to_string(),
+        Gap::Progress => PROGRESS_NOT_CHECKED.to_string(),
     })
 }
 

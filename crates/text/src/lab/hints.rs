@@ -62,6 +62,9 @@ pub fn describe_hint(hint: &Hint) -> String {
             t!("give the answer to a request as “reply”: each message in “send” counts as a request")
                 .to_owned()
         }
+        Hint::LogNotSaved => {
+            t!("entries are acknowledged without “save”. The persistence tests will require it").to_owned()
+        }
         Hint::Excess(kind, count) => excess(kind, count),
     }
 }

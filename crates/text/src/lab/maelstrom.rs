@@ -4,7 +4,7 @@ use super::shorten;
 use crate::units::{seconds, truncated};
 use crate::{Label, Sentence, traces};
 use raftglass_lab::maelstrom::{MalformedReply, NodeFailure, Outcome, name};
-use raftglass_lab::{Review, WrongStep};
+use raftglass_lab::{Review, Severity};
 use raftglass_trace::{Json, Unread};
 
 /// Number of characters shown on each side of the error in an invalid line.
@@ -22,7 +22,7 @@ pub struct NodeReport {
     pub failure: Option<String>,
     /// The first step that can break safety, and its line in the trace.
     pub unsafe_step: Option<(usize, Sentence)>,
-    /// The first deviation from Figure 2 that only costs time, and its line in the trace.
+    /// The first deviation from Figure 2 that is not known to be unsafe, and its line in the trace.
     pub slow_step: Option<(usize, Sentence)>,
     /// The warning that clients ignored a reply.
     pub ignored_reply: Option<String>,
@@ -88,11 +88,15 @@ impl NodeReport {
                 "the replies between the nodes cannot be matched to their requests. Give each request its own msg_id, and each reply an in_reply_to"
             ));
         }
-        let describe = |step: WrongStep<'_>| (step.line, traces::fault(&review.trace, step.fault));
-        let is_certain = |_: &WrongStep<'_>| !outcome.has_ambiguous_replies;
+        let findings = if outcome.has_ambiguous_replies { Vec::new() } else { review.findings() };
+        let first = |is_unsafe: bool| {
+            let (step, severity) =
+                findings.iter().find(|(_, severity)| (*severity == Severity::Unsafe) == is_unsafe)?;
+            Some((step.line, super::departures::departure(&review.trace, step.fault, *severity)))
+        };
         NodeReport {
-            unsafe_step: review.unsafe_step().filter(is_certain).map(describe),
-            slow_step: review.warning().filter(is_certain).map(describe),
+            unsafe_step: first(true),
+            slow_step: first(false),
             trace_not_judged: traces::not_judged(&review.trace, test, &review.judgement),
             ..NodeReport::default()
         }

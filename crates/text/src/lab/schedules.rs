@@ -1,10 +1,12 @@
 //! The output of the lab's `safety` part, with the story of a failed schedule.
 
 use super::shorten;
+use crate::servers::server_list;
 use crate::{Label, traces};
 use raftglass_lab::schedules::{Action, Address, Delivery, InvalidLine, MAX_TRAFFIC, Run, Step, StepRecord};
 use raftglass_raft::ServerId;
 use raftglass_trace::EventKind;
+use std::collections::BTreeSet;
 
 /// The description of the part in the list of tests.
 pub const ABOUT_SAFETY: Label =
@@ -13,8 +15,13 @@ pub const ABOUT_SAFETY: Label =
 pub const NEEDS_DUPLICATE: Label = label!(
     "this run has a message that arrives twice, which MIT's tests never do. It fails with --strict, or if safety is named"
 );
-/// The reason why schedules without a failure show nothing.
-pub const NO_LEADER_IN_SCHEDULES: Label = label!("no server became leader in any schedule");
+/// The reason why a check of progress was cut short.
+pub const PROGRESS_NOT_CHECKED: Label = label!(
+    "progress was not checked to the end, because the servers need too many events. Use longer timers"
+);
+/// Note for schedules whose messages could not be checked.
+pub const JUDGED_BY_ANSWERS: Label =
+    label!("checked for harm and stalls, but not every message could be compared with Figure 2");
 /// Failure of a schedule with an unsafe step.
 pub const UNSAFE_SCHEDULE: Label = label!("a step can break safety");
 /// The error for `--replay` without a file.
@@ -81,7 +88,8 @@ pub fn story(run: &Run) -> Vec<String> {
 /// Describes the last `count` steps of a run. Each description searches the whole trace.
 pub(super) fn story_ending(run: &Run, count: usize) -> Vec<String> {
     let line = |(step, record): (&Step, &StepRecord)| {
-        let sentences = [describe_step(run, step, record)].into_iter().chain(effects(record));
+        let effects = if let Action::Connect(_) = step.action { recovery(record) } else { effects(record) };
+        let sentences = [describe_step(run, step, record)].into_iter().chain(effects);
         format!("{:2}. {}", step.number, sentences.collect::<Vec<_>>().join("; "))
     };
     run.schedule
@@ -97,12 +105,9 @@ fn describe_step(run: &Run, step: &Step, record: &StepRecord) -> String {
     let server = record.server;
     match (step.action, &record.request) {
         (Action::Timer(_), _) => t!("{server}'s timer fires", server),
-        (Action::Command(_), _) => {
-            t!(
-                "{server} gets the command {command}",
-                server,
-                command = record.command.as_deref().unwrap_or_default()
-            )
+        (Action::Command(_), _) => gets_command(record).unwrap_or_default(),
+        (Action::Connect(servers), _) => {
+            t!("new messages and timers are on time for {servers}", servers = server_list(servers))
         }
         (Action::Restart(_), _) => t!("{server} crashes and restarts", server),
         (Action::Deliver(Address::Request { step: sent, .. }), Some(delivery)) => {
@@ -134,6 +139,24 @@ fn describe_request(run: &Run, delivery: &Delivery, to: ServerId) -> String {
     })
 }
 
+fn gets_command(record: &StepRecord) -> Option<String> {
+    Some(t!(
+        "{server} gets the command {command}",
+        server = record.server,
+        command = record.command.as_ref()?
+    ))
+}
+
+/// Describes what connected servers do: the last election and command, and each server's last apply.
+fn recovery(record: &StepRecord) -> Vec<String> {
+    let mut kinds = BTreeSet::new();
+    let is_last_of_kind = |part: &&StepRecord| {
+        kinds.insert((part.became_leader, part.command.is_some(), part.applied.first().map(|_| part.server)))
+    };
+    let parts: Vec<&StepRecord> = record.parts.iter().rev().filter(is_last_of_kind).collect();
+    parts.into_iter().rev().flat_map(|part| gets_command(part).into_iter().chain(effects(part))).collect()
+}
+
 fn effects(record: &StepRecord) -> Vec<String> {
     let server = record.server;
     let role = match (record.became_leader, record.new_term) {
@@ -150,3 +173,7 @@ fn effects(record: &StepRecord) -> Vec<String> {
         .map(|last| t!("{server} applies up to index {index}", server, index = last.index));
     role.into_iter().chain(applied).collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub const NO_LEADER_IN_SCHEDULES: Label = label!("no server became leader in any schedule");

@@ -34,7 +34,11 @@ fn vote_for_older_log(trace: &Trace, fault: &Fault, Earlier { line, was_sender, 
     let Sentence { sentence, section } = rule_violations::fault(trace, &vote);
     let server = fault.server();
     let shown = match was_sender {
-        true => t!("{server}'s request in line {line} shows its last entry.", server, line),
+        true => t!(
+            "{server}'s request in line {line} shows its last entry, unless it has deleted that entry since.",
+            server,
+            line
+        ),
         false => t!("{server} accepted its last entry in line {line}.", server, line),
     };
     Sentence::new(section, [sentence, trace.rename(&shown)].join(" "))

@@ -1,0 +1,36 @@
+//! Describes a step that departs from Figure 2, and claims no more than the evidence shows.
+
+use crate::{Numbering, Sentence, traces};
+use raftglass_lab::Severity;
+use raftglass_trace::{Fault, Trace};
+
+pub(super) fn departure(trace: &Trace, fault: &Fault, severity: Severity) -> Sentence {
+    let mut fault = fault.clone();
+    if let Fault::Answer { earlier: Some(earlier), .. } | Fault::LostLog { earlier: Some(earlier), .. } =
+        &mut fault
+    {
+        // Nothing has confirmed that an entry was lost.
+        earlier.loss.take_if(|_| severity.is_lead());
+    }
+    let (Sentence { sentence, section }, server) =
+        (traces::fault(trace, &fault), trace.name_of(fault.server()));
+    let commits = |index: String| {
+        t!(
+            "{server} treats entry {index} as committed. This departs from Figure 2, where it would wait longer.",
+            server,
+            index
+        )
+    };
+    let sentence = match fault {
+        _ if !severity.is_lead() => sentence,
+        Fault::NotElected { term, .. } | Fault::SecondLeader { term, .. } => t!(
+            "{server} receives and sends AppendEntries in term {term}. This departs from Figure 2, where only the leader sends them.",
+            server,
+            term
+        ),
+        Fault::NotCommitted { says, .. } => commits(Numbering::of(trace).index(says).to_string()),
+        Fault::AppliedEarly { index, .. } => commits(index.to_string()),
+        _ => t!("{sentence} This departs from Figure 2.", sentence),
+    };
+    Sentence::new(section, sentence)
+}
