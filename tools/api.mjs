@@ -36,16 +36,23 @@ async function bind(program, folder, name) {
 }
 
 /**
- * Adds the CLI's module. Only Node reads it, so it is stored with Brotli, which compresses better than the tarball's gzip.
+ * Adds the CLI's module.
  * @param {string} program
  * @param {string} folder
  */
 async function addCli(program, folder) {
   if (await isCurrent(program, folder, "npm_cli_bg.wasm.br")) return;
   await bind(program, folder, "npm_cli");
-  const module = join(folder, "npm_cli_bg.wasm");
-  await fs.writeFile(`${module}.br`, brotliCompressSync(await fs.readFile(module)));
-  await fs.rm(module);
+  await compress(join(folder, "npm_cli_bg.wasm"));
+}
+
+/**
+ * Replaces a file that only the CLI reads with `FILE.br`. Brotli compresses better than the tarball's gzip.
+ * @param {string} file
+ */
+async function compress(file) {
+  await fs.writeFile(`${file}.br`, brotliCompressSync(await fs.readFile(file)));
+  await fs.rm(file);
 }
 
 /**
@@ -66,6 +73,8 @@ async function takePage(site, folder) {
   // The copy has no learn/ to link to.
   const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));
   await fs.writeFile(join(folder, "index.html"), page.replace(link, ""));
+  const interpreter = join(folder, "write/quickjs.wasm");
+  if (await made(interpreter)) await compress(interpreter);
 }
 
 async function make(program, folder) {

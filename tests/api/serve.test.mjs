@@ -75,6 +75,12 @@ for (const [origin, start] of [
       assert.equal(await ended, "SIGINT");
     });
 
+    test("the interpreter of Write Raft is served as it was built", async (t) => {
+      const { address } = await serve(t, start, "0");
+      const served = await (await fetch(new URL("write/quickjs.wasm", address))).arrayBuffer();
+      assert.ok(Buffer.from(served).equals(await fs.readFile("dist/write/quickjs.wasm")));
+    });
+
     test("nothing but the page can be asked for", async (t) => {
       const { address } = await serve(t, start, "0");
       const files = await fs.readdir(join(folder, "node_modules", "raftglass", "page"));

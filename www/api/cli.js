@@ -72,7 +72,17 @@ process.stdout.on("error", ({ code, message }) => {
 /** The name and the bytes of each file of the page; nothing else can be asked for. */
 function site() {
   const names = readdirSync(PAGE, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
-  return new Map(names.filter((name) => statSync(join(PAGE, name)).isFile()).map((name) => [name, readFileSync(join(PAGE, name))]));
+  return new Map(names.filter((name) => statSync(join(PAGE, name)).isFile()).map(readPageFile));
+}
+
+/**
+ * Returns the name and the bytes with which a file of the page is served.
+ * @param {string} name
+ * @returns {[string, Buffer]}
+ */
+function readPageFile(name) {
+  const bytes = readFileSync(join(PAGE, name));
+  return name.endsWith(".br") ? [name.slice(0, -".br".length), brotliDecompressSync(bytes)] : [name, bytes];
 }
 
 /** Writes a file; why it was not, if it was not. */
