@@ -81,7 +81,7 @@ test("the skeleton is told what is missing, its prints are shown, and it finishe
   assert.match(await tests.shown.locator("details").textContent(), /0\.000 s S2: hello 2\n/);
   assert.deepEqual(await violations(page), []);
   await tests.click(/^Safety/, "Run part");
-  await tests.shows(/safety not judged[^]*no server became leader in any schedule/);
+  await tests.shows(/safety failed[^]*A connected majority elected no leader[^]*S1 has no timer running/);
   assert.equal(await tests.root.locator(".tests-finished").count(), 0);
 });
 

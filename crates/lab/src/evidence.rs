@@ -84,7 +84,7 @@ impl<'a> Evidence<'a> {
         let has_reply_indexes = test.calls().any(|(_, call)| call.acknowledged > Some(Index::ZERO));
         Evidence {
             test,
-            committed: commit_bounds(test, &appends),
+            committed: commit_bounds(test, &appends, None),
             appends,
             received,
             applied,
@@ -108,12 +108,19 @@ impl<'a> Evidence<'a> {
                 let received = request.and_then(|(_, last, _)| self.received.get(&(*server, *term, last)));
                 unsafe_unless(received.is_some_and(|time| *time <= sent), Severity::Extension)
             }
-            Fault::NotCommitted { server, says, .. } => {
+            Fault::NotCommitted { server, says, why, .. } => {
                 let time = self.applied.get(&(*server, says.0)).map_or(sent, |applied| sent.min(*applied));
-                unsafe_unless(*says <= self.committed_at(time), Severity::Extension)
+                // Among more than three servers, a follower cannot tell by itself that an entry is committed. As
+                // the next leader, it can count an entry of an earlier term only once all servers acknowledge it.
+                let bound = if is_first && why.is_some() && self.test.members().len() > 3 {
+                    bound_at(&commit_bounds(self.test, &self.appends, Some(*server)), time)
+                } else {
+                    bound_at(&self.committed, time)
+                };
+                unsafe_unless(*says <= bound, Severity::Extension)
             }
             Fault::AppliedEarly { index, .. } => {
-                unsafe_unless(*index <= self.committed_at(event.time).0, Severity::Extension)
+                unsafe_unless(*index <= bound_at(&self.committed, event.time).0, Severity::Extension)
             }
             // A server may refuse for reasons of its own.
             Fault::Answer { said, right, vote, earlier, .. } if !said.agreed || right.agreed => {
@@ -175,10 +182,6 @@ impl<'a> Evidence<'a> {
         )
     }
 
-    fn committed_at(&self, time: u64) -> Index {
-        self.committed.range(..=time).next_back().map_or(Index::ZERO, |(_, index)| *index)
-    }
-
     /// Returns whether the disk confirms a loss: a server that saves only after changes has saved at a request with
     /// nothing new.
     fn shows_deletion(&self, loss: Loss) -> bool {
@@ -231,16 +234,24 @@ fn delivered_appends(test: &Test) -> Vec<Append<'_>> {
     appends
 }
 
-/// Returns how far the log may be committed from each time on. An entry is safe once it has reached a majority in its
-/// own term, or all servers have acknowledged it (§5.4.2).
-fn commit_bounds(test: &Test, appends: &[Append<'_>]) -> BTreeMap<u64, Index> {
+fn bound_at(bounds: &BTreeMap<u64, Index>, time: u64) -> Index {
+    bounds.range(..=time).next_back().map_or(Index::ZERO, |(_, index)| *index)
+}
+
+/// Returns how far the log may be committed from each time on. An entry is safe once all servers have acknowledged
+/// it (§5.4.2), or it has reached a majority in its own term. With `leader`, only the acknowledgements of all servers
+/// to that leader count.
+fn commit_bounds(test: &Test, appends: &[Append<'_>], leader: Option<ServerId>) -> BTreeMap<u64, Index> {
     let (members, heard) = (test.members(), test.replies_heard());
     // Each copy has its time, and the number of followers whose copies of the same kind make an entry safe.
     let mut copies = BTreeSet::new();
     for (position, append) in
         appends.iter().enumerate().filter(|(_, append)| append.is_accepted != Some(false))
     {
-        if append.last.term == append.message.term {
+        if leader.is_some_and(|leader| leader != append.message.from) {
+            continue;
+        }
+        if leader.is_none() && append.last.term == append.message.term {
             copies.insert((append.time, members.majority() - 1, position));
         }
         let acknowledged =

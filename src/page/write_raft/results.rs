@@ -177,6 +177,7 @@ fn requirement(panel: &TestsPanel) -> Option<Html> {
     let test = panel.results.shown;
     let applies = match (panel.results.outcome(test), &panel.recording) {
         (Some(Outcome::ProgramError), _) => false,
+        (Some(Outcome::Failed), _) if test == SAFETY => false,
         (_, Recording::Ready(_, judgement)) => judgement.first.is_none(),
         (Some(Outcome::Failed | Outcome::Warning), Recording::Loading | Recording::Missing) => false,
         _ => true,

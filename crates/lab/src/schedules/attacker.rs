@@ -12,7 +12,7 @@ use raftglass_sim::Generator;
 const SIZES: [u8; 8] = [3, 5, 4, 3, 5, 2, 5, 4];
 /// Number of schedules at the end that duplicate messages.
 const WITH_DUPLICATES: u64 = 8;
-/// Number of disruptions after the attacks. Each one makes a default run about 4 % slower.
+/// Number of disruptions after the attacks. More would make a default run noticeably slower.
 const DISRUPTIONS_PER_SCHEDULE: usize = 4;
 
 /// The parameters of one schedule.

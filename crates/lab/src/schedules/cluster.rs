@@ -156,7 +156,9 @@ impl SteppedCluster {
 
     /// Executes a step and returns its record, or `None` if it cannot take effect.
     pub(super) fn execute(&mut self, step: Step) -> Option<&StepRecord> {
-        let is_allowed = !self.has_reached_limit() || matches!(step.action, Action::Connect(_));
+        let checks_progress = matches!(step.action, Action::Connect(_));
+        let is_allowed = if checks_progress { !self.is_exhausted() } else { !self.has_reached_limit() };
+        self.is_progress_unchecked |= checks_progress && !is_allowed;
         let server = self.acting_server(step.action).filter(|_| is_allowed && !self.safety.has_failed())?;
         self.now = self.now.plus(STEP_DURATION);
         self.schedule.steps.push(step);
