@@ -55,7 +55,7 @@ pub struct Assessment<'a> {
     pub steps: Vec<(WrongStep<'a>, Severity)>,
     /// Whether the failure or the unsafe step needs a request that arrives twice.
     pub needs_duplicate: bool,
-    /// What could not be checked.
+    /// The part of the run that could not be checked.
     pub gap: Option<Gap>,
     /// Whether the test judges by harm and progress, so that the gap matters only to a strict policy.
     pub is_gap_covered: bool,

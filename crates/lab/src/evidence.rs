@@ -37,7 +37,7 @@ struct Append<'a> {
     is_accepted: Option<bool>,
 }
 
-/// What the servers of a run have in fact received, whatever the others know of it. Times are those of the trace.
+/// The deliveries, votes, saves and applies of a run. Times are those of the trace.
 pub(super) struct Evidence<'a> {
     test: &'a Test,
     appends: Vec<Append<'a>>,

@@ -22,7 +22,7 @@ pub struct Stall {
     pub leader: Option<ServerId>,
     /// The servers that have applied no new command.
     pub waiting: ServerSet,
-    /// What the servers did in the second half of that time.
+    /// Observations that may explain the stall.
     pub waits: Vec<Wait>,
 }
 

@@ -65,7 +65,7 @@ pub enum Extension {
     VotesForLeader,
 }
 
-/// What the lab can read of the messages and disks.
+/// The parts of the messages and disks that the lab can read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Readable {
     #[default]

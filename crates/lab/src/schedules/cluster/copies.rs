@@ -6,7 +6,7 @@ use crate::schedules::step::StepRecord;
 use raftglass_raft::{ServerId, ServerSet};
 use std::collections::BTreeMap;
 
-/// What is known about the commands of a run. Events are identified by their numbers.
+/// The proposals and saves of a run. Events are identified by their numbers.
 #[derive(Default)]
 pub(super) struct Copies {
     /// The event in which each command was proposed.
