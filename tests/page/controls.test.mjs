@@ -86,23 +86,18 @@ test("equal steps of the dial are equal ratios", async (t) => {
 });
 
 test("virtual time passes at the speed that is set", async (t) => {
-  const { cluster } = await openCluster(t, { query: "?speed=1&seed=32", realTime: true });
-  const { real, virtual, longest } = await cluster.frame.evaluate(async () => {
-    const root = document.querySelector("[data-time-us]");
-    const frame = () => new Promise(requestAnimationFrame);
-    let before = await frame();
-    const start = Number(root.dataset.timeUs);
-    let [real, longest] = [0, 0];
-    while (real < 500) {
-      const now = await frame();
-      // Of a longer frame, only so much counts.
-      const took = Math.min(now - before, 100);
-      [before, real, longest] = [now, real + took, Math.max(longest, took)];
-    }
-    return { real, virtual: (Number(root.dataset.timeUs) - start) / 1000, longest };
-  });
-  // The first and the last frame may each be one off.
-  assert.ok(Math.abs(virtual - real) <= 2 * longest + 1, `${virtual} ms passed in ${real} ms, with frames of up to ${longest} ms`);
+  const { page, cluster } = await openCluster(t, { query: "?speed=1&seed=32" });
+  const micros = async () => {
+    await rendered(page);
+    return Number(await page.locator("[data-time-us]").getAttribute("data-time-us"));
+  };
+  await cluster.until(({ playing }) => playing, "the run to play");
+  const start = await micros();
+  await advance(page, 480);
+  assert.equal((await micros()) - start, 480_000);
+  // Of a longer frame, only 100 ms count.
+  await advance(page, 300, 300);
+  assert.equal((await micros()) - start, 580_000);
 });
 
 for (const opener of ["?", "click"]) {
