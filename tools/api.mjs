@@ -73,8 +73,9 @@ async function takePage(site, folder) {
   // The copy has no learn/ to link to.
   const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));
   await fs.writeFile(join(folder, "index.html"), page.replace(link, ""));
-  const interpreter = join(folder, "write/quickjs.wasm");
-  if (await made(interpreter)) await compress(interpreter);
+  const files = await fs.readdir(folder, { recursive: true });
+  const ofWriteRaft = files.filter((name) => /^(write.(quickjs\.wasm|editor\.js)|split_write.*\.wasm)$/.test(name));
+  for (const name of ofWriteRaft) await compress(join(folder, name));
 }
 
 async function make(program, folder) {
