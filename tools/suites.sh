@@ -75,6 +75,7 @@ run_native() (
     export RAFTGLASS_SWARM_SEEDS=${RAFTGLASS_SWARM_SEEDS:-0..300} RAFTGLASS_SEEDS=${RAFTGLASS_SEEDS:-10}
   else
     export RAFTGLASS_MODEL_DEPTH=${RAFTGLASS_MODEL_DEPTH:-0}
+    [ ! -d ../shared/traces ] || export RAFTGLASS_TRACES=${RAFTGLASS_TRACES:-$PWD/../shared/traces}
   fi
   # The lab's tests start Python thousands of times, so they skip any launcher script, such as pyenv's.
   python_folder=$(target_folder)/python
