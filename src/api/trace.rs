@@ -4,7 +4,8 @@ use raftglass_embed::view::{EntryView, number};
 use raftglass_raft::{Body, EntryId, Index, ServerId};
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
-    Call, Event, EventKind, Fault, File, Judgement, Outcome, Request, Test, Trace, Verdict, is_maelstrom_log,
+    Call, Check, Coverage, Event, EventKind, Fault, File, Judgement, Outcome, Request, Test, Trace,
+    Unchecked, Verdict, is_maelstrom_log,
 };
 use serde::Serialize;
 
@@ -53,6 +54,30 @@ pub struct TestView {
     pub not_judged: Option<String>,
     /// Number of RPCs that are missing from the trace.
     pub missing: u64,
+    /// The extent of each check.
+    pub checks: Vec<CheckView>,
+}
+
+/// The extent to which one check covered a test.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub struct CheckView {
+    /// The check's [name](Check::name).
+    pub name: &'static str,
+    /// Whether it ran on at least a part of the test.
+    pub ran: bool,
+    /// The parts that it did not cover.
+    pub unchecked: Vec<UncheckedView>,
+}
+
+/// A part of a test that a check did not cover.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+pub struct UncheckedView {
+    /// The reason's [name](raftglass_trace::SkipReason::name).
+    pub reason: &'static str,
+    /// The first line that is affected, or `None` for the whole test.
+    pub line: Option<usize>,
+    /// Description of the reason.
+    pub text: String,
 }
 
 /// The report of a server that hangs.
@@ -218,6 +243,22 @@ impl TestView {
             judged: judgement.judged,
             not_judged: words::not_judged(trace, test, judgement),
             missing: test.missing,
+            checks: Check::ALL.iter().map(|check| CheckView::of(*check, &judgement.coverage)).collect(),
+        }
+    }
+}
+
+impl CheckView {
+    fn of(check: Check, coverage: &Coverage) -> CheckView {
+        let view = |item: &Unchecked| UncheckedView {
+            reason: item.reason.name(),
+            line: item.line,
+            text: words::skip_reason(item),
+        };
+        CheckView {
+            name: check.name(),
+            ran: coverage.ran(check),
+            unchecked: coverage.unchecked_by(check).map(view).collect(),
         }
     }
 }

@@ -8,8 +8,8 @@ use super::verdict::say_verdict;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
-    Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Test, TestOutcome, Trace, Unreadable, is_maelstrom_log,
-    quoted,
+    Check, Coverage, Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Test, TestOutcome, Trace, Unchecked,
+    Unreadable, is_maelstrom_log, quoted,
 };
 
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
@@ -133,7 +133,7 @@ fn report_test(name: &str, trace: &Trace, test: &Test, judgement: &Judgement, ho
         say(None, "not judged", &why);
     }
     if test.outcome(judgement) == TestOutcome::Ok {
-        say(None, "ok", &words::nothing_wrong(test.events.len(), judgement.unsure));
+        say(None, "ok", &words::ok_verdict(test, judgement));
     }
     for (hang, _) in passing {
         say(Some(hang.line), "hint", &words::judged_hang(trace, hang, false));
@@ -181,8 +181,23 @@ fn as_json(trace: &Trace, test: &Test, judgement: &Judgement) -> String {
     format!(
         "{{\"name\":{name},\"events\":{events},\"first\":{first},\"unsure\":{unsure},\"judged\":{judged},\"also\":[{also}],\
          \"notJudged\":{why}{cause}{hangs},\"outcome\":\"{outcome}\",\"failed\":{failed},\"unfinished\":{unfinished},\
-         \"hints\":[{hints}]}}"
+         \"hints\":[{hints}],\"checks\":[{checks}]}}",
+        checks = checks_as_json(&judgement.coverage)
     )
+}
+
+/// Returns the items of the list `checks`.
+fn checks_as_json(coverage: &Coverage) -> String {
+    let unchecked = |item: &Unchecked| {
+        let (reason, text) = (item.reason.name(), quoted(&words::skip_reason(item)));
+        let line = item.line.map_or("null".to_owned(), |line| line.to_string());
+        format!(r#"{{"reason":"{reason}","line":{line},"text":{text}}}"#)
+    };
+    let check = |check: &Check| {
+        let unchecked = coverage.unchecked_by(*check).map(unchecked).collect::<Vec<_>>().join(",");
+        format!(r#"{{"name":"{}","ran":{},"unchecked":[{unchecked}]}}"#, check.name(), coverage.ran(*check))
+    };
+    Check::ALL.iter().map(check).collect::<Vec<_>>().join(",")
 }
 
 /// Arguments of `raftglass check`.

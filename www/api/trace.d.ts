@@ -37,6 +37,14 @@ export interface TraceTest {
   judged: number;
   /** Why the test cannot be judged, or `null`. */
   notJudged: string | null;
+  /** The extent of each check. One that covered the whole test has nothing in `unchecked`. */
+  checks: {
+    name: "replies" | "elections" | "logs" | "commits" | "persistence" | "applies" | "liveness";
+    /** Whether it ran on at least a part of the test. */
+    ran: boolean;
+    /** `line` is the first line that is affected, or `null` for the whole test. */
+    unchecked: { reason: string; line: number | null; text: string }[];
+  }[];
   /** How many calls have left no line. */
   missing: number;
 }

@@ -2,6 +2,7 @@
 
 mod code_hints;
 mod contradictions;
+mod coverage;
 mod failure_hints;
 mod findings;
 mod hangs;
@@ -9,9 +10,11 @@ mod inconclusive;
 mod line_times;
 mod outcomes;
 mod rule_violations;
+mod unsaved_state;
 
 pub use code_hints::place_in_code;
 pub use contradictions::{cause, loss};
+pub use coverage::{ok_verdict, skip_reason, unchecked};
 pub use failure_hints::{OTHER_REASONS, hints, why_failed};
 pub use findings::fault;
 pub use hangs::{hang, hang_in, judged_hang};

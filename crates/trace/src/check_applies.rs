@@ -1,9 +1,12 @@
 //! Checks the commands that servers apply to their state machines.
 
 use super::check_leaders::KnownCommit;
+use super::check_replies::declared_commit;
+use super::coverage::{Check, Coverage, SkipReason};
 use super::event::{EventKind, Request, Test};
+use super::facts::Facts;
 use super::verdict::Fault;
-use raftglass_raft::{Body, Command, Message, ServerId};
+use raftglass_raft::{Body, Command, Index, Message, Payload, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Finds applies whose command differs from the first one applied at that index, by any server. Returns each
@@ -94,7 +97,7 @@ pub(super) fn old_snapshots(test: &Test) -> Vec<(usize, Fault)> {
 }
 
 /// Returns the receiver of each handled InstallSnapshot, with the start of its handler in microseconds.
-fn received_snapshots(test: &Test) -> BTreeSet<(ServerId, u64)> {
+pub(super) fn received_snapshots(test: &Test) -> BTreeSet<(ServerId, u64)> {
     let mut received = BTreeSet::new();
     for (event, call) in test.calls().filter(|(_, call)| call.handled().is_some()) {
         if let Request::Snapshot { to, .. } = call.request {
@@ -108,45 +111,64 @@ fn received_snapshots(test: &Test) -> BTreeSet<(ServerId, u64)> {
 /// each fault with its index in `test.events`.
 ///
 /// A server counts as a follower from when it accepts an AppendEntries until it sends one. A leader that
-/// applies too early is detected through `leaderCommit` in its next request. Valid only if no call is missing
-/// and no snapshot is sent.
+/// applies too early is detected through `leaderCommit` in its next request.
 pub(super) fn premature_applies(
-    test: &Test,
+    facts: &Facts<'_>,
     known_commit: &BTreeMap<ServerId, KnownCommit>,
+    coverage: &mut Coverage,
 ) -> Vec<(usize, Fault)> {
+    let test = facts.test;
     let handled = test.calls().filter(|(_, call)| call.handled().is_some());
     let last_call: BTreeMap<ServerId, u64> =
         handled.filter_map(|(event, call)| Some((call.parties()?.1, event.time))).collect();
-    let mut is_leader = BTreeMap::new();
+    // The leader of each follower, with its term.
+    let mut leaders: BTreeMap<ServerId, (ServerId, Term)> = BTreeMap::new();
     let mut faults = Vec::new();
     for (event_index, event) in test.events.iter().enumerate() {
         match &event.what {
             EventKind::Call(call) => {
-                if let Request::Message(Message { from, to, body: Body::AppendEntries { .. }, .. }) =
+                if let Request::Message(Message { from, to, term, body: Body::AppendEntries { .. } }) =
                     &call.request
                 {
-                    is_leader.insert(*from, true);
+                    leaders.remove(from);
                     if call.handled().is_some_and(|(_, reply)| reply.agreed) {
-                        is_leader.insert(*to, false);
+                        leaders.insert(*to, (*from, *term));
                     }
                 }
             }
             // The apply index may count only commands and skip no-ops, but it never exceeds the log index.
-            EventKind::Apply { server, index, .. } if is_leader.get(server) == Some(&false) => {
-                let Some(known) =
-                    known_commit.get(server).map(|known_commit| known_commit.known_at(event.time))
-                else {
+            EventKind::Apply { server, index, .. } => {
+                let Some((leader, known)) = leaders.get(server).zip(known_commit.get(server)) else {
                     continue;
                 };
+                let known = known.known_at(event.time);
+                if *index <= known.0 {
+                    continue;
+                }
                 // The handler that committed the entry may not have written its line yet, so require a later
                 // call at this server.
                 let has_later_call = last_call.get(server).is_some_and(|last| *last > event.time);
-                if *index > known.0 && has_later_call {
-                    faults.push((event_index, Fault::AppliedEarly { server: *server, index: *index, known }));
+                let reason = (facts.hidden_commit(*leader, Index(*index), event.time))
+                    .or((!facts.is_numbered).then_some(SkipReason::Unnumbered))
+                    .or(facts.sends_snapshots.then_some(SkipReason::Snapshot))
+                    .or((!has_later_call).then_some(SkipReason::UncertainState));
+                match reason {
+                    Some(reason) => coverage.limit(Check::Applies, reason, Some(event.line)),
+                    None => faults
+                        .push((event_index, Fault::AppliedEarly { server: *server, index: *index, known })),
                 }
             }
             _ => {}
         }
     }
     faults
+}
+
+/// Returns whether a leader declares a command committed, but the test records no apply.
+pub(super) fn are_unrecorded(facts: &Facts<'_>) -> bool {
+    let entries = facts.last_leader_log().into_iter().flat_map(|log| log.iter_from(Index(1)));
+    let shows_entries = facts.starts_fresh && facts.test.told.is_empty();
+    let no_ops = entries.take_while(|(_, entry)| shows_entries && entry.payload == Payload::Noop).count();
+    !facts.test.events.iter().any(|event| matches!(event.what, EventKind::Apply { .. }))
+        && facts.test.calls().any(|(_, call)| declared_commit(&call.request) > Index::ZERO.plus(no_ops))
 }

@@ -1,6 +1,7 @@
 //! Checks that a leader's requests are consistent with its own log: the position of the entries sent, and the
 //! term at each index.
 
+use super::coverage::{Check, Coverage, SkipReason};
 use super::event::{Call, Misplaced, Request, Test, last_entry_id};
 use super::verdict::Fault;
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
@@ -9,11 +10,14 @@ use std::iter;
 
 /// Finds AppendEntries whose entries do not follow `prevLogIndex`, or that change the term of an entry.
 /// Returns each fault with its index in `test.events`.
-pub(super) fn check(test: &Test) -> Vec<(usize, Fault)> {
+pub(super) fn check(test: &Test, coverage: &mut Coverage) -> Vec<(usize, Fault)> {
     let mut faults = misplaced_entries(test);
     // In traces with recorded start states (etcd), the terms of entries are inferred and so prove nothing.
     if test.told.is_empty() {
         faults.extend(changed_terms(test));
+    } else {
+        coverage.limit(Check::Logs, SkipReason::NoEntries, None);
+        coverage.limit(Check::Elections, SkipReason::NoEntries, None);
     }
     faults
 }

@@ -5,6 +5,7 @@
 //! acknowledgements at their earliest possible arrival times. Each AppendEntries is compared with that
 //! server's role and commit index at the time of sending.
 
+use super::coverage::{Check, Coverage, SkipReason};
 use super::event::{Call, EventKind, Reply, Request, Test};
 use super::facts::{Facts, may_acknowledge, reply_arrival_times};
 use super::possible_state::reference_output;
@@ -54,6 +55,7 @@ pub(super) fn check(
     facts: &Facts<'_>,
     matched: &BTreeMap<usize, Index>,
     known_commit: &mut BTreeMap<ServerId, KnownCommit>,
+    coverage: &mut Coverage,
 ) -> Vec<(usize, Fault)> {
     let mut faults = Vec::new();
     // The commit index of any leader, if servers pass it on to each other.
@@ -84,17 +86,32 @@ pub(super) fn check(
     for known in known_commit.values_mut() {
         shared.0.iter().for_each(|(time, index)| known.add(*time, *index));
     }
-    // A missing line may hold the vote or acknowledgement, so keep only the faults in the part of the trace
-    // that is known to be complete. No missing line can elect a server in a term that another has won.
-    let complete_until = if facts.knows_gaps { facts.complete_until } else { 0 };
     faults.retain(|(event_index, fault)| {
-        call(facts.test, *event_index).is_some_and(|call| call.sent <= complete_until)
-            || facts.knows_gaps
-                && matches!(fault, Fault::NotElected { server, term, .. } if facts.is_won_by_other(*server, *term))
+        let reason = call(facts.test, *event_index).and_then(|call| hidden_explanation(facts, fault, call));
+        if let Some(reason) = reason {
+            let line = Some(facts.test.events[*event_index].line);
+            // The reference server commits nothing unless it is elected.
+            coverage.limit(Check::Commits, reason, line);
+            if matches!(fault, Fault::NotElected { .. }) {
+                coverage.limit(Check::Elections, reason, line);
+            }
+        }
+        reason.is_none()
     });
     faults.extend(second_leaders(facts.test));
     faults.extend(changed_entries(facts.test));
     faults
+}
+
+/// Returns why a call that the trace lacks may hold the vote or the acknowledgement that `fault` misses.
+fn hidden_explanation(facts: &Facts<'_>, fault: &Fault, call: &Call) -> Option<SkipReason> {
+    let (server, _, term) = call.parties()?;
+    match fault {
+        Fault::NotCommitted { says, .. } => facts.hidden_commit((server, term), *says, call.sent),
+        // No missing line can elect a server in a term that another has won.
+        _ if facts.knows_gaps && facts.is_won_by_other(server, term) => None,
+        _ => facts.hidden_call(facts.before_term(server, term), call.sent),
+    }
 }
 
 fn call(test: &Test, event_index: usize) -> Option<&Call> {

@@ -1,6 +1,7 @@
 //! Detects a livelock in which a candidate keeps losing while the server that refuses it never starts an
 //! election.
 
+use super::coverage::{Check, Coverage, SkipReason};
 use super::event::{Call, Event, EventKind, Reply, Request, Test};
 use super::verdict::Fault;
 use raftglass_raft::{Body, Message, ServerId, Term};
@@ -37,7 +38,7 @@ struct Refusals {
 /// "If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
 /// candidate: convert to candidate" (Figure 2, Followers), so a refused vote must not reset the election
 /// timer.
-pub(super) fn check(test: &Test) -> Option<(usize, Fault)> {
+pub(super) fn check(test: &Test, coverage: &mut Coverage) -> Option<(usize, Fault)> {
     let mut period = LeaderlessPeriod::default();
     let after_test_end = |event: &Event| test.end.is_some_and(|end| event.time >= end);
     for (event_index, event) in test.events.iter().enumerate().filter(|(_, event)| !after_test_end(event)) {
@@ -49,6 +50,9 @@ pub(super) fn check(test: &Test) -> Option<(usize, Fault)> {
                     let is_open = test
                         .calls()
                         .any(|(_, call)| call.unanswered_at().is_some_and(|time| times.contains(&time)));
+                    if is_open {
+                        coverage.limit(Check::Liveness, SkipReason::UncertainState, Some(event.line));
+                    }
                     return (!is_open).then_some((period.since, fault));
                 }
             }

@@ -7,9 +7,10 @@
 //! hypotheses that cannot produce it.
 
 use super::check_leaders::KnownCommit;
+use super::coverage::SkipReason;
 use super::event::{Call, EventKind, Reply, Request, last_entry_id};
 use super::facts::{Facts, common_prefix};
-use super::infer_sender_state::{request_fault, state_after_sending};
+use super::infer_sender_state::{hidden_explanation, request_fault, state_after_sending};
 use super::open_requests::OpenRequests;
 use super::possible_state::{ExpectedReply, PossibleState, StateKey};
 use super::server_states::Condition;
@@ -89,6 +90,8 @@ pub(super) struct ReplyChecker<'a> {
     pub(super) matched: BTreeMap<usize, Index>,
     /// Verdicts so far, each with its event index.
     pub(super) verdicts: Vec<(usize, Verdict)>,
+    /// Event indexes of the RequestVotes that fit no known state but may be correct, each with the reason.
+    pub(super) unchecked_requests: Vec<(usize, SkipReason)>,
 }
 
 impl<'a> ReplyChecker<'a> {
@@ -125,6 +128,7 @@ impl<'a> ReplyChecker<'a> {
             max_leader_commit: Index::ZERO,
             matched: BTreeMap::new(),
             verdicts: Vec::new(),
+            unchecked_requests: Vec::new(),
         };
         if facts.starts_fresh {
             checker.reset_to(PossibleState::new(facts, server, Term::ZERO, None, Log::default()));
@@ -138,6 +142,10 @@ impl<'a> ReplyChecker<'a> {
         match server_event {
             ServerEvent::HandlerStart(event) => match self.call(event) {
                 Some(call) if call.delivered_after.is_some() => self.on_unanswered(call),
+                Some(call) if call.handled().is_none() => {
+                    self.assume_commit_learned(call);
+                    self.running.insert(event);
+                }
                 _ => _ = self.running.insert(event),
             },
             ServerEvent::Send(event) => self.on_send(event),
@@ -155,7 +163,8 @@ impl<'a> ReplyChecker<'a> {
             }
             ServerEvent::Crash => self.on_crash(),
             ServerEvent::Start => {
-                if self.has_started {
+                // The first start may precede the trace.
+                if self.has_started || self.possible_states().any(|state| state.server.term() > Term::ZERO) {
                     self.on_crash();
                     self.on_restart();
                 }
@@ -585,22 +594,24 @@ impl<'a> ReplyChecker<'a> {
         let Some(call) = self.call(event) else { return };
         self.max_leader_commit = self.max_leader_commit.max(commit_as_leader(call));
         let Request::Message(message) = &call.request else { return };
-        let faults: Vec<Option<Fault>> = self
-            .hypotheses
-            .iter()
-            .map(|hypothesis| request_fault(self.facts, &hypothesis.state, call))
-            .map(|fault| fault.filter(|fault| !self.open.may_explain(fault)))
-            .collect();
+        let faults =
+            self.hypotheses.iter().map(|hypothesis| request_fault(self.facts, &hypothesis.state, call));
+        let faults: Vec<Fault> = faults.collect::<Option<_>>().unwrap_or_default();
+        let explanation = faults.iter().find_map(|fault| match self.open.may_explain(fault) {
+            true => Some(SkipReason::UncertainState),
+            false => hidden_explanation(self.facts, fault, call),
+        });
         // A running handler may already have changed the state.
         let is_sure = self.running.is_empty() && !self.lost_track && !self.is_down;
-        if let Some(Some(fault)) = faults.first()
-            && faults.iter().all(Option::is_some)
-        {
-            if is_sure {
-                self.verdicts.push((event, Verdict::Wrong(Box::new(fault.clone()))));
+        match (faults.into_iter().next(), explanation) {
+            (None, _) => {}
+            (Some(_), Some(reason)) => self.unchecked_requests.push((event, reason)),
+            (Some(fault), None) if is_sure => self.verdicts.push((event, Verdict::Wrong(Box::new(fault)))),
+            (Some(fault), None) => {
+                self.unchecked_requests.push((event, SkipReason::UncertainState));
+                // The request contradicts the known log, so neither can support an accusation of a later reply.
+                self.lost_track |= matches!(fault, Fault::WrongLastEntry { .. });
             }
-            // The request contradicts the known log, so neither can support an accusation of a later reply.
-            self.lost_track |= !is_sure && matches!(fault, Fault::WrongLastEntry { .. });
         }
         self.branch_before_term(message.term);
         for hypothesis in &mut self.hypotheses {
@@ -611,7 +622,7 @@ impl<'a> ReplyChecker<'a> {
 }
 
 /// Returns the index that a request declares committed: `leaderCommit`, a snapshot's last index, or else 0.
-fn declared_commit(request: &Request) -> Index {
+pub(super) fn declared_commit(request: &Request) -> Index {
     match request {
         Request::Message(Message { body: Body::AppendEntries { leader_commit, .. }, .. }) => *leader_commit,
         Request::Snapshot { last, .. } => last.index,

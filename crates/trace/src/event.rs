@@ -2,6 +2,7 @@
 
 use super::facts;
 use super::guessed_fields::GuessedField;
+use super::saved_state::SavedState;
 use super::server_states::ServerState;
 use super::steps::Step;
 use super::unclear_fields::UnclearField;
@@ -60,6 +61,11 @@ pub struct Test {
     pub unread: Option<Unread>,
     /// Number of truncated or malformed trace lines written during the test.
     pub torn: usize,
+    /// The line numbers of those lines, in ascending order. A group has only the first between two of its events.
+    pub torn_lines: Vec<usize>,
+    /// The contents of the disk at each save or start that records them, with the event index, in ascending
+    /// order. They are `None` if they cannot be read.
+    pub saved: Vec<(usize, Option<SavedState>)>,
     /// Number of calls that have no line, according to gaps in the calls' sequence numbers.
     pub missing: u64,
     /// Sorted approximate times, in microseconds, of the lines that may describe a call but are missing,

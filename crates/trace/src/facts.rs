@@ -3,6 +3,7 @@
 
 use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test};
 use super::leader_stickiness::may_ignore_candidates;
+use super::missing_calls::last_replies;
 use super::name_heuristics::{RpcKind, is_response_rpc, rpc_kind};
 use super::server_states::ServerState;
 use super::stale_reply_terms::adopts_term_after_reply;
@@ -40,26 +41,26 @@ pub(super) struct Facts<'a> {
     first_requests: BTreeMap<(ServerId, Term), u64>,
     /// Whether all servers begin with empty state, as opposed to a trace that starts mid-run.
     pub(super) starts_fresh: bool,
-    /// Send time, in microseconds, of the last call before the first known gap (missing line), or `u64::MAX`
-    /// if there is no known gap.
-    ///
-    /// Zero if the test starts mid-run or, except under `assuming_complete`, if a handled call is not
-    /// understood. This proves completeness only if `knows_gaps` is set.
-    pub(super) complete_until: u64,
+    /// Send time, in microseconds, of the first delivered call that is not understood. Always `None` under
+    /// `assuming_complete`.
+    pub(super) first_unparsed: Option<u64>,
+    /// Sequence numbers of the calls whose handler has a line.
+    pub(super) handled_numbers: BTreeSet<u64>,
+    /// See `missing_calls::last_replies`.
+    pub(super) last_replies: BTreeMap<(ServerId, Term), u64>,
     /// Whether any handled call has a sequence number, in which case missing calls are detectable.
     pub(super) is_numbered: bool,
     /// Whether `gaps` lists every missing line: calls have sequence numbers, or completeness is assumed.
     pub(super) knows_gaps: bool,
     /// Earliest and latest send time, in microseconds, of the calls whose lines are missing or unreadable.
     /// Sorted.
-    gaps: Vec<(u64, u64)>,
-    /// Servers that may have started an unrecorded election. All members, unless the calls' sequence numbers
-    /// prove that no line is missing.
+    pub(super) gaps: Vec<(u64, u64)>,
+    /// Servers that may have started an unrecorded election even where no line is known to be missing.
     hidden_candidates: ServerSet,
     /// Whether a leader sends a non-empty snapshot.
     pub(super) sends_snapshots: bool,
-    /// Whether logs may be compacted, which Figure 2 does not model. Only a complete trace that records
-    /// snapshots can rule this out.
+    /// Whether logs may be compacted, which Figure 2 does not model. Only a trace that records snapshots,
+    /// from its start and without unreadable lines, can rule this out.
     pub(super) may_have_snapshots: bool,
     /// Whether the test records the start of any server.
     pub(super) has_starts: bool,
@@ -94,7 +95,8 @@ impl<'a> Facts<'a> {
         let handled = |call: &&Call| call.handled().is_some();
         let members = members(test);
         let starts_fresh = starts_fresh(test, members);
-        let is_readable = starts_fresh && (assume_complete || !test.events.iter().any(is_unparsed_call));
+        let unparsed = test.calls().filter(|(event, _)| !assume_complete && is_unparsed_call(event));
+        let first_unparsed = unparsed.map(|(_, call)| call.sent).min();
         let unparsed_times = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
         let unparsed_times: BTreeSet<u64> = unparsed_times.map(|event| event.time).collect();
         let gaps = test.gaps.iter().copied().filter(|gap| !unparsed_times.contains(gap));
@@ -105,12 +107,11 @@ impl<'a> Facts<'a> {
             calls().filter(|call| call.number.is_some() || !is_numbered).map(|call| call.sent).collect();
         let gaps: Vec<_> =
             gaps.map(|gap| (sent.range(..gap).next_back().copied().unwrap_or(0), gap)).collect();
-        let complete_until =
-            if is_readable { gaps.first().map_or(u64::MAX, |(earliest, _)| *earliest) } else { 0 };
         let snapshot =
             |call: &Call| matches!(call.request, Request::Snapshot { last, .. } if last.index > Index(0));
         let sends_snapshots = calls().any(snapshot);
-        let is_complete = complete_until == u64::MAX && test.torn == 0 && (is_numbered || assume_complete);
+        let is_complete =
+            starts_fresh && first_unparsed.is_none() && test.torn == 0 && (is_numbered || assume_complete);
         let term_starts = term_starts(test);
         // Reversed, so that the first of two states with the same key is kept.
         let recorded_starts = test.told.iter().rev().map(|(time, state)| ((state.server, *time), state));
@@ -125,15 +126,13 @@ impl<'a> Facts<'a> {
             recorded_starts: recorded_starts.collect(),
             first_requests: first_requests(test),
             starts_fresh,
-            complete_until,
+            first_unparsed,
+            handled_numbers: calls().filter(handled).filter_map(|call| call.number).collect(),
+            last_replies: last_replies(test),
             is_numbered,
             knows_gaps: is_numbered || assume_complete,
             gaps,
-            hidden_candidates: if complete_until == u64::MAX && is_numbered {
-                hidden_candidates(test, members)
-            } else {
-                members
-            },
+            hidden_candidates: if is_numbered { hidden_candidates(test, members) } else { members },
             sends_snapshots,
             may_have_snapshots: sends_snapshots || !(test.rules_out_snapshots && is_complete),
             has_starts: test.events.iter().any(|event| matches!(event.what, EventKind::Start(_))),
@@ -161,9 +160,9 @@ impl<'a> Facts<'a> {
         self.highest_terms.get(started.checked_sub(1)?).map(|(_, term)| *term)
     }
 
-    /// Returns whether every election that `server` started is recorded.
-    pub(super) fn all_elections_recorded(&self, server: ServerId) -> bool {
-        !self.hidden_candidates.contains(server)
+    /// Returns whether `server` has started no unrecorded election between `since` and `until`, in microseconds.
+    pub(super) fn all_elections_recorded(&self, server: ServerId, since: u64, until: u64) -> bool {
+        !self.hidden_candidates.contains(server) && self.hidden_call(since, until).is_none()
     }
 
     /// Returns whether the receiver of `call` starts to handle a request of a later term at most
@@ -232,6 +231,11 @@ impl<'a> Facts<'a> {
     /// AppendEntries in that term.
     pub(super) fn log_of(&self, leader: ServerId, term: Term) -> Option<&Log> {
         self.leader_logs.get(&(term, leader))
+    }
+
+    /// Returns the log of the leader of the highest term, which has every committed entry.
+    pub(super) fn last_leader_log(&self) -> Option<&Log> {
+        self.leader_logs.values().next_back()
     }
 
     /// Returns the latest time in microseconds, up to the end of `call`, at which a line of the trace may be
@@ -306,13 +310,8 @@ pub(super) fn is_unparsed_call(event: &Event) -> bool {
         && (call.handled().is_some() || call.delivered_after.is_some() && !is_response_rpc(name))
 }
 
-/// Returns whether all servers can be assumed to begin with empty state.
-///
-/// The start events are complete if every member has one before it sends or handles a call. That alone
-/// decides if the trace records start states or has no Figure 2 request. Otherwise the earliest request must
-/// name an empty log position. With complete start events, its term must also be at most 1, or it must be
-/// numbered with no earlier gap. Without them, it must be a RequestVote of a term of at most 1.
-fn starts_fresh(test: &Test, members: ServerSet) -> bool {
+/// Returns whether every member has a start event before it sends or handles a call.
+pub(super) fn has_all_starts(test: &Test, members: ServerSet) -> bool {
     let mut started = ServerSet::EMPTY;
     let mut has_begun = |event: &Event| match &event.what {
         EventKind::Start(server) => {
@@ -324,7 +323,17 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
         }),
         _ => true,
     };
-    let has_starts = test.events.iter().all(&mut has_begun) && started == members;
+    test.events.iter().all(&mut has_begun) && started == members
+}
+
+/// Returns whether all servers can be assumed to begin with empty state.
+///
+/// The start events are complete if [`has_all_starts`] holds. That alone
+/// decides if the trace records start states or has no Figure 2 request. Otherwise the earliest request must
+/// name an empty log position. With complete start events, its term must also be at most 1, or it must be
+/// numbered with no earlier gap. Without them, it must be a RequestVote of a term of at most 1.
+fn starts_fresh(test: &Test, members: ServerSet) -> bool {
+    let has_starts = has_all_starts(test, members);
     if !test.told.is_empty() {
         return has_starts;
     }

@@ -5,7 +5,7 @@ use super::field_inference::Role;
 use super::field_samples::{Cell, Table};
 use super::name_heuristics::{FieldMeaning, field_meaning, mentions, name_matches, names_other_value};
 use super::unclear_fields::paper_name;
-use super::verdict::Fault;
+use super::verdict::{DependentStep, Fault};
 use raftglass_raft::{Decision, VoteRefusal};
 use std::sync::Arc;
 
@@ -90,11 +90,12 @@ impl Test {
     /// suspected ([`Judgement::doubt`](crate::Judgement::doubt)).
     pub fn guesses_behind(&self, fault: &Fault) -> impl Iterator<Item = &GuessedField> {
         self.guessed.iter().filter(move |field| match (field.meaning, fault) {
-            (_, Fault::OtherCommand { .. } | Fault::OldSnapshot { .. }) => false,
+            (_, Fault::OtherCommand { .. } | Fault::OldSnapshot { .. } | Fault::AppliedAgain { .. }) => false,
             // A snapshot of committed entries can explain a rejection.
             (FieldMeaning::Commit, Fault::Answer { vote, said, .. }) => !vote && !said.agreed,
             (FieldMeaning::Commit, _) => {
                 matches!(fault, Fault::NotCommitted { .. } | Fault::AppliedEarly { .. })
+                    || matches!(fault, Fault::UnsavedState { step: DependentStep::Commit(_), .. })
             }
             (FieldMeaning::Term | FieldMeaning::Server, _)
             | (FieldMeaning::Agreed, Fault::Answer { vote: false, .. }) => true,

@@ -1,5 +1,6 @@
 //! Checks a RequestVote against its sender's state, and infers a sender's state from its requests.
 
+use super::coverage::SkipReason;
 use super::event::{Call, Request, last_entry_id};
 use super::facts::Facts;
 use super::possible_state::PossibleState;
@@ -9,8 +10,8 @@ use raftglass_raft::{Body, EntryId, Index, Message};
 /// Returns the fault, if any, in sending `call` from `state`. Only RequestVote is checked.
 ///
 /// `SecondVote`: the sender has voted for another server in the request's term. `LostLog`: it starts a new
-/// term with a log less up-to-date than its known one, and all of its elections are recorded.
-/// `WrongLastEntry`: it starts a new term with a last entry that it cannot have, and no line is missing.
+/// term with a log less up-to-date than its known one. `WrongLastEntry`: it starts a new term with a last entry
+/// that it cannot have.
 pub(super) fn request_fault(facts: &Facts<'_>, state: &PossibleState, call: &Call) -> Option<Fault> {
     let Request::Message(message) = &call.request else { return None };
     let Body::RequestVote { last_log } = message.body else { return None };
@@ -19,17 +20,28 @@ pub(super) fn request_fault(facts: &Facts<'_>, state: &PossibleState, call: &Cal
         Some(voted_for) if state.server.term() == term && voted_for != server => {
             Some(Fault::SecondVote { server, term, voted_for, earlier: None })
         }
-        _ if state.server.term() < term && last_log < had && facts.all_elections_recorded(server) => {
+        _ if state.server.term() < term && last_log < had => {
             Some(Fault::LostLog { server, had, says: last_log, earlier: None })
         }
         // In traces with recorded start states (etcd), the terms of entries are inferred and so prove nothing.
-        _ if state.server.term() < term
-            && facts.test.told.is_empty()
-            && facts.last_gap(call).is_none()
-            && cannot_end_with(state, last_log) =>
-        {
+        _ if state.server.term() < term && facts.test.told.is_empty() && cannot_end_with(state, last_log) => {
             Some(Fault::WrongLastEntry { server, had, says: last_log, earlier: None })
         }
+        _ => None,
+    }
+}
+
+/// Returns why a call that the trace lacks may explain the [`request_fault`] in `call`; `None` if none can.
+pub(super) fn hidden_explanation(facts: &Facts<'_>, fault: &Fault, call: &Call) -> Option<SkipReason> {
+    let end = call.handled().map_or(call.sent, |(end, _)| end);
+    match fault {
+        // Only a request of the entry's term or a later one can have changed the end of the log.
+        Fault::LostLog { server, had, .. } => {
+            let since = facts.before_entries_of(had.term);
+            let is_recorded = facts.all_elections_recorded(*server, since, end);
+            facts.hidden_call(since, end).or((!is_recorded).then_some(SkipReason::UncertainState))
+        }
+        Fault::WrongLastEntry { says, .. } => facts.hidden_call(facts.before_entries_of(says.term), end),
         _ => None,
     }
 }

@@ -21,13 +21,15 @@
 use super::check_leaders::KnownCommit;
 use super::check_replies::ReplyChecker;
 use super::cooperative_yield::{Pause, block_on};
+use super::coverage::{Check, Coverage, SkipReason};
+use super::disks::Disks;
 use super::event::{Event, EventKind, Reply, Request, Test, Unread};
 use super::facts::{Facts, is_unparsed_call};
 use super::name_heuristics::{RpcKind, rpc_kind};
 use super::verdict::{Fault, FaultPlace, Judgement, Verdict};
 use super::{
-    check_applies, check_double_votes, check_leader_logs, check_leaders, check_liveness,
-    check_save_before_reply, clock_skew, contradictions,
+    check_applies, check_apply_order, check_double_votes, check_leader_logs, check_leaders, check_liveness,
+    check_save_before_reply, check_saved_state, clock_skew, contradictions,
 };
 use raftglass_raft::{Body, ServerId, Term};
 use std::collections::BTreeMap;
@@ -50,6 +52,7 @@ impl Test {
     pub async fn judge_in_pieces(&self, pause: &mut impl Pause) -> Judgement {
         if self.unread == Some(Unread::SeveralGroups) {
             let mut judgement = self.initial_judgement();
+            Check::ALL.iter().for_each(|check| judgement.coverage.skip(*check, SkipReason::NotUnderstood));
             judgement.select_first_fault(self);
             return judgement;
         }
@@ -62,6 +65,13 @@ impl Test {
                 judgement.add_faults(check_double_votes::check(self));
             }
             judgement.select_first_fault(self);
+            for check in Check::ALL {
+                if *check == Check::Applies || *check != Check::Liveness && judgement.judged > 0 {
+                    judgement.coverage.limit(*check, SkipReason::NotUnderstood, None);
+                } else {
+                    judgement.coverage.skip(*check, SkipReason::NotUnderstood);
+                }
+            }
             return judgement;
         }
         let judgement = self.judge_with_recorded_times(pause).await;
@@ -148,24 +158,38 @@ impl Test {
         let mut known_commit: BTreeMap<ServerId, KnownCommit> =
             checkers.iter().map(|checker| (checker.server, checker.known_commit.clone())).collect();
         let matched = checkers.iter_mut().flat_map(|checker| mem::take(&mut checker.matched)).collect();
+        let mut coverage = Coverage::default();
+        for (event_index, reason) in checkers.iter().flat_map(|checker| &checker.unchecked_requests) {
+            coverage.limit(Check::Elections, *reason, Some(self.events[*event_index].line));
+        }
         for (event_index, verdict) in checkers.into_iter().flat_map(|checker| checker.verdicts) {
             judgement.set_verdict(event_index, verdict);
         }
-        judgement.add_faults(check_leaders::check(facts, &matched, &mut known_commit));
-        judgement.add_faults(check_leader_logs::check(self));
+        judgement.add_faults(check_leaders::check(facts, &matched, &mut known_commit, &mut coverage));
+        judgement.add_faults(check_leader_logs::check(self, &mut coverage));
+        if check_applies::are_unrecorded(facts) {
+            coverage.skip(Check::Applies, SkipReason::NoApplies);
+        }
         judgement.add_faults(check_applies::conflicting_commands(self));
         judgement.add_faults(check_applies::old_snapshots(self));
-        // With missing lines or snapshots, a server may have learned a higher commit index than the trace
-        // shows.
-        if facts.complete_until == u64::MAX && facts.is_numbered && !facts.sends_snapshots {
-            judgement.add_faults(check_applies::premature_applies(self, &known_commit));
+        judgement.add_faults(check_applies::premature_applies(facts, &known_commit, &mut coverage));
+        judgement.add_faults(check_apply_order::check(facts, &mut coverage));
+        let disks = Disks::new(self);
+        if check_save_before_reply::persists(self, &disks) {
+            judgement.add_faults(check_saved_state::check(facts, &disks, &mut coverage));
+            judgement.add_faults(check_save_before_reply::check(facts, &disks, &mut coverage));
+        } else {
+            coverage.skip(Check::Persistence, SkipReason::NoSaves);
         }
-        judgement.add_faults(check_save_before_reply::check(facts));
         judgement.clear_faults_after_end(self);
-        if !judgement.verdicts.iter().any(is_harmful) {
-            judgement.add_faults(check_liveness::check(self));
+        if judgement.verdicts.iter().any(is_harmful) {
+            coverage.skip(Check::Liveness, SkipReason::OtherFault);
+        } else {
+            judgement.add_faults(check_liveness::check(self, &mut coverage));
         }
         judgement.select_first_fault(self);
+        coverage.add_limits_of_trace(facts, &judgement.verdicts);
+        judgement.coverage = coverage;
         if let Some(first) = judgement.first
             && let Some(Verdict::Wrong(fault)) = judgement.verdicts.get_mut(first)
         {

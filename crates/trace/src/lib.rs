@@ -14,7 +14,7 @@
 //!
 //! | topic | files |
 //! |---|---|
-//! | data model | `event.rs`, `verdict.rs` |
+//! | data model | `event.rs`, `verdict.rs`, `coverage.rs` |
 //! | decoding a file | `read.rs`, `gzip.rs`, `log_envelopes.rs`, `json.rs`, `json_scan.rs`, `maelstrom_logs.rs` |
 //! | parsing events | `parse_calls.rs`, `parse_hangs.rs`, `clock.rs`, `index_base.rs` |
 //! | the lab's steps: events, answers and prints | `steps.rs` |
@@ -23,11 +23,12 @@
 //! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs`, `unclear_fields.rs`, `guessed_fields.rs`, `reply_indexes.rs` |
 //! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `html_report_times.rs` |
 //! | the judge and its assumptions | `judge.rs` |
-//! | inferences from a whole test | `facts.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
+//! | inferences from a whole test | `facts.rs`, `missing_calls.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
 //! | tracking a server's state | `possible_state.rs`, `server_timeline.rs`, `transitions.rs`, `infer_sender_state.rs`, `open_requests.rs` |
-//! | checking replies | `check_replies.rs`, `check_double_votes.rs`, `check_save_before_reply.rs` |
+//! | checking replies | `check_replies.rs`, `check_double_votes.rs` |
+//! | checking persistence | `check_save_before_reply.rs`, `check_saved_state.rs`, `dependent_steps.rs`, `disks.rs`, `saved_state.rs` |
 //! | checking leaders | `check_leaders.rs`, `check_leader_logs.rs` |
-//! | checking applies and liveness | `check_applies.rs`, `check_liveness.rs` |
+//! | checking applies and liveness | `check_applies.rs`, `check_apply_order.rs`, `check_liveness.rs` |
 //! | the earlier line that a fault contradicts | `contradictions.rs` |
 //! | server states at a given time | `server_states.rs` |
 //! | the overall outcome of a test | `test_outcome.rs` |
@@ -38,16 +39,21 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod check_applies;
+mod check_apply_order;
 mod check_double_votes;
 mod check_leader_logs;
 mod check_leaders;
 mod check_liveness;
 mod check_replies;
 mod check_save_before_reply;
+mod check_saved_state;
 mod clock;
 mod clock_skew;
 mod contradictions;
 mod cooperative_yield;
+mod coverage;
+mod dependent_steps;
+mod disks;
 mod early_elections;
 mod etcd;
 mod event;
@@ -69,6 +75,7 @@ mod leader_stickiness;
 mod line_attribution;
 mod log_envelopes;
 mod maelstrom_logs;
+mod missing_calls;
 mod name_heuristics;
 mod no_entries_replicated;
 mod open_requests;
@@ -79,6 +86,7 @@ mod read;
 mod repeated_requests;
 mod reply_indexes;
 mod runs;
+mod saved_state;
 mod server_id_column;
 mod server_states;
 mod server_timeline;
@@ -99,6 +107,7 @@ mod verdict;
 pub mod write;
 
 pub use cooperative_yield::Pause;
+pub use coverage::{Check, Coverage, SkipReason, Unchecked};
 pub use event::{
     Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Test, Trace, Unread, Waiting,
 };
@@ -109,13 +118,14 @@ pub use hints::Hint;
 pub use json::{Field, Json, quoted};
 pub use maelstrom_logs::is_maelstrom_log;
 pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
+pub use saved_state::SavedState;
 pub use server_states::{Condition, ServerState, StateCause, StateChange};
 pub use stale_vote_counting::{OldVote, old_vote};
 pub use steps::Step;
 pub use test_outcome::TestOutcome;
 pub use test_output::{Note, Notes, Source};
 pub use unclear_fields::{FieldForm, UnclearField};
-pub use verdict::{Earlier, Fault, FaultPlace, Judgement, Loss, LossKind, Verdict};
+pub use verdict::{DependentStep, Earlier, Fault, FaultPlace, Judgement, Loss, LossKind, Verdict};
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -11,6 +11,7 @@ use super::log_envelopes::strip_envelopes;
 use super::parse_calls::{CallParser, Survey, command};
 use super::parse_hangs::parse_hang;
 use super::runs::RunFilter;
+use super::saved_state::SavedStates;
 use super::split_groups::Groups;
 use super::split_tests::TestSplitter;
 use super::steps::StepLines;
@@ -214,6 +215,7 @@ struct Reader {
     runs: RunFilter,
     groups: Groups,
     steps: StepLines,
+    saved: SavedStates,
     /// Whether a test has been named since the last `start` or `end` event. Another name then begins a phase.
     is_in_named_test: bool,
     /// Numbers of the lines that show a snapshot, or start a server whose snapshots are not recorded.
@@ -241,7 +243,7 @@ impl Reader {
         if torn {
             if !self.steps.add_torn(line, number) {
                 self.trace.torn += 1;
-                self.splitter.add_torn_line();
+                self.splitter.add_torn_line(number);
             }
         } else if objects_read == 0 && !line.trim().is_empty() {
             self.trace.other_lines += 1;
@@ -331,7 +333,9 @@ impl Reader {
             },
             _ => return None,
         };
-        self.splitter.add(Event { line, time, what: kind });
+        let event = Event { line, time, what: kind };
+        self.saved.add(&event, object);
+        self.splitter.add(event);
         Some(())
     }
 
@@ -352,6 +356,7 @@ impl Reader {
         self.trace.tests = self.trace.tests.drain(..).flat_map(|test| self.groups.split(test)).collect();
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
+            self.saved.assign(test);
             test.guessed.clone_from(&guessed);
             test.shares_commit_index = self.parser.shares_commit_index;
             let mixed = mixes_names.then_some(Unread::MixedNames);

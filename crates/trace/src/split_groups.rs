@@ -68,6 +68,7 @@ impl Groups {
         (test.steps, test.steps_end) = (Vec::new(), None);
         let (events, hangs) = (std::mem::take(&mut test.events), std::mem::take(&mut test.hangs));
         let gaps = std::mem::take(&mut test.gaps);
+        let torn_lines = std::mem::take(&mut test.torn_lines);
         let of_group = |group: &str| {
             let name = format!("{} [group {group}]", test.name).trim_start().to_owned();
             Test { name, ..test.clone() }
@@ -88,6 +89,10 @@ impl Groups {
         let copies_all = tests.len().saturating_mul(gaps.len()) <= MAX_COPIED_GAPS;
         for test in &mut tests {
             test.gaps = if copies_all { gaps.clone() } else { adjacent_gaps(&gaps, test) };
+            let next_torn = |line| torn_lines.get(torn_lines.partition_point(|torn| *torn < line)).copied();
+            let lines = test.events.iter().map(|event| event.line);
+            test.torn_lines = [0].into_iter().chain(lines).filter_map(next_torn).collect();
+            test.torn_lines.dedup();
         }
         // The total over all tests must count each missing call once.
         tests.iter_mut().skip(1).for_each(|test| test.missing = 0);

@@ -131,7 +131,8 @@ impl TestSplitter {
     }
 
     /// Records a truncated or malformed line as a possibly missing call at the time of the last event.
-    pub(super) fn add_torn_line(&mut self) {
+    pub(super) fn add_torn_line(&mut self, line: usize) {
+        self.current.torn_lines.push(line);
         self.current.torn += 1;
         let time = self.current.events.last().map_or(0, |event| event.time);
         self.current.gaps.push(time);

@@ -6,6 +6,9 @@ use super::facts::Facts;
 use super::possible_state::PossibleState;
 use raftglass_raft::{Body, EntryId, Index, Message, Term};
 
+/// Assumed maximum time from a candidate's vote for itself to its requests on a busy machine, in microseconds.
+const MAX_SEND_DELAY: u64 = 1_000_000;
+
 /// Returns the states that can follow `state` given the observed reply to `call`, each with whether it is
 /// assumed, that is, needs an unrecorded event or cannot be verified. Empty if nothing explains the reply.
 ///
@@ -168,8 +171,10 @@ fn explain_refusal(
                 return Some(refused());
             }
             // The server may have voted for itself in an election that left no request in the trace.
+            let since = facts.before_term(message.to, message.term);
+            let until = call.handled()?.0.saturating_add(MAX_SEND_DELAY);
             let may_have_voted = state.hidden_vote
-                || !facts.all_elections_recorded(state.server.id())
+                || !facts.all_elections_recorded(message.to, since, until)
                 || facts.later_term_follows_soon(call);
             let vote_is_free = observed.term > current || state.server.voted_for().is_none();
             (may_have_voted && vote_is_free).then(|| PossibleState { hidden_vote: true, ..refused() })

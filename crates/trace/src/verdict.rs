@@ -1,5 +1,6 @@
 //! The verdicts on the events of a test, and on the test as a whole.
 
+use super::coverage::Coverage;
 use super::event::Reply;
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term};
 
@@ -219,6 +220,54 @@ pub enum Fault {
         /// The number of terms in which it refused.
         elections: usize,
     },
+    /// A step depends on state that is missing from what the server has saved.
+    UnsavedState {
+        /// The server that took the step.
+        server: ServerId,
+        /// The server's term in that step.
+        term: Term,
+        /// The step.
+        step: DependentStep,
+        /// Line number of the server's last save, or of its start if it has not saved since.
+        disk_line: usize,
+        /// Whether that save was made while the server handled the request.
+        is_in_handler: bool,
+    },
+    /// Without a restart or a snapshot, a server applies an index that is not above the previous one.
+    AppliedAgain {
+        /// The server that applied the command.
+        server: ServerId,
+        /// The applied index, as written in the trace.
+        index: u64,
+        /// The index that it applied before, as written in the trace.
+        previous: u64,
+        /// Line number of that apply.
+        earlier_line: usize,
+    },
+    /// A server applies a command without having applied an earlier one.
+    SkippedCommand {
+        /// The server that applied the command.
+        server: ServerId,
+        /// The applied index, as written in the trace.
+        index: u64,
+        /// The index of a command that it skipped, in the same numbering.
+        skipped: u64,
+    },
+}
+
+/// A step that depends on persistent state.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DependentStep {
+    /// A reply to this server, which needs the term.
+    Reply(ServerId),
+    /// A vote for this candidate, which needs the term and the vote.
+    Vote(ServerId),
+    /// A RequestVote, which needs the term and the candidate's own vote.
+    VoteRequest,
+    /// The acceptance of entries up to this index, which needs those entries.
+    Accept(Index),
+    /// A commit of this index, which needs the entry on the leader's disk or on a majority of the disks.
+    Commit(Index),
 }
 
 /// An earlier line of the same server that a [`Fault`] contradicts.
@@ -289,6 +338,9 @@ impl Fault {
             | Fault::ChangedEntry { server, .. }
             | Fault::OtherCommand { server, .. }
             | Fault::AppliedEarly { server, .. }
+            | Fault::UnsavedState { server, .. }
+            | Fault::AppliedAgain { server, .. }
+            | Fault::SkippedCommand { server, .. }
             | Fault::NobodyLeads { quiet: server, .. } => *server,
         }
     }
@@ -319,6 +371,11 @@ impl Fault {
             Fault::OtherCommand { .. } | Fault::AppliedEarly { .. } | Fault::OldSnapshot { .. } => {
                 FaultPlace::Apply
             }
+            Fault::AppliedAgain { .. } | Fault::SkippedCommand { .. } => FaultPlace::Apply,
+            Fault::UnsavedState { step: DependentStep::VoteRequest | DependentStep::Commit(_), .. } => {
+                FaultPlace::Request
+            }
+            Fault::UnsavedState { .. } => FaultPlace::Reply,
             Fault::NobodyLeads { .. } => FaultPlace::Liveness,
         }
     }
@@ -344,6 +401,8 @@ pub struct Judgement {
     pub judged: usize,
     /// The number of events that the trace has too little information to judge ([`Verdict::Unsure`]).
     pub unsure: usize,
+    /// The checks that did not cover the whole test.
+    pub coverage: Coverage,
 }
 
 impl Judgement {

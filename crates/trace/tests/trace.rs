@@ -1,12 +1,14 @@
 //! Tests of reading and judging traces of other Raft implementations.
 
 mod acknowledgements;
+mod apply_order;
 mod builder;
 mod clock_skew;
 mod clocks;
 mod contradictions;
 mod correct_rafts;
 mod cost;
+mod coverage;
 mod damaged;
 mod etcd;
 mod example;
@@ -22,6 +24,7 @@ mod leader_requests;
 mod outcomes;
 mod recorded;
 mod save_before_reply;
+mod saved_state;
 mod server_states;
 mod simulated;
 mod steps;

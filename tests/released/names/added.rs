@@ -40,3 +40,4 @@ mod lab_limits { use raftglass::lab::{maelstrom::MalformedReply, schedules::MAX_
 mod lab_verdicts { use raftglass::lab::{Assessment, Gap, Policy, Severity, Status}; }
 mod guessed_fields { use raftglass::trace::GuessedField; }
 mod lab_search { use raftglass::lab::schedules::{MAX_SERVERS, Recorded, Search, Stall, Wait, explore_with_size, pursue}; }
+mod coverage { use raftglass::trace::{Check, Coverage, DependentStep, SavedState, SkipReason, Unchecked}; }

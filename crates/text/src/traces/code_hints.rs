@@ -3,7 +3,7 @@
 use super::contradictions::only_named_entry;
 use crate::Label;
 use raftglass_raft::{Body, Message};
-use raftglass_trace::{Event, Fault, FaultPlace, LossKind, Request};
+use raftglass_trace::{DependentStep, Event, Fault, FaultPlace, LossKind, Request};
 
 /// Returns the part of a Raft implementation that is responsible for a fault, in the terms of Figure 2 and
 /// the lab.
@@ -21,6 +21,12 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         _ if only_named_entry(fault).is_some() => label!("where your leader sends AppendEntries"),
         (Fault::NotElected { .. } | Fault::SecondLeader { .. }, _) => {
             label!("where your candidate counts votes")
+        }
+        (Fault::UnsavedState { step: DependentStep::Reply(_), .. }, _) => {
+            label!("where your server adopts a new term")
+        }
+        (Fault::UnsavedState { step: DependentStep::Commit(_), .. }, _) => {
+            label!("where your leader appends an entry")
         }
         (Fault::NotCommitted { .. }, _) => label!("where your leader advances commitIndex"),
         (_, FaultPlace::Reply) if is_vote => label!("in your RequestVote handler"),

@@ -1,6 +1,6 @@
 //! Describes the overall outcome of a test in a trace.
 
-use super::{NOT_JUDGED, NOT_WRONG, WRONG, result, summary, unsure};
+use super::{NOT_JUDGED, NOT_WRONG, WRONG, result, summary, unchecked, unsure};
 use crate::Label;
 use crate::units::grouped;
 use raftglass_trace::{Judgement, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
@@ -55,6 +55,9 @@ pub fn ending(test: &Test, judgement: &Judgement) -> Option<String> {
             events = grouped(test.events.len() as u64)
         ));
         sentences.extend((judgement.unsure > 0).then(|| unsure(judgement.unsure)));
+    }
+    if is_unexplained && !test.is_inconclusive(judgement) {
+        sentences.extend(unchecked(judgement));
     }
     Some(sentences.join(" "))
 }

@@ -1,6 +1,7 @@
 //! Describes the errors found in the trace of another Raft.
 
 use super::contradictions::{earlier_line, only_named_entry, other_last_entry, rejected_own_entry};
+use super::unsaved_state;
 use crate::Numbering;
 use crate::decisions::{Sentence, decision, reason, waits_for_own_term};
 use crate::servers::server_list;
@@ -87,6 +88,34 @@ fn describe(numbering: Numbering, fault: &Fault) -> Sentence {
                 server,
                 asked_by,
                 term
+            ),
+        ),
+        Fault::UnsavedState { server, term, step, disk_line, is_in_handler } => {
+            let step = unsaved_state::step(numbering, *server, *term, *step);
+            Sentence::new(
+                t!("Figure 2"),
+                [step, unsaved_state::last_save(*disk_line, *is_in_handler)].join(" "),
+            )
+        }
+        Fault::AppliedAgain { server, index, previous, earlier_line } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} applies index {index} after index {previous} in line {earlier_line}. A server applies each \
+                 entry once, in order.",
+                server,
+                index,
+                previous,
+                earlier_line
+            ),
+        ),
+        Fault::SkippedCommand { server, index, skipped } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} applies index {index} before the command at index {skipped}. A server applies each entry \
+                 once, in order.",
+                server,
+                index,
+                skipped
             ),
         ),
         Fault::SecondVote { server, term, voted_for, .. } => Sentence::new(

@@ -1,6 +1,6 @@
 //! Test helpers that build traces in the hook's format, with servers 0 to 2 and lines 1 ms apart.
 
-use raftglass_trace::{Fault, Trace};
+use raftglass_trace::{Check, Fault, SkipReason, Trace};
 use std::fmt::Write;
 
 /// An entry's index and term.
@@ -137,6 +137,19 @@ pub fn judged(text: &str) -> (Option<(usize, Fault)>, usize) {
     let judgement = test.judge();
     let fault = judgement.fault().map(|(event, fault)| (test.events[event].line, fault.clone()));
     (fault, judgement.unsure)
+}
+
+/// Returns why `check` did not cover the last test, with the first affected lines.
+pub fn unchecked(text: &str, check: Check) -> Vec<(SkipReason, Option<usize>)> {
+    let judgement = Trace::read(text.as_bytes()).expect("a trace").tests.last().expect("a test").judge();
+    judgement.coverage.unchecked_by(check).map(|item| (item.reason, item.line)).collect()
+}
+
+/// Runs `write`, and discards the lines that it adds.
+pub fn lose(lines: &mut TraceBuilder, write: impl FnOnce(&mut TraceBuilder)) {
+    let length = lines.text.len();
+    write(lines);
+    lines.text.truncate(length);
 }
 
 /// Removes the call numbers and transit times, as in a trace from the minimal hook.

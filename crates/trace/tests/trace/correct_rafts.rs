@@ -3,6 +3,7 @@
 //! `RAFTGLASS_SEEDS=5000 cargo test -p raftglass-trace correct_rafts` tries more seeds.
 
 mod cluster;
+mod encoding;
 mod hook;
 mod log;
 mod random;
@@ -11,7 +12,7 @@ mod scenario;
 mod server;
 mod style;
 
-use raftglass_trace::{Trace, Verdict};
+use raftglass_trace::{Check, Fault, Judgement, Trace, Verdict};
 use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::{env, fs};
@@ -21,7 +22,7 @@ use style::PreVote;
 const MIN_SEEDS: u64 = 100;
 
 /// Cases that must occur in the servers of some seed.
-const CASES: [&str; 9] = [
+const CASES: [&str; 10] = [
     "acceptance before a snapshot",
     "batch",
     "fast backtracking",
@@ -30,6 +31,7 @@ const CASES: [&str; 9] = [
     "refusal before a snapshot",
     "request after a crash",
     "restart",
+    "unsaved entry of a leader",
     "won pre-vote",
 ];
 
@@ -67,24 +69,54 @@ fn is_reply(line: &str) -> bool {
     line.contains(r#""reply":"#) && !others.iter().any(|other| line.contains(other))
 }
 
+/// Returns the first fault, except those for which the trace has lost the evidence without a sign.
+fn accusation<'a>(scenario: &Scenario, judgement: &'a Judgement) -> Option<(usize, &'a Fault)> {
+    judgement.verdicts.iter().enumerate().find_map(|(event, verdict)| {
+        let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = verdict else { return None };
+        let needs_tester_lines = matches!(
+            **fault,
+            Fault::NotSaved { .. }
+                | Fault::UnsavedState { .. }
+                | Fault::AppliedAgain { .. }
+                | Fault::SkippedCommand { .. }
+        );
+        let is_excused = needs_tester_lines && scenario.loses_tester_lines && scenario.loss != Loss::None;
+        (!is_excused).then_some((event, &**fault))
+    })
+}
+
 #[test]
 fn the_judge_accuses_no_correct_raft() {
     let mut accusations = Vec::new();
     let mut covered = BTreeSet::new();
     // Numbers of judged replies and of all replies, by kind of trace.
     let mut replies: BTreeMap<&str, (usize, usize)> = KINDS.iter().map(|(name, _)| (*name, (0, 0))).collect();
+    // Numbers of the tests that each check covers completely, and of those that record everything.
+    let (mut complete, mut intact) = (vec![0; Check::ALL.len()], 0);
     for seed in 0..seeds() {
         let Sample { scenario, text, covered: cases } = Sample::new(seed);
         covered.extend(cases);
+        // Without the first elections, only a server's name shows an unnamed group (docs/trace.md).
+        let names_group =
+            scenario.is_current_hook || text.contains("server-1-") || text.contains("server-2-");
+        if scenario.groups > 1 && scenario.starts_late && !names_group {
+            continue;
+        }
         let trace = Trace::read(text.as_bytes()).unwrap_or_else(|error| panic!("seed {seed}: {error:?}"));
         let lines: Vec<&str> = text.lines().collect();
         let all = lines.iter().filter(|line| is_reply(line)).count();
         let mut judged = 0;
         for test in &trace.tests {
             let judgement = test.judge();
+            if scenario.records_everything() {
+                intact += 1;
+                for (check, count) in Check::ALL.iter().zip(&mut complete) {
+                    *count += usize::from(judgement.coverage.unchecked_by(*check).next().is_none());
+                }
+            }
             let right = test.events.iter().zip(&judgement.verdicts).filter(|(_, it)| **it == Verdict::Right);
             judged += right.filter(|(event, _)| is_reply(lines[event.line - 1])).count();
-            if let Some((event, fault)) = judgement.fault() {
+            if let Some((event, fault)) = accusation(&scenario, &judgement) {
                 let path = format!("{}/correct-raft-{seed}.jsonl", env!("CARGO_TARGET_TMPDIR"));
                 fs::write(&path, &text).unwrap();
                 accusations.push(format!("{path}:{}: {fault:?} in {scenario:?}", test.events[event].line));
@@ -100,6 +132,9 @@ fn the_judge_accuses_no_correct_raft() {
     }
     assert!(accusations.is_empty(), "{} false accusations:\n{}", accusations.len(), accusations.join("\n"));
     assert_eq!(covered, BTreeSet::from(CASES));
+    for (check, count) in Check::ALL.iter().zip(complete).filter(|(check, _)| **check != Check::Replies) {
+        assert!(intact > 0 && count * 4 >= intact * 3, "{check:?} covers only {count} of {intact} tests");
+    }
     for (name, (judged, all)) in replies {
         assert!(all > 0 && judged * 4 >= all * 3, "{name}: only {judged} of {all} replies are judged");
     }

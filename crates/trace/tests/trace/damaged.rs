@@ -1,14 +1,7 @@
 //! Tests of correct Rafts whose traces start late or have lost lines.
 
-use super::builder::{TraceBuilder, judged};
+use super::builder::{TraceBuilder, judged, lose};
 use raftglass_trace::Fault;
-
-/// Runs `write`, and discards the lines that it adds.
-fn lose(lines: &mut TraceBuilder, write: impl FnOnce(&mut TraceBuilder)) {
-    let length = lines.text.len();
-    write(lines);
-    lines.text.truncate(length);
-}
 
 #[test]
 fn entries_may_come_from_a_term_whose_lines_are_all_lost() {

@@ -86,7 +86,10 @@ impl Lab {
             let Server { raft, disk, .. } = &mut self.servers[at];
             take(&mut output.writes).iter().for_each(|write| disk.complete(write));
             raft.written(disk, &mut output);
-            self.event("save", at);
+            let (vote, last) = (disk.vote().map_or(-1, |vote| i16::from(vote.number())), disk.log().last());
+            let state =
+                format!(r#"[{},{vote},{{"len":{},"last":[{}]}}]"#, disk.term(), last.index, last.term);
+            self.line(&format!(r#""event":"save","at":{},"state":{state}"#, at + 1));
         }
         for change in take(&mut output.timers) {
             let (timer, armed) = match change {

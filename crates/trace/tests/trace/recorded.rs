@@ -10,7 +10,9 @@ use std::path::Path;
 use std::{env, fs};
 
 /// Traces whose expected first faulty line differs from `truth.json`.
-const OVERRIDES: [(&str, Option<u64>); 2] = [
+const OVERRIDES: [(&str, Option<u64>); 3] = [
+    // S2 applies index 234 twice in a row, which the tester does not notice.
+    ("passes/2024C-UnreliableAgree.jsonl.gz", Some(2041)),
     // A server acts as leader with 2 of 5 votes, including its own: it counts a vote of the previous term
     // that arrived in the preceding line.
     ("passes/2024C-Figure8Unreliable.jsonl.gz", Some(2999)),

@@ -6,7 +6,7 @@ use raftglass_raft::{EntryId, Index, Term};
 use raftglass_trace::{Fault, Trace};
 
 /// Adds a save event to every handler except that of call number `except`, counted from 1.
-fn with_saves(lines: &TraceBuilder, except: usize) -> String {
+pub fn with_saves(lines: &TraceBuilder, except: usize) -> String {
     let mut calls = 0;
     let line = |line: &str| {
         let mut text = format!("{line}\n");
@@ -59,10 +59,12 @@ fn saves_by_tester_are_ignored() {
 }
 
 #[test]
-fn check_is_skipped_with_torn_lines_or_no_saves() {
+fn a_torn_line_excuses_only_the_reply_next_to_it() {
     let lines = TraceBuilder::replicated("saves", 1);
     assert_correct(&lines.text);
-    assert_eq!(judged(&format!("{}{{\"t\":1,\"event\":\"sa\n", with_saves(&lines, 3))).0, None);
+    let torn_at_end = |except| judged(&format!("{}{{\"t\":1,\"event\":\"sa\n", with_saves(&lines, except))).0;
+    assert_eq!(torn_at_end(4), None);
+    assert!(matches!(torn_at_end(3), Some((_, Fault::NotSaved { .. }))));
 }
 
 #[test]

@@ -25,7 +25,7 @@ use crate::shared_models::why::{Compared, decision_rows};
 use raftglass_raft::{Decision, VoteRefusal};
 use raftglass_text::lessons::Lesson;
 use raftglass_text::{self as text, Numbering, traces as words};
-use raftglass_trace::{Fault, Judgement, LossKind, Test, Trace, old_vote};
+use raftglass_trace::{DependentStep, Fault, Judgement, LossKind, Test, Trace, old_vote};
 
 /// A two-column table of compared values that explains a fault in the trace of another Raft.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -108,6 +108,12 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
         }
         Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
         Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
+        Fault::UnsavedState { step: DependentStep::Accept(_) | DependentStep::Commit(_), .. } => {
+            "saved-too-late"
+        }
+        Fault::UnsavedState { step: DependentStep::Vote(_) | DependentStep::VoteRequest, .. } => {
+            "forgotten-vote"
+        }
         Fault::NotElected { .. } => "old-reply",
         Fault::NotCommitted { why: Some(_), .. } => "figure-8",
         Fault::AppliedEarly { .. } => "commit-index",
@@ -129,7 +135,7 @@ pub fn rule_lesson(test: &Test, judgement: &Judgement) -> Option<&'static Lesson
         _ => match lesson(fault)?.name {
             // Without a crash, a second vote is unrelated to the disk.
             "forgotten-vote"
-                if !matches!(fault, Fault::NotSaved { .. })
+                if !matches!(fault, Fault::NotSaved { .. } | Fault::UnsavedState { .. })
                     && !playback::has_crashed(test, fault.server(), event) =>
             {
                 "split-vote"

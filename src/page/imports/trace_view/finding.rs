@@ -26,7 +26,7 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
                 <p class="found at-fault">{ words::fault(trace, fault).sentence }</p>
             }
             if outcome == TestOutcome::Ok {
-                <p class="found">{ words::nothing_wrong(test.events.len(), judgement.unsure) }</p>
+                <p class="found">{ words::ok_verdict(test, judgement) }</p>
             }
         </>
     }

@@ -21,6 +21,8 @@ enum Step {
     Propose,
     Fault,
     Restart(usize),
+    /// A command reaches the service, whether or not its server has crashed since.
+    Apply(Record),
     /// A request leaves its sender, if the sender still has this incarnation.
     Send(Request, u64),
     /// A request reaches its handler, which then waits for the server's lock.
@@ -157,6 +159,7 @@ impl Cluster {
                 self.send(request, incarnation);
             }
             Step::Send(..) => {}
+            Step::Apply(record) => self.record(record),
             Step::Arrive(flight) if self.random.percent(self.loss_percent) => self.lose(flight, "request"),
             Step::Arrive(flight) => {
                 let lock_wait = self.random.pick(&[50, 50, 3_000]);
@@ -182,7 +185,7 @@ impl Cluster {
     fn start(&mut self, id: usize) {
         let (size, disk) = (self.hosts.len(), self.hosts[id].disk.clone());
         self.hosts[id].server = Some(Server::start(id, size, self.style, disk, self.random.fork(), self.now));
-        self.record(Record::Start(id));
+        self.record(Record::Start(id, self.style.encoding.state(id, &self.hosts[id].disk)));
     }
 
     fn crash(&mut self, id: usize) {
@@ -275,11 +278,15 @@ impl Cluster {
         let server = host.server.as_mut()?;
         let result = action(server);
         let outputs = mem::take(&mut server.outputs);
-        if server.disk != host.disk {
+        let only_sends = outputs.iter().all(|output| matches!(output, Output::Send(_)));
+        if server.disk != host.disk && self.style.leader_saves_late && server.is_leader() && only_sends {
+            self.covered.insert("unsaved entry of a leader");
+        } else if server.disk != host.disk {
             host.disk = server.disk.clone();
             let has_snapshot = host.disk.log.snapshot.index > 0;
             if self.style.persists {
-                self.record(Record::Save { at: id, has_snapshot });
+                let state = self.style.encoding.state(id, &host.disk);
+                self.record(Record::Save { at: id, has_snapshot, state });
             }
         }
         for output in outputs {
@@ -289,7 +296,12 @@ impl Cluster {
                 Output::Apply(index, entry) => {
                     self.safety.applied(index, entry, disk.term);
                     if let Some(command) = entry.command {
-                        self.record(Record::Apply { at: id, index, command });
+                        let record = Record::Apply { at: id, index, command };
+                        // Every other incarnation is slow, so that its successor overtakes it.
+                        match self.style.applies_late && incarnation % 2 == 0 {
+                            true => self.schedule_after(500_000, Step::Apply(record)),
+                            false => self.record(record),
+                        }
                     }
                 }
                 Output::ApplySnapshot(last) => {

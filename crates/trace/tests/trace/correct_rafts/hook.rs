@@ -31,12 +31,14 @@ pub enum Record {
     End {
         failed: bool,
     },
-    Start(usize),
+    /// A start, with the state that it restores.
+    Start(usize, String),
     /// A `crash`, `connect` or `disconnect` of a server.
     Event(&'static str, usize),
     Save {
         at: usize,
         has_snapshot: bool,
+        state: String,
     },
     /// The tester's own save, just after a crash.
     EmptySave(usize),
@@ -63,7 +65,7 @@ pub enum Record {
 
 pub struct Hook {
     pub style: Style,
-    /// The ID of the run; `None` for the earlier hook, which records no runs, groups or snapshots.
+    /// The ID of the run; `None` for the earlier hook, which records no runs, groups, snapshots or states.
     pub run: Option<&'static str>,
     /// Whether the network's names of servers include their group.
     pub has_groups: bool,
@@ -93,18 +95,23 @@ impl Hook {
     /// Returns the fields that depend on the kind of `line`; `None` if the hook writes no such line.
     fn fields(&self, line: &Line, mut number: impl FnMut(&Call) -> usize) -> Option<String> {
         let if_current = |text| if self.run.is_some() { text } else { "" };
+        let state = |state: &str| self.run.map(|_| format!(r#","state":{state}"#)).unwrap_or_default();
         Some(match &line.record {
             Record::Test(name) => format!(r#""event":"test","name":"{name}""#),
             Record::End { failed } => format!(r#""event":"end","failed":{failed}"#),
-            Record::Start(at) => {
-                format!(r#""event":"start","at":{at}{}"#, if_current(r#","records":["snapshots","groups"]"#))
+            Record::Start(at, disk) => {
+                format!(
+                    r#""event":"start","at":{at}{}{}"#,
+                    if_current(r#","records":["snapshots","groups"]"#),
+                    state(disk)
+                )
             }
             Record::Event(event, at) => format!(r#""event":"{event}","at":{at}"#),
-            Record::Save { at, has_snapshot } => {
+            Record::Save { at, has_snapshot, state: disk } => {
                 let snapshot = if *has_snapshot { if_current(r#","snapshot":40"#) } else { "" };
-                format!(r#""event":"save","at":{at},"bytes":100{snapshot}"#)
+                format!(r#""event":"save","at":{at},"bytes":100{snapshot}{}"#, state(disk))
             }
-            Record::EmptySave(at) => format!(r#""event":"save","at":{at},"bytes":0"#),
+            Record::EmptySave(at) => format!(r#""event":"save","at":{at},"bytes":0{}"#, state("[]")),
             Record::Apply { at, index, command } => {
                 format!(r#""event":"apply","at":{at},"index":{},"command":{command}"#, self.index(*index))
             }

@@ -27,10 +27,22 @@ pub struct Scenario {
     /// Whether the beginning of the trace is missing.
     pub starts_late: bool,
     pub loss: Loss,
+    /// Whether the tester's lines can vanish, too. Otherwise a lost one leaves its beginning, as the checks of
+    /// saves and of the order of applies assume.
+    pub loses_tester_lines: bool,
     /// Whether servers of an earlier run still write to the file.
     pub has_earlier_run: bool,
     /// Whether no line shows a start, a save, an apply or a group, as in the earlier hook's traces of a service.
     pub is_service: bool,
+}
+
+impl Scenario {
+    /// Returns whether the trace has everything that the checks need.
+    pub fn records_everything(&self) -> bool {
+        let Style { persists, snapshot_every, encoding, .. } = self.style;
+        let is_intact = self.is_current_hook && !self.starts_late && self.loss == Loss::None;
+        is_intact && persists && snapshot_every.is_none() && encoding.is_common()
+    }
 }
 
 /// The lines that are lost from within a trace.
@@ -68,6 +80,7 @@ impl Sample {
                 Loss::Scattered(20),
                 Loss::Burst(60),
             ]),
+            loses_tester_lines: random.percent(40),
             has_earlier_run: is_current_hook && random.percent(25),
             is_service: !is_current_hook && random.percent(40),
         };
@@ -87,7 +100,7 @@ impl Sample {
         let is_of_raft_tester = |line: &Line| {
             matches!(
                 line.record,
-                Record::Start(_) | Record::Save { .. } | Record::EmptySave(_) | Record::Apply { .. }
+                Record::Start(..) | Record::Save { .. } | Record::EmptySave(_) | Record::Apply { .. }
             )
         };
         let mut lines = hook.write(&lines, |line| !(scenario.is_service && is_of_raft_tester(line)));
@@ -100,7 +113,7 @@ impl Sample {
             let max = random.pick(&[20, lines.len()]).min(lines.len() / 2);
             lines.drain(..=random.index(max));
         }
-        Sample { scenario, text: lose_lines(&lines, scenario.loss, random), covered }
+        Sample { scenario, text: lose_lines(&lines, &scenario, random), covered }
     }
 }
 
@@ -129,24 +142,17 @@ fn earlier_run(random: &mut Random) -> Vec<(u64, String)> {
 }
 
 /// Returns the text that remains of `lines`.
-///
-/// Only a gap in the numbers of calls shows that lines are lost. Without one, a lost `save` line cannot be
-/// told from a server that does not save, so these lines are then kept.
-fn lose_lines(lines: &[String], loss: Loss, random: &mut Random) -> String {
+fn lose_lines(lines: &[String], scenario: &Scenario, random: &mut Random) -> String {
     let start = random.index(lines.len());
-    let is_lost = |position: usize| match loss {
+    let is_lost = |position: usize| match scenario.loss {
         Loss::None => false,
         Loss::Scattered(percent) => random.percent(percent),
         Loss::Burst(length) => (start..start + length.min(lines.len() / 2)).contains(&position),
     };
-    let lines: Vec<(&str, bool)> = lines.iter().map(String::as_str).zip((0..).map(is_lost)).collect();
-    let kept = lines.iter().filter(|(line, is_lost)| !is_lost && !line.contains(EARLIER_RUN));
-    let numbers: BTreeSet<usize> = kept.filter_map(|(line, _)| call_number(line)).collect();
-    let has_gap = numbers.last().is_some_and(|last| *last > numbers.len());
-    let stays = |(line, is_lost): &(&str, bool)| !is_lost || !has_gap && line.contains(r#""event":"save""#);
-    lines.into_iter().filter(stays).map(|(line, _)| line).collect()
-}
-
-fn call_number(line: &str) -> Option<usize> {
-    line.split_once(r#""n":"#)?.1.split_once(',')?.0.parse().ok()
+    let remains = |(line, is_lost): (&String, bool)| match is_lost {
+        false => line.clone(),
+        true if line.contains(r#""event":"#) && !scenario.loses_tester_lines => format!("{}\n", &line[..32]),
+        true => String::new(),
+    };
+    lines.iter().zip((0..).map(is_lost)).map(remains).collect()
 }

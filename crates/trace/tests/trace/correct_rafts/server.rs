@@ -48,7 +48,7 @@ pub enum Output {
 #[derive(Clone, PartialEq, Default)]
 pub struct Disk {
     pub term: u64,
-    vote: Option<usize>,
+    pub vote: Option<usize>,
     pub log: Log,
 }
 

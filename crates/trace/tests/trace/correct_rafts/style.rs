@@ -1,5 +1,6 @@
 //! The choices in which correct implementations of Raft differ.
 
+use super::encoding::Encoding;
 use super::random::Random;
 
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +27,11 @@ pub struct Style {
     pub sends_after_crash: bool,
     /// Whether servers save their state. If they do not, as in the first parts of a lab, none crashes.
     pub persists: bool,
+    /// Whether a leader saves its new entries only when it commits.
+    pub leader_saves_late: bool,
+    /// Whether commands are applied after a delay, which may last beyond a crash and a restart.
+    pub applies_late: bool,
+    pub encoding: Encoding,
 }
 
 /// The form of a pre-vote request.
@@ -54,6 +60,9 @@ impl Style {
             sends_dummy: !from_zero && random.percent(25),
             sends_after_crash: random.percent(30),
             persists: snapshot_every.is_some() || random.percent(60),
+            leader_saves_late: random.percent(30),
+            applies_late: snapshot_every.is_none() && random.percent(40),
+            encoding: Encoding::random(random),
         }
     }
 }

@@ -5,7 +5,7 @@ use super::trigger::Trigger;
 use super::{Playback, Position};
 use crate::shared_models::views::RoleView;
 use raftglass_raft::{Decision, Index, ServerId, Term, VoteRefusal};
-use raftglass_trace::{EventKind, Fault, Judgement, Test};
+use raftglass_trace::{DependentStep, EventKind, Fault, Judgement, Test};
 
 /// The place of a test's first fault in its playback.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -138,7 +138,12 @@ fn cells(fault: &Fault) -> Vec<(ServerId, Index)> {
         | Fault::LostLog { had: entry, .. }
         | Fault::WrongLastEntry { had: entry, .. } => vec![(server, entry.index)],
         Fault::NotCommitted { says: index, .. } | Fault::ChangedTerm { index, .. } => vec![(server, index)],
-        Fault::AppliedEarly { index, .. } => vec![(server, Index(index))],
+        Fault::UnsavedState { step: DependentStep::Accept(index) | DependentStep::Commit(index), .. } => {
+            vec![(server, index)]
+        }
+        Fault::AppliedEarly { index, .. }
+        | Fault::AppliedAgain { index, .. }
+        | Fault::SkippedCommand { skipped: index, .. } => vec![(server, Index(index))],
         Fault::OtherCommand { index, other, .. } => vec![(server, Index(index)), (other, Index(index))],
         _ => Vec::new(),
     };
