@@ -653,7 +653,9 @@ fn has_entries(request: &Request) -> bool {
 /// update.
 fn deciding_reason(decisions: &[Decision], observed: Reply, expected: Reply) -> Option<Decision> {
     let adopts = |decision: &&Decision| matches!(decision, Decision::AdoptTerm { .. });
-    let about_term = decisions.iter().find(adopts).filter(|_| observed.term != expected.term);
+    let is_empty_refusal = observed == Reply::default() && expected.agreed;
+    let about_term =
+        decisions.iter().find(adopts).filter(|_| observed.term != expected.term && !is_empty_refusal);
     about_term
         .or_else(|| decisions.iter().rfind(|decision| !matches!(decision, Decision::FollowCommit { .. })))
         .copied()

@@ -1,7 +1,7 @@
 //! Finds the earlier line that a faulty event of the same server contradicts, and the likely cause of a lost
 //! log entry.
 
-use super::event::{Call, Event, EventKind, Request, last_entry_id};
+use super::event::{Call, Event, EventKind, Reply, Request, last_entry_id};
 use super::facts::Facts;
 use super::verdict::{Earlier, Fault, Loss, LossKind};
 use raftglass_raft::{Body, Decision, EntryId, Index, Message, ServerId, Term, VoteRefusal};
@@ -24,6 +24,11 @@ pub(super) fn add_earlier_line(facts: &Facts<'_>, event_index: usize, fault: &mu
                 }
                 _ => None,
             }
+        }
+        Fault::Answer { said, why: Some(Decision::AcceptEntries { prev_log, .. }), earlier, .. }
+            if *said == Reply::default() =>
+        {
+            *earlier = history.entry(*prev_log, true).filter(|earlier| history.is_rejection(earlier));
         }
         Fault::SecondVote { term, voted_for, earlier, .. } => *earlier = history.vote(*voted_for, *term),
         Fault::LostLog { had, says, earlier, .. } => *earlier = history.entry(*had, says.index < had.index),
@@ -105,6 +110,17 @@ impl<'a> History<'a> {
         let is_only_named =
             evidence().all(|(_, event, message)| message.from == self.server && follows_it(event));
         Some(Earlier { line: first.line, was_sender: message.from == self.server, is_only_named, loss })
+    }
+
+    /// Returns whether a faulty reply with term 0 and false is a rejection, as opposed to a reply that was never
+    /// filled in: acceptances also have term 0, or the entry was probably lost and no rejection has its term.
+    fn is_rejection(&self, earlier: &Earlier) -> bool {
+        let replies = || {
+            let appends = self.facts.test.calls().filter(|(_, call)| call.prev_log().is_some());
+            appends.filter_map(|(_, call)| Some((call.parties()?.2, call.handled()?.1)))
+        };
+        replies().any(|(_, reply)| reply == Reply { term: Term::ZERO, agreed: true })
+            || earlier.loss.is_some() && replies().all(|(term, reply)| reply != Reply { term, agreed: false })
     }
 
     /// Returns whether the server accepts a request that follows `entry` after the fault, without having

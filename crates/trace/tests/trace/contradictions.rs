@@ -168,3 +168,30 @@ fn a_restart_is_no_cause_if_the_request_is_a_repetition_or_the_entry_is_still_th
         assert_eq!(judged(&lines.text).0.expect("a fault").1.loss().is_some(), is_lost, "{}", lines.text);
     }
 }
+
+#[test]
+fn a_lost_entry_is_preferred_to_an_empty_reply() {
+    for (accepted_term, term) in [(0, 1), (1, 1), (1, 2)] {
+        let mut lines = TraceBuilder::replicated("no term in rejections", 1);
+        lines.append((0, 1, 1), (0, 0), &[], 0, (accepted_term, true));
+        let loss = (lines.count(), LossKind::AppendEntries);
+        if term == 2 {
+            lines.vote(0, 2, 2, (1, 1), (2, true));
+        }
+        lines.append((0, 1, term), (1, 1), &[], 0, (0, false));
+        assert_eq!(earlier(&lines), accepted(Some(loss)));
+    }
+}
+
+#[test]
+fn an_empty_reply_is_no_lost_entry_without_a_cause_or_if_rejections_have_terms() {
+    for has_rejection in [false, true] {
+        let mut lines = TraceBuilder::replicated("empty reply", 1);
+        if has_rejection {
+            lines.append((0, 1, 1), (0, 0), &[], 0, (1, true));
+            lines.append((0, 2, 1), (2, 1), &[], 0, (1, false));
+        }
+        lines.append((0, 1, 1), (1, 1), &[], 0, (0, false));
+        assert_eq!(earlier(&lines), None);
+    }
+}
