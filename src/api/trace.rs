@@ -105,7 +105,7 @@ pub struct FaultView {
     pub section: &'static str,
     /// Description of the error.
     pub text: String,
-    /// Whether the error causes no other errors.
+    /// Whether the error causes no other errors, and cannot be the reason why the test did not pass.
     pub harmless: bool,
 }
 
@@ -220,8 +220,10 @@ pub fn read(bytes: &[u8]) -> Result<TraceView, String> {
 impl TestView {
     fn of(trace: &Trace, test: &Test, judgement: &Judgement) -> TestView {
         let events = test.events.iter().zip(&judgement.verdicts).enumerate();
-        let fault =
-            |(number, fault)| test.events.get(number).map(|event| FaultView::of(trace, number, event, fault));
+        let has_suspect = test.suspect_reply(judgement).is_some();
+        let fault = |(number, fault)| {
+            test.events.get(number).map(|event| FaultView::of(trace, number, event, fault, has_suspect))
+        };
         TestView {
             name: test.name.clone(),
             failed: test.failed,
@@ -236,7 +238,7 @@ impl TestView {
                 .collect(),
             hints: words::hints(trace, test, judgement),
             events: events
-                .map(|(number, (event, verdict))| EventView::of(trace, number, event, verdict))
+                .map(|(number, (event, verdict))| EventView::of(trace, number, event, verdict, has_suspect))
                 .collect(),
             first: judgement.fault().and_then(fault),
             unsure: judgement.unsure,
@@ -264,7 +266,8 @@ impl CheckView {
 }
 
 impl FaultView {
-    fn of(trace: &Trace, number: usize, event: &Event, fault: &Fault) -> FaultView {
+    /// `has_suspect` is whether the test has a [suspect reply](Test::suspect_reply).
+    fn of(trace: &Trace, number: usize, event: &Event, fault: &Fault, has_suspect: bool) -> FaultView {
         let Sentence { sentence, section } = words::fault(trace, fault);
         FaultView {
             event: number,
@@ -272,13 +275,13 @@ impl FaultView {
             kind: fault.place().name(),
             section,
             text: sentence,
-            harmless: fault.is_harmless(),
+            harmless: fault.is_harmless() && !has_suspect,
         }
     }
 }
 
 impl EventView {
-    fn of(trace: &Trace, index: usize, event: &Event, verdict: &Verdict) -> EventView {
+    fn of(trace: &Trace, index: usize, event: &Event, verdict: &Verdict, has_suspect: bool) -> EventView {
         let (verdict, fault) = match verdict {
             Verdict::None => (None, None),
             Verdict::Right => (Some("right"), None),
@@ -293,7 +296,7 @@ impl EventView {
             server: server.map(|server| trace.name_of(server)),
             what: kind,
             verdict,
-            fault: fault.map(|fault| FaultView::of(trace, index, event, fault)),
+            fault: fault.map(|fault| FaultView::of(trace, index, event, fault, has_suspect)),
         }
     }
 }

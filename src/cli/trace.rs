@@ -76,7 +76,13 @@ fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome 
         host.say(&format!("{{\"tests\":[{}]{truncated}}}", tests.join(",")));
     } else {
         report_damage(name, trace, host);
-        judged.iter().for_each(|(test, judgement)| report_test(name, trace, test, judgement, host));
+        let has_harmless = |(test, judgement): &&(&Test, Judgement)| {
+            judgement.faults().any(|(_, fault)| test.is_harmless(judgement, fault))
+        };
+        let mut harmless_tests = Some(judged.iter().filter(has_harmless).count());
+        for (test, judgement) in &judged {
+            report_test(name, trace, test, judgement, &mut harmless_tests, host);
+        }
     }
     match judged.iter().map(|(test, judgement)| exit_status(test, judgement)).max() {
         Some(outcome) if outcome != Outcome::Passed => outcome,
@@ -108,7 +114,16 @@ fn report_damage(name: &str, trace: &Trace, host: &mut dyn Host) {
     }
 }
 
-fn report_test(name: &str, trace: &Trace, test: &Test, judgement: &Judgement, host: &mut dyn Host) {
+/// Prints the lines of a test. `harmless_tests` is the number of the file's tests with a harmless error. The first
+/// of them takes it, so that the others do not repeat the description.
+fn report_test(
+    name: &str,
+    trace: &Trace,
+    test: &Test,
+    judgement: &Judgement,
+    harmless_tests: &mut Option<usize>,
+    host: &mut dyn Host,
+) {
     let prefix = if test.name.is_empty() { String::new() } else { format!("{}: ", test.name) };
     let mut say = |line: Option<usize>, label: &str, text: &str| {
         let line = line.map_or_else(String::new, |line| format!(":{line}"));
@@ -123,7 +138,12 @@ fn report_test(name: &str, trace: &Trace, test: &Test, judgement: &Judgement, ho
     }
     for (event, fault) in judgement.faults() {
         let Sentence { sentence, section } = words::fault(trace, fault);
-        let label = if fault.is_harmless() { "harmless" } else { "wrong" };
+        let (label, sentence) = if test.is_harmless(judgement, fault) {
+            let Some(tests) = harmless_tests.take() else { continue };
+            ("harmless", words::harmless_in_tests(sentence, tests))
+        } else {
+            ("wrong", sentence)
+        };
         say(Some(line_of(test, event)), label, &format!("{sentence} ({section})"));
     }
     if let Some((line, cause)) = words::cause(trace, test, judgement) {
@@ -132,8 +152,8 @@ fn report_test(name: &str, trace: &Trace, test: &Test, judgement: &Judgement, ho
     if let Some(why) = words::not_judged(trace, test, judgement) {
         say(None, "not judged", &why);
     }
-    if test.outcome(judgement) == TestOutcome::Ok {
-        say(None, "ok", &words::ok_verdict(test, judgement));
+    if matches!(test.outcome(judgement), TestOutcome::Ok | TestOutcome::Harmless) {
+        say(None, "ok", &words::passed(test, judgement));
     }
     for (hang, _) in passing {
         say(Some(hang.line), "hint", &words::judged_hang(trace, hang, false));
@@ -151,7 +171,7 @@ fn as_json(trace: &Trace, test: &Test, judgement: &Judgement) -> String {
     let fault = |(event, fault): (usize, &Fault)| {
         let (line, kind, description) =
             (line_of(test, event), fault.place().name(), words::fault(trace, fault));
-        let harmless = fault.is_harmless();
+        let harmless = test.is_harmless(judgement, fault);
         let (section, text) = (quoted(description.section), quoted(&description.sentence));
         format!(
             "{{\"line\":{line},\"kind\":\"{kind}\",\"section\":{section},\"text\":{text},\"harmless\":{harmless}}}"

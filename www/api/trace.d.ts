@@ -60,7 +60,7 @@ export interface TraceFault {
   section: string;
   /** What was done, and what should have been. */
   text: string;
-  /** Whether it causes no other errors. */
+  /** Whether it causes no other errors, and cannot be the reason why the test did not pass. */
   harmless: boolean;
 }
 

@@ -4,8 +4,8 @@ use super::event::{EventKind, Test, Unread};
 use super::heartbeat_only_replication::Pace;
 use super::test_outcome::TestOutcome;
 use super::verdict::Judgement;
-use super::{early_elections, repeated_requests, unapplied_commits};
-use raftglass_raft::{Index, ServerId, ServerSet};
+use super::{early_elections, ignored_replies, repeated_requests, unapplied_commits};
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
 /// A pattern that suggests a mistake. A hint never changes the [`TestOutcome`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -37,6 +37,45 @@ pub enum Hint {
     },
     /// A leader sends new entries only with its heartbeats.
     Paced(Pace),
+    /// Until the test's last seconds, a leader repeats a `prevLogIndex` whose rejection it has received.
+    KeepsRejecting {
+        /// The leader.
+        leader: ServerId,
+        /// The server that rejects the requests.
+        follower: ServerId,
+        /// The `prevLogIndex`.
+        index: Index,
+        /// The number of consecutive rejections.
+        rejections: usize,
+        /// Line numbers of the first and the last rejection.
+        lines: (usize, usize),
+        /// Line number of the last rejection, if it may have been ignored because of an outdated term.
+        stale_line: Option<usize>,
+    },
+    /// A candidate receives the votes of a majority, but no server leads that term or a later one.
+    DoesNotLead {
+        /// The candidate.
+        candidate: ServerId,
+        /// The term of the election.
+        term: Term,
+        /// Line number of the vote that completes the majority.
+        line: usize,
+        /// Time from the arrival of that vote to the end of the candidacy, in microseconds.
+        silence: u64,
+        /// Line number of one of the votes, if it may have been ignored because of an outdated term.
+        stale_line: Option<usize>,
+    },
+}
+
+impl Hint {
+    /// Returns the line number of a reply whose outdated term may explain the pattern.
+    #[must_use]
+    pub fn stale_line(&self) -> Option<usize> {
+        match self {
+            Hint::KeepsRejecting { stale_line, .. } | Hint::DoesNotLead { stale_line, .. } => *stale_line,
+            _ => None,
+        }
+    }
 }
 
 impl Test {
@@ -55,11 +94,19 @@ impl Test {
             return is_silent.then_some(Hint::Silent).into_iter().collect();
         }
         let mut hints = Vec::from_iter(early_elections::find(self));
-        if outcome == TestOutcome::Failed && self.lacks_entries() {
+        let stalls = if did_not_pass { ignored_replies::stalls(self, judgement) } else { [None; 2] };
+        hints.extend(stalls.into_iter().flatten());
+        let is_explained = stalls.iter().any(Option::is_some);
+        if outcome == TestOutcome::Failed && !is_explained && self.lacks_entries() {
             hints.push(Hint::NoEntries);
         }
         if did_not_pass {
-            hints.extend(unapplied_commits::find(self));
+            // A test without any apply may not record them. That is likely if it has no lines on starts either, or
+            // if its failure has another explanation.
+            let has_applies = self.events.iter().any(|event| matches!(event.what, EventKind::Apply { .. }));
+            if has_applies || self.has_starts() && !is_explained {
+                hints.extend(unapplied_commits::find(self));
+            }
             hints.extend(repeated_requests::find(self));
         }
         if self.failed != Some(false) {

@@ -33,6 +33,7 @@
 //! | server states at a given time | `server_states.rs` |
 //! | the overall outcome of a test | `test_outcome.rs` |
 //! | hints at why a test failed | `hints.rs`, `early_elections.rs`, `repeated_requests.rs`, `unapplied_commits.rs`, `stale_vote_counting.rs`, `no_entries_replicated.rs`, `heartbeat_only_replication.rs` |
+//! | the last seconds of a test that did not pass | `repeated_rejections.rs`, `unused_majorities.rs`, `ignored_replies.rs`, `prompt_replies.rs` |
 //! | yielding during long work | `cooperative_yield.rs` |
 //! | writing a trace | `write.rs` |
 
@@ -65,6 +66,7 @@ mod gzip;
 mod heartbeat_only_replication;
 mod hints;
 mod html_report_times;
+mod ignored_replies;
 mod index_base;
 mod infer_sender_state;
 #[allow(missing_docs, reason = "its items are hidden from the documentation")]
@@ -82,7 +84,9 @@ mod open_requests;
 mod parse_calls;
 mod parse_hangs;
 mod possible_state;
+mod prompt_replies;
 mod read;
+mod repeated_rejections;
 mod repeated_requests;
 mod reply_indexes;
 mod runs;
@@ -103,6 +107,7 @@ mod unapplied_commits;
 mod unclear_fields;
 mod unjudgeable;
 mod unnamed_groups;
+mod unused_majorities;
 mod verdict;
 pub mod write;
 

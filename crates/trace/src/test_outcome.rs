@@ -42,7 +42,8 @@ impl TestOutcome {
 }
 
 impl Fault {
-    /// Returns whether the fault causes no other faults: only the term of a reply is out of date.
+    /// Returns whether the fault causes no other faults: only the term of a reply is out of date. It can
+    /// still make a test fail; see [`Test::is_harmless`].
     #[must_use]
     pub fn is_harmless(&self) -> bool {
         matches!(self, Fault::OldTerm { .. })

@@ -12,7 +12,7 @@ const MAX_APPLY_DELAY: u64 = 1_000_000;
 ///
 /// Applies are matched with entries by their commands, because their indexes may skip no-ops.
 pub(super) fn find(test: &Test) -> Option<Hint> {
-    let last_time = test.end.or_else(|| test.events.iter().map(|event| event.time).max())?;
+    let last_time = test.last_time();
     // For each index, the command that the latest leader sent, with that leader's term.
     let mut log: BTreeMap<Index, (Term, Option<&[u8]>)> = BTreeMap::new();
     let mut known_commit: BTreeMap<ServerId, Index> = BTreeMap::new();

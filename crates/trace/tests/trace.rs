@@ -20,6 +20,7 @@ mod hangs;
 mod hints;
 mod html_report_times;
 mod inconclusive;
+mod last_seconds;
 mod leader_requests;
 mod outcomes;
 mod recorded;

@@ -41,3 +41,5 @@ mod lab_verdicts { use raftglass::lab::{Assessment, Gap, Policy, Severity, Statu
 mod guessed_fields { use raftglass::trace::GuessedField; }
 mod lab_search { use raftglass::lab::schedules::{MAX_SERVERS, Recorded, Search, Stall, Wait, explore_with_size, pursue}; }
 mod coverage { use raftglass::trace::{Check, Coverage, DependentStep, SavedState, SkipReason, Unchecked}; }
+// Replies with an outdated term in a test that did not pass.
+fn suspect_replies() { let _ = (trace::Test::suspect_reply, trace::Test::is_harmless, trace::Hint::stale_line); }

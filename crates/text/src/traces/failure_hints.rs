@@ -11,15 +11,24 @@ pub const OTHER_REASONS: Label = label!(
      long."
 );
 
-/// Describes the hints for a test. A failed test without any gets [`OTHER_REASONS`].
+/// Describes the hints for a test. A failed test without any gets [`OTHER_REASONS`], unless a reply may
+/// explain it.
 pub fn hints(trace: &Trace, test: &Test, judgement: &Judgement) -> Vec<String> {
     let hints = test.hints(judgement);
     let is_unexplained =
         test.outcome(judgement) == TestOutcome::Failed && hints.is_empty() && test.hangs.is_empty();
-    if is_unexplained && !test.is_inconclusive(judgement) {
+    if is_unexplained && !test.is_inconclusive(judgement) && test.suspect_reply(judgement).is_none() {
         return vec![OTHER_REASONS.to_string()];
     }
-    hints.iter().map(|found| hint(trace, found)).collect()
+    let describe = |found: &Hint| match (hint(trace, found), found.stale_line()) {
+        (hint, Some(line)) => t!(
+            "{hint} The likely reason is that replies with an outdated term, as in line {line}, are ignored.",
+            hint,
+            line
+        ),
+        (hint, None) => hint,
+    };
+    hints.iter().map(describe).collect()
 }
 
 /// Returns the [`hints`] for a test as one paragraph, or `None` if there are none.
@@ -51,6 +60,25 @@ fn hint(trace: &Trace, hint: &Hint) -> String {
              command or the next heartbeat before it sends again.",
             leader = trace.name_of(leader),
             requests = grouped(requests as u64)
+        ),
+        Hint::KeepsRejecting { leader, follower, index, rejections, lines: (first, last), .. } => t!(
+            "{follower} rejected prevLogIndex {index} from {leader} {rejections} times in a row, from line \
+             {first} to line {last}, and never caught up. Check that a rejection lowers nextIndex.",
+            follower = trace.name_of(follower),
+            index = Numbering::of(trace).index(index),
+            leader = trace.name_of(leader),
+            rejections = grouped(rejections as u64),
+            first,
+            last
+        ),
+        Hint::DoesNotLead { candidate, term, line, silence, .. } => t!(
+            "{candidate} won a majority in term {term} with the vote in line {line}, but sent no AppendEntries in \
+             the next {millis} ms. Check that a candidate becomes leader as soon as it has a majority, without \
+             waiting for the other replies.",
+            candidate = trace.name_of(candidate),
+            term,
+            line,
+            millis = grouped(silence / 1_000)
         ),
         Hint::Paced(pace) => hangs::pace(trace, &pace),
     }

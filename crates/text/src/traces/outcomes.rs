@@ -1,6 +1,6 @@
 //! Describes the overall outcome of a test in a trace.
 
-use super::{NOT_JUDGED, NOT_WRONG, WRONG, result, summary, unchecked, unsure};
+use super::{NOT_JUDGED, NOT_WRONG, WRONG, nothing_wrong, result, summary, unchecked, unsure};
 use crate::Label;
 use crate::units::grouped;
 use raftglass_trace::{Judgement, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
@@ -9,6 +9,33 @@ use raftglass_trace::{Judgement, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOut
 pub const HARMLESS: Label = label!("This causes no other errors.");
 /// Heading of a harmless error.
 pub const HARMLESS_STEP: Label = label!("Harmless deviation from Figure 2");
+/// Label of a reply with an outdated term that is not marked as an error.
+pub const OUTDATED_TERM: Label = label!("outdated term");
+
+/// Returns the verdict on a test whose outcome is [`TestOutcome::Ok`] or [`TestOutcome::Harmless`].
+pub fn passed(test: &Test, judgement: &Judgement) -> String {
+    let Some(event) = judgement.first.and_then(|event| test.events.get(event)) else {
+        return nothing_wrong(test.events.len(), judgement.unsure);
+    };
+    let verdict = t!(
+        "only a harmless error (line {line}) in {events} events",
+        line = event.line,
+        events = grouped(test.events.len() as u64)
+    );
+    match judgement.unsure {
+        0 => verdict,
+        replies => format!("{verdict}; {}", unsure(replies).trim_end_matches(['.', '。'])),
+    }
+}
+
+/// Adds the number of `tests` with a harmless error to the description of the first, if there are several.
+pub fn harmless_in_tests(finding: String, tests: usize) -> String {
+    if tests > 1 {
+        t!("{finding} {tests} tests in this file have such replies.", finding, tests)
+    } else {
+        finding
+    }
+}
 
 /// Returns the label of a test's outcome in the list of tests.
 pub fn outcome_label(outcome: TestOutcome) -> Label {
@@ -47,7 +74,13 @@ pub fn ending(test: &Test, judgement: &Judgement) -> Option<String> {
     };
     let mut sentences = vec![ending.to_owned()];
     let is_unexplained = matches!(test.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished);
-    if is_unexplained && judgement.first.is_some() {
+    if is_unexplained && let Some(reply) = test.suspect_reply(judgement) {
+        sentences.push(t!(
+            "The outdated term of the reply in line {line} may be the reason: its receiver may have ignored that \
+             reply.",
+            line = test.events.get(reply)?.line
+        ));
+    } else if is_unexplained && judgement.first.is_some() {
         sentences.push(t!("The harmless error is unlikely to be the reason.").to_owned());
     } else if is_unexplained && !test.is_inconclusive(judgement) {
         sentences.push(t!(

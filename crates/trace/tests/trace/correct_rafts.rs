@@ -139,3 +139,21 @@ fn the_judge_accuses_no_correct_raft() {
         assert!(all > 0 && judged * 4 >= all * 3, "{name}: only {judged} of {all} replies are judged");
     }
 }
+
+#[test]
+fn no_correct_raft_is_stuck_whenever_its_test_fails() {
+    use raftglass_trace::{Hint, Judgement};
+    for seed in 0..seeds() {
+        let text = Sample::new(seed).text;
+        let lines: Vec<&str> = text.split_inclusive('\n').collect();
+        for length in [lines.len() * 2 / 3, lines.len()] {
+            for mut test in Trace::read(lines[..length].concat().as_bytes()).expect("a trace").tests {
+                test.failed = Some(true);
+                let hints = test.hints(&Judgement::default());
+                let is_stuck =
+                    |hint: &Hint| matches!(hint, Hint::KeepsRejecting { .. } | Hint::DoesNotLead { .. });
+                assert!(!hints.iter().any(is_stuck), "seed {seed}, {length} lines: {hints:?}");
+            }
+        }
+    }
+}

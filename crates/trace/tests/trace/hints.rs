@@ -34,6 +34,9 @@ fn finds_the_first_committed_entry_that_nobody_applies() {
         );
     }
     assert_eq!(hints(committed(2, 2_000_000), true), []);
+    let mut only_calls = committed(0, 2_000_000);
+    only_calls.text = only_calls.text.split_inclusive('\n').skip(3).collect();
+    assert_eq!(hints(only_calls, true), []);
     assert_eq!(hints(committed(0, 100_000), true), []);
     assert_eq!(hints(committed(0, 2_000_000), false), []);
 }

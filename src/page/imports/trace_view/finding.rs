@@ -22,7 +22,7 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
         <>
             { for open.map(|sentence| html! { <p class="found is-open">{ sentence }</p> }) }
             if let Some((_, fault)) = judgement.fault() {
-                <p class="hint">{ heading(fault) }</p>
+                <p class="hint">{ heading(fault, test.is_harmless(judgement, fault)) }</p>
                 <p class="found at-fault">{ words::fault(trace, fault).sentence }</p>
             }
             if outcome == TestOutcome::Ok {
@@ -32,10 +32,10 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     }
 }
 
-fn heading(fault: &Fault) -> Label {
+fn heading(fault: &Fault, is_harmless: bool) -> Label {
     match fault.place() {
         FaultPlace::Liveness => words::STEP_MISSING,
-        _ if fault.is_harmless() => words::HARMLESS_STEP,
+        _ if is_harmless => words::HARMLESS_STEP,
         _ => words::FIRST_WRONG,
     }
 }
@@ -47,6 +47,7 @@ pub fn details(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on
         <>
             if let Some(fault) = fault {
                 { view_fault(trace, file, fault, old_vote(test, judgement), on) }
+                <p class="hint">{ if test.is_harmless(judgement, fault.1) { words::HARMLESS } else { words::CORRECT_FIRST } }</p>
             }
             { for words::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
         </>
@@ -87,7 +88,6 @@ fn view_fault(
             if !numbers.is_empty() {
                 <div class="found-numbers">{ for numbers.iter().map(|item| comparison(&item.sides, &item.lines)) }</div>
             }
-            <p class="hint">{ if fault.is_harmless() { words::HARMLESS } else { words::CORRECT_FIRST } }</p>
         </>
     }
 }
