@@ -126,8 +126,8 @@ impl EventView {
             enabled: event.is_some(),
             ..Button::new(label, TraceMsg::SelectEvent(event.unwrap_or(self.event)).into())
         };
-        let mut later = judgement.verdicts.iter().enumerate().skip(self.event + 1);
-        let next_wrong = later.find(|(_, verdict)| is_wrong(verdict)).map(|(index, _)| index);
+        let next_wrong =
+            (self.event + 1..test.events.len()).find(|index| self.timeline.is_error(judgement, *index));
         let first = judgement.first.filter(|first| *first != self.event);
         html! {
             <section class="around-list" aria-label={words::WHAT_HAPPENED}>
@@ -158,7 +158,8 @@ impl EventView {
         let (sentence, outcome) = words::event(trace, event);
         let is_selected = index == self.event;
         let verdict = judgement.verdicts.get(index)?;
-        let wrong = is_wrong(verdict).then_some("is-wrong");
+        let is_error = self.timeline.is_error(judgement, index);
+        let wrong = is_error.then_some("is-wrong");
         Some(html! {
             <li key={index}>
                 <button type="button" class={classes!(wrong)} aria-current={is_selected.then_some("true")}
@@ -172,7 +173,7 @@ impl EventView {
                         if let Some(fields) = message_fields_in(Numbering::of(trace), event).filter(|_| is_selected) {
                             <small>{ fields }</small>
                         }
-                        { verdict_label(trace, verdict, is_selected) }
+                        { verdict_label(trace, verdict, is_error, is_selected) }
                     </span>
                     <small>{ event.line }</small>
                 </button>
@@ -181,19 +182,17 @@ impl EventView {
     }
 }
 
-fn is_wrong(verdict: &Verdict) -> bool {
-    matches!(verdict, Verdict::Wrong(_) | Verdict::Follows(_))
-}
-
 /// Renders the verdict on an event in the event list.
-fn verdict_label(trace: &Trace, verdict: &Verdict, is_selected: bool) -> Html {
+fn verdict_label(trace: &Trace, verdict: &Verdict, is_error: bool, is_selected: bool) -> Html {
     match verdict {
         Verdict::Unsure => html! { <i>{ words::CANNOT_TELL }</i> },
+        Verdict::Wrong(_) if !is_error => html! { <i>{ words::OUTDATED_TERM }</i> },
         Verdict::Wrong(_) if !is_selected => html! { <i>{ words::WRONG }</i> },
         Verdict::Follows(fault) if is_selected => {
             let Sentence { sentence, section } = words::fault(trace, fault);
             html! { <i>{ sentence }{ " " }{ section }</i> }
         }
+        Verdict::Follows(fault) if fault.is_harmless() => html! { <i>{ words::OUTDATED_TERM }</i> },
         Verdict::Follows(_) => html! { <i>{ words::ALSO_WRONG }</i> },
         Verdict::None | Verdict::Right | Verdict::Wrong(_) => Html::default(),
     }

@@ -41,6 +41,7 @@ pub fn legend() -> Html {
         (cut, text::DISCONNECTED),
         (icon("dg-mark connected", "M10 0H22M13-3V3M19-3V3"), words::CONNECTED_AGAIN),
         (icon("dg-mark violation", "M16-8 24 0 16 8 8 0ZM16-4V1M16 3V4"), words::WRONG),
+        ("<circle class=\"lane-harmless\" cx=\"16\" r=\"4\"/>".to_owned(), words::OUTDATED_TERM),
     ];
     let extra_rows = extra_rows.into_iter().map(|(shape, label)| (shape, label.say()));
     let row = |(shape, label): (String, &'static str)| {

@@ -48,6 +48,10 @@ pub struct TestTimeline {
     replies: BTreeMap<usize, u64>,
     /// The server's lane and the time of each step in which the program printed.
     prints: Vec<(ServerId, Micros)>,
+    /// See [`Test::suspect_reply`].
+    suspect_reply: Option<usize>,
+    /// The server's lane and the time of the reported harmless error.
+    harmless: Option<(ServerId, Micros)>,
 }
 
 /// The space-time diagram of the messages around a trace event, which is at its center.
@@ -84,7 +88,17 @@ impl TestTimeline {
         let prints = test.steps.iter().filter(|step| !step.printed.is_empty());
         let prints =
             prints.filter_map(|step| Some((page_id(&members, step.server)?, Micros(step.time - start))));
+        let suspect_reply = test.suspect_reply(judgement);
+        let harmless = judgement.faults().find(|(_, fault)| fault.is_harmless() && suspect_reply.is_none());
+        let harmless = harmless.and_then(|(event, fault)| {
+            Some((
+                page_id(&members, fault.server())?,
+                Micros(test.events.get(event)?.time.saturating_sub(start)),
+            ))
+        });
         let mut timeline = TestTimeline {
+            suspect_reply,
+            harmless,
             prints: prints.collect(),
             replies: test.replies_heard(),
             start,
@@ -126,13 +140,25 @@ impl TestTimeline {
         Micros(time.saturating_sub(self.start))
     }
 
+    /// Returns whether the event with this index is marked as an error. Replies with an outdated term can number
+    /// thousands, so only the first and the [suspect](Test::suspect_reply) one are, and none if they are harmless.
+    #[must_use]
+    pub fn is_error(&self, judgement: &Judgement, event: usize) -> bool {
+        match judgement.verdicts.get(event) {
+            Some(Verdict::Wrong(fault)) => !fault.is_harmless() || self.suspect_reply.is_some(),
+            Some(Verdict::Follows(fault)) => !fault.is_harmless() || self.suspect_reply == Some(event),
+            _ => false,
+        }
+    }
+
     /// Returns the displayed id of the server whose deviation from Raft becomes visible in this phase of a
     /// trace event, if any.
     fn faulty_server(&self, judgement: &Judgement, event: usize, step: Step) -> Option<ServerId> {
         let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = judgement.verdicts.get(event)? else {
             return None;
         };
-        page_id(&self.members, fault.server()).filter(|_| step_of(fault.place()) == step)
+        page_id(&self.members, fault.server())
+            .filter(|_| step_of(fault.place()) == step && self.is_error(judgement, event))
     }
 
     fn find_cuts(&self, test: &Test) -> Vec<(ServerId, Micros, Micros)> {
@@ -191,6 +217,10 @@ impl TestTimeline {
         let overview = Overview { track: &self.track, servers: self.members.len(), now: self.length };
         svg += &DiagramView::Far(overview).draw(&area, false, None).svg;
         self.write_prints(&mut svg, &area);
+        if let Some((lane, at)) = self.harmless {
+            let (x, y) = (area.x(at), area.y(lane));
+            let _ = write!(svg, "<circle class=\"lane-harmless\" cx=\"{x:.1}\" cy=\"{y:.1}\" r=\"4\"/>");
+        }
         (svg, area.height as i32)
     }
 

@@ -48,3 +48,24 @@ fn no_text_of_the_trace_or_the_tester_is_drawn() {
     let drawn = [timeline.draw(1_000).0, timeline.messages(test, &judgement, 4).expect("a diagram").svg];
     assert!(drawn.iter().all(|svg| svg.contains("<path") && !svg.contains("img")), "{drawn:?}");
 }
+
+#[test]
+fn outdated_terms_get_one_quiet_mark_unless_they_may_explain_a_failure() {
+    let mut lines: Vec<String> = TRACE_LINES.lines().take(4).map(str::to_owned).collect();
+    lines.extend((2..6).map(|n| {
+        format!(
+            r#"{{"t":{n}00000,"n":{n},"us":50,"at":1,"rpc":"AppendEntries","args":{{"Term":1,"LeaderId":0,"PrevLogIndex":0,"PrevLogTerm":0,"Entries":[{{"Term":1,"Command":7}}],"LeaderCommit":0}},"reply":{{"Term":0,"Success":true}}}}"#
+        )
+    }));
+    let mut test = Trace::read(lines.join("\n").as_bytes()).expect("a trace").tests.remove(0);
+    for (failed, errors) in [(false, vec![]), (true, vec![4, 7])] {
+        (test.failed, test.end) = (Some(failed), Some(u64::from(u32::MAX)));
+        let judgement = test.judge();
+        let timeline = TestTimeline::new(&test, &judgement, Vec::new());
+        assert_eq!(Vec::from_iter((0..8).filter(|event| timeline.is_error(&judgement, *event))), errors);
+        let (whole, _) = timeline.draw(1_000);
+        assert_eq!(whole.matches("lane-harmless").count(), usize::from(!failed));
+        let messages = timeline.messages(&test, &judgement, 5).expect("a diagram").svg;
+        assert_eq!([whole, messages].map(|svg| svg.contains("dg-mark violation")), [failed; 2]);
+    }
+}
