@@ -153,7 +153,7 @@ fn report_test(
         say(None, "not judged", &why);
     }
     if matches!(test.outcome(judgement), TestOutcome::Ok | TestOutcome::Harmless) {
-        say(None, "ok", &words::passed(test, judgement));
+        say(None, "ok", &words::ok_verdict(test, judgement));
     }
     for (hang, _) in passing {
         say(Some(hang.line), "hint", &words::judged_hang(trace, hang, false));

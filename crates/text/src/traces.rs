@@ -21,8 +21,7 @@ pub use hangs::{hang, hang_in, judged_hang};
 pub use inconclusive::not_judged;
 pub use line_times::with_times;
 pub use outcomes::{
-    HARMLESS, HARMLESS_STEP, OUTDATED_TERM, ending, harmless_in_tests, outcome_label, overview, passed,
-    read_up_to,
+    HARMLESS, HARMLESS_STEP, OUTDATED_TERM, ending, harmless_in_tests, outcome_label, overview, read_up_to,
 };
 pub use rule_violations::fault_here;
 use rule_violations::short_command;

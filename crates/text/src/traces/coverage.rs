@@ -1,12 +1,12 @@
 //! Describes what the checks of a trace did not cover.
 
-use super::nothing_wrong;
+use super::outcomes::passed;
 use crate::Label;
 use raftglass_trace::{Check, Judgement, SkipReason, Test, Unchecked};
 
-/// Returns the verdict on a test without errors, with what was not checked.
+/// Returns the verdict on a test without harmful errors, with what was not checked.
 pub fn ok_verdict(test: &Test, judgement: &Judgement) -> String {
-    let verdict = nothing_wrong(test.events.len(), judgement.unsure);
+    let verdict = passed(test, judgement);
     match unchecked(judgement) {
         Some(unchecked) => t!("{verdict}. {unchecked}", verdict, unchecked),
         None => verdict,

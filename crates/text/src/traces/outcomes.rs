@@ -13,7 +13,7 @@ pub const HARMLESS_STEP: Label = label!("Harmless deviation from Figure 2");
 pub const OUTDATED_TERM: Label = label!("outdated term");
 
 /// Returns the verdict on a test whose outcome is [`TestOutcome::Ok`] or [`TestOutcome::Harmless`].
-pub fn passed(test: &Test, judgement: &Judgement) -> String {
+pub(super) fn passed(test: &Test, judgement: &Judgement) -> String {
     let Some(event) = judgement.first.and_then(|event| test.events.get(event)) else {
         return nothing_wrong(test.events.len(), judgement.unsure);
     };

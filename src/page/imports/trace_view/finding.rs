@@ -27,6 +27,8 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
             }
             if outcome == TestOutcome::Ok {
                 <p class="found">{ words::ok_verdict(test, judgement) }</p>
+            } else if let Some(unchecked) = words::unchecked(judgement).filter(|_| outcome == TestOutcome::Harmless) {
+                <p class="hint">{ unchecked }</p>
             }
         </>
     }
