@@ -20,10 +20,30 @@ pub struct TraceView {
     pub tests: Vec<TestView>,
     /// Number of incomplete trace lines, which were skipped.
     pub torn: usize,
+    /// The other trace lines that were skipped.
+    pub skipped: SkippedView,
     /// Number of lines in the file that are not trace events, such as other output of the test.
     pub other_lines: usize,
     /// Number of lines that were read if the file exceeds a limit, and otherwise `None`.
     pub truncated_at: Option<usize>,
+}
+
+/// Numbers of skipped lines and tests, by reason.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SkippedView {
+    /// Lines with a missing or invalid field.
+    pub malformed: usize,
+    /// Lines with an unknown `event`.
+    pub unknown_events: usize,
+    /// Lines of a run that has not started in this file, or is over.
+    pub other_runs: usize,
+    /// Lines between two tests, or of a group without calls.
+    pub outside_tests: usize,
+    /// `step` lines that cannot be shown. They never affect a verdict.
+    pub steps: usize,
+    /// Tests, or phases of a test, without any event.
+    pub empty_tests: usize,
 }
 
 /// The events and verdicts of one test in a trace.
@@ -209,9 +229,12 @@ pub fn read(bytes: &[u8]) -> Result<TraceView, String> {
         Err(error) => return Err(words::unreadable(error)),
     };
     let tests = trace.tests.iter().map(|test| TestView::of(&trace, test, &test.judge())).collect();
+    let raftglass_trace::Skipped { malformed, unknown_events, other_runs, outside_tests, steps, empty_tests } =
+        trace.skipped;
     Ok(TraceView {
         tests,
         torn: trace.torn,
+        skipped: SkippedView { malformed, unknown_events, other_runs, outside_tests, steps, empty_tests },
         other_lines: trace.other_lines,
         truncated_at: trace.truncated_at,
     })

@@ -8,8 +8,8 @@ use super::verdict::say_verdict;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
-    Check, Coverage, Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Test, TestOutcome, Trace, Unchecked,
-    Unreadable, is_maelstrom_log, quoted,
+    Check, Coverage, Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Skipped, Test, TestOutcome, Trace,
+    Unchecked, Unreadable, is_maelstrom_log, quoted,
 };
 
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
@@ -73,7 +73,7 @@ fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome 
             judged.iter().map(|(test, judgement)| as_json(trace, test, judgement)).collect();
         let truncated =
             trace.truncated_at.map_or_else(String::new, |line| format!(",\"truncatedAt\":{line}"));
-        host.say(&format!("{{\"tests\":[{}]{truncated}}}", tests.join(",")));
+        host.say(&format!("{{\"tests\":[{}]{truncated}{}}}", tests.join(","), skipped_as_json(trace)));
     } else {
         report_damage(name, trace, host);
         let has_harmless = |(test, judgement): &&(&Test, Judgement)| {
@@ -91,6 +91,20 @@ fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome 
     }
 }
 
+/// Returns the JSON fields `torn`, `otherLines` and `skipped` with leading commas, if a trace line was skipped.
+fn skipped_as_json(trace: &Trace) -> String {
+    let Trace { torn, other_lines, skipped, .. } = trace;
+    if *torn == 0 && *skipped == Skipped::default() {
+        return String::new();
+    }
+    let Skipped { malformed, unknown_events, other_runs, outside_tests, steps, empty_tests } = skipped;
+    format!(
+        ",\"torn\":{torn},\"otherLines\":{other_lines},\"skipped\":{{\"malformed\":{malformed},\
+         \"unknownEvents\":{unknown_events},\"otherRuns\":{other_runs},\"outsideTests\":{outside_tests},\
+         \"steps\":{steps},\"emptyTests\":{empty_tests}}}"
+    )
+}
+
 /// Returns the exit status for a test. It depends on what the check found, not on the tester's own result.
 fn exit_status(test: &Test, judgement: &Judgement) -> Outcome {
     if judgement.first.is_some() || test.outcome(judgement) == TestOutcome::Hangs {
@@ -104,12 +118,12 @@ fn exit_status(test: &Test, judgement: &Judgement) -> Outcome {
 
 fn report_damage(name: &str, trace: &Trace, host: &mut dyn Host) {
     let missing: u64 = trace.tests.iter().map(|test| test.missing).sum();
-    let torn = (trace.torn > 0).then(|| words::torn(trace.torn));
     let missing = (missing > 0).then(|| words::missing(missing));
     let lacks_commands = trace.lacks_commands.then(|| words::LACKS_COMMANDS.to_string());
     let servers = trace.has_too_many_servers.then(words::too_many_servers);
     let truncated = trace.truncated_at.map(words::read_up_to);
-    for damage in [truncated, servers, torn, missing, lacks_commands].into_iter().flatten() {
+    let limits = truncated.into_iter().chain(servers);
+    for damage in limits.chain(words::skipped(trace)).chain(missing).chain(lacks_commands) {
         host.complain(&escape_control(&format!("{name}: note: {damage}")));
     }
 }

@@ -19,6 +19,8 @@ const TRACE = ["S0 stands", vote(1000, 1, 0, true), vote(2000, 2, 0, true), vote
 test("a trace is told event by event, with the first wrong one", () => {
   const { tests, torn, otherLines } = readTrace(TRACE);
   assert.deepEqual([tests.length, torn, otherLines], [1, 0, 1]);
+  const { skipped } = readTrace(`${TRACE}\n{"t":1,"event":"save"}`);
+  assert.deepEqual(skipped, { malformed: 1, unknownEvents: 0, otherRuns: 0, outsideTests: 0, steps: 0, emptyTests: 0 });
   const [{ events, first, unsure }] = tests;
   assert.deepEqual(events.map(({ verdict }) => verdict), ["right", "right", "wrong"]);
   assert.deepEqual(first, events[2].fault);

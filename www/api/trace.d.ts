@@ -4,10 +4,25 @@ import type { Entry } from "./view.js";
 
 /** A file with the traces of one or more tests. */
 export interface Trace {
-  /** In the order of the file. */
+  /** In the order of the file, within each run. */
   tests: TraceTest[];
   /** How many lines are incomplete and were skipped. */
   torn: number;
+  /** The numbers of complete lines and of tests that were skipped, by reason. */
+  skipped: {
+    /** Lines with a missing or invalid field. */
+    malformed: number;
+    /** Lines with an unknown `event`. */
+    unknownEvents: number;
+    /** Lines of a run that has not started in this file, or is over. */
+    otherRuns: number;
+    /** Lines between two tests, or of a group without calls. */
+    outsideTests: number;
+    /** `step` lines that cannot be shown. They never affect a verdict. */
+    steps: number;
+    /** Tests, or phases of a test, without any event. */
+    emptyTests: number;
+  };
   /** How many lines are something else, such as what the program prints. */
   otherLines: number;
   /** The number of lines that were read if the file exceeds a limit, and otherwise `null`. */

@@ -62,6 +62,42 @@ pub fn torn(lines: usize) -> String {
     }
 }
 
+/// Returns a note for each reason for which lines or tests of `trace` were skipped, including torn lines.
+pub fn skipped(trace: &Trace) -> Vec<String> {
+    let skipped = trace.skipped;
+    let notes = [
+        (trace.torn, torn(trace.torn)),
+        (
+            skipped.malformed,
+            t!("lines skipped because a field is missing or invalid: {count}", count = skipped.malformed),
+        ),
+        (
+            skipped.unknown_events,
+            t!("lines skipped because their event is unknown: {count}", count = skipped.unknown_events),
+        ),
+        (
+            skipped.other_runs,
+            t!(
+                "lines skipped because they are left over from another run: {count}",
+                count = skipped.other_runs
+            ),
+        ),
+        (
+            skipped.outside_tests,
+            t!(
+                "lines skipped between tests, or in groups without calls: {count}",
+                count = skipped.outside_tests
+            ),
+        ),
+        (skipped.steps, t!("step lines that cannot be shown: {count}", count = skipped.steps)),
+        (
+            skipped.empty_tests,
+            t!("tests or phases skipped because they have no events: {count}", count = skipped.empty_tests),
+        ),
+    ];
+    notes.into_iter().filter(|(count, _)| *count > 0).map(|(_, note)| note).collect()
+}
+
 /// Returns the note on the number of RPCs whose lines are missing from the trace.
 pub fn missing(calls: u64) -> String {
     if calls == 1 {

@@ -20,7 +20,7 @@ pub(super) struct CallTimes {
 }
 
 /// Converts the timestamps of a trace to microseconds.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Clock {
     /// Microseconds per unit of a relative timestamp.
     unit: f64,

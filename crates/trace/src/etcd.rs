@@ -10,6 +10,7 @@ use super::json_scan::scan_objects;
 use super::line_attribution;
 use super::parse_calls::CallParser;
 use super::server_states::{Condition, ServerState};
+use super::skipped::Skipped;
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -35,6 +36,7 @@ pub(super) struct EtcdReader {
     /// Total number of entries in the requests so far.
     total_entries: usize,
     torn: usize,
+    skipped: Skipped,
     other_lines: usize,
     /// Time of the previous line, in microseconds. Times are forced to increase strictly, because the lines
     /// of all servers are in order.
@@ -77,13 +79,38 @@ impl EtcdReader {
                 line,
                 "event",
                 |object| object.get("event").is_some(),
-                |object| steps_read += usize::from(self.read_step(object, number).is_some()),
+                |object| steps_read += usize::from(self.read_object(object, number)),
             )
         {
             self.torn += 1;
+            self.add_torn_line(number);
         } else if steps_read == 0 && !line.trim().is_empty() {
             self.other_lines += 1;
         }
+    }
+
+    /// Reads or counts `object` if it is an action of a server, and returns whether it is.
+    fn read_object(&mut self, object: &Json<'_>, line: usize) -> bool {
+        let Some(event) = object.get("event").filter(|event| event.get("nid").is_some()) else {
+            return false;
+        };
+        if self.read_step(object, line).is_none() {
+            let kind = event.get("msg").and_then(|message| message.get("type")?.as_str());
+            match kind.map(|kind| kind.trim_end_matches("Resp")) {
+                None | Some("MsgVote" | "MsgHeartbeat" | "MsgApp" | "MsgSnap") => {
+                    self.skipped.malformed += 1;
+                    self.add_torn_line(line);
+                }
+                Some(_) => self.skipped.unknown_events += 1,
+            }
+        }
+        true
+    }
+
+    /// Records a truncated or malformed line as a possibly missing call.
+    fn add_torn_line(&mut self, _line: usize) {
+        self.test.torn += 1;
+        self.test.gaps.push(self.time);
     }
 
     /// Processes the JSON object in line number `line`, which records one action of a server. Returns `None`
@@ -129,7 +156,7 @@ impl EtcdReader {
                     self.test.events.extend(ignored.map(|(_, sent)| sent.lost()));
                 }
                 "SendAppendEntriesResponse" | "SendRequestVoteResponse" => {
-                    self.on_response(&step, &message.value, line);
+                    self.on_response(&step, &message.value, line)?;
                 }
                 _ => {}
             }
@@ -249,7 +276,7 @@ impl EtcdReader {
     }
 
     /// Pairs a response with the request that the server is handling, adds the call to the test, and updates
-    /// the server's log. Returns `None` if the response is malformed or answers no pending request.
+    /// the server's log. Returns `None` if the response is malformed.
     fn on_response(&mut self, step: &Step, message: &Json<'_>, line: usize) -> Option<()> {
         let to = self.parser.server_id(message.get("to")?)?;
         let (reply_term, rejects) = (Term(message.get("term")?.as_u64()?), message.get("reject")?.as_bool()?);
@@ -263,7 +290,7 @@ impl EtcdReader {
             Request::Other { from, .. } => *from,
         };
         if server.pending.as_ref().is_none_or(|(_, sent)| sender_of(&sent.request) != Some(to)) {
-            return None;
+            return Some(());
         }
         let (time, SentRequest { time: sent, mut request, .. }) = server.pending.take()?;
         // etcd takes no entries from a request that starts before its commit index, and replies with that
@@ -309,6 +336,7 @@ impl EtcdReader {
             tests: self.tests,
             names: self.parser.names,
             torn: self.torn,
+            skipped: self.skipped,
             other_lines: self.other_lines,
             lacks_commands: true,
             has_too_many_servers: self.parser.has_too_many_servers,

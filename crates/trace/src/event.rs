@@ -4,6 +4,7 @@ use super::facts;
 use super::guessed_fields::GuessedField;
 use super::saved_state::SavedState;
 use super::server_states::ServerState;
+use super::skipped::Skipped;
 use super::steps::Step;
 use super::unclear_fields::UnclearField;
 use raftglass_raft::{Body, Command, Entry, EntryId, Index, Message, ServerId, ServerSet, Term};
@@ -12,24 +13,26 @@ use std::collections::BTreeMap;
 /// A parsed trace file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Trace {
-    /// The tests, in file order. A trace without test boundaries has one unnamed test.
+    /// The tests, in file order within each run. A trace without test boundaries has one unnamed test.
     pub tests: Vec<Test>,
     /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
     pub(super) names: BTreeMap<ServerId, String>,
-    /// Whether a `test` event names a test.
-    pub(super) has_test_events: bool,
     /// The RPCs that cannot be mapped to those of Figure 2, each with the names of its first 256 fields.
     pub unknown: BTreeMap<String, Vec<String>>,
     /// For each RPC in `unknown`, the fields that are missing or have the wrong form, as far as known.
     pub unclear: BTreeMap<String, Vec<UnclearField>>,
+    /// Sorted names of the RPCs that may be either RequestVote or a pre-vote. Their calls are not judged.
+    pub ambiguous: Vec<String>,
     /// Number of lines that were read, if the file exceeds [`MAX_TRACE_BYTES`](crate::MAX_TRACE_BYTES) or
     /// [`MAX_TRACE_LINES`](crate::MAX_TRACE_LINES).
     pub truncated_at: Option<usize>,
     /// Offset that was added to the indexes in requests so that the first entry is 1, as in the paper: 1 if the
     /// program counts from 0, and −1 if it counts from 2. It is 0 if the tests differ in their numbering.
     pub index_offset: i64,
-    /// Number of lines with a truncated or malformed trace object.
+    /// Number of lines with a trace object that is truncated or is not valid JSON.
     pub torn: usize,
+    /// The other trace lines that were skipped.
+    pub skipped: Skipped,
     /// Number of other non-empty lines, such as output of the program under test.
     pub other_lines: usize,
     /// Whether the trace records only the number of entries (etcd), so that commands are not compared.

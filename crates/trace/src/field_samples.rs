@@ -2,7 +2,7 @@
 //! of Figure 2, or an index is null.
 
 use super::json::{Field, Json};
-use super::name_heuristics::is_negated_result;
+use super::name_heuristics::{RpcKind, is_negated_result};
 use std::collections::{BTreeMap, BTreeSet};
 use xxhash_rust::xxh64::xxh64;
 
@@ -139,6 +139,10 @@ pub(super) struct RpcSamples {
     /// Whether some handled call has no top-level field `from`, so that the sender must come from the
     /// arguments.
     pub(super) lacks_sender: bool,
+    /// Whether some handled call has that field.
+    pub(super) has_sender: bool,
+    /// The different kinds that the arguments of single calls indicate, if the RPC's name indicates none.
+    pub(super) kinds: Vec<RpcKind>,
     /// Receiver of each call, and an identifier of its test.
     pub(super) receivers: Vec<(Cell, usize)>,
     pub(super) entries: Table,

@@ -16,11 +16,11 @@
 //! |---|---|
 //! | data model | `event.rs`, `verdict.rs`, `coverage.rs` |
 //! | decoding a file | `read.rs`, `gzip.rs`, `log_envelopes.rs`, `json.rs`, `json_scan.rs`, `maelstrom_logs.rs` |
-//! | parsing events | `parse_calls.rs`, `parse_hangs.rs`, `clock.rs`, `index_base.rs` |
+//! | parsing events | `parse_calls.rs`, `parse_hangs.rs`, `clock.rs`, `index_base.rs`, `missing_senders.rs`, `skipped.rs` |
 //! | the lab's steps: events, answers and prints | `steps.rs` |
-//! | splitting a trace into tests | `split_tests.rs`, `split_groups.rs`, `unnamed_groups.rs`, `runs.rs`, `test_endings.rs`, `unjudgeable.rs` |
+//! | splitting a trace into tests | `split_tests.rs`, `split_groups.rs`, `unnamed_groups.rs`, `runs.rs`, `split_runs.rs`, `test_endings.rs`, `unjudgeable.rs` |
 //! | etcd's TLA+ traces | `etcd.rs` |
-//! | mapping fields to Figure 2 | `name_heuristics.rs`, `field_inference.rs`, `field_samples.rs`, `unclear_fields.rs`, `guessed_fields.rs`, `reply_indexes.rs` |
+//! | mapping fields to Figure 2 | `name_heuristics.rs`, `identify_rpcs.rs`, `field_inference.rs`, `field_samples.rs`, `unclear_fields.rs`, `guessed_fields.rs`, `reply_indexes.rs` |
 //! | program output, tester pages | `test_output.rs`, `line_attribution.rs`, `server_id_column.rs`, `html_report_times.rs` |
 //! | the judge and its assumptions | `judge.rs` |
 //! | inferences from a whole test | `facts.rs`, `missing_calls.rs`, `stale_reply_terms.rs`, `leader_stickiness.rs`, `clock_skew.rs` |
@@ -66,6 +66,7 @@ mod gzip;
 mod heartbeat_only_replication;
 mod hints;
 mod html_report_times;
+mod identify_rpcs;
 mod ignored_replies;
 mod index_base;
 mod infer_sender_state;
@@ -78,6 +79,7 @@ mod line_attribution;
 mod log_envelopes;
 mod maelstrom_logs;
 mod missing_calls;
+mod missing_senders;
 mod name_heuristics;
 mod no_entries_replicated;
 mod open_requests;
@@ -94,7 +96,9 @@ mod saved_state;
 mod server_id_column;
 mod server_states;
 mod server_timeline;
+mod skipped;
 mod split_groups;
+mod split_runs;
 mod split_tests;
 mod stale_reply_terms;
 mod stale_vote_counting;
@@ -125,6 +129,7 @@ pub use maelstrom_logs::is_maelstrom_log;
 pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
 pub use saved_state::SavedState;
 pub use server_states::{Condition, ServerState, StateCause, StateChange};
+pub use skipped::Skipped;
 pub use stale_vote_counting::{OldVote, old_vote};
 pub use steps::Step;
 pub use test_outcome::TestOutcome;

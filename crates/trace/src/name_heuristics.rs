@@ -112,22 +112,53 @@ pub(super) fn is_pre_vote_flag(name: &str) -> bool {
     contains_any(&name, &["prevote", "preelect", "precandidate"]) || ["pre", "ispre"].contains(&name.as_str())
 }
 
-/// Guesses the kind of an RPC from its name or, failing that, from the first field name that indicates one.
+/// Guesses the kind of an RPC from its name or, failing that, from its field names.
 pub(super) fn rpc_kind<'a>(name: &'a str, fields: impl Iterator<Item = &'a str>) -> Option<RpcKind> {
-    let from_name = |name: &str| {
-        let name = name.to_ascii_lowercase();
-        Some(if name.contains("vote") || name.contains("elect") {
-            if name.contains("pre") { RpcKind::Stateless } else { RpcKind::Vote }
-        } else if name.contains("snapshot") {
-            RpcKind::Snapshot
-        } else if contains_any(&name, &["append", "entr", "heart", "replicat"]) {
-            RpcKind::Append
-        } else {
-            return None;
-        })
+    kind_by_name(name).or_else(|| {
+        let fields: Vec<&str> = fields.collect();
+        kind_by_args(&fields).or_else(|| fields.into_iter().find_map(kind_by_keyword))
+    })
+}
+
+/// Guesses the kind of an RPC from its name alone.
+pub(super) fn kind_by_name(name: &str) -> Option<RpcKind> {
+    kind_by_keyword(name).or_else(|| mentions(name, &["log"]).then_some(RpcKind::Append))
+}
+
+/// Guesses the kind of an RPC from a keyword in `name`, which is its own name or that of a field.
+pub(super) fn kind_by_keyword(name: &str) -> Option<RpcKind> {
+    let name = name.to_ascii_lowercase();
+    Some(if name.contains("vote") || name.contains("elect") {
+        if name.contains("pre") { RpcKind::Stateless } else { RpcKind::Vote }
+    } else if name.contains("snapshot") {
+        RpcKind::Snapshot
+    } else if contains_any(&name, &["append", "entr", "heart", "replicat"]) {
+        RpcKind::Append
+    } else {
+        return None;
+    })
+}
+
+/// Returns the RPC of the paper whose characteristic arguments are among `names`, if there is only one.
+pub(super) fn kind_by_args(names: &[&str]) -> Option<RpcKind> {
+    let has = |words: &[&str]| names.iter().any(|name| mentions(name, words));
+    let has_position = |words: &[&str]| {
+        [&["index", "idx", "len"][..], &["term"]]
+            .iter()
+            .all(|part| names.iter().any(|name| mentions(name, words) && mentions(name, part)))
     };
-    let is_log = || name.to_ascii_lowercase().contains("log").then_some(RpcKind::Append);
-    from_name(name).or_else(is_log).or_else(|| fields.filter_map(from_name).next())
+    let has_last = has_position(&["last", "includ", "snap"]);
+    if has_position(&["pre"]) {
+        (has(&["commit"]) && !has_last).then_some(RpcKind::Append)
+    } else if !has_last {
+        None
+    } else if has(&["cand"]) {
+        Some(RpcKind::Vote)
+    } else if has(&["includ", "snap", "data"]) && !has(&["commit", "entries"]) {
+        Some(RpcKind::Snapshot)
+    } else {
+        (!has(&["leader", "commit", "entries", "success"])).then_some(RpcKind::Vote)
+    }
 }
 
 #[cfg(test)]

@@ -2,14 +2,17 @@
 
 use super::clock::CallTimes;
 use super::event::{Call, Misplaced, Outcome, Reply, Request};
-use super::field_inference::{FieldNames, Role, infer_field_names, roles};
+use super::field_inference::{FieldNames, Role, roles};
 use super::field_samples::{Cell, RpcSamples};
 use super::guessed_fields::GuessedField;
+use super::identify_rpcs::{Rpc, identify};
 use super::index_base::number;
 use super::index_base::{IndexBase, is_null};
 use super::json::{Field, Json};
+use super::missing_senders::MissingSenders;
 use super::name_heuristics::{
-    RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, mentions, name_matches, rpc_kind,
+    RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, kind_by_args, kind_by_name, mentions,
+    name_matches, rpc_kind,
 };
 use super::reply_indexes::ReplyIndexes;
 use super::unclear_fields::FieldProblems;
@@ -27,31 +30,51 @@ const MAX_LISTED_FIELDS: usize = 256;
 #[derive(Default)]
 pub(super) struct Survey {
     rpcs: BTreeMap<String, RpcSamples>,
-    /// Number of test boundaries seen so far. Samples with different values are never compared.
-    pub(super) tests: usize,
+    /// Whether a name or a flag marks some call as a pre-vote.
+    has_pre_votes: bool,
 }
 
 impl Survey {
     /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote or a reply.
-    pub(super) fn add_call(&mut self, object: &Json<'_>) {
+    /// Samples with different values of `test` are never compared.
+    pub(super) fn add_call(&mut self, object: &Json<'_>, test: usize) {
         let Some(rpc) = object.get("rpc").and_then(Json::as_str) else { return };
         let (args, reply) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
-        if !args.is_empty() && !is_pre_vote(&args) && !is_response(rpc, &args) {
+        let (named, is_flagged) = (kind_by_name(rpc), is_pre_vote(&args));
+        self.has_pre_votes |= is_flagged || named == Some(RpcKind::Stateless);
+        if !args.is_empty() && !is_flagged && !is_response(rpc, &args) {
             let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
             let calls = self.rpcs.entry(rpc.to_owned()).or_default();
             let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
             calls.lacks_sender |= !has_sender && object.get("lost").is_none();
-            calls.add(at, self.tests, &args, &reply);
+            calls.has_sender |= has_sender && object.get("lost").is_none();
+            if named.is_none()
+                && let Some(kind) = kind_of_args(&args)
+                && !calls.kinds.contains(&kind)
+            {
+                calls.kinds.push(kind);
+            }
+            calls.add(at, test, &args, &reply);
         }
     }
 }
 
+/// The identifier of a run's current test, and the index numbering inferred for it.
+#[derive(Default)]
+pub(super) struct TestNumbering(usize, IndexBase);
+
 /// Parser for calls, with the conventions inferred so far for the traced implementation.
 #[derive(Default)]
 pub(super) struct CallParser {
-    /// Inferred field names of each RPC that could be mapped to Figure 2. `None` before inference, when only
+    /// Interpretation of each RPC that could be mapped to Figure 2. `None` before inference, when only
     /// the names of Figure 2 are recognized.
-    rpcs: Option<BTreeMap<String, Rc<FieldNames>>>,
+    rpcs: Option<BTreeMap<String, Rpc>>,
+    /// Name of the first RPC that is named like a RequestVote.
+    vote_rpc: Option<String>,
+    /// The handled calls that lack only their sender.
+    pub(super) missing_senders: MissingSenders,
+    /// For each `RpcKind`, whether the sender in the arguments has contradicted a line's field `from`.
+    misnames_sender: [bool; 4],
     /// Whether a call cannot be parsed by the names of Figure 2 alone, so that the trace must be read again
     /// after field inference.
     pub(super) needs_inference: bool,
@@ -75,7 +98,9 @@ pub(super) struct CallParser {
     index_base: IndexBase,
     /// Offset of the indexes at the last request of each test that has one, by the number of the test.
     offsets: BTreeMap<usize, i64>,
-    /// Number of tests that have begun.
+    /// Number of tests that have begun, in all runs.
+    begun: usize,
+    /// Number of the current test.
     tests: usize,
     /// The tests, as values of `tests`, that turned out to count from 0 after an index was converted.
     late_from_zero: BTreeSet<usize>,
@@ -83,6 +108,13 @@ pub(super) struct CallParser {
     receiver_styles: BTreeSet<NameStyle>,
     /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
     sender_styles: BTreeSet<NameStyle>,
+}
+
+struct ParsedRequest {
+    request: Request,
+    misplaced: Option<Misplaced>,
+    /// Whether the sender is unknown. `request` then has the receiver in its place.
+    lacks_sender: bool,
 }
 
 /// The form of a server name, used to detect incompatible naming schemes: a number up to 63, or a name
@@ -107,15 +139,11 @@ impl NameStyle {
 
 impl CallParser {
     /// Creates a parser with the field names inferred from `survey`, the sampled values of all RPCs.
-    pub(super) fn from_survey(survey: &Survey) -> CallParser {
-        let understood = survey.rpcs.iter().filter_map(|(rpc, calls)| {
-            let fields = calls.args.names.iter().chain(&calls.replies.names).map(String::as_str);
-            Some((rpc.clone(), Rc::new(infer_field_names(rpc_kind(rpc, fields)?, calls)?)))
-        });
-        let rpcs: BTreeMap<String, Rc<FieldNames>> = understood.collect();
-        let from_zero = rpcs
-            .iter()
-            .any(|(rpc, names)| survey.rpcs.get(rpc).is_some_and(|calls| counts_from_zero(names, calls)));
+    pub(super) fn from_survey(mut survey: Survey) -> CallParser {
+        let rpcs = identify(&mut survey.rpcs, survey.has_pre_votes);
+        let from_zero = survey.rpcs.iter().any(
+            |(rpc, calls)| matches!(rpcs.get(rpc), Some(Rpc::Known(names)) if counts_from_zero(names, calls)),
+        );
         CallParser {
             rpcs: Some(rpcs),
             from_zero,
@@ -134,8 +162,21 @@ impl CallParser {
 
     /// Resets the inferred index numbering, since the next test may come from another implementation.
     pub(super) fn begin_test(&mut self) {
-        self.tests += 1;
+        self.begun += 1;
+        self.tests = self.begun;
         self.index_base = IndexBase::new(self.from_zero || self.late_from_zero.contains(&self.tests));
+    }
+
+    /// Exchanges the state of the current test with `other`, to continue with another run.
+    pub(super) fn swap_test(&mut self, other: &mut TestNumbering) {
+        std::mem::swap(&mut self.tests, &mut other.0);
+        std::mem::swap(&mut self.index_base, &mut other.1);
+    }
+
+    /// Returns the sorted names of the RPCs that may be either RequestVote or a pre-vote.
+    pub(super) fn ambiguous_rpcs(&self) -> Vec<String> {
+        let ambiguous = self.rpcs.iter().flatten().filter(|(_, rpc)| matches!(rpc, Rpc::Ambiguous));
+        ambiguous.map(|(name, _)| name.clone()).collect()
     }
 
     /// Returns a parser for another pass over the trace, if this one has converted the indexes of a test in
@@ -159,7 +200,11 @@ impl CallParser {
     /// Returns the guessed fields of all RPCs, at most one for each field of Figure 2.
     pub(super) fn guessed_fields(&self) -> Vec<GuessedField> {
         let mut fields: Vec<GuessedField> = Vec::new();
-        for field in self.rpcs.iter().flatten().flat_map(|(_, names)| &names.guessed) {
+        let guessed = self.rpcs.iter().flatten().flat_map(|(_, rpc)| match rpc {
+            Rpc::Known(names) => names.guessed.as_slice(),
+            _ => &[],
+        });
+        for field in guessed {
             if !fields
                 .iter()
                 .any(|known| (known.paper_name, known.meaning) == (field.paper_name, field.meaning))
@@ -177,16 +222,7 @@ impl CallParser {
         let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.server_id(to));
         let from = object.get("from").and_then(|from| self.server_id(from));
         let (args, reply_fields) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
-        // A lost request has no reply fields to identify its kind, so fall back on the inferred kind.
-        let surveyed = || self.rpcs.as_ref()?.get(name)?.kind;
-        let (name, kind) =
-            match rpc_kind(name, args.iter().chain(reply_fields.iter()).map(|field| &*field.name))
-                .or_else(surveyed)
-            {
-                Some(RpcKind::Vote) if is_pre_vote(&args) => (PRE_VOTE, Some(RpcKind::Stateless)),
-                Some(kind) if kind != RpcKind::Stateless && is_response(name, &args) => (name, None),
-                kind => (name, kind),
-            };
+        let (name, kind) = self.name_and_kind(name, &args, &reply_fields);
         // The index may also be inside a message that is embedded as text.
         let has_commit =
             |field: &Field<'_>| mentions(&field.name, &["commit"]) || mentions(field.raw, &["commit"]);
@@ -199,7 +235,8 @@ impl CallParser {
             self.receiver_styles.extend(NameStyle::of(at));
         }
         let request = to.zip(kind).and_then(|(to, kind)| self.parse_request(name, kind, &args, (from, to)));
-        let (request, misplaced) = request.unzip();
+        let lacks_sender = request.as_ref().is_some_and(|parsed| parsed.lacks_sender);
+        let (request, misplaced) = request.map(|parsed| (parsed.request, parsed.misplaced)).unzip();
         let (request, outcome) = match object.get("lost").and_then(Json::as_str) {
             Some("reply") => (request, Outcome::ReplyLost),
             Some(_) => (request, Outcome::NotDelivered),
@@ -227,8 +264,15 @@ impl CallParser {
                 )
             }
         };
+        // After inference, only a call of an `Rpc::Mixed` can still lack a field.
+        let lacks_field = self.rpcs.is_some() && std::mem::take(&mut self.needs_inference);
+        let request = request.filter(|_| !lacks_field);
         let is_one_way_reply = || !matches!(outcome, Outcome::Handled { .. }) && is_response(name, &args);
-        if request.is_none() && !args.is_empty() && kind != Some(RpcKind::Stateless) && !is_one_way_reply() {
+        if (request.is_none() || lacks_sender)
+            && !args.is_empty()
+            && kind != Some(RpcKind::Stateless)
+            && !is_one_way_reply()
+        {
             if let Some(kind) = kind {
                 let names = self.field_names(name).flatten();
                 let reply = matches!(outcome, Outcome::Handled { .. }).then_some(&*reply_fields);
@@ -242,7 +286,8 @@ impl CallParser {
                 }
             }
         }
-        let request = request.unwrap_or_else(|| Request::Other { from, to, name: name.to_owned() });
+        let unparsed = || Request::Other { from, to, name: name.to_owned() };
+        let request = request.unwrap_or_else(unparsed);
         let number = object.get("n").and_then(Json::as_u64);
         let delivered_after =
             object.get("delivered").and_then(Json::as_u64).filter(|_| outcome == Outcome::ReplyLost);
@@ -255,7 +300,40 @@ impl CallParser {
             "",
             self.index_base.offset(),
         );
-        Some(call)
+        if !lacks_sender {
+            return Some(call);
+        }
+        let incomplete = Call { request: unparsed(), misplaced: None, ..call };
+        if call.handled().is_some() {
+            self.missing_senders.0.insert((line, times.start), call);
+        }
+        Some(incomplete)
+    }
+
+    /// Returns the name under which a call of the RPC `name` is recorded, and its kind.
+    fn name_and_kind<'n>(
+        &mut self,
+        name: &'n str,
+        args: &[Field<'_>],
+        reply: &[Field<'_>],
+    ) -> (&'n str, Option<RpcKind>) {
+        let named = kind_by_name(name);
+        // A single call may omit fields or lack a reply, so the kind inferred from all calls comes first.
+        let kind = named
+            .or_else(|| self.field_names(name)??.kind)
+            .or_else(|| kind_of_args(args))
+            .or_else(|| rpc_kind(name, args.iter().chain(reply).map(|field| &*field.name)));
+        match kind {
+            Some(RpcKind::Vote) if is_pre_vote(args) => return (PRE_VOTE, Some(RpcKind::Stateless)),
+            Some(kind) if kind != RpcKind::Stateless && is_response(name, args) => return (name, None),
+            Some(kind) if self.rpcs.is_none() => {
+                // Only a comparison with the other RPCs shows whether this one is ambiguous.
+                self.needs_inference |= named.is_none()
+                    || kind == RpcKind::Vote && self.vote_rpc.get_or_insert_with(|| name.to_owned()) != name;
+            }
+            _ => {}
+        }
+        (name, kind)
     }
 
     /// Returns whether `rpc` is an AppendEntries whose result is true for a rejection.
@@ -285,11 +363,15 @@ impl CallParser {
         names.iter().map(|name| fields.iter().find(|field| Some(&*field.name) == name.as_deref())).collect()
     }
 
-    /// Returns the inferred field names of `rpc`: `Some(None)` before inference, and `None` if the RPC is not
-    /// understood.
+    /// Returns the inferred field names of `rpc`: `Some(None)` if those of Figure 2 apply, and `None` if the RPC
+    /// is not understood.
     fn field_names(&self, rpc: &str) -> Option<Option<Rc<FieldNames>>> {
         match &self.rpcs {
-            Some(rpcs) => rpcs.get(rpc).cloned().map(Some),
+            Some(rpcs) => match rpcs.get(rpc)? {
+                Rpc::Known(names) => Some(Some(names.clone())),
+                Rpc::Mixed => Some(None),
+                Rpc::Ambiguous => None,
+            },
             None => Some(None),
         }
     }
@@ -310,7 +392,7 @@ impl CallParser {
         kind: RpcKind,
         args: &[Field<'_>],
         (sender, to): (Option<ServerId>, ServerId),
-    ) -> Option<(Request, Option<Misplaced>)> {
+    ) -> Option<ParsedRequest> {
         if args.is_empty() || kind == RpcKind::Stateless {
             return None;
         }
@@ -318,21 +400,24 @@ impl CallParser {
         let found =
             self.select_fields(args, roles(kind).0, names.as_deref().map(|names| names.args.as_slice()));
         let &[term, from, index, entry_term, ..] = found.as_slice() else { return None };
-        let from = match sender {
-            Some(sender) => sender,
-            None => match from {
-                Some(from) => {
-                    self.sender_styles.extend(NameStyle::of(&from.value));
-                    self.server_id(&from.value)?
-                }
-                // A serializer that omits zeros also omits server 0.
-                None if self.names.is_empty() => {
-                    names.as_ref()?.args.get(1)?.as_ref()?;
-                    ServerId::new(1)?
-                }
-                None => return None,
-            },
+        let is_misnamed = self.misnames_sender[kind as usize];
+        let from = match (sender, from) {
+            (Some(_), from) => {
+                self.misnames_sender[kind as usize] |=
+                    from.is_some_and(|from| self.known_server(&from.value) != sender);
+                sender
+            }
+            _ if is_misnamed => None,
+            (None, Some(from)) => {
+                self.sender_styles.extend(NameStyle::of(&from.value));
+                Some(self.server_id(&from.value)?)
+            }
+            // A serializer that omits zeros also omits server 0.
+            (None, None) => {
+                names.as_ref()?.args.get(1)?.as_ref().filter(|_| self.names.is_empty()).and(ServerId::new(1))
+            }
         };
+        let (lacks_sender, from) = (from.is_none(), from.unwrap_or(to));
         // A null index leaves the index of the first entry open. Only inference over all calls can determine
         // it.
         self.needs_inference |= names.is_none() && is_null(index);
@@ -359,14 +444,22 @@ impl CallParser {
                 Body::AppendEntries { prev_log: last, entries, leader_commit }
             }
             _ if kind == RpcKind::Snapshot => {
-                return Some((Request::Snapshot { from, to, term, last }, None));
+                return Some(ParsedRequest {
+                    request: Request::Snapshot { from, to, term, last },
+                    misplaced,
+                    lacks_sender,
+                });
             }
             _ => {
                 self.index_base.observe_candidate(last);
                 Body::RequestVote { last_log: last }
             }
         };
-        Some((Request::Message(Message { from, to, term, body }), misplaced))
+        Some(ParsedRequest {
+            request: Request::Message(Message { from, to, term, body }),
+            misplaced,
+            lacks_sender,
+        })
     }
 
     /// Parses a log entry; `None` if its term is invalid. A missing or null command is a no-op, and several
@@ -468,6 +561,10 @@ fn counts_from_zero(names: &FieldNames, calls: &RpcSamples) -> bool {
     let is_first = |(index, term): (Cell, Cell)| index == Cell::Number(0) && term.number() > Some(0);
     calls.args.column(index).any(|cell| cell == Cell::Missing)
         && calls.args.column(index).zip(calls.args.column(term)).any(is_first)
+}
+
+fn kind_of_args(args: &[Field<'_>]) -> Option<RpcKind> {
+    kind_by_args(&args.iter().map(|field| &*field.name).collect::<Vec<_>>())
 }
 
 /// Returns the arguments of a call.

@@ -12,15 +12,16 @@ use super::parse_calls::{CallParser, Survey, command};
 use super::parse_hangs::parse_hang;
 use super::runs::RunFilter;
 use super::saved_state::SavedStates;
+use super::skipped::resembles_trace_line;
 use super::split_groups::Groups;
-use super::split_tests::TestSplitter;
-use super::steps::StepLines;
+use super::split_runs::Run;
 use super::test_endings::mark_missing_ends;
 use super::test_output::Notes;
 use super::unjudgeable::unjudgeable_reason;
 use raftglass_input as typed;
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
 
 /// Maximum number of bytes of a trace that are read, after decompression.
 pub const MAX_TRACE_BYTES: usize = 128 << 20;
@@ -107,27 +108,27 @@ async fn read_lines(
     pause: &mut impl Pause,
 ) -> Option<Trace> {
     let runs = RunFilter::new(bytes);
-    let mut reader = Reader { runs: runs.clone(), ..Reader::default() };
+    let mut reader = Reader::new(CallParser::default(), Clock::default(), runs.clone());
     reader.read_all(bytes, lines, pause).await;
     let mut parser = None;
     if reader.parser.needs_inference {
         let (mut survey, mut times) = (Survey::default(), TimestampStats::default());
-        let mut runs = runs.clone();
-        for line in bytes.split(|byte| *byte == b'\n') {
-            sample_line(&plain_text(line), &mut runs, &mut survey, &mut times);
+        let (mut runs, mut tests) = (runs.clone(), BTreeMap::new());
+        for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
+            sample_line(&plain_text(line), number, &mut runs, &mut tests, &mut survey, &mut times);
             pause(0, 1).await;
         }
-        parser = Some(CallParser::from_survey(&survey));
+        parser = Some(CallParser::from_survey(survey));
         reader.times = times;
     }
     let clock = reader.times.infer_clock();
     if parser.is_some() || clock.is_some() {
         let (parser, clock) = (parser.unwrap_or_default(), clock.unwrap_or_default());
-        reader = Reader { parser, clock, runs: runs.clone(), ..Reader::default() };
+        reader = Reader::new(parser, clock, runs.clone());
         reader.read_all(bytes, lines, pause).await;
     }
     if let Some(parser) = reader.parser.with_corrected_numbering() {
-        reader = Reader { parser, clock: reader.clock, runs, ..Reader::default() };
+        reader = Reader::new(parser, reader.clock, runs);
         reader.read_all(bytes, lines, pause).await;
     }
     reader.trace.truncated_at = truncated_at;
@@ -142,7 +143,7 @@ async fn read_lines(
         pause(number, lines).await;
     }
     let mut trace = Trace { truncated_at, ..etcd_reader.finish() };
-    mark_missing_ends(&mut trace);
+    mark_missing_ends(&mut trace.tests, false, truncated_at.is_some());
     Some(trace).filter(has_events)
 }
 
@@ -208,21 +209,53 @@ async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> (Cow<'a, [u8]>, 
 #[derive(Default)]
 struct Reader {
     trace: Trace,
-    splitter: TestSplitter,
     parser: CallParser,
+    /// The clock with which each run begins.
     clock: Clock,
     times: TimestampStats,
     runs: RunFilter,
     groups: Groups,
-    steps: StepLines,
     saved: SavedStates,
-    /// Whether a test has been named since the last `start` or `end` event. Another name then begins a phase.
-    is_in_named_test: bool,
+    /// State of the run of the latest line.
+    run: Run,
+    /// Number of that run.
+    run_number: usize,
+    /// State of each run by its number, with a placeholder for `run`.
+    all_runs: Vec<Run>,
+    /// First line number of each run but the first.
+    run_starts: Vec<usize>,
+    /// Numbers of the torn lines.
+    torn_lines: Vec<usize>,
     /// Numbers of the lines that show a snapshot, or start a server whose snapshots are not recorded.
     snapshot_lines: BTreeSet<usize>,
 }
 
 impl Reader {
+    fn new(parser: CallParser, clock: Clock, runs: RunFilter) -> Reader {
+        let run = Run { clock: clock.clone(), ..Run::default() };
+        Reader { parser, clock, runs, run, all_runs: vec![Run::default()], ..Reader::default() }
+    }
+
+    /// Continues with the run that has this `number`. If it is new, it begins at line number `line`.
+    fn switch_run(&mut self, number: usize, line: usize) {
+        if number == self.run_number {
+            return;
+        }
+        self.parser.swap_test(&mut self.run.numbering);
+        mem::swap(&mut self.run, &mut self.all_runs[self.run_number]);
+        self.run_number = number;
+        if let Some(run) = self.all_runs.get_mut(number) {
+            mem::swap(&mut self.run, run);
+            self.parser.swap_test(&mut self.run.numbering);
+            self.run.note_torn_lines(&self.torn_lines);
+        } else {
+            self.run = Run { clock: self.clock.clone(), torn_seen: self.torn_lines.len(), ..Run::default() };
+            self.all_runs.push(Run::default());
+            self.run_starts.push(line);
+            self.parser.begin_test();
+        }
+    }
+
     /// Reads all lines, stopping after the first whose field names differ from those of Figure 2.
     /// `line_count` is the total for progress reports to `pause`.
     async fn read_all(&mut self, bytes: &[u8], line_count: usize, pause: &mut impl Pause) {
@@ -237,35 +270,55 @@ impl Reader {
 
     fn read_line(&mut self, line: &str, number: usize) {
         let mut objects_read = 0;
-        let torn = scan_objects(line, "t", has_time, |object| {
-            objects_read += usize::from(self.read_object(object, number).is_some());
+        let torn = scan_objects(line, "t", is_candidate, |object| {
+            objects_read += usize::from(self.read_or_count(object, number));
         });
         if torn {
-            if !self.steps.add_torn(line, number) {
+            if !self.run.steps.add_torn(line, number) {
                 self.trace.torn += 1;
-                self.splitter.add_torn_line(number);
+                self.torn_lines.push(number);
+                self.run.note_torn_lines(&self.torn_lines);
             }
         } else if objects_read == 0 && !line.trim().is_empty() {
             self.trace.other_lines += 1;
-            self.splitter.add_printed_line(line);
+            self.switch_run(self.runs.latest, number);
+            self.run.splitter.add_printed_line(line);
         }
     }
 
-    fn read_object(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
-        if !self.runs.accepts(object) {
-            return Some(());
+    /// Reads `object`, or counts it as skipped. Returns `false` if it is other output of the program.
+    fn read_or_count(&mut self, object: &Json<'_>, line: usize) -> bool {
+        let Some(run) = self.runs.number_of(object) else {
+            self.trace.skipped.other_runs += 1;
+            return true;
+        };
+        self.switch_run(run, line);
+        if self.read_object(object, line).is_some() {
+            self.run.observe(object, line);
+        } else if resembles_trace_line(object) {
+            self.trace.skipped.malformed += 1;
+            self.run.splitter.add_torn_line(line);
+        } else if object.get("event").is_some() {
+            self.trace.skipped.unknown_events += 1;
+        } else {
+            return false;
         }
+        true
+    }
+
+    /// Adds `object` to the current run. Returns `None` if it is unknown or malformed.
+    fn read_object(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
         let place = || {
             let time = time_of(object).and_then(|time| self.clock.parse(time));
             (time, object.get("at").and_then(|name| self.parser.known_server(name)))
         };
-        if self.steps.add(object, line, place) {
+        if self.run.steps.add(object, line, place) {
             return Some(());
         }
-        let time = self.clock.line_time(object)?;
+        let time = self.run.clock.line_time(object)?;
         self.groups.add(object, line, time);
         if self.groups.are_several() {
-            self.splitter.expect_several_groups();
+            self.run.splitter.expect_several_groups();
         }
         self.times.add(object);
         if let Some(event) = object.get("event") {
@@ -273,38 +326,38 @@ impl Reader {
         }
         let count = |name| object.get(name).and_then(Json::as_u64);
         if let (Some(number), Some(after)) = (count("n"), count("late")) {
-            self.splitter.add(Event { line, time, what: EventKind::Late { number, after } });
+            self.run.splitter.add(Event { line, time, what: EventKind::Late { number, after } });
             return Some(());
         }
         let call_times = self.clock.call_times(object, time);
         let call = self.parser.parse_call(object, line, call_times)?;
-        self.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
+        self.run.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
 
     /// Processes a trace line whose `event` field is `event`, such as `start` or `apply`. `line` is its line
     /// number, and `time` is in microseconds. Returns `None` if the event is unknown or malformed.
     fn read_tester_event(&mut self, event: &str, object: &Json<'_>, line: usize, time: u64) -> Option<()> {
-        self.is_in_named_test &= !matches!(event, "start" | "end");
+        self.run.is_in_named_test &= !matches!(event, "start" | "end");
         match event {
             "test" => {
-                self.trace.has_test_events = true;
+                self.run.has_test_events = true;
                 // A phase has the same servers, and so the same numbering.
-                if !std::mem::replace(&mut self.is_in_named_test, true) {
+                if !mem::replace(&mut self.run.is_in_named_test, true) {
                     self.parser.begin_test();
                 }
-                self.splitter.begin(object.get("name").and_then(Json::as_str).unwrap_or_default(), time);
+                self.run.splitter.begin(object.get("name").and_then(Json::as_str).unwrap_or_default(), time);
                 return Some(());
             }
             "end" => {
-                self.splitter.end(time, object.get("failed").and_then(Json::as_bool));
+                self.run.splitter.end(time, object.get("failed").and_then(Json::as_bool));
                 return Some(());
             }
             _ => {}
         }
         let server = self.parser.server_id(object.get("at")?)?;
         if event == "hang" {
-            self.splitter.hang(parse_hang(object, line, time, server)?, time);
+            self.run.splitter.hang(parse_hang(object, line, time, server)?, time);
             return Some(());
         }
         let records = |fact| {
@@ -335,7 +388,7 @@ impl Reader {
         };
         let event = Event { line, time, what: kind };
         self.saved.add(&event, object);
-        self.splitter.add(event);
+        self.run.splitter.add(event);
         Some(())
     }
 
@@ -344,24 +397,34 @@ impl Reader {
         self.trace.has_too_many_servers = self.parser.has_too_many_servers;
         let mixes_names = self.parser.mixes_names();
         let guessed = self.parser.guessed_fields();
+        self.trace.ambiguous = self.parser.ambiguous_rpcs();
         self.trace.unclear =
             self.parser.problems.into_iter().map(|(rpc, problems)| (rpc, problems.finish())).collect();
         (self.trace.names, self.trace.unknown) = (self.parser.names, self.parser.unknown);
-        self.trace.tests = self.splitter.finish();
-        self.parser.reply_indexes.assign(&mut self.trace.tests);
-        self.steps.distribute(&mut self.trace.tests);
-        // All groups of a test share its ending.
-        mark_missing_ends(&mut self.trace);
+        self.all_runs[self.run_number] = self.run;
+        for (number, mut run) in self.all_runs.into_iter().enumerate() {
+            if !run.splitter.has_ended() {
+                run.note_torn_lines(&self.torn_lines);
+            }
+            run.finish(&self.run_starts[number..], &mut self.trace);
+        }
         self.groups.detect_unnamed(&self.trace.tests);
-        self.trace.tests = self.trace.tests.drain(..).flat_map(|test| self.groups.split(test)).collect();
+        let groups =
+            self.trace.tests.drain(..).flat_map(|test| self.groups.split(test, &mut self.trace.skipped));
+        self.trace.tests = groups.collect();
+        self.trace.tests.iter_mut().for_each(|test| self.parser.missing_senders.resolve(test));
+        self.parser.reply_indexes.assign(&mut self.trace.tests);
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
             self.saved.assign(test);
             test.guessed.clone_from(&guessed);
             test.shares_commit_index = self.parser.shares_commit_index;
             let mixed = mixes_names.then_some(Unread::MixedNames);
-            test.unread =
-                test.unread.take().or_else(|| unjudgeable_reason(test, &self.trace.unknown)).or(mixed);
+            test.unread = test
+                .unread
+                .take()
+                .or_else(|| unjudgeable_reason(test, &self.trace.unknown, &self.trace.ambiguous))
+                .or(mixed);
             let has_starts = test.events.iter().any(|event| matches!(event.what, EventKind::Start(_)));
             test.rules_out_snapshots =
                 has_starts && !test.events.iter().any(|event| self.snapshot_lines.contains(&event.line));
@@ -370,15 +433,26 @@ impl Reader {
     }
 }
 
-/// Adds the calls in `line` to the samples for field and clock inference.
-fn sample_line(line: &str, runs: &mut RunFilter, survey: &mut Survey, times: &mut TimestampStats) {
-    scan_objects(line, "t", has_time, |object| match object.get("event").and_then(Json::as_str) {
-        _ if !runs.accepts(object) => {}
-        Some("test" | "end") => survey.tests += 1,
-        Some(_) => {}
-        None => {
-            times.add(object);
-            survey.add_call(object);
+/// Adds the calls in `line`, which has this `number`, to the samples for field and clock inference. `tests` maps
+/// each run to the line number at which its current test began.
+fn sample_line(
+    line: &str,
+    number: usize,
+    runs: &mut RunFilter,
+    tests: &mut BTreeMap<usize, usize>,
+    survey: &mut Survey,
+    times: &mut TimestampStats,
+) {
+    scan_objects(line, "t", is_candidate, |object| {
+        let Some(run) = runs.number_of(object).filter(|_| time_of(object).is_some()) else { return };
+        let test = tests.entry(run).or_insert(number);
+        match object.get("event").and_then(Json::as_str) {
+            Some("test" | "end") => *test = number,
+            Some(_) => {}
+            None => {
+                times.add(object);
+                survey.add_call(object, *test);
+            }
         }
     });
 }
@@ -392,6 +466,7 @@ fn plain_text(line: &[u8]) -> Cow<'_, str> {
     }
 }
 
-fn has_time(object: &Json<'_>) -> bool {
-    time_of(object).is_some()
+/// Returns whether `object` may be a trace line.
+fn is_candidate(object: &Json<'_>) -> bool {
+    time_of(object).is_some() || resembles_trace_line(object)
 }

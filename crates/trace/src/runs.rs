@@ -1,17 +1,22 @@
-//! Detects lines of an earlier run, whose servers may outlive their tester and keep writing to the trace.
+//! Assigns lines to runs. Servers of an earlier run may outlive their tester and keep writing to the trace.
 
 use super::clock::time_of;
 use super::json::Json;
 use super::json_scan::scan_objects;
+use std::collections::BTreeMap;
 
 /// Maximum number of leading lines that are searched for the first run.
 const MAX_LINES_SEARCHED: usize = 1_000;
 
-/// Filter that accepts the lines of the run that wrote the latest `start` or `test` event.
+/// Filter that numbers the runs from 0, and accepts the lines of each from its first `start` or `test` event.
 #[derive(Clone, Default)]
 pub(super) struct RunFilter {
-    /// Source text of that event's field `run`.
-    current: Option<String>,
+    /// Number of each run, by the source text of its field `run`. Only the first run can have an empty text.
+    numbers: BTreeMap<String, usize>,
+    /// The run of the latest `start` or `test` event, which gets the lines that name no run.
+    pub(super) latest: usize,
+    /// Whether that event names no run, so that no line can be told to be of another.
+    accepts_all: bool,
 }
 
 impl RunFilter {
@@ -35,16 +40,24 @@ impl RunFilter {
                 break;
             }
         }
-        RunFilter { current: first.or(first_lost).or(first_line).flatten() }
+        let first = first.or(first_lost).or(first_line).flatten();
+        let mut filter = RunFilter { accepts_all: first.is_none(), ..RunFilter::default() };
+        filter.numbers.insert(first.unwrap_or_default(), 0);
+        filter
     }
 
-    /// Returns whether `object`, the next line of the trace, belongs to the current run or names no run.
-    pub(super) fn accepts(&mut self, object: &Json<'_>) -> bool {
+    /// Returns the number of the run of `object`, the next line of the trace; `None` if that run has not begun.
+    pub(super) fn number_of(&mut self, object: &Json<'_>) -> Option<usize> {
         let run = run_of(object);
         if begins_run(object) {
-            self.current = run.map(str::to_owned);
+            self.accepts_all = run.is_none();
+            if let Some(run) = run {
+                let next = self.numbers.len();
+                self.latest = *self.numbers.entry(run.to_owned()).or_insert(next);
+            }
         }
-        run.zip(self.current.as_deref()).is_none_or(|(run, current)| run == current)
+        let Some(run) = run else { return Some(self.latest) };
+        self.numbers.get(run).copied().or(self.accepts_all.then_some(self.latest))
     }
 }
 

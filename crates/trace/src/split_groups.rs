@@ -2,6 +2,8 @@
 
 use super::event::{Test, Unread};
 use super::json::Json;
+use super::skipped::Skipped;
+use super::split_tests::line_count;
 use super::unnamed_groups::{begins_twice, may_hide_groups};
 use std::collections::BTreeMap;
 
@@ -55,7 +57,7 @@ impl Groups {
     /// test that has only the default group is returned unchanged.
     ///
     /// Calls are numbered across groups, so a missing call counts as a gap in every group.
-    pub(super) fn split(&self, mut test: Test) -> Vec<Test> {
+    pub(super) fn split(&self, mut test: Test, skipped: &mut Skipped) -> Vec<Test> {
         if self.are_mixed || self.seem_mixed && may_hide_groups(&test) {
             return vec![Test { unread: Some(Unread::SeveralGroups), ..test }];
         }
@@ -65,6 +67,7 @@ impl Groups {
             return vec![test];
         }
         // Steps are not assigned to groups.
+        skipped.steps += test.steps.len();
         (test.steps, test.steps_end) = (Vec::new(), None);
         let (events, hangs) = (std::mem::take(&mut test.events), std::mem::take(&mut test.hangs));
         let gaps = std::mem::take(&mut test.gaps);
@@ -84,6 +87,8 @@ impl Groups {
             groups.entry(group).or_insert_with(|| of_group(group)).hangs.push(hang);
         }
         let is_active = |test: &Test| test.calls().next().is_some() || !test.hangs.is_empty();
+        skipped.outside_tests +=
+            groups.values().filter(|test| !is_active(test)).map(line_count).sum::<usize>();
         let mut tests: Vec<Test> = groups.into_values().filter(is_active).collect();
         tests.sort_by_key(|test| test.events.first().map(|event| event.line));
         let copies_all = tests.len().saturating_mul(gaps.len()) <= MAX_COPIED_GAPS;

@@ -5,6 +5,7 @@
 
 use super::event::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Test};
 use super::facts::is_unparsed_call;
+use super::skipped::Skipped;
 use raftglass_raft::{Body, EntryId, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::mem::take;
@@ -42,6 +43,10 @@ pub(super) struct TestSplitter {
     is_numbered: bool,
     /// Highest sequence number of a call in the finished tests.
     last_number: u64,
+    /// Number of events and hangs that were added, including those that belong to no test.
+    pub(super) lines: usize,
+    /// Number of tests that have a name or an end, but were dropped because they have no events.
+    empty_tests: usize,
 }
 
 /// Properties of a test's events, updated with each event so that no line has to scan them all.
@@ -73,6 +78,7 @@ impl Summary {
 
 impl TestSplitter {
     pub(super) fn add(&mut self, event: Event) {
+        self.lines += 1;
         match event.what {
             // Only a tester changes connectivity.
             EventKind::Connect(_) | EventKind::Disconnect(_) => self.has_tester_events = true,
@@ -125,6 +131,7 @@ impl TestSplitter {
     /// Adds the report of a hung server to the current test, unless `time`, in microseconds, is before its
     /// start or the test has ended.
     pub(super) fn hang(&mut self, hang: Hang, time: u64) {
+        self.lines += 1;
         if self.len_at_end.is_none() && self.start_time.is_none_or(|start_time| time >= start_time) {
             self.current.hangs.push(hang);
         }
@@ -200,6 +207,8 @@ impl TestSplitter {
             _ => true,
         });
         let mut test = std::mem::replace(&mut self.current, Test { events: next, ..Test::default() });
+        self.empty_tests +=
+            usize::from(test.events.is_empty() && (!test.name.is_empty() || test.end.is_some()));
         if !test.events.is_empty() {
             self.last_number = find_gaps(&mut test, self.last_number, &self.late);
             // A call that is not understood may have had any effect, so it counts as a gap.
@@ -217,6 +226,8 @@ impl TestSplitter {
             has_test_events: self.has_test_events,
             has_tester_events: self.has_tester_events,
             last_number: self.last_number,
+            lines: self.lines,
+            empty_tests: self.empty_tests,
             start_time,
             late,
             ..TestSplitter::default()
@@ -263,10 +274,33 @@ impl TestSplitter {
                 || is_after_idle(call.sent) && had_reached_term(from))
     }
 
-    pub(super) fn finish(mut self) -> Vec<Test> {
+    /// Returns whether the current test has had its `end` event.
+    pub(super) fn has_ended(&self) -> bool {
+        self.len_at_end.is_some()
+    }
+
+    /// Removes the last test's events and hangs from line number `line` on, and returns their number.
+    pub(super) fn discard_from(&mut self, line: usize) -> usize {
+        let before = line_count(&self.current);
+        self.current.events.retain(|event| event.line < line);
+        self.current.hangs.retain(|hang| hang.line < line);
+        let discarded = before - line_count(&self.current);
+        self.lines -= discarded;
+        discarded
+    }
+
+    /// Returns the tests, and counts in `skipped` whatever was added but is in none of them.
+    pub(super) fn finish(mut self, skipped: &mut Skipped) -> Vec<Test> {
         self.finish_test(usize::MAX, None);
+        skipped.outside_tests += self.lines - self.finished.iter().map(line_count).sum::<usize>();
+        skipped.empty_tests += self.empty_tests;
         self.finished
     }
+}
+
+/// Returns the number of events and hangs in `test`.
+pub(super) fn line_count(test: &Test) -> usize {
+    test.events.len() + test.hangs.len()
 }
 
 /// Returns a copy of `event` with its reply marked as lost, if it is a RequestVote sent before `next_test`,

@@ -39,9 +39,13 @@ pub struct Step {
     pub timer: Option<Option<u64>>,
 }
 
-/// The lines about steps in a whole file, in line order.
+/// The lines about steps in one run, in line order.
 #[derive(Default)]
-pub(super) struct StepLines(Vec<StepLine>);
+pub(super) struct StepLines {
+    lines: Vec<StepLine>,
+    /// Number of `step` lines, including unreadable ones.
+    pub(super) count: usize,
+}
 
 enum StepLine {
     Step(Step),
@@ -64,7 +68,8 @@ impl StepLines {
         let (time, server) = place();
         let step = time.zip(server).filter(|_| event == "step");
         let step = step.and_then(|(time, server)| parse_step(object, line, time, server));
-        self.0.push(step.map_or(StepLine::End(line, time), StepLine::Step));
+        self.lines.push(step.map_or(StepLine::End(line, time), StepLine::Step));
+        self.count += usize::from(object.get("event").and_then(Json::as_str) == Some("step"));
         true
     }
 
@@ -72,7 +77,8 @@ impl StepLines {
     pub(super) fn add_torn(&mut self, text: &str, line: usize) -> bool {
         let is_step = text.contains("\"event\":\"step") && text.matches("\"t\":").count() == 1;
         if is_step {
-            self.0.push(StepLine::End(line, None));
+            self.lines.push(StepLine::End(line, None));
+            self.count += 1;
         }
         is_step
     }
@@ -80,7 +86,7 @@ impl StepLines {
     /// Moves each step to the last test that begins before its line. The steps of a test end at the first one
     /// that is unreadable, out of order or of an unknown server, because later states would be guesses.
     pub(super) fn distribute(self, tests: &mut [Test]) {
-        let mut lines = self.0.into_iter().peekable();
+        let mut lines = self.lines.into_iter().peekable();
         for index in 0..tests.len() {
             let next_test = tests.get(index + 1).and_then(|test| test.events.first());
             let next_test = next_test.map_or(usize::MAX, |event| event.line);

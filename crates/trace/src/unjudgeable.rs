@@ -7,8 +7,12 @@ use raftglass_raft::{Body, EntryId, Index, Message, Term};
 use std::collections::BTreeMap;
 
 /// Returns the reason why `test` cannot be checked against Figure 2, if any. `unknown` maps each RPC that
-/// could not be parsed to its field names.
-pub(super) fn unjudgeable_reason(test: &Test, unknown: &BTreeMap<String, Vec<String>>) -> Option<Unread> {
+/// could not be parsed to its field names, and `ambiguous` holds the sorted names of possible pre-votes.
+pub(super) fn unjudgeable_reason(
+    test: &Test,
+    unknown: &BTreeMap<String, Vec<String>>,
+    ambiguous: &[String],
+) -> Option<Unread> {
     let (mut votes, mut appends, mut entries) = (0, 0, 0);
     let mut unparsed_calls: BTreeMap<&String, usize> = BTreeMap::new();
     let (mut is_answered, mut had_empty_log, mut log_grew) = (false, false, false);
@@ -49,6 +53,7 @@ pub(super) fn unjudgeable_reason(test: &Test, unknown: &BTreeMap<String, Vec<Str
     // A minority of unparsed calls is tolerated, unless no parsed AppendEntries carries entries.
     let is_essential =
         |(name, unparsed): &(&String, usize)| match rpc_kind(name, fields(name).iter().map(String::as_str)) {
+            _ if ambiguous.binary_search(name).is_ok() => true,
             Some(RpcKind::Vote) => votes < *unparsed,
             Some(RpcKind::Append) => appends < *unparsed || entries == 0,
             None => votes == 0 || appends == 0,

@@ -297,9 +297,7 @@ impl TraceView {
                 if let Some(lines) = self.trace.truncated_at {
                     <p class="hint">{ words::read_up_to(lines) }</p>
                 }
-                if self.trace.torn > 0 {
-                    <p class="hint">{ words::torn(self.trace.torn) }</p>
-                }
+                { for words::skipped(&self.trace).into_iter().map(|note| html! { <p class="hint">{ note }</p> }) }
                 if test.missing > 0 {
                     <p class="hint">{ words::missing(test.missing) }</p>
                 }

@@ -43,3 +43,4 @@ mod lab_search { use raftglass::lab::schedules::{MAX_SERVERS, Recorded, Search, 
 mod coverage { use raftglass::trace::{Check, Coverage, DependentStep, SavedState, SkipReason, Unchecked}; }
 // Replies with an outdated term in a test that did not pass.
 fn suspect_replies() { let _ = (trace::Test::suspect_reply, trace::Test::is_harmless, trace::Hint::stale_line); }
+mod skipped_lines { use raftglass::trace::Skipped; }

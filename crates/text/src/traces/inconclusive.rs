@@ -21,6 +21,21 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
     let doubt = || {
         let (event, doubt) = judgement.doubt.as_ref()?;
         let (line, Sentence { sentence, .. }) = (test.events.get(*event)?.line, fault(trace, doubt));
+        if test.calls().any(|(_, call)| call.number.is_some()) {
+            return Some(match test.blur {
+                0 => t!(
+                    "line {line} is wrong, unless an earlier call is missing or could not be parsed. {sentence}",
+                    line,
+                    sentence
+                ),
+                _ => t!(
+                    "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were \
+                     reordered. To be sure, record times in microseconds (t in docs/trace.md). {sentence}",
+                    line,
+                    sentence
+                ),
+            });
+        }
         if test.blur > 0 {
             return Some(t!(
                 "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were reordered. To be \
@@ -120,6 +135,11 @@ fn unreadable_reason(trace: &Trace, test: &Test, judgement: &Judgement, why: &Un
         .to_owned(),
         Unread::Rpc { name, fields } if fields.is_empty() => t!(
             "the arguments and reply of {name} are missing: see \"args\" and \"reply\" in docs/trace.md",
+            name
+        ),
+        Unread::Rpc { name, .. } if trace.ambiguous.binary_search(name).is_ok() => t!(
+            "{name} has the fields of RequestVote, but may be a pre-vote. Name the real vote RequestVote, and a \
+             pre-vote PreVote",
             name
         ),
         Unread::Rpc { name, fields } => unclear_rpc(trace, name, fields, judgement.judged),

@@ -136,3 +136,16 @@ fn one_long_line_of_other_output_is_skipped() {
     let trace = Trace::read(text.as_bytes()).expect("a trace");
     assert_eq!((trace.other_lines, trace.torn), (1, 0));
 }
+
+#[test]
+fn overlapping_runs_with_torn_lines_have_linear_cost() {
+    assert_linear(100, TestOutcome::Ok, |runs| {
+        let mut lines = TraceBuilder::replicated("runs", 1);
+        lines.end(false);
+        let mut text = String::new();
+        for line in lines.text.lines() {
+            (0..runs).for_each(|run| writeln!(text, "{{\"run\":{run},{}\n{{\"t\":", &line[1..]).unwrap());
+        }
+        text
+    });
+}

@@ -22,6 +22,8 @@ fn read_steps(lines: &str) -> (Vec<Step>, Option<u64>) {
     let mut trace = Trace::read(format!("{TEST}{lines}").as_bytes()).unwrap();
     let test = &mut trace.tests[0];
     let steps = (std::mem::take(&mut test.steps), test.steps_end.take());
+    let counted = steps.0.len() + std::mem::take(&mut trace.skipped.steps);
+    assert_eq!(counted, lines.matches(r#""event":"step""#).count(), "{lines}");
     assert_eq!(Ok(trace), Trace::read(TEST.as_bytes()), "{lines}");
     steps
 }
