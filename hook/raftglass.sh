@@ -37,7 +37,7 @@ for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft/config.go shard*/config
 		replace "$f"
 	fi
 done
-rm -f labrpc/raftglass.go labrpc/raftglass_hang.go
+rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go
 if [ "${2:-all}" = undo ]; then
 	echo "Taken out. The lab is as it was."
 	exit 0
@@ -47,6 +47,11 @@ cp "$here/raftglass.go" "$here/raftglass_hang.go" labrpc/
 put labrpc/labrpc.go before 'function\.Call\(' 'defer glassHandle(svc.rcvr, req, args, replyv)()'
 [ "${2:-all}" != rpc ] || exit 0
 
+if [ -f "$here/raftglass_state.go" ]; then
+	cp "$here/raftglass_state.go" labrpc/
+else
+	echo "The contents of saves will not be recorded or checked. For that, download raftglass_state.go next to this script and run it again." >&2
+fi
 put labrpc/labrpc.go after '= rn\.[rR]eadEndnameInfo\(' 'req = glassWatch(req, servername, server, enabled)'
 put labrpc/labrpc.go before 'r := server\.dispatch\(' 'glassReach(req, false)'
 put labrpc/labrpc.go after 'r := server\.dispatch\(' 'glassReach(req, r.ok)'
