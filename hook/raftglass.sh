@@ -53,7 +53,8 @@ else
 	echo "The contents of saves will not be recorded or checked. For that, download raftglass_state.go next to this script and run it again." >&2
 fi
 put labrpc/labrpc.go after '= rn\.[rR]eadEndnameInfo\(' 'req = glassWatch(req, servername, server, enabled)'
-put labrpc/labrpc.go before 'r := server\.dispatch\(' 'glassReach(req, false)'
+# The network may give up on a call before the goroutine that dispatches it runs. Such a request is not lost.
+put labrpc/labrpc.go before 'ech := make\(chan replyMsg|r := server\.dispatch\(' 'glassReach(req, false)'
 put labrpc/labrpc.go after 'r := server\.dispatch\(' 'glassReach(req, r.ok)'
 put labrpc/labrpc.go after 'svc\.rcvr = reflect\.ValueOf\(rcvr\)' 'glassWatchStart(svc.rcvr)'
 # Since 2025, one tester starts the servers of all labs.
@@ -62,6 +63,8 @@ for d in tester tester1; do
 	put $d/group.go before 'sg\.mks\(srv\.clntEnds, sg\.gid, i, srv\.saved\)' 'labrpc.GlassStart(srv.clntEnds, int(sg.gid), i, srv.saved)'
 	put $d/group.go before ' runDaemon\(.*srv\.endNames\)$' 'labrpc.GlassEnds(srv.endNames, int(sg.gid), i)'
 	put $d/daemonsrv.go before 'mks\(.*ends, Tgid\(gid\), sid, ds\.persister\)' 'labrpc.GlassStart(ends, gid, sid, ds.persister)'
+	if [ -f $d/daemonsrv.go ] && grep -qs 'cfg\.Groups\.cleanup()' $d/config.go; then stop=cfg.Groups.cleanup; else stop=nil; fi
+	put $d/config.go before '^[^/{]*t\.Fatalf?\("test took longer' "labrpc.GlassTimeout($stop)"
 done
 # Until 2024, labs 4 and 5 have testers of their own.
 for f in kvraft/config.go shard*/config.go; do

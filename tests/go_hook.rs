@@ -66,6 +66,19 @@ fn hook_claims_only_what_it_records() {
 }
 
 #[test]
+fn a_timeout_ends_the_test_and_stops_server_processes() {
+    let config = "\tcfg.Groups.cleanup()\n\t// cfg.t.Fatal(\"test took longer\")\n\tcfg.t.Fatal(\"test took longer\")\n";
+    for (other, stop) in [("tester1/srv.go", "nil"), ("tester1/daemonsrv.go", "cfg.Groups.cleanup")] {
+        let lab = write_lab("timeout", &[LAB[0], ("tester1/config.go", config), (other, "")]);
+        run_installer(&lab, &[]);
+        let expected =
+            config.replace("\tcfg.t", &format!("\tlabrpc.GlassTimeout({stop}) // raftglass\n\tcfg.t"));
+        assert_eq!(fs::read_to_string(lab.join("tester1/config.go")).expect("a file"), expected);
+        fs::remove_dir_all(lab).expect("a removable folder");
+    }
+}
+
+#[test]
 fn hook_installs_and_uninstalls() {
     let lab = write_lab("install", &LAB);
     let read = |file: &str| fs::read_to_string(lab.join(file)).expect("a file");

@@ -136,6 +136,22 @@ func TestSnapshots(t *testing.T) {
 		`[["save",1,null,null,null],["save",1,8,null,null],["apply-snapshot",1,null,9,2]]`)
 }
 
+type restoredDisk struct{ state, snapshot string }
+
+func (d *restoredDisk) ReadRaftState() []byte { return []byte(d.state) }
+func (d *restoredDisk) ReadSnapshot() []byte  { return []byte(d.snapshot) }
+
+func TestStartsAndSavesDescribeTheirBytes(t *testing.T) {
+	defer func(original func(_, _ []byte) string) { glassDescribeState = original }(glassDescribeState)
+	glassDescribeState = func(state, snapshot []byte) string { return glassJSON(string(state) + string(snapshot)) }
+	lines, disk := beginTest(t), &restoredDisk{"a", "b"}
+	GlassStart(nil, 0, 0, disk)
+	GlassSave(disk, []byte("c"), []byte("d"))
+	glassDescribeState = nil
+	GlassSave(disk, []byte("e"), nil)
+	expectFields(t, lines(), "event state", `[["start","ab"],["save","cd"],["save",null]]`)
+}
+
 // Runs as a method of another Raft for the same reason as look.
 func (other *Raft) watch(rf *Raft, done chan bool) {
 	glassWatchUntilHandled(reflect.ValueOf(rf), glassServerOf(reflect.ValueOf(rf)))
