@@ -93,6 +93,9 @@ for d in raft raft1 tester tester1 kvraft shardmaster shardctrler shardkv; do
 		elif grep -qs 'func make_config(' "$f"; then # until 2020
 			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApply(i, m)'
 		fi
+		# In tests with snapshots, the tester rejects such a command before it reaches checkLogs.
+		case $f in raft*/config.go) at=i ;; raft*/server.go) at=rs.me ;; *) at= ;; esac
+		[ -z "$at" ] || put "$f" before "err_msg = .*apply out of order, expected index.*, $at, " "labrpc.GlassApply($at, m)"
 		if grep -qs '\.CondInstallSnapshot(' "$f"; then # in 2021 and 2022, Raft may still refuse a snapshot that it has sent on applyCh
 			put "$f" after 'm\.SnapshotIndex, m\.Snapshot\) \{' 'labrpc.GlassApplySnapshot(i, nil, m)'
 		elif grep -qs 'func make_config(' "$f"; then
