@@ -39,6 +39,20 @@ fn write_lab(name: &str, files: &[(&str, &str)]) -> PathBuf {
 }
 
 #[test]
+fn hook_records_an_apply_that_the_tester_rejects() {
+    for (file, server) in [("raft/config.go", "i"), ("raft1/server.go", "rs.me")] {
+        let rejection = format!(
+            "\terr_msg = fmt.Sprintf(\"%v apply out of order, expected index %v\", {server}, next)\n"
+        );
+        let lab = write_lab("order", &[LAB[0], (file, &rejection)]);
+        run_installer(&lab, &[]);
+        let installed = fs::read_to_string(lab.join(file)).expect("a file");
+        assert_eq!(installed, format!("\tlabrpc.GlassApply({server}, m) // raftglass\n{rejection}"));
+        fs::remove_dir_all(lab).expect("a folder");
+    }
+}
+
+#[test]
 fn hook_claims_only_what_it_records() {
     let applier = ("raft/config.go", "func make_config(t *testing.T) {\n\tfor m := range applyCh {\n");
     let other_save = ("raft/persister.go", "func (ps *Persister) SaveSnapshot(snapshot []byte) {\n");

@@ -143,7 +143,7 @@ impl<'a> Commands<'a> {
 
 /// Returns the events with their indexes, except applies before the first call. Those come from the servers of
 /// the previous test.
-fn own_events<'a>(facts: &'a Facts<'_>) -> impl Iterator<Item = (usize, &'a Event)> {
+pub(super) fn own_events<'a>(facts: &'a Facts<'_>) -> impl Iterator<Item = (usize, &'a Event)> {
     let first_call = facts.test.calls().map(|(_, call)| call.sent).min().unwrap_or(0);
     let first_call = facts.first_gap_since(0).map_or(first_call, |gap| gap.min(first_call));
     let is_known = facts.starts_fresh && facts.knows_gaps;

@@ -104,6 +104,8 @@ impl<'a> Checker<'a> {
     ) -> Vec<Layout> {
         let layouts = if layouts.len() > MAX_LAYOUTS { &[] } else { layouts };
         let mut values: Vec<(ServerId, Value)> = required.iter().map(|it| (it.server, it.value)).collect();
+        // An entry of unknown term matches no save exactly.
+        values.retain(|(_, (term, _))| *term > 0);
         values.sort_unstable();
         values.dedup();
         let fits: Vec<(bool, usize)> = layouts.iter().map(|layout| self.fit(*layout, &values)).collect();
@@ -171,7 +173,10 @@ impl<'a> Checker<'a> {
     fn lookup(&self, layout: Layout, requirement: &Requirement) -> Lookup<'a> {
         let on_disk = |disk| self.lookup_on(disk, layout, requirement);
         let own = self.disks.of(requirement.server).map_or(Lookup::Unknown(SkipReason::NoStart), on_disk);
-        if !matches!((own, requirement.step), (Lookup::Missing(_), DependentStep::Commit(_))) {
+        if !matches!(
+            (own, requirement.step),
+            (Lookup::Missing(_), DependentStep::Commit(_) | DependentStep::Apply(_))
+        ) {
             return own;
         }
         // A leader may commit an entry that a majority has saved without it.
@@ -228,7 +233,8 @@ impl Lookup<'_> {
 }
 
 fn fault(&Requirement { server, term, step, since, .. }: &Requirement, latest: &Version<'_>) -> Fault {
-    let is_reply = !matches!(step, DependentStep::VoteRequest | DependentStep::Commit(_));
+    let is_reply =
+        matches!(step, DependentStep::Reply(_) | DependentStep::Vote(_) | DependentStep::Accept(_));
     let is_in_handler =
         is_reply && latest.event.time >= since && latest.event.what == EventKind::Save(server);
     Fault::UnsavedState { server, term, step, disk_line: latest.event.line, is_in_handler }

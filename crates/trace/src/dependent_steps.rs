@@ -1,7 +1,9 @@
 //! Collects the replies, vote requests and commits that depend on persistent state. Times are in microseconds.
 
+use super::check_apply_order::own_events;
 use super::check_save_before_reply::message;
 use super::disks::{Disks, written_at};
+use super::event::EventKind;
 use super::facts::Facts;
 use super::saved_state::Value;
 use super::verdict::DependentStep;
@@ -37,6 +39,7 @@ impl Requirements {
         let mut all = Requirements::default();
         all.add_replies(facts);
         all.add_requests(facts);
+        all.add_applies(facts);
         for requirements in [&mut all.terms, &mut all.votes, &mut all.entries] {
             requirements.retain(|it| disks.of(it.server).is_some_and(|disk| disk.is_up(it.since, it.until)));
         }
@@ -67,6 +70,16 @@ impl Requirements {
                 }
                 _ => {}
             }
+        }
+    }
+
+    /// A leader may apply an entry and crash before it sends its commit index.
+    fn add_applies(&mut self, facts: &Facts<'_>) {
+        for (event_index, event) in own_events(facts) {
+            let EventKind::Apply { server, index: index @ 1.., .. } = event.what else { continue };
+            let (term, step, since) = (Term::ZERO, DependentStep::Apply(index), event.time);
+            let (value, until) = (value(term, index), since);
+            self.entries.push(Requirement { event_index, server, term, step, value, since, until });
         }
     }
 

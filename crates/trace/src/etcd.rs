@@ -108,8 +108,9 @@ impl EtcdReader {
     }
 
     /// Records a truncated or malformed line as a possibly missing call.
-    fn add_torn_line(&mut self, _line: usize) {
+    fn add_torn_line(&mut self, line: usize) {
         self.test.torn += 1;
+        self.test.torn_lines.push(line);
         self.test.gaps.push(self.time);
     }
 

@@ -224,7 +224,7 @@ pub enum Fault {
     UnsavedState {
         /// The server that took the step.
         server: ServerId,
-        /// The server's term in that step.
+        /// The server's term in that step; 0 for an apply, whose line has none.
         term: Term,
         /// The step.
         step: DependentStep,
@@ -268,6 +268,8 @@ pub enum DependentStep {
     Accept(Index),
     /// A commit of this index, which needs the entry on the leader's disk or on a majority of the disks.
     Commit(Index),
+    /// An apply of this index, as written in the trace, which needs the same as a commit.
+    Apply(u64),
 }
 
 /// An earlier line of the same server that a [`Fault`] contradicts.
@@ -375,6 +377,7 @@ impl Fault {
             Fault::UnsavedState { step: DependentStep::VoteRequest | DependentStep::Commit(_), .. } => {
                 FaultPlace::Request
             }
+            Fault::UnsavedState { step: DependentStep::Apply(_), .. } => FaultPlace::Apply,
             Fault::UnsavedState { .. } => FaultPlace::Reply,
             Fault::NobodyLeads { .. } => FaultPlace::Liveness,
         }

@@ -25,7 +25,7 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         (Fault::UnsavedState { step: DependentStep::Reply(_), .. }, _) => {
             label!("where your server adopts a new term")
         }
-        (Fault::UnsavedState { step: DependentStep::Commit(_), .. }, _) => {
+        (Fault::UnsavedState { step: DependentStep::Commit(_) | DependentStep::Apply(_), .. }, _) => {
             label!("where your leader appends an entry")
         }
         (Fault::NotCommitted { .. }, _) => label!("where your leader advances commitIndex"),

@@ -9,7 +9,7 @@ pub(super) fn step(numbering: Numbering, server: ServerId, term: Term, step: Dep
     match step {
         DependentStep::Reply(asked_by) => {
             t!(
-                "{server} replies to {asked_by} in term {term}, but has not saved that term.",
+                "{server} replies to {asked_by} while in term {term}, but has not saved that term.",
                 server,
                 asked_by,
                 term
@@ -33,6 +33,13 @@ pub(super) fn step(numbering: Numbering, server: ServerId, term: Term, step: Dep
             server,
             index = numbering.index(index)
         ),
+        DependentStep::Apply(index) => {
+            t!(
+                "{server} applies index {index}, but has not saved that entry, and neither has a majority.",
+                server,
+                index
+            )
+        }
         DependentStep::Commit(index) => t!(
             "{server} tells its followers that entry {index} is committed, but has not saved it, and neither has a majority.",
             server,

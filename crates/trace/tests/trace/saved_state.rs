@@ -107,6 +107,15 @@ fn a_leader_may_send_unsaved_entries_but_not_count_them() {
 }
 
 #[test]
+fn an_apply_is_a_commit() {
+    let mut lines = elected();
+    save(&mut lines, 1, 1, 0, &[1]);
+    lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
+    lines.apply(0, 1, "1");
+    assert_eq!(unsaved(&lines), (DependentStep::Apply(1), 5, false));
+}
+
+#[test]
 fn a_candidate_must_save_before_it_leads() {
     let mut lines = elected();
     save(&mut lines, 0, 2, 1, &[]);

@@ -108,9 +108,10 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
         }
         Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
         Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
-        Fault::UnsavedState { step: DependentStep::Accept(_) | DependentStep::Commit(_), .. } => {
-            "saved-too-late"
-        }
+        Fault::UnsavedState {
+            step: DependentStep::Accept(_) | DependentStep::Commit(_) | DependentStep::Apply(_),
+            ..
+        } => "saved-too-late",
         Fault::UnsavedState { step: DependentStep::Vote(_) | DependentStep::VoteRequest, .. } => {
             "forgotten-vote"
         }

@@ -142,6 +142,7 @@ fn cells(fault: &Fault) -> Vec<(ServerId, Index)> {
             vec![(server, index)]
         }
         Fault::AppliedEarly { index, .. }
+        | Fault::UnsavedState { step: DependentStep::Apply(index), .. }
         | Fault::AppliedAgain { index, .. }
         | Fault::SkippedCommand { skipped: index, .. } => vec![(server, Index(index))],
         Fault::OtherCommand { index, other, .. } => vec![(server, Index(index)), (other, Index(index))],
