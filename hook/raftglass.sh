@@ -37,7 +37,7 @@ for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft/config.go shard*/config
 		replace "$f"
 	fi
 done
-rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go
+rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go
 if [ "${2:-all}" = undo ]; then
 	echo "Taken out. The lab is as it was."
 	exit 0
@@ -47,11 +47,12 @@ cp "$here/raftglass.go" "$here/raftglass_hang.go" labrpc/
 put labrpc/labrpc.go before 'function\.Call\(' 'defer glassHandle(svc.rcvr, req, args, replyv)()'
 [ "${2:-all}" != rpc ] || exit 0
 
-if [ -f "$here/raftglass_state.go" ]; then
-	cp "$here/raftglass_state.go" labrpc/
-else
-	echo "The contents of saves will not be recorded or checked. For that, download raftglass_state.go next to this script and run it again." >&2
-fi
+# optional FILE CONSEQUENCE: copies a file that older download commands do not fetch.
+optional() {
+	if [ -f "$here/$1" ]; then cp "$here/$1" labrpc/; else echo "$2 To change that, download $1 next to this script and run it again." >&2; fi
+}
+optional raftglass_state.go "The contents of saves will not be recorded or checked."
+optional raftglass_lists.go "Traces will repeat log entries, and may be very large."
 put labrpc/labrpc.go after '= rn\.[rR]eadEndnameInfo\(' 'req = glassWatch(req, servername, server, enabled)'
 # The network may give up on a call before the goroutine that dispatches it runs. Such a request is not lost.
 put labrpc/labrpc.go before 'ech := make\(chan replyMsg|r := server\.dispatch\(' 'glassReach(req, false)'

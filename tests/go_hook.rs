@@ -93,6 +93,20 @@ fn a_timeout_ends_the_test_and_stops_server_processes() {
 }
 
 #[test]
+fn the_three_files_of_older_download_commands_suffice() {
+    let lab = write_lab("three", &LAB);
+    for file in ["raftglass.sh", "raftglass.go", "raftglass_hang.go"] {
+        fs::copy(Path::new(env!("CARGO_MANIFEST_DIR")).join("hook").join(file), lab.join(file))
+            .expect("a file");
+    }
+    let output = Command::new("sh").arg(lab.join("raftglass.sh")).arg(&lab).output().expect("a shell");
+    let notes = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{output:?}");
+    assert!(notes.contains("raftglass_state.go") && notes.contains("raftglass_lists.go"), "{notes}");
+    fs::remove_dir_all(lab).expect("a removable folder");
+}
+
+#[test]
 fn hook_installs_and_uninstalls() {
     let lab = write_lab("install", &LAB);
     let read = |file: &str| fs::read_to_string(lab.join(file)).expect("a file");
@@ -110,7 +124,7 @@ fn hook_installs_and_uninstalls() {
     assert!(read("labrpc/labrpc.go").contains("= glassWatch(req, servername, server, enabled) // raftglass"));
     assert!(read("raft/config.go").contains("labrpc.GlassStart(ends, 0, i, cfg.saved[i]) // raftglass"));
     assert!(read("raft/persister.go").contains("import \"6.5840/labrpc\" // raftglass"));
-    let added = ["labrpc/raftglass.go", "labrpc/raftglass_hang.go"];
+    let added = ["", "_hang", "_lists", "_state"].map(|part| format!("labrpc/raftglass{part}.go"));
     assert!(added.iter().all(|file| lab.join(file).exists()));
     // Other universities name their tests differently, and since 2026 the lab builds its servers with make.
     fs::write(

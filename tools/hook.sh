@@ -23,6 +23,8 @@ run_hook() (
   printf 'module labrpc\n\ngo %s\n' "$MIN_GO_VERSION" >go.mod
   status=0
   go vet || status=$?
+  # Older download commands fetch only these two Go files.
+  go vet raftglass.go raftglass_hang.go hook_test.go || status=$?
   # The tests read the trace that the hook writes to $RAFTGLASS. They also inspect stack traces, from which optimization and
   # inlining would remove arguments.
   RAFTGLASS=trace go test -v -vet=off -gcflags='-N -l' || status=$?

@@ -15,8 +15,8 @@
 //! | topic | files |
 //! |---|---|
 //! | data model | `event.rs`, `verdict.rs`, `coverage.rs` |
-//! | decoding a file | `read.rs`, `gzip.rs`, `log_envelopes.rs`, `json.rs`, `json_scan.rs`, `maelstrom_logs.rs` |
-//! | parsing events | `parse_calls.rs`, `parse_hangs.rs`, `clock.rs`, `index_base.rs`, `missing_senders.rs`, `skipped.rs` |
+//! | decoding a file | `read.rs`, `gzip.rs`, `log_envelopes.rs`, `json.rs`, `json_scan.rs`, `packed_lists.rs`, `maelstrom_logs.rs` |
+//! | parsing events | `parse_calls.rs`, `parse_hangs.rs`, `clock.rs`, `index_base.rs`, `recent_entries.rs`, `missing_senders.rs`, `skipped.rs` |
 //! | the lab's steps: events, answers and prints | `steps.rs` |
 //! | splitting a trace into tests | `split_tests.rs`, `split_groups.rs`, `unnamed_groups.rs`, `runs.rs`, `split_runs.rs`, `test_endings.rs`, `unjudgeable.rs` |
 //! | etcd's TLA+ traces | `etcd.rs` |
@@ -83,11 +83,13 @@ mod missing_senders;
 mod name_heuristics;
 mod no_entries_replicated;
 mod open_requests;
+mod packed_lists;
 mod parse_calls;
 mod parse_hangs;
 mod possible_state;
 mod prompt_replies;
 mod read;
+mod recent_entries;
 mod repeated_rejections;
 mod repeated_requests;
 mod reply_indexes;

@@ -14,6 +14,7 @@ use super::name_heuristics::{
     RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, kind_by_args, kind_by_name, mentions,
     name_matches, rpc_kind,
 };
+use super::recent_entries::RecentEntries;
 use super::reply_indexes::ReplyIndexes;
 use super::unclear_fields::FieldProblems;
 use raftglass_raft::{Body, Command, Entry, Message, ServerId, ServerSet, Term};
@@ -108,6 +109,7 @@ pub(super) struct CallParser {
     receiver_styles: BTreeSet<NameStyle>,
     /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
     sender_styles: BTreeSet<NameStyle>,
+    recent_entries: RecentEntries,
 }
 
 struct ParsedRequest {
@@ -441,6 +443,7 @@ impl CallParser {
                 let leader_commit = self.index_base.commit_index(commit, last, entries.is_empty())?;
                 let entries = entries.iter().map(|entry| self.parse_entry(entry, names.as_deref()));
                 let entries = entries.collect::<Option<_>>()?;
+                let entries = self.recent_entries.share(entries);
                 Body::AppendEntries { prev_log: last, entries, leader_commit }
             }
             _ if kind == RpcKind::Snapshot => {
@@ -682,7 +685,7 @@ fn tuple(raw: &str) -> Vec<Field<'_>> {
 }
 
 /// Parses a JSON array into its items, each with its raw text.
-fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
+pub(super) fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
     let mut items = Vec::new();
     let mut rest = raw.trim_start().strip_prefix('[');
     while let Some((value, length)) = rest.and_then(Json::read) {

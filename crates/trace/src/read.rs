@@ -8,6 +8,7 @@ use super::gzip;
 use super::json::{self, Json};
 use super::json_scan::scan_objects;
 use super::log_envelopes::strip_envelopes;
+use super::packed_lists::PackedLists;
 use super::parse_calls::{CallParser, Survey, command};
 use super::parse_hangs::parse_hang;
 use super::runs::RunFilter;
@@ -75,16 +76,22 @@ impl Trace {
         pause: &mut impl Pause,
     ) -> Result<Trace, Unreadable> {
         let (mut lines, mut length) = (0, 0);
+        let mut lists = PackedLists::default();
         for line in text.split_inclusive(|byte| *byte == b'\n').take(MAX_TRACE_LINES) {
+            lists.expand(&plain_text(line));
+            if lists.is_over_limit() {
+                break;
+            }
             if line.ends_with(b"\n") {
                 (lines, length) = (lines + 1, length + line.len());
             }
             pause(0, 1).await;
         }
-        let exceeded = match is_too_large {
+        let exceeded = match is_too_large || lists.is_over_limit() {
             true => Some(Unreadable::TooLarge),
             false => (lines == MAX_TRACE_LINES && length < text.len()).then_some(Unreadable::TooManyLines),
         };
+        drop(lists);
         let text = if exceeded.is_some() { &text[..length] } else { text };
         let truncated_at = exceeded.map(|_| lines);
         let mut trace = read_lines(text, lines, truncated_at, pause).await;
@@ -113,9 +120,16 @@ async fn read_lines(
     let mut parser = None;
     if reader.parser.needs_inference {
         let (mut survey, mut times) = (Survey::default(), TimestampStats::default());
-        let (mut runs, mut tests) = (runs.clone(), BTreeMap::new());
+        let (mut runs, mut tests, mut lists) = (runs.clone(), BTreeMap::new(), PackedLists::default());
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
-            sample_line(&plain_text(line), number, &mut runs, &mut tests, &mut survey, &mut times);
+            sample_line(
+                &lists.expand(&plain_text(line)),
+                number,
+                &mut runs,
+                &mut tests,
+                &mut survey,
+                &mut times,
+            );
             pause(0, 1).await;
         }
         parser = Some(CallParser::from_survey(survey));
@@ -259,8 +273,9 @@ impl Reader {
     /// Reads all lines, stopping after the first whose field names differ from those of Figure 2.
     /// `line_count` is the total for progress reports to `pause`.
     async fn read_all(&mut self, bytes: &[u8], line_count: usize, pause: &mut impl Pause) {
+        let mut lists = PackedLists::default();
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
-            self.read_line(&plain_text(line), number);
+            self.read_line(&lists.expand(&plain_text(line)), number);
             pause(number, line_count).await;
             if self.parser.needs_inference {
                 break;

@@ -24,6 +24,7 @@ mod last_seconds;
 mod leader_requests;
 mod missing_senders;
 mod outcomes;
+mod packed_lists;
 mod recorded;
 mod rpc_names;
 mod runs;
