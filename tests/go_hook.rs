@@ -83,7 +83,7 @@ fn hook_claims_only_what_it_records() {
 fn a_timeout_ends_the_test_and_stops_server_processes() {
     let config = "\tcfg.Groups.cleanup()\n\t// cfg.t.Fatal(\"test took longer\")\n\tcfg.t.Fatal(\"test took longer\")\n";
     for (other, stop) in [("tester1/srv.go", "nil"), ("tester1/daemonsrv.go", "cfg.Groups.cleanup")] {
-        let lab = write_lab("timeout", &[LAB[0], ("tester1/config.go", config), (other, "")]);
+        let lab = write_lab("timeout", &[LAB[0], LAB[3], ("tester1/config.go", config), (other, "")]);
         run_installer(&lab, &[]);
         let expected =
             config.replace("\tcfg.t", &format!("\tlabrpc.GlassTimeout({stop}) // raftglass\n\tcfg.t"));
