@@ -3,6 +3,7 @@
 
 use super::coverage::{Check, Coverage, SkipReason};
 use super::event::{Call, Event, EventKind, Reply, Request, Test};
+use super::facts::is_unparsed_call;
 use super::verdict::Fault;
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,10 +47,13 @@ pub(super) fn check(test: &Test, coverage: &mut Coverage) -> Option<(usize, Faul
             EventKind::Call(call) => {
                 if let Some(fault) = period.observe(event_index, event.time, call) {
                     let times = test.events[period.since].time..=event.time;
-                    // A request without a reply may have reset the timer, or be the server's own election.
+                    // A request that has no reply or is not understood may have reset the timer, or be
+                    // the server's own election.
                     let is_open = test
                         .calls()
                         .any(|(_, call)| call.unanswered_at().is_some_and(|time| times.contains(&time)));
+                    let is_open =
+                        is_open || test.events[period.since..event_index].iter().any(is_unparsed_call);
                     if is_open {
                         coverage.limit(Check::Liveness, SkipReason::UncertainState, Some(event.line));
                     }
