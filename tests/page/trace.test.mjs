@@ -26,7 +26,7 @@ test("a dropped trace opens at the first answer that Figure 2 would not have giv
     assert.match(await trace.getByRole("row", { name: /^voteGranted/ }).textContent(), /true≠false$/);
     assert.match(await trace.getByRole("row", { name: /^votedFor/ }).textContent(), /S2≠S0$/);
     await trace.getByRole("button", { name: /initial election.*nothing wrong.*test passed/ }).click();
-    await trace.getByText(/^nothing wrong in \d+ events$/).waitFor();
+    await trace.getByText(/^nothing wrong in \d+ events\. Not checked: persistence \(no save is recorded\)\.$/).waitFor();
     await trace.getByRole("button", { name: "Back to the cluster" }).click();
     await trace.waitFor({ state: "detached" });
     assert.equal((await cluster.drawn()).digest, digest, "the run is as it was");

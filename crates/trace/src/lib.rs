@@ -128,6 +128,8 @@ pub use hints::Hint;
 #[doc(hidden)]
 pub use json::{Field, Json, quoted};
 pub use maelstrom_logs::is_maelstrom_log;
+#[doc(hidden)]
+pub use packed_lists::MAX_EXPANDED_BYTES;
 pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
 pub use saved_state::SavedState;
 pub use server_states::{Condition, ServerState, StateCause, StateChange};

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// Maximum total size of the items in all expanded lists of a file.
-const MAX_EXPANDED_BYTES: usize = 512 << 20;
+pub const MAX_EXPANDED_BYTES: usize = 512 << 20;
 /// Minimum size that an item counts as: that of a parsed entry in memory.
 const MIN_ITEM_BYTES: usize = 40;
 /// Maximum length of the expanded arguments of one call.

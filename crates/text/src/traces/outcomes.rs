@@ -3,7 +3,7 @@
 use super::{NOT_JUDGED, NOT_WRONG, WRONG, nothing_wrong, result, summary, unchecked, unsure};
 use crate::Label;
 use crate::units::grouped;
-use raftglass_trace::{Judgement, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
+use raftglass_trace::{Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
 
 /// Follows the description of a harmless fault.
 pub const HARMLESS: Label = label!("This causes no other errors.");
@@ -100,7 +100,11 @@ pub fn read_up_to(lines: usize) -> String {
     let limit = if lines >= MAX_TRACE_LINES {
         t!("the trace exceeds the limit of {lines} lines", lines = grouped(MAX_TRACE_LINES as u64))
     } else {
-        t!("the trace exceeds the limit of {megabytes} MB", megabytes = MAX_TRACE_BYTES >> 20)
+        t!(
+            "the trace exceeds the limit of {megabytes} MB, or {expanded} MB with repeated entries written out",
+            megabytes = MAX_TRACE_BYTES >> 20,
+            expanded = MAX_EXPANDED_BYTES >> 20
+        )
     };
     t!("{limit}, so it is judged only up to line {line}", limit, line = lines)
 }
