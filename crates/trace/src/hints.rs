@@ -3,7 +3,7 @@
 use super::event::{EventKind, Test, Unread};
 use super::heartbeat_only_replication::Pace;
 use super::test_outcome::TestOutcome;
-use super::verdict::Judgement;
+use super::verdict::{Fault, Judgement};
 use super::{early_elections, ignored_replies, repeated_requests, unapplied_commits};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
@@ -79,12 +79,18 @@ impl Hint {
 }
 
 impl Test {
-    /// Returns the hints for this test, given the result of [`Test::judge`]. There are none if a harmful fault
-    /// or a lasting hang was found. Patterns that correct Rafts can also show are returned only for a test that
-    /// did not pass.
+    /// Returns the hints for this test, given the result of [`Test::judge`]. There are none if a lasting hang
+    /// or a harmful fault other than unsaved state was found. Patterns that correct Rafts can also show are
+    /// returned only for a test that did not pass.
     #[must_use]
     pub fn hints(&self, judgement: &Judgement) -> Vec<Hint> {
         let outcome = self.outcome(judgement);
+        // Unsaved state matters only after a restart, so it rarely explains a stall.
+        if matches!(judgement.fault(), Some((_, Fault::UnsavedState { .. } | Fault::NotSaved { .. })))
+            && (self.failed == Some(true) || self.unfinished)
+        {
+            return ignored_replies::stalls(self, judgement).into_iter().flatten().collect();
+        }
         if matches!(outcome, TestOutcome::Wrong | TestOutcome::Hangs) {
             return Vec::new();
         }

@@ -1,8 +1,9 @@
 //! Tests of the explanations for a test that did not pass: stalls, and replies that may have been ignored.
 
 use super::builder::TraceBuilder;
+use super::save_before_reply::with_saves;
 use raftglass_raft::{Index, Term};
-use raftglass_trace::{Hint, Trace};
+use raftglass_trace::{Fault, Hint, Trace};
 use std::fmt::Write;
 
 /// Adds lines to a trace, or changes its last line.
@@ -166,4 +167,14 @@ fn an_outdated_vote_is_not_blamed_if_an_earlier_one_was_counted() {
         lines.vote(2, 1, 2, (0, 0), (1, true));
     });
     assert!(matches!(explain(lines, true), (Some(Hint::DoesNotLead { stale_line: None, .. }), None)));
+}
+
+#[test]
+fn an_unsaved_vote_does_not_hide_a_stall() {
+    let mut lines = rejections(20, 1, |_| ());
+    lines.end(true);
+    let test = &Trace::read(with_saves(&lines, 1).as_bytes()).expect("a trace").tests[0];
+    let judgement = test.judge();
+    assert!(matches!(judgement.fault(), Some((_, Fault::NotSaved { .. }))));
+    assert!(matches!(test.hints(&judgement)[..], [Hint::KeepsRejecting { rejections: 20, .. }]));
 }
