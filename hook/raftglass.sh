@@ -141,7 +141,7 @@ printf '\nfunc init() { glassRecords = []string{%s} }\n' "${records%, }" >>labrp
 
 # A test that the lab has: of part B, as labs call it now, else the first about agreement, else the first of all.
 raft=$(ls -d raft1 raft 2>/dev/null | head -n 1)
-tests=$(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' "${raft:-raft}"/*_test.go 2>/dev/null)
+tests=$(sed -n 's/^func \(Test[A-Za-z0-9_]*\)(.*/\1/p' "${raft:-raft}"/*_test.go 2>/dev/null) || true
 run=$(echo "$tests" | sed -n 's/.*\([0-9]B\)$/\1/p' | head -n 1)
 [ -n "$run" ] || run=$(echo "$tests" | grep Agree | head -n 1)
 [ -n "$run" ] || run=$(echo "$tests" | head -n 1)
