@@ -54,10 +54,9 @@ fn hint_names_what_the_answers_show() {
 #[ignore = "needs Python"]
 fn failure_that_explains_itself_has_no_hint() {
     let printed = lab(&["BasicAgree"], &with_bug("range(self.last_applied + 1,", "range(1,"));
-    assert!(
-        printed.output.contains("applied index 1 directly after index 1\n  to reproduce: "),
-        "{printed:?}"
-    );
+    let output = &printed.output;
+    assert!(output.contains("applied index 1 directly after index 1\n  first wrong step: "), "{output}");
+    assert!(output.contains("once, in order. (Figure 2)\n  to reproduce: "), "{output}");
 }
 
 #[test]
