@@ -74,8 +74,8 @@ async function takePage(site, folder) {
   const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));
   await fs.writeFile(join(folder, "index.html"), page.replace(link, ""));
   const files = await fs.readdir(folder, { recursive: true });
-  const ofWriteRaft = files.filter((name) => /^(write.(quickjs\.wasm|editor\.js)|split_write.*\.wasm)$/.test(name));
-  for (const name of ofWriteRaft) await compress(join(folder, name));
+  const large = files.filter((name) => /(\.wasm|editor\.js)$/.test(name));
+  for (const name of large) await compress(join(folder, name));
 }
 
 async function make(program, folder) {

@@ -45,7 +45,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
     .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join("page", relative("dist", path), name)));
   const parts = ["", "lessons", "challenges", "hook", "questions", "traces", "write"];
   const site = (await Promise.all(parts.map(inside))).flat().filter((file) => file !== "page/still.wasm");
-  assert.deepEqual(page, site.map((file) => file.replace(/(write\/(quickjs\.wasm|editor\.js)|split_write.*\.wasm)$/, "$&.br")).sort());
+  assert.deepEqual(page, site.map((file) => file.replace(/(\.wasm|editor\.js)$/, "$&.br")).sort());
   for (const file of ["page/index.html", "page/LICENSES.txt"]) assert.ok(page.includes(file), file);
   const manifest = JSON.parse(await fs.readFile(join(PACKAGE, "package.json"), "utf8"));
   const [, version] = (await fs.readFile("Cargo.toml", "utf8")).match(/^version = "(.*)"$/m);
