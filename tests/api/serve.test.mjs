@@ -84,7 +84,7 @@ for (const [origin, start] of [
     test("nothing but the page can be asked for", async (t) => {
       const { address } = await serve(t, start, "0");
       const files = await fs.readdir(join(folder, "node_modules", "raftglass", "page"));
-      const wasm = files.find((file) => file.endsWith(".wasm"));
+      const wasm = files.find((file) => file.endsWith(".wasm.br")).replace(/\.br$/, "");
       assert.deepEqual(await ask(address, `/${wasm}?again`), [200, "application/wasm"]);
       assert.deepEqual(await ask(address, "/boot.js", "HEAD"), [200, "text/javascript; charset=utf-8"]);
       for (const path of ["/../package.json", "/%2e%2e/package.json", "/..%5cpackage.json", "//etc/passwd", "/.", "/nothing.html"]) {
