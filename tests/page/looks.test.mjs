@@ -111,6 +111,16 @@ test("everything stands where it should, and looks as it did", async (t) => {
   }
 });
 
+/** Paints the sentence, messages and timers again. Chromium keeps their sub-pixel offsets from earlier layouts, which depend on timing. */
+async function repaint(page) {
+  for (const display of ["none", ""]) {
+    await page.locator(".narration > *, .flights, .timer-arc").evaluateAll(async (elements, display) => {
+      for (const { style } of elements) style.display = display;
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    }, display);
+  }
+}
+
 /**
  * A picture of the page, the same twice. On a phone the page is longer than the window, which is made as long for it: a browser
  * that draws beyond its window lays the page out anew in between, and what is scrolled loses its place.
@@ -118,6 +128,7 @@ test("everything stands where it should, and looks as it did", async (t) => {
 async function pictured(page, { width, height }) {
   const long = width < 720 ? await page.evaluate(() => document.documentElement.scrollHeight) : height;
   await page.setViewportSize({ width, height: Math.max(height, long) });
+  await repaint(page);
   let last;
   for (let tries = 0; tries < 20; tries += 1) {
     const shot = await page.screenshot({ animations: "disabled" });
