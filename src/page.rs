@@ -4,53 +4,18 @@
 //! simulated cluster becomes an action. After each frame, the components whose values have changed are
 //! rendered again, and `motion` updates messages, timers and the clock directly in the DOM. The view models
 //! that the components render are in [`raftglass_view`].
-//!
-//! | folder | contents |
-//! |---|---|
-//! | `app`, `open_run` | the root component, and the run that is open |
-//! | `tools`, `imports`, `write_raft` | lazily loaded parts: palette, sharing, the host page, imported files, the editor |
-//! | `stage`, `timeline`, `panels`, `learn` | the views of a run |
-//! | `widgets` | small shared components |
-//! | `message` | the messages that components send to the app |
-//! | `dom`, `browser` | helpers for the DOM; animation frames, storage and locks |
 
 mod app;
-pub(crate) mod browser;
-mod cached_view_models;
-mod command_input;
-mod controls;
-mod debug_dialog;
-mod dialogs;
-mod dock_sizes;
-mod dock_tabs;
-mod dom;
+pub(crate) mod common;
 mod embedding;
-mod empty_state;
-mod exits;
-mod header;
-mod imports;
-mod keyboard;
-mod languages;
 mod lazy;
 mod learn;
-mod loading;
-mod message;
-mod notices;
-mod open_run;
-mod opening;
 pub(crate) mod panels;
-mod panels_dialog;
-mod preferences;
-mod resize_handle;
-mod run_state;
-mod safety_stop;
-mod saved_runs;
+mod search;
+mod share;
 mod stage;
-mod style_sheet;
-mod theme;
 mod timeline;
-mod tools;
-mod widgets;
+mod traces;
 mod write_raft;
 
 use app::App;
@@ -67,20 +32,20 @@ pub fn mount() {
         // The loader, `www/boot.js`, includes the engine version in its error reports.
         root.set_attribute("data-engine", &raftglass_sim::ENGINE.to_string()).ok();
     }
-    crate::page::browser::rescue::install();
+    crate::page::common::browser::rescue::install();
     let Some(element) = document.get_element_by_id("app") else { return };
     // These need the lessons at once, so the download starts before the first render.
-    let options = dom::url::options();
+    let options = common::dom::url::options();
     if options.embed || options.script.is_some() {
         lazy::preload(lazy::Level::Lessons);
     }
-    match languages::preferred() {
+    match common::languages::preferred() {
         Language::English => {
-            languages::activate(None);
+            common::languages::activate(None);
             mount_at(element);
         }
         other => wasm_bindgen_futures::spawn_local(async move {
-            languages::activate(languages::fetch(other).await.flatten());
+            common::languages::activate(common::languages::fetch(other).await.flatten());
             mount_at(element);
         }),
     }

@@ -3,7 +3,7 @@
 //!
 //! It must not link the `raftglass` library, which would add the imports and exports of wasm-bindgen.
 
-use raftglass_view::picture::{PrintError, Printout, printout};
+use raftglass_view::share::picture::{PrintError, Printout, printout};
 use std::cell::RefCell;
 
 thread_local! {

@@ -17,7 +17,7 @@ const read = (file) => readFileSync(join(ROOT, file), "utf8");
 const lineAt = (source, index) => source.slice(0, index).split("\n").length;
 
 /** The languages beside English, as `language.rs` lists them. */
-export const LANGUAGES = [...read(`${TEXT}/src/language.rs`).matchAll(/^ +(\w+) "([\w-]+)" ".+" \w+,$/gm)]
+export const LANGUAGES = [...read(`${TEXT}/src/i18n/language.rs`).matchAll(/^ +(\w+) "([\w-]+)" ".+" \w+,$/gm)]
   .map(([, name, tag]) => ({ name, file: `${TEXT}/locales/${tag}.po` }));
 
 /** The files of a folder and of those in it, with such an ending. @param {string} folder @param {string} ending */

@@ -401,7 +401,7 @@ addEventListener("message", (event) => globalThis.raftglassEarly?.length < 1_000
 
 /**
  * Keeps the file that is dropped on the page, or the trace that is pasted, until the program takes them in itself
- * (src/page/imports/dropped_and_pasted.rs) and deletes `raftglassFile`. Without this, the browser would leave the page for
+ * (src/page/share/dropped_and_pasted.rs) and deletes `raftglassFile`. Without this, the browser would leave the page for
  * the file.
  */
 function keepFile(event) {

@@ -208,7 +208,7 @@ class RaftGlass extends HTMLElement {
     return this.getAttribute("script") ?? inlineScript(this);
   }
 
-  /** What the frame needs before it opens its run: see src/page/embedding/context.rs. */
+  /** What the frame needs before it opens its run: see src/page/common/browser/host_settings.rs. */
   #context() {
     const context = new URLSearchParams({ ...this.#page(), course: course(this) });
     if (isInSlide(this)) context.set("slide", "");

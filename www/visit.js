@@ -5,10 +5,10 @@
 
 // A scope of its own: it is no module, since modules run only after the page is parsed.
 {
-  /** The settings of the host page: see src/page/embedding/context.rs. */
+  /** The settings of the host page: see src/page/common/browser/host_settings.rs. */
   const context = new URLSearchParams(window.name);
 
-  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/languages.rs), by the element's page, by the browser. */
+  /** Which languages are wanted, the dearest first: by the address, by what was chosen before (src/page/common/languages.rs), by the element's page, by the browser. */
   function wanted() {
     return /** @type {string[]} */ ([new URLSearchParams(location.search).get("lang"), remembered(), context.get("lang"), ...preferred()].filter(Boolean));
   }

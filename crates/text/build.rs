@@ -1,6 +1,6 @@
 //! Checks the translations in `locales/`, and compiles them into tables, so that the page needs no PO parser.
 
-#[path = "src/po.rs"]
+#[path = "src/i18n/po.rs"]
 mod po;
 
 use std::collections::BTreeMap;

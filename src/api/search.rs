@@ -4,7 +4,7 @@
 use raftglass_embed::view::millis;
 use raftglass_script::search::{Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest, csv};
 use raftglass_sim::{Setup, SetupError};
-use raftglass_text::rules;
+use raftglass_text::panels::rules;
 use serde::Serialize;
 
 /// Result of a search for a safety violation.

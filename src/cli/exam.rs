@@ -8,7 +8,8 @@ use super::parser::Values;
 use super::trace::parse_trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
-use raftglass_text::{cli as words, exam_solver, exams as labels, traces};
+use raftglass_text::learn::{exam_solver, exams as labels};
+use raftglass_text::{cli as words, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
 /// Default number of questions in an exam that is generated from a trace.

@@ -3,7 +3,7 @@
 use super::error_formatting::read_error_message;
 use super::host::{MAX_SCRIPT_BYTES, ReadError};
 use raftglass_text::cli as words;
-use raftglass_text::{challenges, lessons};
+use raftglass_text::learn::{challenges, lessons};
 
 /// Strips the URL-style prefix from `lesson=figure-7` or `challenge=figure-7`. A bare name is returned
 /// unchanged.

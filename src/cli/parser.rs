@@ -4,7 +4,7 @@ use super::definitions::{self, Definition, flag};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command};
 use raftglass_text::cli::{HELP, help as text};
-use raftglass_text::rules::no_number;
+use raftglass_text::panels::rules::no_number;
 
 /// Examples in the help of `raftglass` itself.
 pub(super) const EXAMPLES: [&str; 3] = ["raftglass serve", "raftglass lab --list", "raftglass help lab"];

@@ -11,10 +11,11 @@ use raftglass_embed::Speed;
 use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
 use raftglass_script::script::{self, Challenge, Script};
 use raftglass_sim::{Micros, ReplayEnd, World};
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::lessons::Lesson;
-use raftglass_text::{self as text, Label, cli as words, picture as labels};
-use raftglass_view::picture::{self, Clip, Picture};
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::share::picture as labels;
+use raftglass_text::{self as text, Label, cli as words};
+use raftglass_view::share::picture::{self, Clip, Picture};
 
 /// Extensions of image, video and document formats. Any other name is accepted for the output file.
 const OTHER_FORMATS: &str = "apng avi avif bmp doc docx emf eps gif heic heif ico jfif jpeg jpg jxl key m4v mkv mov mp4 \
@@ -78,7 +79,7 @@ impl PictureArgs {
             Some(FromFile::Script(script)) => match picture::play(&script, self.to, run_script::MAX_EVENTS) {
                 Ok(world) => world,
                 Err(failure) => {
-                    let message = text::scripts::failure(&failure);
+                    let message = text::panels::scripts::failure(&failure);
                     host.complain(&escape_control(&format!("{name}:{}: failed: {message}", failure.line)));
                     return Outcome::Failed;
                 }

@@ -92,8 +92,10 @@ impl Checker<'_> {
         let Some(text) = typed::decode(bytes).ok().filter(|_| !self.only_failures) else { return };
         for length in script::unitless(&text).iter().take(MAX_ERRORS) {
             let location = format!("{}:{}:{}", self.name, length.line, length.error.column);
-            self.host
-                .complain(&escape_control(&format!("{location}: note: {}", text::scripts::unitless(length))));
+            self.host.complain(&escape_control(&format!(
+                "{location}: note: {}",
+                text::panels::scripts::unitless(length)
+            )));
         }
     }
 
@@ -156,7 +158,7 @@ impl Checker<'_> {
                     return self.report_invalid_line(script, &failure);
                 }
                 Err(failure) => {
-                    self.report(Some(failure.line), "failed", &text::scripts::failure(&failure));
+                    self.report(Some(failure.line), "failed", &text::panels::scripts::failure(&failure));
                     return self.finish(invariants_hold, Some(done + 1), (met, expected));
                 }
             }
@@ -231,17 +233,17 @@ impl Checker<'_> {
     fn report_parse_errors(&mut self, errors: &[ScriptError]) -> Outcome {
         let mut listed = false;
         for error in errors.iter().take(MAX_ERRORS) {
-            let mut message = text::scripts::mistake(error);
+            let mut message = text::panels::scripts::mistake(error);
             let alternatives =
-                text::scripts::all_that_fits(error).filter(|_| error.error.nearest().is_none());
+                text::panels::scripts::all_that_fits(error).filter(|_| error.error.nearest().is_none());
             if let Some(alternatives) = alternatives.filter(|_| !mem::replace(&mut listed, true)) {
-                message = format!("{message} ({}: {alternatives})", text::scripts::ALL_THAT_FITS);
+                message = format!("{message} ({}: {alternatives})", text::panels::scripts::ALL_THAT_FITS);
             }
             let location = format!("{}:{}:{}", self.name, error.line, error.error.column);
             self.host.complain(&escape_control(&format!("{location}: error: {message}")));
         }
         if errors.len() > MAX_ERRORS {
-            self.report_file_error(&text::scripts::mistakes(errors.len()));
+            self.report_file_error(&text::panels::scripts::mistakes(errors.len()));
         }
         Outcome::Mistaken
     }
@@ -252,7 +254,7 @@ impl Checker<'_> {
         let line = if failure.line == 0 { script.setup_line() } else { failure.line };
         let error = match missing_server(failure) {
             Some(server) => text::refused(&ActionError::NoSuchServer { server }),
-            None => text::scripts::failure(failure),
+            None => text::panels::scripts::failure(failure),
         };
         self.host.complain(&escape_control(&format!("{}:{line}:1: error: {error}", self.name)));
         Outcome::Mistaken

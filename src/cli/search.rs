@@ -8,7 +8,8 @@ use super::usage_errors;
 use raftglass_script::script::{Line, Script, ScriptError};
 use raftglass_script::search::{self, Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest};
 use raftglass_sim::SetupError;
-use raftglass_text::{self as text, rules as words};
+use raftglass_text as text;
+use raftglass_text::panels::rules as words;
 use std::sync::mpsc;
 use std::thread;
 
@@ -140,7 +141,7 @@ fn print_answers(samples: &[Sample], host: &mut dyn Host) -> Outcome {
 }
 
 fn first_error_message(errors: &[ScriptError]) -> String {
-    errors.first().map(text::scripts::mistake).unwrap_or_default()
+    errors.first().map(text::panels::scripts::mistake).unwrap_or_default()
 }
 
 /// Converts the value of `--off`, a rule's name or a setting in script syntax, to the setting that disables

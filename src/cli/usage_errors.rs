@@ -4,7 +4,10 @@ use super::definitions;
 use super::error_formatting::escape_control;
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use raftglass_input::edit_distance;
-use raftglass_text::{cli as text, exam_solver, exams, lab, picture, rules};
+use raftglass_text::learn::{exam_solver, exams};
+use raftglass_text::panels::rules;
+use raftglass_text::share::picture;
+use raftglass_text::{cli as text, lab};
 
 /// Returns the message for an error in the arguments of the subcommand `command`, which is empty if there is none.
 pub(super) fn message(error: &Error, command: &str) -> String {

@@ -1,39 +1,46 @@
 //! The root component: the state that outlives a run, such as dialogs, notices, theme and keyboard.
 
+pub mod dialogs;
+pub mod empty_state;
+pub mod header;
+pub mod keyboard;
 mod lazy_loading;
 mod navigation;
+pub mod notices;
 mod notices_and_dialog;
 mod open_requests;
+pub mod open_run;
+pub mod theme;
 mod update;
 mod write_page;
 
-use super::empty_state::EmptyState;
-use super::imports::dropped_and_pasted::Inbox;
-use super::imports::{self};
+use super::common::widgets::loading::Loading;
+use super::common::{languages, opening, preferences};
 use super::lazy::{self, Level};
-use super::loading::Loading;
-use super::notices::Notices;
-use super::open_run::OpenRun;
-use super::saved_runs::SavedRun;
-use super::theme::Theme;
+use super::share::dropped_and_pasted::Inbox;
+use super::share::import;
+use super::share::saved_runs::SavedRun;
 use super::write_raft::Draw;
-use super::{keyboard, languages, opening, preferences};
-use crate::page::browser::{AnimationLoop, NextFrame, PageHideListener};
-use crate::page::dom::url;
-use crate::page::message::open_request::{
+use crate::page::common::browser::{AnimationLoop, NextFrame, PageHideListener};
+use crate::page::common::dom::url;
+use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
-use crate::page::message::{Dialog, Msg};
-use crate::page::widgets::dialog;
-use crate::page::widgets::memoized_component::part;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::dialog;
+use crate::page::common::widgets::memoized_component::part;
+use empty_state::EmptyState;
 use gloo_events::EventListener;
 use navigation::Navigation;
+use notices::Notices;
 use open_requests::PendingRequest;
+use open_run::OpenRun;
 use raftglass_embed::{self as embed, Layout, Options, Speed};
 use raftglass_text::{self as text, Catalogue, Language};
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
+use theme::Theme;
 use web_sys::Element;
 use write_page::WritePage;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, classes, html};
@@ -129,7 +136,7 @@ impl Component for App {
 
     fn create(ctx: &Context<App>) -> App {
         let window = web_sys::window();
-        let startup_source = imports::startup_source();
+        let startup_source = import::startup_source();
         let (mut options, problems) = embed::parse(&url::query());
         let problems = problems.iter().take(MAX_URL_NOTICES);
         let write_page = WritePage::new(&mut options);

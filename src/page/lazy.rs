@@ -11,23 +11,26 @@
 //! | one per language | the catalogue of a language other than English | when the language is chosen |
 //!
 //! Code that is reachable only through a `fetched_with!` function below belongs to that function's chunk;
-//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](super::loading::Loading)
+//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](super::common::widgets::loading::Loading)
 //! shows a placeholder.
 
-use super::dialogs::{self, DialogProps};
-use super::empty_state::EmptyState;
-use super::imports::{dropped_and_pasted, traces};
-use super::saved_runs::{self, SavedRun};
-use super::tools::{
-    Tools, handle_calls_while_writing, handle_no_run, lesson_tools, panel_tools, stage_tools,
-};
-use super::{opening, preferences, style_sheet, write_raft};
-use crate::page::browser::{self, ImportSource};
-use crate::page::learn::question_code::QuestionCode;
+use super::app::dialogs::{self, DialogProps};
+use super::app::empty_state::EmptyState;
+use super::app::open_run::tools::Tools;
+use super::app::open_run::{lesson_tools, panel_tools, stage_tools};
+use super::common::dom::style_sheet;
+use super::common::{opening, preferences};
+use super::embedding::host::{handle_calls_while_writing, handle_no_run};
+use super::share::dropped_and_pasted;
+use super::share::saved_runs::{self, SavedRun};
+use super::traces::reader;
+use super::write_raft;
+use crate::page::common::browser::{self, ImportSource};
+use crate::page::common::message::open_request::{Fetching, OpenStepResult, Ticket};
+use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::{Dialog, Msg, ScriptProblem};
+use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::url_script;
-use crate::page::message::open_request::{Fetching, OpenStepResult, Ticket};
-use crate::page::message::script_start::ScriptStart;
-use crate::page::message::{Dialog, Msg, ScriptProblem};
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
@@ -103,7 +106,7 @@ browser::fetched_with!(lessons, read_address(options: Options) -> Fetching { url
 browser::fetched_with!(panels, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     dropped_and_pasted::open(source, ticket, on)
 });
-browser::fetched_with!(trace, fetch_trace() -> traces::TraceReader { traces::read });
+browser::fetched_with!(trace, fetch_trace() -> reader::TraceReader { reader::read });
 browser::fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });
 browser::fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::pin(write_raft::testing::run()) });
 
@@ -194,7 +197,7 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
 }
 
 /// Loads the trace parser and viewer with their style sheet. Returns `None` if the fetch fails.
-pub async fn load_traces() -> Option<traces::TraceReader> {
+pub async fn load_traces() -> Option<reader::TraceReader> {
     let read = fetch_trace().await.ok()?;
     style_sheet::fetch(&["trace.css"]).await;
     Some(read)

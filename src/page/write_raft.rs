@@ -29,9 +29,9 @@ mod worker_pool;
 
 pub use program::is_test_worker;
 
-use crate::page::message::Msg;
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::icons;
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons;
 use raftglass_text::{self as text, Language};
 use yew::{Callback, Html, Properties, html};
 

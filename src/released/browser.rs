@@ -1,7 +1,7 @@
 //! The released paths of `raftglass::browser`.
 
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
-pub use crate::page::browser::{
+pub use crate::page::common::browser::{
     ImportSource as Parcel, NextFrame as Next, ProgressCallback as GoesOn, RunChoice as Which,
     RunInOtherTab as Elsewhere, RunSlot as Shelf, fast_forward as go_ahead, import as unwrap,
     set_preference as prefer, *,

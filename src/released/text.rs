@@ -1,10 +1,26 @@
 //! The released paths of `raftglass::text`: the crate `raftglass-text`, and the names of earlier releases.
 
+pub use self::{
+    announcements as spoken, debug_dialog as debugging, display_width as letters, exam_solver as solving,
+    faq as questions, html_escaping as markup, practice_ui as practising, set_language as speak,
+    status_and_search_labels as finding, user_study_quiz as study,
+};
 pub use self::{palette as hand, palette_synonyms as other_words};
 pub use raftglass_text::*;
+pub use raftglass_text::{
+    common::html_escaping,
+    embedding::scorm,
+    learn::practice::{log_markup, user_study_quiz},
+    learn::{challenges, course, exam_solver, exams, introduction as first_minute, practice_ui},
+    panels::{clients, diagram, events, rules, safety, scripts},
+    search::faq,
+    share::picture,
+    stage::{actions, announcements, narration as status_and_search_labels},
+    traces::{debug_dialog, player as run_player},
+};
 
 use raftglass_raft::{Decision, ServerId};
-use raftglass_text::actions::ActionText;
+use raftglass_text::stage::actions::ActionText;
 pub use raftglass_text::{
     CommandState as Standing, RESET_SETTINGS as AS_IT_BEGAN, Sentence as Told, changed_value as was_and_is,
     chaos_level_faults as dose_explained, link_button as deed_to_link, link_direction_button as deed_to_way,
@@ -13,7 +29,7 @@ pub use raftglass_text::{
 };
 
 pub mod tour {
-    pub use raftglass_text::first_minute::{
+    pub use raftglass_text::learn::introduction::{
         AGAIN as TOUR, BACK as TOUR_BACK, Moment as Sights, Moment as Stop, NEXT as TOUR_NEXT,
         SKIP as TOUR_END, SKIP as TOUR_SKIP, progress as tour_progress,
     };
@@ -21,9 +37,9 @@ pub mod tour {
 
 macro_rules! deeds {
     ($($name:ident)+) => {
-        /// The labels of [`actions`](raftglass_text::actions).
+        /// The labels of [`actions`](raftglass_text::stage::actions).
         pub mod deeds {
-            $(pub const $name: super::Label = raftglass_text::actions::$name.label;)+
+            $(pub const $name: super::Label = raftglass_text::stage::actions::$name.label;)+
         }
 
         fn with_label(label: Label) -> Option<ActionText> {
@@ -77,39 +93,39 @@ pub fn usual_decision(server: ServerId, about: &Decision) -> Option<Sentence> {
 pub fn equip() {}
 
 pub mod lessons {
-    pub use raftglass_text::lessons::*;
+    pub use raftglass_text::learn::lessons::*;
 
     #[deprecated = "called `why_wrong`"]
     pub fn needed(answer: &raftglass_script::script::JudgedAnswer) -> String {
-        raftglass_text::lessons::why_wrong(answer)
+        raftglass_text::learn::lessons::why_wrong(answer)
     }
 }
 
 pub mod palette {
-    pub use raftglass_text::palette::*;
+    pub use raftglass_text::search::palette::*;
 
     pub mod page_commands {
         pub use raftglass_text::embedding::{LANGUAGE as CHINESE, LANGUAGE as ENGLISH};
-        pub use raftglass_text::palette::page_commands::*;
+        pub use raftglass_text::search::palette::page_commands::*;
     }
 }
 
 pub mod palette_synonyms {
-    pub use raftglass_text::palette_synonyms::{INTRODUCTION as TOUR, *};
+    pub use raftglass_text::search::synonyms::{INTRODUCTION as TOUR, *};
 }
 
 pub mod practice {
-    pub use raftglass_text::practice::*;
+    pub use raftglass_text::learn::practice::*;
 
     use raftglass_practice::{Answer, Question};
 
     pub fn reason_for(question: &Question, _: &Answer) -> raftglass_text::Sentence {
-        raftglass_text::practice::reason(question)
+        raftglass_text::learn::practice::reason(question)
     }
 }
 
 pub mod promises {
-    pub use raftglass_text::safety::{properties_hold as promises_hold, *};
+    pub use raftglass_text::panels::safety::{properties_hold as promises_hold, *};
 }
 
 pub mod timeline {

@@ -2,7 +2,8 @@
 //! releases. A module that is defined here shadows the one of the same name that a glob imports.
 
 pub use self::kit::{
-    embedding, first_things, geometry, keys, knobs, menu, message_icons as glyph, quorum, views, why,
+    self as shared_models, embedding, first_things, geometry, keys, knobs, menu, message_icons as glyph,
+    quorum, views, why,
 };
 pub use self::panels::invariants::promises;
 pub use self::panels::logs::{keyboard_navigation as entry_walk, window as log_window};
@@ -16,51 +17,61 @@ pub use self::stage::narration;
 pub use raftglass_view::*;
 
 pub mod kit {
-    pub use raftglass_view::shared_models::*;
+    pub use self::{
+        first_things as onboarding, lesson_bookmark as bookmark, menu as menu_placement,
+        message_icons as glyph,
+    };
+    pub use raftglass_view::common::{paper_links as paper, *};
+    pub use raftglass_view::stage::{actions, geometry, leadership, message_icons};
+    pub use raftglass_view::{embedding::presenter_keys, learn::lesson_bookmark};
 
     pub mod embedding {
-        pub use raftglass_view::shared_models::embedding::{EmbeddedContent as What, *};
+        pub use raftglass_view::embedding::embed_code::{EmbeddedContent as What, *};
     }
 
     pub mod first_things {
-        pub use raftglass_view::shared_models::onboarding::{Checklist as Tried, *};
+        pub use raftglass_view::earlier_names::onboarding::{Checklist as Tried, *};
     }
 
     pub mod keys {
-        pub use raftglass_view::shared_models::keys::{normalized_key as meant, *};
+        pub use raftglass_view::common::keys::{normalized_key as meant, *};
     }
 
     pub mod knobs {
-        pub use raftglass_view::shared_models::knobs::{
+        pub use raftglass_view::panels::network::knobs::{
             InvalidNumber as NotTaken, reset_dials as as_it_began, *,
         };
     }
 
     pub mod menu {
-        pub use raftglass_view::shared_models::menu_placement::{MenuPlace as Place, *};
+        pub use raftglass_view::stage::menu_placement::{MenuPlace as Place, *};
     }
 
     pub mod quorum {
-        pub use raftglass_view::shared_models::quorum::{EntryPresence as Holds, *};
+        pub use raftglass_view::common::quorum::{EntryPresence as Holds, *};
     }
 
     pub mod rows {
-        pub use raftglass_view::shared_models::virtual_scrolling::{VisibleRows as Sight, *};
+        pub use raftglass_view::common::virtual_scrolling::{VisibleRows as Sight, *};
     }
 
     pub mod views {
-        pub use raftglass_view::shared_models::views::{
-            LinkState as Way, MemoryAndDisk as Line, RoleView as Standing, *,
-        };
+        pub use raftglass_view::common::views::{LinkState as Way, RoleView as Standing, *};
+        pub use raftglass_view::panels::details::MemoryAndDisk as Line;
+        pub use raftglass_view::panels::details::*;
     }
 
     pub mod names {
-        pub use raftglass_view::shared_models::names::*;
+        pub use raftglass_view::common::server_names::*;
 
         pub trait Rename {
             fn rename(&self, sentence: &str) -> String;
         }
     }
+}
+
+pub mod learn {
+    pub use raftglass_view::{learn::*, write_raft::*};
 }
 
 pub mod panels {
@@ -89,17 +100,17 @@ pub mod panels {
 
     pub mod invariants {
         pub mod promises {
-            pub use raftglass_view::panels::invariants::safety_status::{
+            pub use raftglass_view::panels::safety::{
                 Highlight as Pointer, SafetyStatus as Promises, ViolatedProperty as Broken, *,
             };
         }
     }
 
     pub mod logs {
-        pub use raftglass_view::panels::logs::*;
+        pub use raftglass_view::stage::logs::*;
 
         pub mod window {
-            pub use raftglass_view::panels::logs::window::{ColumnKeys as Elements, *};
+            pub use raftglass_view::stage::logs::window::{ColumnKeys as Elements, *};
         }
     }
 
@@ -134,24 +145,27 @@ pub mod panels {
         }
 
         pub mod learn {
+            pub use raftglass_view::learn::lesson_bookmark::Bookmark;
             pub use raftglass_view::learn::progress::Progress;
-            pub use raftglass_view::shared_models::lesson_bookmark::Bookmark;
         }
     }
 }
 
 pub mod picture {
-    pub use raftglass_view::picture::{Clip as Cut, *};
+    pub use raftglass_view::share::picture::{Clip as Cut, *};
 }
 
 pub mod shell {
-    pub use raftglass_view::shell::*;
-
-    pub use self::event_follower as ear;
+    pub use self::{event_follower as ear, event_follower as host_page_events, speed_slider as dial};
     pub use super::kit::{embedding, first_things};
+    pub use raftglass_view::{
+        embedding::presenter, learn::introduction as first_minute, stage::speed_slider,
+    };
 
     pub mod event_follower {
-        pub use raftglass_view::shell::host_page_events::{EventFollower as Ear, FollowedEvent as Sound, *};
+        pub use raftglass_view::embedding::host_page_events::{
+            EventFollower as Ear, FollowedEvent as Sound, *,
+        };
     }
 
     #[cfg(all(feature = "page", target_arch = "wasm32"))]
@@ -160,19 +174,19 @@ pub mod shell {
     }
 
     pub mod palette {
-        pub use raftglass_view::shell::palette::{CommandName as Named, KeyResult as Done, *};
+        pub use raftglass_view::search::palette::{CommandName as Named, KeyResult as Done, *};
     }
 
     pub mod spoken {
-        pub use raftglass_view::shell::spoken::{EventSummary as Gathered, *};
+        pub use raftglass_view::stage::announcements::{EventSummary as Gathered, *};
     }
 
     pub mod trace {
-        pub use raftglass_view::shell::trace::*;
+        pub use raftglass_view::traces::*;
 
         use raftglass_raft::{Index, ServerId, Term};
         use raftglass_trace::{Event, EventKind, Verdict};
-        pub use raftglass_view::shell::trace::{
+        pub use raftglass_view::traces::{
             Divergence as Parting, MessageDiagram as Messages, ReplayScript as Retry, TestTimeline as Course,
         };
 
@@ -216,7 +230,7 @@ pub mod shell {
 pub mod stage {
     pub use raftglass_view::stage::*;
 
-    pub use raftglass_view::shared_models::geometry;
+    pub use raftglass_view::stage::geometry;
 
     pub mod moving {
         pub use raftglass_view::stage::moving::{opacity as seen, *};

@@ -9,7 +9,7 @@ import { STEP_MS, advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { PATIENCE, soon, until } from "./harness/soon.mjs";
 
-/** How long something said is the last at least, in milliseconds (crates/view/src/shell/spoken.rs). */
+/** How long something said is the last at least, in milliseconds (crates/view/src/stage/announcements.rs). */
 const EVERY = 4_000;
 
 /** Runs in the page: notes what each live region says, and when. */

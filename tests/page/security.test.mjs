@@ -153,10 +153,10 @@ test("nothing of the site turns text into markup or code, or names another host"
     for (const [sink] of (await readFile(file, "utf8")).matchAll(sinks)) found.push(`${relative(ROOT, file)}: ${sink}`);
   }
   // What they draw is numbers and the names of servers, terms and messages: crates/view/src/panels/diagram/tests/drawing.rs and
-  // crates/view/src/shell/trace/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
-  // A still picture has a script's title and commands, escaped: crates/view/src/picture/still_tests.rs.
+  // crates/view/src/traces/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
+  // A still picture has a script's title and commands, escaped: crates/view/src/share/picture/still_tests.rs.
   assert.deepEqual(found.sort(), [
-    "src/page/imports/lane_drawing.rs: from_html_unchecked",
+    "src/page/traces/lane_drawing.rs: from_html_unchecked",
     "src/page/panels/diagram/painting.rs: set_inner_html",
     "src/page/panels/rules/multi_run_statistics.rs: from_html_unchecked",
     "www/embedding/still.js: parseFromString",

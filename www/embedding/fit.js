@@ -11,7 +11,7 @@ const MIN_ROOM = 120;
 const LAYOUTS = [[600, 480], [860, 400], [320, 600]];
 
 /**
- * Returns the height of a figure in a column, in pixels. Must match src/page/tools/host/height.rs.
+ * Returns the height of a figure in a column, in pixels. Must match src/page/embedding/host/height.rs.
  * @param {number} width
  */
 export function columnHeight(width) {

@@ -13,7 +13,8 @@ use super::speed::Speed;
 use super::theme::Theme;
 use raftglass_run::RunId;
 use raftglass_sim::Micros;
-use raftglass_text::{Language, challenges, lessons};
+use raftglass_text::Language;
+use raftglass_text::learn::{challenges, lessons};
 
 /// Maximum seed: the largest safe integer in JavaScript, 2^53 − 1.
 pub const MAX_SEED: u64 = (1 << 53) - 1;

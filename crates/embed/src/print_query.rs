@@ -5,8 +5,8 @@ use super::options::{END, Options, RULES, SCRIPT_END, ScriptSource};
 use super::problem::Parameter;
 use super::query_encoding::encode;
 use raftglass_text as text;
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::lessons::Lesson;
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::lessons::Lesson;
 use std::fmt;
 
 impl fmt::Display for Options {

@@ -187,7 +187,7 @@ impl ValueError {
             ValueError::NotALayout => text::fits_panels(&Panel::EVERY.map(Panel::name)),
             ValueError::NotParts => text::fits_hide(&Part::EVERY.map(Part::name)),
             ValueError::NotALanguage => text::FITS_LANGUAGE.to_string(),
-            ValueError::NotATheme => text::palette::FITS_THEME.to_string(),
+            ValueError::NotATheme => text::search::palette::FITS_THEME.to_string(),
             ValueError::NotAPersistence => text::FITS_PERSIST.to_string(),
             ValueError::NotAnId => text::FITS_ID.to_string(),
         }

@@ -133,7 +133,7 @@ impl View {
             now: millis(world.now()),
             events: world.events(),
             next_event: world.next_event_at().map(millis),
-            rules_off: text::safety::rules_off(world.setup()),
+            rules_off: text::panels::safety::rules_off(world.setup()),
             servers: world.servers().map(|server| ServerView::of(server, world, window)).collect(),
             messages: world.in_flight().map(|flight| MessageView::of(flight, window)).collect(),
             links: pairs.filter_map(|(from, to)| LinkView::of(world, from, to)).collect(),

@@ -2,8 +2,8 @@
 
 use super::{letter, points};
 use raftglass_practice::{Answer, Question};
-use raftglass_text::exams as labels;
-use raftglass_text::html_escaping::escaped;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::exams as labels;
 
 /// Maximum number of questions in one table, so that it fits the width of a page.
 const MAX_COLUMNS: usize = 10;

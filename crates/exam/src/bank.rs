@@ -2,7 +2,7 @@
 
 use super::Exam;
 use raftglass_practice::Question;
-use raftglass_text::{exams, practice as words};
+use raftglass_text::learn::{exams, practice as words};
 
 /// All versions of one question of an exam. They have the same kind and points, so a quiz can draw any of them.
 pub(super) struct Category {

@@ -5,7 +5,7 @@ use super::Exam;
 use super::bank::categories;
 use super::moodle::{feedback, fraction, html};
 use raftglass_practice::{Answers, Question};
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 
 /// Exports all questions in Moodle's GIFT format, with one category for each question number. An empty line
 /// follows each category's name and each question.

@@ -5,7 +5,7 @@ use raftglass_practice::{
     Answers, Committed, Elected, EvaluatedStatement, Prompt, Question, Refusals, ServerInScene,
 };
 use raftglass_raft::{Backtracking, Body, EntryId, Message, ServerId, Term};
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 use raftglass_trace::quoted;
 
 /// Serializes a question and its answers as a single-line JSON object, without a trailing newline.

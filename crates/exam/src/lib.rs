@@ -35,7 +35,7 @@ pub use gift::gift;
 pub use json::json;
 pub use moodle::moodle;
 pub use print::{key, seed_of_key, sheet, sheets};
-pub use raftglass_text::html_escaping::escaped;
+pub use raftglass_text::common::html_escaping::escaped;
 pub use solve::{Solved, solve};
 pub use table::{Table, state};
 pub use trace_sheet::{traced_key, traced_sheet};

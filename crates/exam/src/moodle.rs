@@ -4,8 +4,8 @@ use super::bank::categories;
 use super::table::state;
 use super::{Exam, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
-use raftglass_text::html_escaping::escaped;
-use raftglass_text::practice as words;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::practice as words;
 
 /// Exports all questions as Moodle XML, with one category for each question number.
 #[must_use]

@@ -4,8 +4,9 @@ use super::answer_table::answer_table;
 use super::table::state;
 use super::{Exam, letter, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
-use raftglass_text::html_escaping::escaped;
-use raftglass_text::{self as text, exams as labels, practice as words};
+use raftglass_text as text;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::{exams as labels, practice as words};
 
 /// Style sheet for printed pages. It sets no paper size, so the printer's default applies.
 const STYLE: &str = "

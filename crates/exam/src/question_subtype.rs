@@ -3,7 +3,7 @@
 
 use raftglass_practice::{AfterStory, Prompt, Question};
 use raftglass_raft::{Backtracking, Kind};
-use raftglass_text::practice::cluster_size;
+use raftglass_text::learn::practice::cluster_size;
 
 /// Subtype of a question within its kind. Questions of the same kind, level and form are equally hard.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

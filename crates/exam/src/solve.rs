@@ -18,8 +18,8 @@ use parse::{ParsedQuestion, field};
 use query::Query;
 use raftglass_practice::{self as practice, Existence, Kind, Level, Name, Possible, Prompt, Scene, Seed};
 use raftglass_raft::EntryId;
-use raftglass_text::practice as practice_text;
-use raftglass_text::{Label, Sentence, exam_solver as messages};
+use raftglass_text::learn::{exam_solver as messages, practice as practice_text};
+use raftglass_text::{Label, Sentence};
 use raftglass_trace::{Field, Json, quoted};
 
 /// A question with its computed answer.

@@ -3,8 +3,9 @@
 
 use raftglass_practice::{Kind, Prompt, Question, ServerInScene, Timing};
 use raftglass_raft::{Body, ServerId};
-use raftglass_text::html_escaping::escaped;
-use raftglass_text::{self as text, practice as words};
+use raftglass_text as text;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::practice as words;
 
 /// Renders the events that a question narrates and its table of servers as HTML.
 #[must_use]

@@ -7,8 +7,8 @@ use super::print::{answer_html, numbered, page, question_html, sheet_section};
 use raftglass_practice::{Kind, Seed, Traced};
 use raftglass_raft::ServerId;
 use raftglass_text::Numbering;
-use raftglass_text::exams as labels;
-use raftglass_text::html_escaping::escaped;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::exams as labels;
 use raftglass_trace::Trace;
 
 /// Renders the question sheet for questions about a trace as an HTML document. The seed is omitted.

@@ -5,8 +5,9 @@ use super::print::{answer_html, numbered, page};
 use super::table::state;
 use super::{letter, points};
 use raftglass_practice::{Choice, Prompt, Question, Study};
-use raftglass_text::html_escaping::escaped;
-use raftglass_text::{exams as labels, practice as words, user_study_quiz};
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::learn::practice::user_study_quiz;
+use raftglass_text::learn::{exams as labels, practice as words};
 
 /// Renders the question sheet of the Raft user study's quiz as an HTML document.
 #[must_use]

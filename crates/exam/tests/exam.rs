@@ -5,7 +5,7 @@ use raftglass_exam::{Exam, gift, key, moodle, sheets};
 use raftglass_practice::{
     Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
 };
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 use std::collections::BTreeMap;
 
 fn exam(number: u64) -> Exam {

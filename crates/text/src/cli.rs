@@ -3,7 +3,7 @@
 pub mod help;
 
 use super::Label;
-use super::units::grouped;
+use super::common::units::grouped;
 
 /// First line of the help.
 pub const HELP: Label = label!("Raftglass: a real Raft on virtual time.");

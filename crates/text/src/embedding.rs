@@ -1,5 +1,7 @@
 //! The dialog “Embed in a page”.
 
+pub mod scorm;
+
 use crate::Label;
 
 pub const EMBED: Label = label!("Embed in a page");

@@ -19,7 +19,7 @@ pub use schedules::*;
 pub use skeleton::*;
 
 use super::Label;
-use super::units::{decimals, grouped, truncated};
+use super::common::units::{decimals, grouped, truncated};
 use raftglass_lab::{Counted, Failure};
 use raftglass_raft::Term;
 use raftglass_sim::Micros;

@@ -40,88 +40,29 @@
 #![allow(missing_docs)]
 
 #[macro_use]
-mod label;
+mod i18n;
 
-pub mod actions;
-pub mod announcements;
-mod answer_explanations;
-mod catalogue;
-pub mod challenges;
+pub mod app;
 pub mod cli;
-pub mod clients;
-mod command_status;
-pub mod course;
-pub mod debug_dialog;
-mod decisions;
-pub mod diagram;
-mod disk_errors;
+pub mod common;
 pub mod embedding;
-mod entries;
-mod entry_commands;
-mod errors;
-pub mod events;
-mod exam_assumptions;
-mod exam_formatting;
-pub mod exam_solver;
-pub mod exams;
-pub mod faq;
-pub mod first_minute;
-pub mod html_escaping;
-mod inspector;
 pub mod lab;
-mod language;
-mod legend;
-pub mod lessons;
-mod log_comparisons;
-pub mod log_markup;
-mod messages;
-mod misconceptions;
-mod network;
-mod notices;
-mod numbering;
-mod option_feedback;
-mod page_labels;
-pub mod palette;
-pub mod palette_synonyms;
-mod panels;
-pub mod picture;
-mod placeholders;
-#[cfg(test)]
-mod po;
-pub mod practice;
-pub mod practice_ui;
-pub mod rules;
-pub mod run_player;
-pub mod safety;
-pub mod scorm;
-pub mod scripts;
-mod servers;
-mod share;
-mod shortcuts;
-mod sim_events;
+pub mod learn;
+pub mod panels;
+pub mod search;
+pub mod share;
 pub mod stage;
-pub mod status_and_search_labels;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod tests;
 pub mod timeline;
 pub mod traces;
-mod units;
-pub mod user_study_quiz;
-mod violations;
-mod votes;
-mod why_card;
 pub mod write_raft;
-mod wrong_answers;
-#[cfg(all(feature = "yew", target_arch = "wasm32"))]
-mod yew_conversions;
 
 macro_rules! catalogues {
     ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
         $(
             #[doc = concat!("The translations of `locales/", $tag, ".po`.")]
             pub mod $module {
-                use crate::catalogue::Catalogue;
                 use std::sync::OnceLock;
+                use crate::i18n::catalogue::Catalogue;
 
                 /// The sentences, separated by NUL. One string is 12 kB less to download than a table of strings.
                 static TEXT: &str = include_str!(concat!(env!("OUT_DIR"), "/", $tag, ".txt"));
@@ -137,39 +78,29 @@ macro_rules! catalogues {
 }
 crate::translations!(catalogues);
 
-pub use catalogue::Catalogue;
-pub use command_status::{CommandState, no_command, no_leader, not_taken, request, superseded_request};
-pub use decisions::{Sentence, decision};
-pub use disk_errors::corruption;
-pub use entries::*;
-pub use entry_commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
-pub use errors::refused;
-pub use inspector::*;
-pub use label::Label;
-pub use language::{Language, language, set_language};
-pub use legend::*;
-pub use messages::*;
-pub use network::*;
-pub use notices::*;
-pub use numbering::Numbering;
-pub use page_labels::*;
-pub use panels::*;
-pub use servers::*;
-pub use share::*;
-pub use shortcuts::*;
-pub use sim_events::{happening, stored};
-pub use units::*;
-pub use violations::*;
-pub use why_card::*;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    announcements as spoken, display_width as letters, faq as questions, safety as promises,
-    set_language as speak, status_and_search_labels as finding,
+pub use app::labels::*;
+pub use app::notices::*;
+pub use app::shortcuts::*;
+pub use common::decisions::{Sentence, decision};
+pub use common::disk_errors::corruption;
+pub use common::entry_commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
+pub use common::errors::refused;
+pub use common::messages::*;
+pub use common::numbering::Numbering;
+pub use common::servers::*;
+pub use common::sim_events::{happening, stored};
+pub use common::units::*;
+pub use common::violations::*;
+pub use common::why::*;
+pub use i18n::catalogue::Catalogue;
+pub use i18n::label::Label;
+pub use i18n::language::{Language, language, set_language};
+pub use panels::details::*;
+pub use panels::entry_details::*;
+pub use panels::names::*;
+pub use panels::network::*;
+pub use share::links_and_files::*;
+pub use stage::command_status::{
+    CommandState, no_command, no_leader, not_taken, request, superseded_request,
 };
-#[doc(hidden)]
-pub use self::{
-    debug_dialog as debugging, exam_solver as solving, html_escaping as markup, practice_ui as practising,
-    user_study_quiz as study,
-};
+pub use stage::legend::*;

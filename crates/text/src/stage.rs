@@ -1,5 +1,11 @@
 //! The texts of the default screen: its bar, the client, and the cards at servers and messages.
 
+pub mod actions;
+pub mod announcements;
+pub(crate) mod command_status;
+pub(crate) mod legend;
+pub mod narration;
+
 use super::{CommandState, Label};
 use raftglass_raft::{Index, ServerId};
 

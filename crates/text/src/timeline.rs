@@ -9,7 +9,7 @@ pub use branches::*;
 pub use comparison::*;
 pub use marks::*;
 
-use super::units::{milliseconds, seconds};
+use super::common::units::{milliseconds, seconds};
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
 

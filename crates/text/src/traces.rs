@@ -3,12 +3,14 @@
 mod code_hints;
 mod contradictions;
 mod coverage;
+pub mod debug_dialog;
 mod failure_hints;
 mod findings;
 mod hangs;
 mod inconclusive;
 mod line_times;
 mod outcomes;
+pub mod player;
 mod rule_violations;
 mod unsaved_state;
 
@@ -26,8 +28,8 @@ pub use outcomes::{
 pub use rule_violations::fault_here;
 use rule_violations::short_command;
 
-use super::servers::server_list;
-use super::units::grouped;
+use super::common::servers::server_list;
+use super::common::units::grouped;
 use crate::{Label, Numbering};
 use raftglass_raft::{Body, Index, Message, ServerId, ServerSet, Term};
 use raftglass_trace::{

@@ -1,7 +1,8 @@
 //! Tests that sentences about a trace give indexes in the numbering of the traced program.
 
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term, VoteRefusal};
-use raftglass_text::{Numbering, exams, traces};
+use raftglass_text::learn::exams;
+use raftglass_text::{Numbering, traces};
 use raftglass_trace::{Earlier, Fault, Reply, Trace};
 
 /// The index of the first entry in each numbering that a trace can have.

@@ -1,7 +1,7 @@
 //! Tests the suggestions for syntax errors and the hints for failed script lines.
 
 use raftglass_script::script::{self, Script};
-use raftglass_text::scripts;
+use raftglass_text::panels::scripts;
 
 fn mistake(line: &str) -> String {
     scripts::mistake(&Script::parse(line).unwrap_err()[0])

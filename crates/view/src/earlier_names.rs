@@ -1,5 +1,11 @@
 //! Methods and constants under the names that they had in earlier releases. New code must not use them.
 
+pub mod onboarding;
+
+use crate::common::keys::Command;
+use crate::common::views::LinkState;
+use crate::earlier_names::onboarding::Checklist;
+use crate::learn::lesson_bookmark::Bookmark;
 use crate::learn::progress::{Progress, ProgressLink, link_fragment};
 use crate::panels::clients::Clients;
 use crate::panels::diagram::{
@@ -7,23 +13,19 @@ use crate::panels::diagram::{
     OverviewMark, Viewport,
 };
 use crate::panels::events::EventWindow;
-use crate::panels::invariants::safety_status::Highlight;
-use crate::panels::logs::window::ColumnKeys;
+use crate::panels::network::knobs::{InvalidNumber, Knob};
 use crate::panels::network::partition::{Groups, Stroke};
 use crate::panels::network::timing::TimingWarning;
 use crate::panels::rules::search_progress;
-use crate::picture::Refusal;
-use crate::shared_models::geometry::Point;
-use crate::shared_models::keys::Command;
-use crate::shared_models::knobs::{InvalidNumber, Knob};
-use crate::shared_models::lesson_bookmark::Bookmark;
-use crate::shared_models::onboarding::Checklist;
-use crate::shared_models::views::LinkState;
-use crate::shell::palette::Palette;
-use crate::shell::trace::TestTimeline;
+use crate::panels::safety::Highlight;
+use crate::search::palette::Palette;
+use crate::share::picture::Refusal;
+use crate::stage::geometry::Point;
+use crate::stage::logs::window::ColumnKeys;
 use crate::stage::narration::Narrator;
 use crate::stage::server_shape::ServerShape;
 use crate::timeline::{Mark, Marks, RoleHistory, Span, Spans, Track, Tracks, Window, beside};
+use crate::traces::TestTimeline;
 use raftglass_practice::Learner;
 use raftglass_raft::{ServerId, Term};
 use raftglass_script::script::CompletionContext;

@@ -1,9 +1,9 @@
 //! Tests that the sentences about a run are accurate. Each test runs a script and checks the text generated
 //! for it.
 
-use crate::shared_models::leadership::Leadership;
-use crate::shared_models::views::{ServerView, hears, is_split_vote, latest_term};
-use crate::shared_models::why::Card;
+use crate::common::views::{ServerView, hears, is_split_vote, latest_term};
+use crate::common::why::Card;
+use crate::stage::leadership::Leadership;
 use crate::stage::narration::{Narrator, RecentEvents};
 use raftglass_raft::{Decision, ServerId};
 use raftglass_script::script::{self, Script};

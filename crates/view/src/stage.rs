@@ -1,13 +1,21 @@
 //! View models of the stage: the ring of servers, the messages in flight, and the narration above them.
 
+pub mod actions;
+pub mod announcements;
 pub mod client;
+pub mod geometry;
+pub mod leadership;
 pub mod lines_between_servers;
+pub mod logs;
+pub mod menu_placement;
+pub mod message_icons;
 pub mod motion;
 pub mod moving;
 pub mod narration;
 pub mod pace;
 pub mod quick_actions;
 pub mod server_shape;
+pub mod speed_slider;
 
 // Names from earlier releases.
 #[doc(hidden)]

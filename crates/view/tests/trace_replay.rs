@@ -3,7 +3,7 @@
 use super::lines::TraceBuilder;
 use raftglass_script::script::{Script, run};
 use raftglass_trace::Trace;
-use raftglass_view::shell::trace::{Divergence, ReplayScript};
+use raftglass_view::traces::{Divergence, ReplayScript};
 
 fn replay_script(text: &str) -> ReplayScript {
     let trace = Trace::read(text.as_bytes()).expect("a trace");

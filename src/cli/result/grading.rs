@@ -9,8 +9,9 @@ use raftglass_practice::{Kind, QuestionFilter, Series};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
-use raftglass_text::lessons::questions_right;
-use raftglass_text::{self as text, cli as words, exams};
+use raftglass_text::learn::exams;
+use raftglass_text::learn::lessons::questions_right;
+use raftglass_text::{self as text, cli as words};
 
 /// Argument of `raftglass result` that selects practice questions instead of a lesson or file.
 const PRACTICE: &str = "practice";

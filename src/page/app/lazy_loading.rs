@@ -2,12 +2,12 @@
 //! handled.
 
 use super::{App, AppMsg, spawn};
-use crate::page::browser;
-use crate::page::dom::key_buffer;
+use crate::page::app::open_run::OpenRun;
+use crate::page::common::browser;
+use crate::page::common::dom::key_buffer;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::loading::Loading;
 use crate::page::lazy::{self, Level};
-use crate::page::loading::Loading;
-use crate::page::message::{Dialog, Msg};
-use crate::page::open_run::OpenRun;
 use gloo_events::EventListener;
 use raftglass_text as text;
 use yew::Context;

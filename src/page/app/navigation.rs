@@ -4,10 +4,11 @@
 //! with which the position is stored. A reload, *Back* and *Forward* all open what the entry describes.
 
 use super::{App, AppMsg};
-use crate::page::browser::{self, task_runs};
-use crate::page::dom::url;
-use crate::page::message::open_request::{OpenRequest, RunSource, UrlChange};
-use crate::page::{imports, opening};
+use crate::page::common::browser::{self, task_runs};
+use crate::page::common::dom::url;
+use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
+use crate::page::common::opening;
+use crate::page::share::import;
 use gloo_events::EventListener;
 use raftglass_run::RunId;
 use wasm_bindgen::JsValue;
@@ -122,7 +123,7 @@ impl App {
             return;
         }
         let own_run = entry_run.filter(|run| self.run.is_some() && !task_runs::is_task_run(run));
-        let source = imports::startup_source().or(own_run.map(RunSource::Saved)).unwrap_or(RunSource::Visit);
+        let source = import::startup_source().or(own_run.map(RunSource::Saved)).unwrap_or(RunSource::Visit);
         self.dialog = None;
         self.submit_request(ctx, OpenRequest::new(source).with_url(UrlChange::Keep));
     }

@@ -3,18 +3,19 @@
 //! One request is pending at a time. A later request cancels it, and the result of its fetch is ignored.
 
 use super::{App, AppMsg, spawn};
-use crate::page::browser::{Opened, PageSession, ReplacedBranches};
-use crate::page::empty_state::EmptyState;
-use crate::page::loading::Loading;
-use crate::page::message::open_request::{
+use crate::page::app::empty_state::EmptyState;
+use crate::page::app::open_run::OpenRun;
+use crate::page::common::browser::{Opened, PageSession, ReplacedBranches};
+use crate::page::common::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
-use crate::page::message::{Msg, ScriptProblem};
-use crate::page::open_run::OpenRun;
-use crate::page::opening::{self, OpenTarget};
-use crate::page::run_state::Playback;
-use crate::page::widgets::buttons::Button;
-use crate::page::{lazy, loading};
+use crate::page::common::message::{Msg, ScriptProblem};
+use crate::page::common::opening::{self, OpenTarget};
+use crate::page::common::run_state::Playback;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::loading;
+use crate::page::common::widgets::loading::Loading;
+use crate::page::lazy;
 use raftglass_run::OpenResult;
 use raftglass_text::{self as text, Label};
 use std::mem;

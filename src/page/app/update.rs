@@ -1,15 +1,15 @@
 //! The root component's message handler. Messages that are not for the page are forwarded to the open run.
 
 use super::{App, AppMsg, spawn};
-use crate::page::dom::key_buffer;
-use crate::page::loading::Loading;
-use crate::page::message::{Dialog, Msg};
-use crate::page::tools::RunEvent;
-use crate::page::widgets::dialog;
-use crate::page::{browser, languages, opening, preferences};
+use crate::page::app::open_run::tools::RunEvent;
+use crate::page::common::dom::key_buffer;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::dialog;
+use crate::page::common::widgets::loading::Loading;
+use crate::page::common::{browser, languages, opening, preferences};
 use raftglass_embed as embed;
 use raftglass_text::{self as text, Catalogue, Language};
-use raftglass_view::shared_models::keys::Command;
+use raftglass_view::common::keys::Command;
 use yew::Context;
 
 impl App {
@@ -20,7 +20,7 @@ impl App {
             None => msg,
         };
         match msg {
-            _ if crate::page::exits::is_disabled(&msg) => return false,
+            _ if crate::page::common::message::exits::is_disabled(&msg) => return false,
             Msg::Outdated => self.outdated = true,
             Msg::Reload => self.reload(),
             Msg::Open(request) => self.submit_request(ctx, *request),

@@ -4,10 +4,11 @@
 //! results.
 
 use super::{App, AppMsg, spawn};
-use crate::page::loading::Loading;
-use crate::page::theme::Theme;
+use crate::page::app::theme::Theme;
+use crate::page::common::opening;
+use crate::page::common::widgets::loading::Loading;
+use crate::page::lazy;
 use crate::page::write_raft::{Draw, Props};
-use crate::page::{lazy, opening};
 use raftglass_embed::Options;
 use raftglass_text as text;
 use yew::{Context, Html, html};

@@ -1,9 +1,9 @@
 //! The keys of a remote control in a slide. The iframe sends them to the element, which treats them like keys that
 //! were pressed outside of it: see `www/embedding/slides.js`.
 
-use super::context;
-use crate::page::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
-use crate::page::dom::query::find;
+use crate::page::common::browser::host_settings;
+use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
+use crate::page::common::dom::query::find;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use web_sys::{Event, Window};
 
@@ -17,7 +17,7 @@ pub fn named(name: &str) -> Option<&'static str> {
 
 /// Returns the key of a `keydown` event if it is meant for the slides, and not for a control in the iframe.
 pub fn of_event(event: &Event) -> Option<&'static str> {
-    let key = named(&KeyPress::without_control(event)?.key).filter(|_| context::is_in_slide())?;
+    let key = named(&KeyPress::without_control(event)?.key).filter(|_| host_settings::is_in_slide())?;
     let target = target(event)?;
     let is_needed = match key {
         _ if is_in(&target, "dialog[open], .menu, textarea, [contenteditable]") => true,

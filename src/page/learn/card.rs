@@ -1,16 +1,16 @@
 //! The card of a task: one frame for lessons, challenges, exam questions and the rules, and shared buttons.
 
 use super::card_keys;
-use crate::page::dom::url::{options, shows_exits};
-use crate::page::message::Msg;
-use crate::page::message::learning::{LearnMsg, TaskMsg};
-use crate::page::widgets::buttons::{Button, close_button, icon_button};
-use crate::page::widgets::icons;
+use crate::page::common::dom::url::{options, shows_exits};
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::{LearnMsg, TaskMsg};
+use crate::page::common::widgets::buttons::{Button, close_button, icon_button};
+use crate::page::common::widgets::icons;
 use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
-use raftglass_text::Label;
-use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{self as text, status_and_search_labels};
+use raftglass_text::learn::lessons::{self, Lesson};
+use raftglass_text::stage::narration;
+use raftglass_text::{self as text, Label};
 use yew::{AttrValue, Callback, Classes, Html, classes, html};
 
 /// The contents of the card that shows a task.
@@ -87,11 +87,11 @@ pub fn checklist_item(text: Html, reached: bool) -> Html {
 
 /// Returns whether cards have buttons that open other tasks. A host page can hide them.
 pub fn shows_links() -> bool {
-    !options().hide.has(Part::Links) && shows_exits() && crate::page::dom::url::shows_exits()
+    !options().hide.has(Part::Links) && shows_exits() && crate::page::common::dom::url::shows_exits()
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(status_and_search_labels::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
+    Button::new(narration::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
 }
 
 /// Returns the message that starts a series of exam questions of one kind.

@@ -1,7 +1,7 @@
 //! The keyboard focus and the scroll position of a task's card.
 
 use super::card_keys::find;
-use crate::page::dom::key_press::is_field;
+use crate::page::common::dom::key_press::is_field;
 use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
 
 /// The selector of the card's text.

@@ -2,9 +2,9 @@
 //!
 //! Keys press the card's rendered buttons, so they have the same effect as a click in every kind of task.
 
-use crate::page::dom::key_press::{KeyPress, is_in, target};
-use crate::page::message::Msg;
-use raftglass_view::shared_models::keys::Command;
+use crate::page::common::dom::key_press::{KeyPress, is_in, target};
+use crate::page::common::message::Msg;
+use raftglass_view::common::keys::Command;
 use std::cell::Cell;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, window};

@@ -4,21 +4,21 @@
 use super::card::{Card, checklist_item, shows_links};
 use super::next_task::{FinishedTask, next_button};
 use super::{Score, progress_storage, script_loading};
-use crate::page::message::Msg;
-use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
-use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::run_state::RunState;
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
+use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::buttons::Button;
 use crate::page::timeline::emit_deferred;
-use crate::page::widgets::buttons::Button;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{Attempt, Blocker, Judgement};
 use raftglass_sim::{Action, Micros, ReplayEnd, World};
-use raftglass_text::actions::{self, ActionText};
-use raftglass_text::challenges as words;
+use raftglass_text::learn::challenges as words;
+use raftglass_text::stage::actions::{self, ActionText};
 use raftglass_text::timeline;
+use raftglass_view::common::views;
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::shared_models::views;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -172,7 +172,7 @@ impl ChallengeView {
                 </ul>
                 <div>
                     { self.status() }
-                    if score.is_none() { <p class="hint">{ raftglass_text::course::CHALLENGE_CONTROLS }</p> }
+                    if score.is_none() { <p class="hint">{ raftglass_text::learn::course::CHALLENGE_CONTROLS }</p> }
                     { score.as_ref().map(Score::view).unwrap_or_default() }
                     { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
                 </div>

@@ -4,24 +4,28 @@ mod course_list;
 mod exam_printing;
 
 use super::card::{lesson_button, practice_msg};
-use super::{next_task, progress_storage, question_generation, script_loading};
-use crate::page::message::learning::{LearnMsg, LearnTab};
-use crate::page::message::{Dialog, Msg};
-use crate::page::run_state::RunState;
-use crate::page::widgets::buttons::{Button, close_button};
-use crate::page::widgets::citation::citation;
-use crate::page::widgets::copy_field::CopyField;
-use crate::page::widgets::memoized_component::on_click;
+use super::practice::question_generation;
+use super::{next_task, progress_storage, script_loading};
+use crate::page::common::message::learn::{LearnMsg, LearnTab};
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::buttons::{Button, close_button};
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::copy_field::CopyField;
+use crate::page::common::widgets::memoized_component::on_click;
 use course_list::CourseList;
 use exam_printing::PrintableExam;
 use raftglass_practice::{Kind, Learner, QuestionFilter, Series, Skill};
-use raftglass_text::challenges::{self, CHALLENGES, ChallengeCard};
-use raftglass_text::faq::{QUESTIONS, Question, SHORT_ANSWERS};
-use raftglass_text::lessons::{self as words, LESSONS, Lesson};
-use raftglass_text::{self as text, Label, debug_dialog, practice, practice_ui, user_study_quiz};
+use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
+use raftglass_text::learn::lessons::{self as words, LESSONS, Lesson};
+use raftglass_text::learn::practice::user_study_quiz;
+use raftglass_text::learn::{practice, practice_ui};
+use raftglass_text::search::faq::{QUESTIONS, Question, SHORT_ANSWERS};
+use raftglass_text::traces::debug_dialog;
+use raftglass_text::{self as text, Label};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, Step};
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::progress::{ProgressLink, link_fragment};
-use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, html};
 
@@ -154,7 +158,7 @@ impl LearnDialog {
                 <header>
                     <h2 id="dialog-title">{ words::LEARN }</h2>
                     <div class="views" role="group" aria-label={words::LEARN}>
-                        { self.tab_button(text::course::TITLE, LearnTab::Lessons, on) }
+                        { self.tab_button(text::learn::course::TITLE, LearnTab::Lessons, on) }
                         { self.tab_button(challenges::TITLE, LearnTab::Challenges, on) }
                         { self.tab_button(practice_ui::TITLE, LearnTab::Practice, on) }
                     </div>
@@ -204,7 +208,7 @@ impl LearnDialog {
                 { course.view() }
                 <p class="course-more">
                     { Button { tooltip: debug_dialog::DEBUG_IN_SHORT.say(), ..debug }.view(on) }
-                    <span class="hint">{ text::course::lessons_done(status.progress.done(), LESSONS.len()) }</span>
+                    <span class="hint">{ text::learn::course::lessons_done(status.progress.done(), LESSONS.len()) }</span>
                 </p>
                 if self.answer.is_none() { { short_answers(None, on) } }
             </>

@@ -2,15 +2,16 @@
 
 use super::lesson_card::{Prompt, StepContent, StepView, Verdict};
 use super::{Player, Score};
-use crate::page::browser::PageSession;
-use crate::page::message::script_start::{Task, resume_point};
+use crate::page::common::browser::PageSession;
+use crate::page::common::message::script_start::{Task, resume_point};
 use raftglass_script::script::{JudgedAnswer, Line, PlayerState, ScriptPlayer, Step};
 use raftglass_sim::World;
-use raftglass_text::{challenges, lessons, scripts as words};
+use raftglass_text::learn::{challenges, lessons};
+use raftglass_text::panels::scripts as words;
+use raftglass_view::common::why::Card as Why;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::prompt::PromptedAction;
 use raftglass_view::learn::scene::follows_note;
-use raftglass_view::shared_models::lesson_bookmark::Bookmark;
-use raftglass_view::shared_models::why::Card as Why;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::mem;

@@ -3,17 +3,18 @@
 use super::Score;
 use super::card::{Card, checklist_item, digit_key, practice_msg, shows_links};
 use super::next_task::{FinishedTask, next_button};
-use crate::page::message::Msg;
-use crate::page::message::learning::{LearnMsg, LearnTab, TaskMsg};
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::on_click;
-use crate::page::widgets::why::reason;
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::on_click;
+use crate::page::common::widgets::why::reason;
 use raftglass_script::script::Failure;
-use raftglass_text::challenges::{self, ChallengeCard};
-use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{first_minute, practice, scripts as words};
+use raftglass_text::learn::challenges::{self, ChallengeCard};
+use raftglass_text::learn::lessons::{self, Lesson};
+use raftglass_text::learn::{introduction, practice};
+use raftglass_text::panels::scripts as words;
+use raftglass_view::common::why::Card as Why;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
-use raftglass_view::shared_models::why::Card as Why;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, classes, html};
 
@@ -159,7 +160,7 @@ impl StepView {
                 (self.diverged || self.content.is_final()).then_some("free")
             ),
             title: self.title.clone(),
-            subtitle: self.step.map(|(step, total)| first_minute::progress(step, total)).unwrap_or_default(),
+            subtitle: self.step.map(|(step, total)| introduction::progress(step, total)).unwrap_or_default(),
             body,
             buttons,
             finished: self.content == StepContent::Empty || self.content.is_final(),
@@ -236,7 +237,7 @@ impl Verdict {
                 }
                 if let Some(why) = &self.decision {
                     <details class="lesson-why">
-                        <summary>{ raftglass_text::events::WHY }</summary>
+                        <summary>{ raftglass_text::panels::events::WHY }</summary>
                         <div class="why-card">{ reason(why) }</div>
                     </details>
                 }

@@ -2,12 +2,12 @@
 
 use super::card::shows_links;
 use super::{Score, progress_storage};
-use crate::page::message::learning::LearnMsg;
-use crate::page::widgets::buttons::Button;
+use crate::page::common::message::learn::LearnMsg;
+use crate::page::common::widgets::buttons::Button;
 use raftglass_practice::{Answer, Question, QuestionFilter};
-use raftglass_text::challenges::{self, ChallengeCard};
-use raftglass_text::course as words;
-use raftglass_text::lessons::{self, Lesson};
+use raftglass_text::learn::challenges::{self, ChallengeCard};
+use raftglass_text::learn::course as words;
+use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_view::learn::course::{CourseStatus, Step};
 use raftglass_view::learn::progress::Progress;
 

@@ -1,8 +1,8 @@
 //! Stores the learner's progress in localStorage, and with each saved run its task (lesson, challenge or exam
 //! question).
 
-use crate::page::browser;
-use crate::page::browser::task_runs::{CLOSED_SUFFIX, TASK_KEY, stored_task};
+use crate::page::common::browser;
+use crate::page::common::browser::task_runs::{CLOSED_SUFFIX, TASK_KEY, stored_task};
 use raftglass_practice::Learner;
 use raftglass_run::RunId;
 use raftglass_view::learn::progress::Progress;

@@ -5,7 +5,7 @@ use raftglass_practice::Series;
 use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
 use raftglass_script::script::Judgement;
 use raftglass_sim::World;
-use raftglass_text::lessons as words;
+use raftglass_text::learn::lessons as words;
 use serde::Serialize;
 use web_sys::{FocusEvent, HtmlInputElement};
 use yew::{Html, TargetCast as _, html};

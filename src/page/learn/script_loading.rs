@@ -1,11 +1,11 @@
 //! Fetches and parses scripts, and creates the requests that start a lesson, a challenge or the rules.
 
-use crate::page::dom::url::options;
-use crate::page::embedding::context;
-use crate::page::message::ScriptProblem;
-use crate::page::message::open_request::{OpenRequest, OpenStepResult};
-use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
-use crate::page::opening;
+use crate::page::common::browser::host_settings;
+use crate::page::common::dom::url::options;
+use crate::page::common::message::ScriptProblem;
+use crate::page::common::message::open_request::{OpenRequest, OpenStepResult};
+use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::page::common::opening;
 use js_sys::Uint8Array;
 use raftglass_embed::{SCRIPT_END, ScriptSource};
 use raftglass_input as typed;
@@ -13,11 +13,12 @@ use raftglass_run::RunId;
 use raftglass_run::share::{MAX_FILE_BYTES, ShareError};
 use raftglass_script::script::{Challenge, Script, ScriptError};
 use raftglass_sim::Invariant;
-use raftglass_text::challenges::{self, ChallengeCard};
-use raftglass_text::lessons::{self, Lesson};
-use raftglass_text::{self as text, scripts as words};
+use raftglass_text as text;
+use raftglass_text::learn::challenges::{self, ChallengeCard};
+use raftglass_text::learn::lessons::{self, Lesson};
+use raftglass_text::panels::scripts as words;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::panels::rules::watch_start::shortly_before_failure;
-use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -164,7 +165,7 @@ pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
         Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {
             parse_script(&fetch_text(&lessons::packed(path)).await?)
         }
-        Some(ScriptSource::Url(url)) if url == path => match context::get("file") {
+        Some(ScriptSource::Url(url)) if url == path => match host_settings::get("file") {
             // The element has fetched the file.
             Some(file) => parse_script(&decode(&file.chars().map(|byte| byte as u8).collect::<Vec<_>>())?),
             None => parse_script(&fetch_text(path).await?),

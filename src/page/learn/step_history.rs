@@ -1,7 +1,7 @@
 //! The steps of a lesson that the reader can go back to.
 
 use super::lesson_card::{StepContent, StepView};
-use crate::page::message::timeline::TimelineMsg;
+use crate::page::common::message::timeline::TimelineMsg;
 use raftglass_sim::{ReplayEnd, World};
 
 /// The lesson steps shown so far, for the card's *Back* button, which also moves the timeline back.

@@ -3,13 +3,14 @@
 //! An attempt at a challenge continues in its stored run. All other tasks are replayed up to their stored
 //! position, in a run that replaces the stored one.
 
-use super::question_code::QuestionCode;
+use super::practice::question_code::QuestionCode;
+use super::practice::question_generation;
+use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start};
-use super::{progress_storage, question_generation};
-use crate::page::browser::{self, WebStorage, run_note, set_run_note};
-use crate::page::message::open_request::{OpenRequest, RunSource, UrlChange};
-use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
-use crate::page::saved_runs;
+use crate::page::common::browser::{self, WebStorage, run_note, set_run_note};
+use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
+use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::page::share::saved_runs;
 use raftglass_run::{RunId, script_hash};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;

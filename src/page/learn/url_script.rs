@@ -1,25 +1,29 @@
 //! Creates the request that opens the script or task in the page's URL: on a visit, after a reload, and after
 //! *Back* or *Forward*.
 
-use super::question_code::QuestionCode;
+use super::practice::question_code::QuestionCode;
+use super::practice::question_generation;
+use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::task_resumption::StoredTask;
-use super::{progress_storage, question_generation};
-use crate::page::browser::{self, RunChoice};
-use crate::page::dom::url;
-use crate::page::embedding::{context, course};
-use crate::page::message::open_request::{Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange};
-use crate::page::message::script_start::{CustomLesson, LoadedChallenge, ScriptStart, Task, has_questions};
-use crate::page::opening;
+use crate::page::common::browser::{self, RunChoice, course_scope, host_settings};
+use crate::page::common::dom::url;
+use crate::page::common::message::open_request::{
+    Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange,
+};
+use crate::page::common::message::script_start::{
+    CustomLesson, LoadedChallenge, ScriptStart, Task, has_questions,
+};
+use crate::page::common::opening;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_run::student_result::name_of_file;
 use raftglass_script::script::Challenge;
 use raftglass_sim::Micros;
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::lessons::Lesson;
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::lessons::Lesson;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::task::TaskNote;
-use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 use std::rc::Rc;
 
 /// Loads the script or task that the URL's options name.
@@ -112,9 +116,9 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
     let stored = stored.filter(|stored| stored.is_open || always_shows_task(&start));
     let resumed = stored.filter(|stored| resume_at(&mut start, &stored.note));
     if let Some(stored) = resumed.filter(|stored| stored.is_outdated(&start.script)) {
-        course::leave_if_unowned(&stored.run);
+        course_scope::leave_if_unowned(&stored.run);
     }
-    if let Some(position) = context::get("position").and_then(|position| TaskNote::read(&position)) {
+    if let Some(position) = host_settings::get("position").and_then(|position| TaskNote::read(&position)) {
         resume_at(&mut start, &position);
     }
     Ok(start.into_request().replacing(resumed.map(|stored| stored.run.clone())))

@@ -40,7 +40,7 @@ panels! {
     Events => events: super::events::EventsPanel,
     Clients => clients: super::clients::ClientsPanel,
     Script => script: super::script::ScriptPanel,
-    Promises => safety: super::invariants::SafetyPanel,
+    Promises => safety: super::safety::SafetyPanel,
     Diagram => diagram: super::diagram::DiagramPanel,
     Rules => rules: super::rules::rules_panel::RulesPanel,
 }

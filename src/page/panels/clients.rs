@@ -2,13 +2,14 @@
 
 mod command_row;
 
-use crate::page::message::Msg;
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::buttons::server_button;
+use crate::page::common::widgets::memoized_component::{Part, keyed_part, part};
 use crate::page::panels::panel::{PanelContext, PanelState};
-use crate::page::widgets::buttons::server_button;
-use crate::page::widgets::memoized_component::{Part, keyed_part, part};
 use raftglass_raft::ServerId;
 use raftglass_sim::World;
-use raftglass_text::{self as words, Label, clients as text};
+use raftglass_text::panels::clients as text;
+use raftglass_text::{self as words, Label};
 use raftglass_view::panels::clients::{ClientRequest, Clients, Column, KeyRow};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};

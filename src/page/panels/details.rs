@@ -6,4 +6,5 @@ pub mod faults;
 pub mod inspector;
 mod legend;
 pub mod link;
+pub mod scroller;
 pub mod server;

@@ -10,12 +10,12 @@ mod painting;
 mod selection;
 mod tooltip;
 
-use crate::page::message::Msg;
-use crate::page::message::panels::DiagramMsg;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::DiagramMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::memoized_component::part;
 use crate::page::panels::panel::{PanelContext, PanelState};
-use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
-use crate::page::widgets::memoized_component::part;
 use canvas::Canvas;
 use controls::{LaneLabel, LaneLabels, Toolbar};
 use painting::{PaintInput, Painter};

@@ -1,9 +1,9 @@
 //! The [`PanelState`] trait and its context. The panels' messages are in
-//! [`message::panels`](crate::page::message::panels).
+//! [`message::panels`](crate::page::common::message::panels).
 
-use crate::page::message::Msg;
-use crate::page::run_state::RunState;
-use crate::page::safety_stop::SafetyStop;
+use crate::page::common::message::Msg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::safety_stop::SafetyStop;
 use crate::page::timeline::Timeline;
 use raftglass_sim::World;
 use yew::{Callback, Html};

@@ -1,14 +1,14 @@
 //! Additions to the ring: the client of the latest command, a lesson's highlights, and a hint for newcomers.
 
 use super::ring::view_box;
-use crate::page::message::Selection;
-use crate::page::run_state::RunState;
+use crate::page::common::message::Selection;
+use crate::page::common::run_state::RunState;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_text::{CommandState, stage as text};
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::shared_models::geometry::{Point, Ring, TIMER_GAP};
 use raftglass_view::stage::client::ClientView;
+use raftglass_view::stage::geometry::{Point, Ring, TIMER_GAP};
 use raftglass_view::stage::lines_between_servers::px;
 use yew::{Html, html};
 

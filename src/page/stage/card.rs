@@ -1,21 +1,22 @@
 //! The card beside the selected server, message, link or log entry. It stands in for the Details panel while
 //! the panels are closed.
 
-use crate::page::dom::key_press::is_in;
-use crate::page::dom::query::{find, focus, focused};
-use crate::page::message::{Msg, Selection};
+use crate::page::common::dom::key_press::is_in;
+use crate::page::common::dom::query::{find, focus, focused};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::{Button, button_row};
 use crate::page::panels::details::inspector::{InspectorContent, message_buttons, message_summary};
 use crate::page::panels::details::{entry, faults, link, server};
-use crate::page::widgets::buttons::{Button, button_row};
 use raftglass_embed::Panel;
 use raftglass_script::script::print_action;
 use raftglass_sim::{Action, World};
 use raftglass_text::stage as text;
+use raftglass_view::common::views::KvView;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
-use raftglass_view::shared_models::actions::Group;
-use raftglass_view::shared_models::menu_placement::{Area, MenuPlace, place};
-use raftglass_view::shared_models::views::{KvView, ServerDetail};
+use raftglass_view::panels::details::ServerDetail;
+use raftglass_view::stage::actions::Group;
+use raftglass_view::stage::menu_placement::{Area, MenuPlace, place};
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Html, NodeRef, html};
 

@@ -1,13 +1,13 @@
 //! Short animations of moving data: an entry lands in a server's row, memory drains at a crash, and a restart
 //! reads it back from the disk. This module only starts them; they are defined in `www/stage/stage-tools.css`.
 
-use crate::page::dom::query::find;
-use crate::page::panels::logs::entry_element_id;
-use crate::page::run_state::RunState;
+use crate::page::common::dom::query::find;
+use crate::page::common::run_state::RunState;
+use crate::page::stage::logs::entry_element_id;
 use gloo_timers::callback::Timeout;
 use raftglass_raft::{Decision, Index, ServerId};
 use raftglass_sim::{HappeningKind, Micros, World};
-use raftglass_view::shared_models::views::term_colour;
+use raftglass_view::common::views::term_colour;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
 

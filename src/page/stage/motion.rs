@@ -7,7 +7,7 @@ use flights::Flights;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
 use raftglass_text as text;
-use raftglass_view::shared_models::geometry::Ring;
+use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::motion::Motion;
 use raftglass_view::stage::moving::WHOLE;

@@ -1,13 +1,13 @@
 //! Pointer input on the stage: a click selects a message, and a drag draws a partition or moves a server to
 //! another group.
 
-use crate::page::dom::key_press::{is_in, target};
-use crate::page::dom::measure::zoom;
-use crate::page::message::timeline::Gesture;
-use crate::page::message::{MESSAGE_ID, Msg, Selection};
-use crate::page::widgets::memoized_component::on_event;
+use crate::page::common::dom::key_press::{is_in, target};
+use crate::page::common::dom::measure::zoom;
+use crate::page::common::message::timeline::Gesture;
+use crate::page::common::message::{MESSAGE_ID, Msg, Selection};
+use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_sim::MessageId;
-use raftglass_view::shared_models::geometry::{Point, Ring};
+use raftglass_view::stage::geometry::{Point, Ring};
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;

@@ -1,10 +1,11 @@
 //! The bar's buttons that act on the cluster: send a command, crash the leader, partition, restart and heal.
 
-use crate::page::message::Msg;
-use crate::page::widgets::icons::{self, icon};
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::icons::{self, icon};
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_sim::Action;
-use raftglass_text::{palette, stage as text};
+use raftglass_text::search::palette;
+use raftglass_text::stage as text;
 use raftglass_view::stage::quick_actions::QuickActions;
 use yew::{AttrValue, Callback, Html, html};
 

@@ -2,16 +2,16 @@
 
 use super::pointer::{on_message_click, on_pointer_down, on_pointer_end, on_pointer_move};
 use super::server_node::ServerNode;
-use crate::page::message::Msg;
-use crate::page::message::timeline::Gesture;
-use crate::page::widgets::memoized_component::{AnyPart, Part, dyn_part, keyed_part};
-use crate::page::widgets::shapes::shapes;
+use crate::page::common::message::Msg;
+use crate::page::common::message::timeline::Gesture;
+use crate::page::common::widgets::memoized_component::{AnyPart, Part, dyn_part, keyed_part};
+use crate::page::common::widgets::shapes::shapes;
 use raftglass_raft::ServerId;
 use raftglass_text as text;
-use raftglass_view::shared_models::geometry::{Caption, Point, Ring};
-use raftglass_view::shared_models::names::Names;
-use raftglass_view::shared_models::quorum::{EntryPresence, Quorum};
-use raftglass_view::shared_models::views::{ServerView, term_colour};
+use raftglass_view::common::quorum::{EntryPresence, Quorum};
+use raftglass_view::common::server_names::Names;
+use raftglass_view::common::views::{ServerView, term_colour};
+use raftglass_view::stage::geometry::{Caption, Point, Ring};
 use raftglass_view::stage::lines_between_servers::{self, px};
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, html};

@@ -1,12 +1,12 @@
 //! A server on the ring, as a button with its accessible name.
 
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::memoized_component::{Part, on_click, on_press};
-use crate::page::widgets::shapes::shapes;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::memoized_component::{Part, on_click, on_press};
+use crate::page::common::widgets::shapes::shapes;
 use raftglass_text as text;
-use raftglass_view::shared_models::geometry::Caption;
-use raftglass_view::shared_models::names::Names;
-use raftglass_view::shared_models::views::ServerView;
+use raftglass_view::common::server_names::Names;
+use raftglass_view::common::views::ServerView;
+use raftglass_view::stage::geometry::Caption;
 use raftglass_view::stage::server_shape::ServerShape;
 use yew::{Callback, Html, html};
 

@@ -1,9 +1,9 @@
 //! Branching: acting in the past, undo and redo, switching, importing and saving branches.
 
 use super::{Timeline, labels};
-use crate::page::browser::PageSession;
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::run_state::RunState;
+use crate::page::common::browser::PageSession;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::run_state::RunState;
 use raftglass_run::Refused;
 use raftglass_run::travel::{BranchSwitch, Travel};
 use raftglass_script::script::print_action;

@@ -1,15 +1,15 @@
 //! Compares two branches side by side, at their first difference and a little later.
 
 use super::{Timeline, labels};
-use crate::page::message::Msg;
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::run_state::RunState;
-use crate::page::widgets::memoized_component::{on_click, on_event};
+use crate::page::common::message::Msg;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_run::travel::Difference;
 use raftglass_script::script::print_action;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use raftglass_text::{self as words, Label, timeline as text};
-use raftglass_view::shared_models::views::term_colour;
+use raftglass_view::common::views::term_colour;
 use raftglass_view::timeline::{Column, Row, rows};
 use web_sys::HtmlSelectElement;
 use yew::{AttrValue, Callback, Event, Html, TargetCast as _, html};

@@ -1,12 +1,12 @@
 //! The buttons beside the timeline (step back, undo, redo, now, branches), and its notification banner.
 
 use super::{Timeline, labels};
-use crate::page::message::Msg;
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::run_state::RunState;
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::icons::{self, icon};
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::Msg;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons::{self, icon};
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_run::travel::Stride;
 use raftglass_script::script::print_action;
 use raftglass_sim::Place;

@@ -1,8 +1,8 @@
 //! The view model of the timeline's strip (its seek bar), and the background work that collects its markers.
 
 use super::{Timeline, emit_deferred, labels};
-use crate::page::message::Msg;
-use crate::page::run_state::RunState;
+use crate::page::common::message::Msg;
+use crate::page::common::run_state::RunState;
 use raftglass_sim::Place;
 use raftglass_text::timeline as text;
 use raftglass_view::timeline::{

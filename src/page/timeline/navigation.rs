@@ -1,8 +1,8 @@
 //! Time travel within a branch: playing, stepping, seeking, jumping to notable events, and zooming.
 
 use super::{PastAccess, Timeline, labels};
-use crate::page::browser::PageSession;
-use crate::page::run_state::RunState;
+use crate::page::common::browser::PageSession;
+use crate::page::common::run_state::RunState;
 use raftglass_run::travel::Stride;
 use raftglass_script::script::Stage;
 use raftglass_sim::{Happening, Micros, Place, ReplayEnd};

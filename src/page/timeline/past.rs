@@ -2,7 +2,7 @@
 //! the run's actions have been replayed.
 
 use super::Timeline;
-use crate::page::browser::PageSession;
+use crate::page::common::browser::PageSession;
 use raftglass_run::Refused;
 use raftglass_run::travel::{BranchSwitch, HistoryRebuild, Stride, Travel};
 use raftglass_sim::{Action, BranchId, Journal, Outcome, Source, World};

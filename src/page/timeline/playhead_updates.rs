@@ -3,14 +3,14 @@
 
 use super::PastAccess;
 use super::drawing::Drawing;
-use crate::page::dom::measure::SizeObserver;
-use crate::page::dom::wheel::{self, WheelInput};
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::run_state::RunState;
+use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::dom::wheel::{self, WheelInput};
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::run_state::RunState;
 use crate::page::stage::motion::set_style;
 use gloo_events::EventListener;
 use raftglass_text::timeline as text;
-use raftglass_view::shared_models::views;
+use raftglass_view::common::views;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;

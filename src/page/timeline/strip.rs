@@ -3,14 +3,14 @@
 
 use super::drawing::Drawing;
 use super::playhead_updates::{AHEAD, BEYOND_END, PLAYHEAD};
-use crate::page::dom::key_press::KeyPress;
-use crate::page::message::Msg;
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::widgets::memoized_component::{Part, on_event};
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::message::Msg;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::widgets::memoized_component::{Part, on_event};
 use raftglass_run::travel::Stride;
 use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
-use raftglass_view::shared_models::views::term_colour;
+use raftglass_view::common::views::term_colour;
 use raftglass_view::timeline::{Band, Glyph, Kind, Lane, Sign};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement};

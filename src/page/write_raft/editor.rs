@@ -1,6 +1,6 @@
 //! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
 
-use crate::page::dom::fetch;
+use crate::page::common::dom::fetch;
 use raftglass_text::{self as text, Language, write_raft as words};
 use web_sys::window;
 use yew::{Callback, Html, InputEvent, NodeRef, html};

@@ -1,7 +1,7 @@
 //! Renders the reference beside the editor: Figure 2, and the lab's protocol.
 
-use crate::page::widgets::citation::citation;
-use crate::page::widgets::memoized_component::Part;
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::memoized_component::Part;
 use raftglass_text::write_raft::reference::{FIGURE_2, PROTOCOL, Section};
 use yew::{Html, html};
 

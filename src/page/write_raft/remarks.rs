@@ -7,7 +7,7 @@ use raftglass_text::lab::{self, Findings, Status};
 use raftglass_text::write_raft::in_line;
 use raftglass_text::write_raft::results::{self as words, capitalized, sentence};
 use raftglass_text::{seconds, traces, truncated};
-use raftglass_view::learn::test_result::{Outcome, RemarkKind, TestResult};
+use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
 
 /// Maximum number of characters shown of an event or an answer.
 const MAX_CODE_CHARS: usize = 500;

@@ -1,8 +1,8 @@
 //! Keeps the test results of *Write Raft* in localStorage, as long as that leaves room for the program.
 
-use crate::page::browser::WebStorage;
+use crate::page::common::browser::WebStorage;
 use raftglass_node::store::Storage as _;
-use raftglass_view::learn::test_results::TestResults;
+use raftglass_view::write_raft::test_results::TestResults;
 
 const KEY: &str = "raftglass/preference/my-raft-results";
 /// The free space that must remain beside the results and another copy of the program, in characters.

@@ -1,15 +1,16 @@
 //! Renders the tests of *Write Raft*: the buttons, the parts with their tests, and one test's result and run.
 
 use super::tests_panel::{Recording, TestsMsg, TestsPanel};
-use crate::page::imports::run_player::RunPlayer;
+use crate::page::traces::player::RunPlayer;
 use raftglass_lab::schedules::SCHEDULES;
-use raftglass_text::lessons::Lesson;
+use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::stage::narration;
 use raftglass_text::write_raft::results as words;
-use raftglass_text::{self as text, Label, lab, status_and_search_labels};
+use raftglass_text::{self as text, Label, lab};
 use raftglass_view::learn::progress::LabPart;
-use raftglass_view::learn::test_result::{Outcome, RemarkKind, TestResult};
-use raftglass_view::learn::test_results::{SAFETY, name_of, part_of, tests_of};
-use raftglass_view::shell::trace::rule_lesson;
+use raftglass_view::traces::rule_lesson;
+use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
+use raftglass_view::write_raft::test_results::{SAFETY, name_of, part_of, tests_of};
 use std::ops::Range;
 use yew::html::Scope;
 use yew::{Callback, Html, MouseEvent, classes, html};
@@ -200,7 +201,7 @@ fn lesson_link(lesson: &Lesson) -> Html {
     let href = format!("?lesson={}&lang={}", lesson.name, text::language().tag());
     html! {
         <a {href} target="_blank" rel="noopener" title={words::OPENS_TAB}>
-            { status_and_search_labels::lesson(&lesson.title) }
+            { narration::lesson(&lesson.title) }
         </a>
     }
 }

@@ -1,9 +1,9 @@
 //! The program in the editor: connects the editor's field and the user's commands to the stored [`Program`].
 
 use super::{editor, source_events};
-use crate::page::browser::{self, WebStorage};
-use crate::page::dom::generated_file::{Content, File};
-use crate::page::widgets::download;
+use crate::page::common::browser::{self, WebStorage};
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::widgets::download;
 use gloo_events::EventListener;
 use js_sys::Uint8Array;
 use raftglass_node::store::{Storage, StorageError};

@@ -1,7 +1,7 @@
 //! The toolbar above the editor, and the notices about saving the program.
 
 use super::source::{Notice, Source, SourceMsg};
-use crate::page::widgets::icons::{self, icon};
+use crate::page::common::widgets::icons::{self, icon};
 use raftglass_text::write_raft::{self as words, workbench as labels};
 use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;

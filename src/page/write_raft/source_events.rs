@@ -1,7 +1,7 @@
 //! The browser events that concern the program: other tabs' writes, dropped files, and leaving the page.
 
 use super::source::SourceMsg;
-use crate::page::browser::storage_change;
+use crate::page::common::browser::storage_change;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
 use raftglass_run::program::is_program_key;

@@ -2,15 +2,15 @@
 
 use super::recorded_program::Interpreter;
 use super::remarks;
-use crate::page::browser::worker;
-use crate::page::languages;
+use crate::page::common::browser::worker;
+use crate::page::common::languages;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array, global};
 use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
 use raftglass_lab::{ALL, Policy, Test};
 use raftglass_text::lab::{self, Findings};
 use raftglass_text::{Language, write_raft::results as words};
-use raftglass_view::learn::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
+use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
 use std::fmt;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -26,7 +26,7 @@ pub struct Job {
     /// The language of the result's remarks.
     pub language: Language,
     pub seed: u64,
-    /// The number of the test, as in [`test_results`](raftglass_view::learn::test_results).
+    /// The number of the test, as in [`test_results`](raftglass_view::write_raft::test_results).
     pub test: usize,
     /// Whether the page needs the run's trace.
     pub wants_trace: bool,

@@ -3,10 +3,10 @@
 use super::result_storage;
 use super::source::{Source, SourceMsg};
 use super::source_controls::{button, on_click};
-use crate::page::browser::format_date_time;
+use crate::page::common::browser::format_date_time;
 use raftglass_run::program::Version;
 use raftglass_text::{self as text, write_raft::workbench as words};
-use raftglass_view::learn::test_result::fingerprint;
+use raftglass_view::write_raft::test_result::fingerprint;
 use yew::{Callback, Html, html};
 
 pub fn view(source: &Source, on: &Callback<SourceMsg>) -> Html {

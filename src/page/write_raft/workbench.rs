@@ -5,11 +5,11 @@ use super::reference::Reference;
 use super::source::{Source, SourceMsg};
 use super::tests_panel::TestsPanel;
 use super::{Props, back_button, editor, source_controls, source_events, versions};
-use crate::page::languages;
-use crate::page::message::{Dialog, Msg};
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::icons;
-use crate::page::widgets::memoized_component::part;
+use crate::page::common::languages;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons;
+use crate::page::common::widgets::memoized_component::part;
 use gloo_events::EventListener;
 use raftglass_text::write_raft::{self as words, workbench as labels};
 use raftglass_text::{self as text, Label};
@@ -154,7 +154,7 @@ impl Component for Workbench {
                     }
                     <h1 id="workbench-title">{ words::WRITE_RAFT }</h1>
                     if !standalone {
-                        { icon_button("quiet bare", text::lessons::LEARN, icons::LEARN, None, on, Msg::Dialog(Some(Dialog::Learn))) }
+                        { icon_button("quiet bare", text::learn::lessons::LEARN, icons::LEARN, None, on, Msg::Dialog(Some(Dialog::Learn))) }
                     }
                     { languages::menu(on) }
                     { icon_button("quiet bare", text::theme(*dark), icons::THEME, None, on, Msg::Theme(None)) }

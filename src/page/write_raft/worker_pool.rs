@@ -1,7 +1,7 @@
 //! The workers that run tests. They are started ahead of time, and take their jobs from a queue.
 
 use super::testing::{Job, Report};
-use crate::page::browser::worker::Worker;
+use crate::page::common::browser::worker::Worker;
 use web_sys::window;
 use yew::Callback;
 

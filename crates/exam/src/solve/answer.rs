@@ -10,8 +10,9 @@ use raftglass_practice::{
     Prompt, Refusals, Scene, ServerInScene, Statement,
 };
 use raftglass_raft::{EntryId, Message, ServerId, ServerSet, Term};
-use raftglass_text::practice::{self as practice_text, sentences, terms};
-use raftglass_text::{Sentence, exam_solver as messages};
+use raftglass_text::Sentence;
+use raftglass_text::learn::exam_solver as messages;
+use raftglass_text::learn::practice::{self as practice_text, sentences, terms};
 
 /// The computed answer, before it is compared with the options.
 #[derive(Clone, PartialEq, Eq, Debug)]

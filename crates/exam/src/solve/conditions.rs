@@ -2,7 +2,7 @@
 
 use super::pattern::Captures;
 use raftglass_raft::ServerId;
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use std::cell::Cell;
 
 /// The conditions of a question. Reading one marks it as used. A condition that contradicts an earlier one of

@@ -1,7 +1,7 @@
 //! Checks that a question has only JSON fields that the solver reads, each with a value of the right type.
 
 use super::one_line;
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use raftglass_trace::{Field, Json, quoted};
 
 /// Fields that describe a question or an option but state no condition. They are not read.

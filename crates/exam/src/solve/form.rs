@@ -5,7 +5,7 @@ use super::parse::ParsedQuestion;
 use super::situation::leader;
 use super::wording::{Ask, Claim, closest_ask};
 use raftglass_practice::Kind;
-use raftglass_text::exam_solver::{self as messages, form};
+use raftglass_text::learn::exam_solver::{self as messages, form};
 use raftglass_trace::quoted;
 
 /// Returns a sentence with the structured form that is closest to the question, and with what that form asks.

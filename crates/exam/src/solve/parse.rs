@@ -6,7 +6,7 @@ use super::text_parser::{self, ServerNames};
 use raftglass_input as typed;
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, Term};
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use raftglass_trace::{Field, Json};
 use std::collections::BTreeMap;
 use std::rc::Rc;

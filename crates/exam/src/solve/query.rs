@@ -7,7 +7,7 @@ use super::situation::leader;
 use super::wording::{Ask, Claim, read_entry, read_question};
 use raftglass_practice::{Kind, Scene, ServerInScene, Statement, Timing};
 use raftglass_raft::{Backtracking, Body, Entry, EntryId, Index, Message, ServerId, ServerSet, Term};
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use raftglass_trace::Json;
 
 /// The computation that a question asks for.
@@ -59,7 +59,7 @@ pub(super) enum Assertion {
 pub(super) fn stated_kind(object: &Json<'_>) -> Result<Option<Kind>, String> {
     let Some(name) = field(object, &["kind"]).and_then(Json::as_str) else { return Ok(None) };
     match Kind::named(&name.trim().to_ascii_lowercase()) {
-        None => Err(raftglass_text::exams::no_kind(name)),
+        None => Err(raftglass_text::learn::exams::no_kind(name)),
         Some(
             kind @ (Kind::Elected
             | Kind::Committed

@@ -7,7 +7,7 @@ use super::text_parser::{ServerNames, contains_any};
 use super::wording::{Ask, read_question};
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, Term};
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use raftglass_trace::{Field, Json};
 
 /// Returns what the words of a question ask for, if anything, and all its conditions. The error names the

@@ -1,7 +1,7 @@
 //! Tokenizes the English or Chinese text of a question, and extracts servers, logs and numbers from it.
 
 use raftglass_raft::{ServerId, ServerSet, Term};
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 
 /// Mapping between server IDs and the names that the question's author uses.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -7,7 +7,7 @@ use super::conditions::Conditions;
 use super::pattern::Grammar;
 use super::text_parser::ServerNames;
 use raftglass_practice::Kind;
-use raftglass_text::exam_solver as messages;
+use raftglass_text::learn::exam_solver as messages;
 use std::sync::LazyLock;
 
 /// The thing that a question asks for.

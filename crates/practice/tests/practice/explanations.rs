@@ -10,7 +10,7 @@ mod recording;
 use super::questions::questions;
 use claims::{CLAIMS, Values};
 use raftglass_practice::{Answer, Kind, Level, Name, Prompt, Question, Seed};
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 use recording::Run;
 use std::collections::BTreeMap;
 use std::slice;

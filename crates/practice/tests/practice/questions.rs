@@ -10,7 +10,7 @@ use raftglass_practice::{
 use raftglass_raft::{Durable, Index, Raft, Role};
 use raftglass_script::script::{self, LogEntry, Runner, Script};
 use raftglass_sim::{Server, World};
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 use std::collections::BTreeMap;
 use std::env;
 

@@ -6,7 +6,7 @@ use raftglass_practice::{
     AfterStory, Answer, Committed, Evidence, Kind, Level, Name, Prompt, Question, Scene, Seed, ServerInScene,
 };
 use raftglass_raft::{Body, Index, ServerId, Term};
-use raftglass_text::practice as words;
+use raftglass_text::learn::practice as words;
 use std::env;
 
 /// Checks the questions of one sheet. `source` identifies the sheet in failure messages.

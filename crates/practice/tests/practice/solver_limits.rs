@@ -1,7 +1,7 @@
 //! Tests that the solver for JSON questions answers or gives up, and never guesses.
 
 use raftglass_exam::solve;
-use raftglass_text::exam_solver::{GAVE_UP, long_question};
+use raftglass_text::learn::exam_solver::{GAVE_UP, long_question};
 
 fn answer(question: &str) -> Result<String, String> {
     solve(question.as_bytes())?.remove(0).map(|solved| solved.answer)

@@ -3,7 +3,8 @@
 use raftglass_exam::{points, study_key, study_sheet};
 use raftglass_practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
 use raftglass_script::script::{self, Script};
-use raftglass_text::{practice as words, user_study_quiz};
+use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice::user_study_quiz;
 
 /// Correct answers from appendix A.1 of the dissertation, as zero-based option positions.
 const AUTHORS_ANSWERS: [&[usize]; 7] = [&[1, 2], &[0, 1], &[2, 4], &[0], &[1], &[3], &[2]];

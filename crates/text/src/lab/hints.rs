@@ -1,7 +1,7 @@
 //! Hints on the cause of a failed lab test.
 
-use crate::servers::server_list;
-use crate::units::seconds;
+use crate::common::servers::server_list;
+use crate::common::units::seconds;
 use raftglass_lab::{Hint, RequestKind};
 
 /// Describes an observation that may explain a failure or a warning.

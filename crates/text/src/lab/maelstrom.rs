@@ -1,7 +1,7 @@
 //! The output of `raftglass lab --maelstrom`.
 
 use super::shorten;
-use crate::units::{seconds, truncated};
+use crate::common::units::{seconds, truncated};
 use crate::{Label, Sentence, traces};
 use raftglass_lab::maelstrom::{MalformedReply, NodeFailure, Outcome, name};
 use raftglass_lab::{Review, Severity};

@@ -2,7 +2,7 @@
 
 use super::shorten;
 use crate::Label;
-use crate::units::grouped;
+use crate::common::units::grouped;
 use raftglass_lab::{AnswerError, MAX_MESSAGES, NoAnswer, ProgramFailure, ProgramFault, ValueKind};
 
 pub(super) fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFailure) -> String {

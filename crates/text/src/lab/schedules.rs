@@ -1,7 +1,7 @@
 //! The output of the lab's `safety` part, with the story of a failed schedule.
 
 use super::shorten;
-use crate::servers::server_list;
+use crate::common::servers::server_list;
 use crate::{Label, traces};
 use raftglass_lab::schedules::{Action, Address, Delivery, InvalidLine, MAX_TRAFFIC, Run, Step, StepRecord};
 use raftglass_raft::ServerId;
@@ -38,7 +38,7 @@ pub const SHRINKING: Label = label!("found a failure; looking for a shorter one"
 
 /// Formats the number of schedules that passed, and their total number of steps.
 pub fn schedules_run(schedules: u64, steps: u64) -> String {
-    t!("{schedules} schedules, {steps} steps", schedules, steps = crate::units::grouped(steps))
+    t!("{schedules} schedules, {steps} steps", schedules, steps = crate::common::units::grouped(steps))
 }
 
 /// Formats the number of steps of a replayed schedule.
@@ -71,7 +71,7 @@ pub fn steps_beyond_limit(skipped: usize, steps: usize) -> String {
         "{skipped} of {steps} steps were skipped, because the run reached the limit of {limit} events and requests",
         skipped,
         steps,
-        limit = crate::units::grouped(MAX_TRAFFIC)
+        limit = crate::common::units::grouped(MAX_TRAFFIC)
     )
 }
 

@@ -1,8 +1,8 @@
 //! Describes a connected majority that makes no progress.
 
 use super::shorten;
-use crate::servers::server_list;
-use crate::units::{seconds, truncated};
+use crate::common::servers::server_list;
+use crate::common::units::{seconds, truncated};
 use raftglass_lab::schedules::{Stall, Wait};
 
 /// Maximum number of characters shown of a request or a reply.

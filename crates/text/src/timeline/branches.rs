@@ -2,7 +2,7 @@
 //! and redo.
 
 use crate::Label;
-use crate::units::seconds;
+use crate::common::units::seconds;
 use raftglass_sim::Micros;
 
 pub const UNDO_IT: Label = label!("Undo it");

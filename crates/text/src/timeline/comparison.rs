@@ -2,7 +2,7 @@
 
 use super::AT_DIFFERENCE;
 use crate::Label;
-use crate::units::{milliseconds, seconds};
+use crate::common::units::{milliseconds, seconds};
 use raftglass_raft::{EntryId, Index, ServerId, Term};
 use raftglass_sim::Micros;
 

@@ -1,7 +1,7 @@
 //! Names and tooltips of the timeline's marks, the symbols for notable events.
 
 use crate::Label;
-use crate::units::{grouped, seconds};
+use crate::common::units::{grouped, seconds};
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_sim::Micros;
 

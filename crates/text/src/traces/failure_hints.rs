@@ -1,8 +1,8 @@
 //! Hints at mistakes that a trace suggests, although none of its steps is wrong.
 
 use super::hangs;
-use crate::servers::server_list;
-use crate::units::grouped;
+use crate::common::servers::server_list;
+use crate::common::units::grouped;
 use crate::{Label, Numbering};
 use raftglass_trace::{Hint, Judgement, Test, TestOutcome, Trace};
 

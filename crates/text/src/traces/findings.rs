@@ -1,7 +1,7 @@
 //! Describes an error in a trace together with what other lines show about it.
 
 use super::rule_violations;
-use crate::decisions::Sentence;
+use crate::common::decisions::Sentence;
 use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
 use raftglass_trace::{Earlier, Fault, Trace};
 

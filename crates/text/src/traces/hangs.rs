@@ -1,6 +1,6 @@
 //! Describes hung servers and slow leaders in a trace.
 
-use crate::units::grouped;
+use crate::common::units::grouped;
 use raftglass_trace::{Hang, Pace, Test, Trace};
 
 /// Describes a hang in `test` as [`hang`] does, and whether the server continued.

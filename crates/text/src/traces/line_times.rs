@@ -1,6 +1,6 @@
 //! Replaces references to lines of a trace with times, for readers who never see the trace's text.
 
-use crate::units::seconds;
+use crate::common::units::seconds;
 use raftglass_trace::Test;
 
 /// Replaces each “in line 6” in a translated sentence about `test` with the time of that line's event since the

@@ -2,7 +2,7 @@
 
 use super::{NOT_JUDGED, NOT_WRONG, WRONG, nothing_wrong, result, summary, unchecked, unsure};
 use crate::Label;
-use crate::units::grouped;
+use crate::common::units::grouped;
 use raftglass_trace::{Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
 
 /// Follows the description of a harmless fault.

@@ -3,9 +3,9 @@
 use super::contradictions::{earlier_line, only_named_entry, other_last_entry, rejected_own_entry};
 use super::unsaved_state;
 use crate::Numbering;
-use crate::decisions::{Sentence, decision, reason, waits_for_own_term};
-use crate::servers::server_list;
-use crate::units::truncated;
+use crate::common::decisions::{Sentence, decision, reason, waits_for_own_term};
+use crate::common::servers::server_list;
+use crate::common::units::truncated;
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, Term};
 use raftglass_trace::{Fault, Reply, Trace};
 

@@ -9,9 +9,12 @@ pub use status::CourseStatus;
 
 use super::task::TaskNote;
 use raftglass_practice::{Kind, Level, QuestionFilter};
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::lessons::Lesson;
-use raftglass_text::{Label, course as words, rules, status_and_search_labels, write_raft};
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::course as words;
+use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::panels::rules;
+use raftglass_text::stage::narration;
+use raftglass_text::{Label, write_raft};
 
 /// A chapter: core lessons, a challenge and exam questions. Each needs only the core lessons before it.
 #[derive(PartialEq, Eq, Debug)]
@@ -208,7 +211,7 @@ impl Step {
     pub fn title(self) -> String {
         match self {
             Step::Lesson(lesson) => lesson.title.to_string(),
-            Step::Challenge(card) => status_and_search_labels::challenge(&card.title),
+            Step::Challenge(card) => narration::challenge(&card.title),
             Step::Questions(chapter) => words::questions(chapter.title),
             Step::Rules => rules::WRITE.to_string(),
             Step::WriteRaft => write_raft::WRITE_RAFT.to_string(),

@@ -6,11 +6,11 @@ mod scores;
 pub use scores::StepScore;
 
 use super::course::{Chapter, Step};
-use crate::shared_models::lesson_bookmark::Bookmark;
+use crate::learn::lesson_bookmark::Bookmark;
 use raftglass_practice::Learner;
 use raftglass_run::share::undo_transport_encoding;
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::lessons::Lesson;
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::lessons::Lesson;
 use scores::Scores;
 use std::fmt;
 
@@ -285,8 +285,8 @@ pub use super::released_task::TaskNote;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftglass_text::challenges::CHALLENGES;
-    use raftglass_text::lessons::LESSONS;
+    use raftglass_text::learn::challenges::CHALLENGES;
+    use raftglass_text::learn::lessons::LESSONS;
 
     #[test]
     fn lesson_progress_round_trips() {

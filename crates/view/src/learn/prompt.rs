@@ -1,11 +1,12 @@
 //! The action that a lesson's `!` line hands to the reader.
 
-use crate::shared_models::actions::{message_buttons, server_buttons};
+use crate::stage::actions::{message_buttons, server_buttons};
 use crate::stage::client::abbreviate;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_script::script::{Line, Step};
 use raftglass_sim::{Action, MessageId, World};
-use raftglass_text::{actions, lessons};
+use raftglass_text::learn::lessons;
+use raftglass_text::stage::actions;
 
 /// Maximum width of a command on a button, in characters.
 const MAX_COMMAND_WIDTH: usize = 20;

@@ -1,9 +1,9 @@
 //! `progress::TaskNote` as earlier releases defined it. The page uses [`task::TaskNote`].
 
 use super::task;
-use crate::shared_models::lesson_bookmark::Bookmark;
+use crate::learn::lesson_bookmark::Bookmark;
 use raftglass_practice::Series;
-use raftglass_text::challenges::ChallengeCard;
+use raftglass_text::learn::challenges::ChallengeCard;
 use std::fmt;
 
 #[derive(Clone, PartialEq, Eq, Debug)]

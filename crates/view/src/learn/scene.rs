@@ -1,6 +1,6 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
-use crate::shared_models::views::LogView;
+use crate::common::views::LogView;
 use crate::stage::client::ClientView;
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_script::script::{Challenge, Detail, Line, Step, Subject};

@@ -1,9 +1,9 @@
 //! The kinds of task, and the note that is saved with a task's run so that the task can be resumed.
 
-use crate::shared_models::lesson_bookmark::{self, Bookmark};
+use crate::learn::lesson_bookmark::{self, Bookmark};
 use raftglass_practice::Series;
-use raftglass_text::challenges::ChallengeCard;
-use raftglass_text::status_and_search_labels;
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::stage::narration;
 use std::fmt;
 
 /// The kind of the open task.
@@ -80,8 +80,8 @@ impl TaskNote {
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
-            TaskNote::Lesson(mark) => Some(status_and_search_labels::lesson(&mark.lesson.title)),
-            TaskNote::Challenge(Some(card)) => Some(status_and_search_labels::challenge(&card.title)),
+            TaskNote::Lesson(mark) => Some(narration::lesson(&mark.lesson.title)),
+            TaskNote::Challenge(Some(card)) => Some(narration::challenge(&card.title)),
             _ => None,
         }
     }
@@ -107,8 +107,8 @@ impl fmt::Display for TaskNote {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftglass_text::challenges::CHALLENGES;
-    use raftglass_text::lessons::LESSONS;
+    use raftglass_text::learn::challenges::CHALLENGES;
+    use raftglass_text::learn::lessons::LESSONS;
 
     #[test]
     fn task_notes_round_trip() {

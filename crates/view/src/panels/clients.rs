@@ -4,11 +4,12 @@ mod command_path;
 
 pub use command_path::{CommandEntries, CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 
-use crate::shared_models::quorum::request_status;
+use crate::common::quorum::request_status;
 use raftglass_node::kv::{KvStore, RequestTag};
 use raftglass_raft::ServerId;
 use raftglass_sim::{ClientMessage, ClientMessageBody, Request, Server, World};
-use raftglass_text::{CommandState, clients as words};
+use raftglass_text::CommandState;
+use raftglass_text::panels::clients as words;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -141,7 +142,7 @@ fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views;
+    use crate::common::views;
     use raftglass_node::kv::ClientId;
     use raftglass_sim::{Action, Micros, Setup};
 

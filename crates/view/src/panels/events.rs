@@ -11,8 +11,8 @@ mod filter;
 mod kinds;
 mod window;
 
-pub use crate::shared_models::virtual_scrolling::{Rows, VisibleRows};
-pub use crate::shared_models::why;
+pub use crate::common::virtual_scrolling::{Rows, VisibleRows};
+pub use crate::common::why;
 pub use filter::Filter;
 pub use kinds::{Kind, Kinds, about, classified};
 pub use window::{EventLine, EventWindow, Occurrence, Side};

@@ -1,4 +1,5 @@
 //! View models of the network panel: partitions and timing warnings.
 
+pub mod knobs;
 pub mod partition;
 pub mod timing;

@@ -98,7 +98,7 @@ pub(crate) fn abbreviate(command: &str, max_width: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views;
+    use crate::common::views;
     use raftglass_script::script::{Script, run};
     use raftglass_sim::{Action, Setup};
 

@@ -1,8 +1,8 @@
 //! The lines drawn between the servers on the ring: network links, and lines from followers to their leaders.
 
-use crate::shared_models::geometry::{Point, Ring};
-use crate::shared_models::shape::Shape;
-use crate::shared_models::views::{ServerView, term_colour};
+use crate::common::shape::Shape;
+use crate::common::views::{ServerView, term_colour};
+use crate::stage::geometry::{Point, Ring};
 
 /// Returns an SVG line for the network link between each pair of servers. The lines of a server that is cut
 /// off from all others are dotted.

@@ -2,7 +2,7 @@
 //! Both the simulator and a trace provide it.
 
 use super::moving;
-use crate::shared_models::message_icons::Glyph;
+use crate::stage::message_icons::Glyph;
 use raftglass_raft::ServerId;
 use raftglass_sim::{MessageId, World};
 use raftglass_text as text;

@@ -4,7 +4,7 @@
 //! The pace only chooses how much virtual time a frame covers, so it has no effect on the run.
 
 use super::narration::Narrator;
-use crate::shared_models::views::{RoleView, ServerView};
+use crate::common::views::{RoleView, ServerView};
 use raftglass_embed::Speed;
 use raftglass_raft::{AppendReply, Body, Role};
 use raftglass_sim::{InFlight, Micros, World};

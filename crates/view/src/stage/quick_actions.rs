@@ -1,7 +1,7 @@
 //! The actions that the bar offers in the cluster's current state.
 
-use crate::shared_models::onboarding::two_groups;
-use crate::shared_models::views;
+use crate::common::views;
+use crate::earlier_names::onboarding::two_groups;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, World};
 

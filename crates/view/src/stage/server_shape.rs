@@ -1,9 +1,9 @@
 //! The shapes of a server on the ring: disc, crown, vote dots, badges and caption.
 
-use crate::shared_models::geometry::{Caption, HALO, TIMER_GAP};
-use crate::shared_models::names::Names;
-use crate::shared_models::shape::Shape;
-use crate::shared_models::views::{RoleView, ServerView, term_colour};
+use crate::common::server_names::Names;
+use crate::common::shape::Shape;
+use crate::common::views::{RoleView, ServerView, term_colour};
+use crate::stage::geometry::{Caption, HALO, TIMER_GAP};
 use raftglass_raft::Term;
 use raftglass_text as text;
 

@@ -1,6 +1,6 @@
 //! Compares two branches by showing the states of their servers side by side.
 
-use crate::shared_models::views::{LogView, ServerView};
+use crate::common::views::{LogView, ServerView};
 use raftglass_raft::{EntryId, Index, ServerId};
 use raftglass_run::travel::{Difference, contrast};
 use raftglass_sim::{Server, World};
@@ -56,7 +56,7 @@ pub fn rows(one: &World, other: &World) -> Vec<Row> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views;
+    use crate::common::views;
     use raftglass_sim::{Action, Micros, Setup};
 
     #[test]

@@ -176,7 +176,7 @@ impl Stretches {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::test_fixture::run_with_faults;
+    use crate::common::test_fixture::run_with_faults;
 
     fn at(millis: u64) -> Micros {
         Micros::from_millis(millis)

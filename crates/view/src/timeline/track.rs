@@ -4,7 +4,7 @@ use super::marks::{Kind, Mark, MarkTarget, Marks};
 use super::role_history::RoleHistory;
 use super::spans::Spans;
 use super::traffic::Traffic;
-use crate::shared_models::views;
+use crate::common::views;
 use raftglass_raft::{Decision, ServerId, Term};
 use raftglass_sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
 use std::collections::BTreeMap;

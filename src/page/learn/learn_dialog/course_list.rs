@@ -1,11 +1,12 @@
 //! The first tab of the Learn dialog: the *Continue* button, the learner's progress, and the course.
 
-use crate::page::message::Msg;
-use crate::page::message::learning::LearnMsg;
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::on_click;
-use raftglass_text::lessons::{self, Part};
-use raftglass_text::{self as text, course as words, write_raft};
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::LearnMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::on_click;
+use raftglass_text::learn::course as words;
+use raftglass_text::learn::lessons::{self, Part};
+use raftglass_text::{self as text, write_raft};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, FINAL_STEPS, Step};
 use raftglass_view::learn::progress::LabPart;
 use yew::{Callback, Classes, Html, classes, html};

@@ -1,15 +1,15 @@
 //! The form that downloads a printable exam and its answer key.
 
-use crate::page::browser;
-use crate::page::dom::generated_file::{Content, File};
-use crate::page::message::Msg;
-use crate::page::message::learning::{LearnMsg, PrintMsg};
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::download;
-use crate::page::widgets::memoized_component::on_event;
+use crate::page::common::browser;
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::{LearnMsg, PrintMsg};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::download;
+use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_exam::{Exam, key, sheet, sheets};
 use raftglass_practice::Seed;
-use raftglass_text::practice_ui as words;
+use raftglass_text::learn::practice_ui as words;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 

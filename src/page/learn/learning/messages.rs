@@ -1,21 +1,21 @@
 //! Handles the messages of the script panel, and of the card of a lesson, challenge or exam question.
 
 use super::{Learning, OpenTask, position};
-use crate::page::browser::task_runs;
-use crate::page::dom::url::options;
+use crate::page::common::browser::task_runs;
+use crate::page::common::dom::url::options;
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
+use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::opening;
+use crate::page::common::run_state::RunState;
 use crate::page::learn::card_focus::{self, Scroll};
 use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::lesson_card::StepContent;
-use crate::page::learn::question_code::QuestionCode;
+use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::task_resumption::{self, StoredTask};
 use crate::page::learn::{progress_storage, script_loading};
-use crate::page::message::learning::TaskMsg;
-use crate::page::message::open_request::{OpenRequest, RunSource, UrlChange};
-use crate::page::message::script_start::{LoadedChallenge, ScriptStart, Task};
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::message::{Msg, Selection};
-use crate::page::opening;
-use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use raftglass_sim::Action;
 use raftglass_view::learn::task::TaskNote;

@@ -1,14 +1,14 @@
 //! Stores the reader's position in a lesson or in a challenge's solution.
 
 use super::Learning;
-use crate::page::browser::task_runs;
-use crate::page::dom::url::shows_exits;
+use crate::page::common::browser::task_runs;
+use crate::page::common::dom::url::shows_exits;
+use crate::page::common::message::script_start::Task;
 use crate::page::learn::lesson::{locate_answer, question_lines};
 use crate::page::learn::{Player, progress_storage};
-use crate::page::message::script_start::Task;
 use raftglass_run::RunId;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::task::TaskNote;
-use raftglass_view::shared_models::lesson_bookmark::Bookmark;
 
 impl Learning {
     /// Stores the position whenever the script pauses at another step: with the run, and in the learner's

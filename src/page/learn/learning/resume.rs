@@ -1,14 +1,14 @@
 //! Resumes the lesson, challenge or exam question of a saved run that is opened again.
 
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::run_state::RunState;
 use crate::page::learn::task_resumption::StoredTask;
 use crate::page::learn::{progress_storage, script_loading};
-use crate::page::message::Msg;
-use crate::page::message::learning::TaskMsg;
-use crate::page::run_state::RunState;
 use raftglass_run::{OpenResult, RunId};
 use raftglass_script::script::Script;
 use raftglass_sim::{Micros, Setup, Span, World};
-use raftglass_text::challenges::ChallengeCard;
+use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_view::learn::task::TaskNote;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;

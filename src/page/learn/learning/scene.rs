@@ -1,11 +1,11 @@
 //! The picture of the open lesson or challenge, and the action that waits for the reader in it.
 
 use super::{Learning, OpenTask};
+use crate::page::common::message::Selection;
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::run_state::RunState;
 use crate::page::learn::Player;
 use crate::page::learn::card_focus::CardFocus;
-use crate::page::message::Selection;
-use crate::page::message::learning::TaskMsg;
-use crate::page::run_state::RunState;
 use crate::page::timeline::Timeline;
 use raftglass_sim::{Action, World};
 use raftglass_view::learn::prompt::{PromptedAction, Target};

@@ -1,9 +1,9 @@
 //! The steps of a lesson, as a remote control takes them.
 
 use super::Learning;
-use crate::page::dom::url::shows_exits;
-use crate::page::message::learning::TaskMsg;
-use raftglass_view::shared_models::presenter_keys::Press;
+use crate::page::common::dom::url::shows_exits;
+use crate::page::common::message::learn::TaskMsg;
+use raftglass_view::embedding::presenter_keys::Press;
 
 impl Learning {
     /// Returns whether a lesson, or another script with text, is open.

@@ -1,11 +1,11 @@
 //! A row of the clients panel: one command and the servers that it was sent to.
 
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::server_button;
-use crate::page::widgets::memoized_component::{Part, keyed_part, on_click};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::server_button;
+use crate::page::common::widgets::memoized_component::{Part, keyed_part, on_click};
 use raftglass_sim::LegOutcome;
-use raftglass_text as words;
-use raftglass_text::{CommandState, clients as text};
+use raftglass_text::panels::clients as text;
+use raftglass_text::{self as words, CommandState};
 use raftglass_view::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
@@ -67,7 +67,7 @@ fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
         WhyAsked::Again => symbol("↻", "", text::ASKED_AGAIN.say()),
     };
     let (reaction, replied) = match delivery.fate {
-        LegOutcome::Asked => (symbol("…", "", words::palette::ON_ITS_WAY.say()), false),
+        LegOutcome::Asked => (symbol("…", "", words::search::palette::ON_ITS_WAY.say()), false),
         LegOutcome::Lost => (symbol("✗", "lost", text::NOT_REACHED.say()), false),
         LegOutcome::Ignored => (symbol("–", "", text::IGNORED.say()), false),
         LegOutcome::Redirected { leader } => (symbol("", "", &text::redirects(leader)), true),
@@ -76,7 +76,7 @@ fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
     };
     let reply = match delivery.reply_received {
         Some(false) if replied => symbol("↩ ✗", "lost", text::NOT_HEARD.say()),
-        None if replied => symbol("↩ …", "", words::palette::ON_ITS_WAY.say()),
+        None if replied => symbol("↩ …", "", words::search::palette::ON_ITS_WAY.say()),
         _ => Html::default(),
     };
     html! {

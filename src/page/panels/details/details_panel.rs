@@ -2,12 +2,12 @@
 
 use super::inspector::{Inspector, InspectorContent};
 use super::legend::Legend;
-use crate::page::message::Msg;
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::memoized_component::part;
 use crate::page::panels::panel::{PanelContext, PanelState};
-use crate::page::widgets::memoized_component::part;
 use raftglass_sim::{ENGINE, Setup, World};
 use raftglass_text as text;
-use raftglass_view::shared_models::views::KvView;
+use raftglass_view::common::views::KvView;
 use yew::{Callback, Html, html};
 
 pub struct DetailsPanel {

@@ -1,12 +1,13 @@
 //! The inspector of a log entry: its command, when it was committed, and which servers store it.
 
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::{close_button, icon_button, server_button};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::{close_button, icon_button, server_button};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::Milestone;
 use raftglass_text::{self as text, Label};
-use raftglass_view::shared_models::quorum::EntryPresence;
-use raftglass_view::shared_models::views::{EntryDetail, term_colour};
+use raftglass_view::common::quorum::EntryPresence;
+use raftglass_view::common::views::term_colour;
+use raftglass_view::panels::details::EntryDetail;
 use yew::{Callback, Html, classes, html};
 
 const LEFT_ARROW: &str = "M12.5 3.5 14 5l-5 5 5 5-1.5 1.5L6 10z";

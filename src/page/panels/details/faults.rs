@@ -1,16 +1,17 @@
 //! The inspector's controls for a server: crash, pause, disconnect, disk faults, timer, leadership transfer, read.
 
-use crate::page::dom::key_press::KeyPress;
-use crate::page::message::Msg;
-use crate::page::widgets::buttons::{Button, button_row};
-use crate::page::widgets::memoized_component::on_event;
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::buttons::{Button, button_row};
+use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros};
-use raftglass_text::actions::ActionText;
-use raftglass_text::{self as text, actions};
-use raftglass_view::shared_models::actions::{ActionButton, Group};
-use raftglass_view::shared_models::knobs::Knob;
-use raftglass_view::shared_models::views::ServerDetail;
+use raftglass_text as text;
+use raftglass_text::stage::actions;
+use raftglass_text::stage::actions::ActionText;
+use raftglass_view::panels::details::ServerDetail;
+use raftglass_view::panels::network::knobs::Knob;
+use raftglass_view::stage::actions::{ActionButton, Group};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast as _, html};

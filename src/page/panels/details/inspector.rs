@@ -1,17 +1,16 @@
 //! The inspector: its view model for each kind of selection, and the view of a message.
 
 use super::{entry, link, server};
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::{Button, button_row, close_button};
-use crate::page::widgets::citation::citation;
-use crate::page::widgets::memoized_component::Part;
-use crate::page::widgets::table::{Row, table};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::{Button, button_row, close_button};
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::memoized_component::Part;
+use crate::page::common::widgets::table::{Row, table};
 use raftglass_sim::World;
 use raftglass_text::{self as text, Sentence};
-use raftglass_view::shared_models::actions::{self, ActionButton};
-use raftglass_view::shared_models::views::{
-    self, Changes, EntryDetail, KvView, LinkView, LogView, MessageDetail, ServerDetail,
-};
+use raftglass_view::common::views::{self, KvView, LinkView, LogView};
+use raftglass_view::panels::details::{Changes, EntryDetail, MessageDetail, ServerDetail};
+use raftglass_view::stage::actions::{self, ActionButton};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

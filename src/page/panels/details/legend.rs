@@ -1,10 +1,10 @@
 //! The legend: the symbols for roles, messages, log entries, and index markers such as commitIndex.
 
-use crate::page::dom::url;
-use crate::page::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
-use crate::page::widgets::memoized_component::Part;
+use crate::page::common::dom::url;
+use crate::page::common::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
+use crate::page::common::widgets::memoized_component::Part;
 use raftglass_text::{self as text, Label};
-use raftglass_view::shared_models::message_icons::Glyph;
+use raftglass_view::stage::message_icons::Glyph;
 use raftglass_view::stage::server_shape::{CROSS, LIES, UNPLUGGED};
 use yew::{Html, html};
 

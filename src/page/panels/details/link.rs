@@ -1,11 +1,11 @@
 //! The inspector of a link: the state of its two directions, and their buttons.
 
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::{Button, button_row, close_button};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::{Button, button_row, close_button};
 use raftglass_raft::ServerId;
 use raftglass_sim::Action;
 use raftglass_text::{self as text, Label, ways};
-use raftglass_view::shared_models::views::{LinkState, LinkView};
+use raftglass_view::common::views::{LinkState, LinkView};
 use yew::{Callback, Html, html};
 
 pub fn view(link: &LinkView, on: &Callback<Msg>) -> Html {

@@ -1,15 +1,14 @@
 //! The inspector of a server: its state in memory and on disk, its followers, and its key-value store.
 
 use super::faults;
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::{button_row, close_button};
-use crate::page::widgets::table::{Row, table};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::{button_row, close_button};
+use crate::page::common::widgets::table::{Row, table};
 use raftglass_raft::Replication;
 use raftglass_text::{self as text, Label};
-use raftglass_view::shared_models::actions::Group;
-use raftglass_view::shared_models::views::{
-    Cell, Changes, FollowerLine, KvView, MemoryAndDisk, ServerDetail, ServerView, term_colour,
-};
+use raftglass_view::common::views::{KvView, ServerView, term_colour};
+use raftglass_view::panels::details::{Cell, Changes, FollowerLine, MemoryAndDisk, ServerDetail};
+use raftglass_view::stage::actions::Group;
 use yew::{AttrValue, Callback, Html, html};
 
 pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Html {

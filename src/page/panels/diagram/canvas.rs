@@ -1,12 +1,12 @@
 //! The diagram's canvas: the elements that the painter draws into, and their input handling (click, drag,
 //! pinch, wheel, keys).
 
-use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::wheel::WheelInput;
-use crate::page::message::Msg;
-use crate::page::message::panels::DiagramMsg;
-use crate::page::widgets::memoized_component::{Part, on_event};
-use raftglass_text::diagram as text;
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::wheel::WheelInput;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::DiagramMsg;
+use crate::page::common::widgets::memoized_component::{Part, on_event};
+use raftglass_text::panels::diagram as text;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;

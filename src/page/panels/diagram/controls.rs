@@ -1,15 +1,16 @@
 //! The diagram's toolbar, and the labels of its lanes (one row for each server).
 
 use super::RunState;
-use crate::page::message::panels::DiagramMsg;
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::icons::icon;
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::panels::DiagramMsg;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons::icon;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, Term};
-use raftglass_text::{Label, diagram as text};
+use raftglass_text::Label;
+use raftglass_text::panels::diagram as text;
+use raftglass_view::common::views::term_colour;
 use raftglass_view::panels::diagram::{DiagramView, DrawingArea};
-use raftglass_view::shared_models::views::term_colour;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, classes, html};
 

@@ -1,14 +1,14 @@
 //! Downloads the diagram as an SVG or PNG file.
 
 use super::{DiagramPanel, RunState};
-use crate::page::browser::yield_now;
-use crate::page::dom::generated_file::{Content, File};
-use crate::page::message::Msg;
+use crate::page::common::browser::yield_now;
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::download;
 use crate::page::timeline::Timeline;
-use crate::page::widgets::download;
 use js_sys::{Function, Promise, encode_uri_component};
 use raftglass_sim::ENGINE;
-use raftglass_text::{diagram as text, safety as words};
+use raftglass_text::panels::{diagram as text, safety as words};
 use raftglass_view::panels::diagram::{Origin, export};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -2,16 +2,17 @@
 
 use super::canvas::{NodeRefs, on_wheel};
 use super::tooltip::Tooltip;
-use crate::page::dom::clock::now_ms;
-use crate::page::dom::measure::SizeObserver;
-use crate::page::dom::wheel;
-use crate::page::message::panels::DiagramMsg;
-use crate::page::message::{Msg, Selection};
-use crate::page::run_state::RunState;
+use crate::page::common::dom::clock::now_ms;
+use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::dom::wheel;
+use crate::page::common::message::panels::DiagramMsg;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::run_state::RunState;
 use gloo_events::EventListener;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
-use raftglass_text::{Sentence, diagram as text};
+use raftglass_text::Sentence;
+use raftglass_text::panels::diagram as text;
 use raftglass_view::panels::diagram::{
     DiagramItem, DiagramView, DrawingArea, HitTargets, Item, Key, Viewport,
 };

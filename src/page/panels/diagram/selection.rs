@@ -1,8 +1,8 @@
 //! Clicks and keyboard navigation in the diagram: select a message or a server, or seek to an event.
 
 use super::{DiagramPanel, RunState};
-use crate::page::message::timeline::TimelineMsg;
-use crate::page::message::{Msg, Selection};
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::message::{Msg, Selection};
 use crate::page::timeline::Timeline;
 use raftglass_view::panels::diagram::{DiagramItem, Item};
 

@@ -1,9 +1,10 @@
 //! The diagram's tooltip, which is shown beside the toolbar, and the same sentences as a list for screen readers.
 
 use super::{DiagramPanel, RunState};
+use crate::page::common::widgets::memoized_component::Part;
 use crate::page::timeline::{Timeline, labels};
-use crate::page::widgets::memoized_component::Part;
-use raftglass_text::{Sentence, diagram as text};
+use raftglass_text::Sentence;
+use raftglass_text::panels::diagram as text;
 use raftglass_view::panels::diagram::{DiagramItem, Key, tooltip};
 use std::rc::Rc;
 use yew::{AttrValue, Html, html};

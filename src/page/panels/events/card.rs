@@ -1,13 +1,13 @@
 //! The "Why" card: the rule and the numbers behind a server's decision.
 
-use crate::page::message::Msg;
-use crate::page::message::panels::EventsMsg;
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::memoized_component::{Part, on_click};
-use crate::page::widgets::why::reason;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::EventsMsg;
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use crate::page::common::widgets::why::reason;
 use raftglass_raft::ServerId;
-use raftglass_text::events as text;
-use raftglass_view::shared_models::why::Card;
+use raftglass_text::panels::events as text;
+use raftglass_view::common::why::Card;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

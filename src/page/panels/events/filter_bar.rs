@@ -1,12 +1,12 @@
 //! The filter bar of the event list: search field, server, kinds, sort order.
 
 use super::EventsPanel;
-use crate::page::message::Msg;
-use crate::page::message::panels::EventsMsg;
-use crate::page::widgets::buttons::icon_button;
-use crate::page::widgets::memoized_component::{on_click, on_event};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::EventsMsg;
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_raft::ServerId;
-use raftglass_text::events as text;
+use raftglass_text::panels::events as text;
 use raftglass_view::panels::events::Kind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Event, Html, InputEvent, TargetCast as _, html};

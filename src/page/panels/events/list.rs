@@ -1,11 +1,12 @@
 //! The event list with virtual scrolling: only the visible rows are rendered.
 
 use super::rows::{EventRows, empty_state, loading_hint, row};
-use crate::page::dom::key_press::KeyPress;
-use crate::page::dom::measure::{SizeObserver, spacer};
-use crate::page::message::Msg;
-use crate::page::message::panels::EventsMsg;
-use raftglass_text::{Language, events as text};
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::measure::{SizeObserver, spacer};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::EventsMsg;
+use raftglass_text::Language;
+use raftglass_text::panels::events as text;
 use raftglass_view::panels::events::{Rows, VisibleRows};
 use std::collections::BTreeMap;
 use wasm_bindgen::JsCast as _;

@@ -2,13 +2,14 @@
 
 use super::EventsPanel;
 use super::filter_bar::class;
-use crate::page::message::Msg;
-use crate::page::message::panels::EventsMsg;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::EventsMsg;
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::memoized_component::on_click;
 use crate::page::timeline::Past;
-use crate::page::widgets::citation::citation;
-use crate::page::widgets::memoized_component::on_click;
 use raftglass_sim::World;
-use raftglass_text::{Sentence, events as text, seconds};
+use raftglass_text::panels::events as text;
+use raftglass_text::{Sentence, seconds};
 use raftglass_view::panels::events::{EventLine, Side};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, classes, html};

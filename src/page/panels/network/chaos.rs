@@ -1,9 +1,9 @@
 //! The slider for random faults (chaos).
 
-use crate::page::message::Msg;
-use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::{Part, on_event};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::{Part, on_event};
 use raftglass_sim::chaos::Dose;
 use raftglass_text as text;
 use web_sys::HtmlInputElement;

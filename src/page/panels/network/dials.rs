@@ -2,15 +2,15 @@
 //! cannot keep a leader.
 
 use super::NetworkView;
-use crate::page::dom::key_press::KeyPress;
-use crate::page::message::Msg;
-use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::{Part, on_event, part};
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::{Part, on_event, part};
 use raftglass_sim::{DialValue, Dials};
 use raftglass_text as text;
+use raftglass_view::panels::network::knobs::{Knob, reset_dials};
 use raftglass_view::panels::network::timing::{self, TimeoutConflict, TimingWarning};
-use raftglass_view::shared_models::knobs::{Knob, reset_dials};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast as _, html};

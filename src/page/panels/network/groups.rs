@@ -1,10 +1,10 @@
 //! The network panel's section on partitions: the current groups, and buttons to plan and apply a partition.
 
 use super::NetworkView;
-use crate::page::message::Msg;
-use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Action;
 use raftglass_text as text;

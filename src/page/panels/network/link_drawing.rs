@@ -1,14 +1,14 @@
 //! Draws the links between the servers: healthy, slow or cut in each direction, and the boundaries between
 //! the groups of a partition.
 
-use crate::page::dom::key_press::KeyPress;
-use crate::page::message::{Msg, Selection};
-use crate::page::widgets::memoized_component::{Part, on_event, on_press};
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::memoized_component::{Part, on_event, on_press};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_text as text;
+use raftglass_view::common::views::{LinkState, LinkView};
 use raftglass_view::panels::network::partition::{Groups, boundaries, midpoint};
-use raftglass_view::shared_models::geometry::{Point, Ring};
-use raftglass_view::shared_models::views::{LinkState, LinkView};
+use raftglass_view::stage::geometry::{Point, Ring};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, SvgElement};

@@ -1,12 +1,12 @@
 //! The link matrix: a row for each sender, a column for each receiver.
 
 use super::NetworkView;
-use crate::page::message::Msg;
-use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::ServerId;
 use raftglass_text as text;
-use raftglass_view::shared_models::views::LinkState;
+use raftglass_view::common::views::LinkState;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

@@ -3,14 +3,14 @@
 
 use super::NetworkView;
 use super::link_drawing::{boundary_line, tints};
-use crate::page::message::Msg;
-use crate::page::message::panels::NetworkMsg;
-use crate::page::widgets::memoized_component::{Part, on_click};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::panels::network::partition::{Groups, Stroke};
-use raftglass_view::shared_models::geometry::{Point, Ring, TIMER_GAP};
+use raftglass_view::stage::geometry::{Point, Ring, TIMER_GAP};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 

@@ -1,6 +1,6 @@
 //! Stores the user's Figure 2 in localStorage, where all tabs share it.
 
-use crate::page::browser;
+use crate::page::common::browser;
 use raftglass_view::panels::rules::figure::Figure;
 use std::cell::RefCell;
 use std::sync::Arc;

@@ -2,15 +2,16 @@
 //! of its results.
 
 use super::worker::Workers;
-use crate::page::dom::generated_file::{Content, File};
-use crate::page::message::Msg;
-use crate::page::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
-use crate::page::widgets::buttons::Button;
-use crate::page::widgets::memoized_component::{on_enter, on_event};
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::{ExportFormat, QuestionMsg, RulesMsg};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::{on_enter, on_event};
 use raftglass_script::script::{CompletionContext, Script, ScriptError, complete};
 use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
 use raftglass_sim::{Setup, SetupError, Span};
-use raftglass_text::{impossible, rules as words, scripts};
+use raftglass_text::impossible;
+use raftglass_text::panels::{rules as words, scripts};
 use raftglass_view::panels::rules::survey_histogram;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,18 +1,18 @@
 //! Renders Figure 2 with the chosen lines and the search: as a panel, or as the card of *Write the rules*.
 
 use super::multi_run_statistics::QuestionForm;
+use crate::page::common::message::Msg;
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::message::panels::RulesMsg;
+use crate::page::common::widgets::buttons::{Button, button_row};
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::learn::card::{self, Card, digit_key};
 use crate::page::learn::next_task::{FinishedTask, next_button};
-use crate::page::message::Msg;
-use crate::page::message::learning::TaskMsg;
-use crate::page::message::panels::RulesMsg;
-use crate::page::widgets::buttons::{Button, button_row};
-use crate::page::widgets::citation::citation;
-use crate::page::widgets::memoized_component::{Part, on_click};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;
-use raftglass_text::first_minute::progress;
-use raftglass_text::rules::{self as words, RULES, Rule};
+use raftglass_text::learn::introduction::progress;
+use raftglass_text::panels::rules::{self as words, RULES, Rule};
 use raftglass_view::panels::rules::figure::Figure;
 use raftglass_view::panels::rules::search_progress::Progress;
 use yew::{Callback, Html, classes, html};

@@ -3,9 +3,9 @@
 //! A worker runs the page's own wasm program, which calls [`serve`] when it finds no document.
 //! `www/search.js` loads the program. The worker's name encodes the files to load and the search request.
 
-use crate::page::browser::worker::{self, Worker};
-use crate::page::browser::yield_now;
-use crate::page::dom::clock::now_ms;
+use crate::page::common::browser::worker::{self, Worker};
+use crate::page::common::browser::yield_now;
+use crate::page::common::dom::clock::now_ms;
 use raftglass_script::search::{Goal, SearchProgress, SearchRequest};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -2,13 +2,14 @@
 
 use super::draft;
 use super::examples::EXAMPLES;
-use crate::page::dom::key_press::KeyPress;
-use crate::page::message::Msg;
-use crate::page::message::panels::ScriptMsg;
-use crate::page::message::script_start::PlayMode;
+use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::message::Msg;
+use crate::page::common::message::panels::ScriptMsg;
+use crate::page::common::message::script_start::PlayMode;
 use raftglass_input as typed;
 use raftglass_script::script::{self, Script, ScriptError};
-use raftglass_text::{Language, scripts as words};
+use raftglass_text::Language;
+use raftglass_text::panels::scripts as words;
 use raftglass_view::panels::script::editor_geometry::{self, ErrorMark, Size};
 use std::borrow::Cow;
 use std::rc::Rc;

@@ -1,6 +1,7 @@
 //! The editor's example scripts, with their titles.
 
-use raftglass_text::{Label, scripts as words};
+use raftglass_text::Label;
+use raftglass_text::panels::scripts as words;
 
 macro_rules! script {
     ($name:literal) => {

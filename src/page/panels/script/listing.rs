@@ -1,11 +1,11 @@
 //! The listing of a run's actions or of a script, with virtual scrolling: only the lines in the viewport are
 //! rendered.
 
-use crate::page::dom::measure::{SizeObserver, spacer};
+use crate::page::common::dom::measure::{SizeObserver, spacer};
 use raftglass_script::script::{self, Line, Step};
 use raftglass_sim::{Actions, Setup};
+use raftglass_view::common::virtual_scrolling::{Rows, VisibleRows};
 use raftglass_view::panels::script::listing::LINE;
-use raftglass_view::shared_models::virtual_scrolling::{Rows, VisibleRows};
 use std::rc::Rc;
 use std::sync::Arc;
 use web_sys::Element;

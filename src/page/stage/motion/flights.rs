@@ -3,9 +3,9 @@
 //! it has one (`panels/diagram/tooltip.rs`).
 
 use super::{PaintInput, set_style};
-use crate::page::message::MESSAGE_ID;
+use crate::page::common::message::MESSAGE_ID;
 use raftglass_sim::MessageId;
-use raftglass_view::shared_models::views::term_colour;
+use raftglass_view::common::views::term_colour;
 use raftglass_view::stage::motion::{MessageIcon, MessageLabel, MovingMessage};
 use raftglass_view::stage::moving::Cargo;
 use std::fmt::Write as _;

@@ -5,7 +5,7 @@
 
 use super::{find, set_style};
 use raftglass_raft::ServerId;
-use raftglass_view::shared_models::geometry::{Point, TIMER_GAP};
+use raftglass_view::stage::geometry::{Point, TIMER_GAP};
 use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::moving::WHOLE;
 use std::mem::replace;

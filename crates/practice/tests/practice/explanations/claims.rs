@@ -4,7 +4,8 @@
 use super::recording::Run;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
 use raftglass_sim::Invariant;
-use raftglass_text::{invariant_name, safety::promise};
+use raftglass_text::invariant_name;
+use raftglass_text::panels::safety::promise;
 
 /// The texts in a template's placeholders. Each method parses the one at a position.
 pub struct Values<'a>(pub Vec<&'a str>);

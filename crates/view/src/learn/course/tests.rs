@@ -1,9 +1,9 @@
 use super::*;
+use crate::learn::lesson_bookmark::Bookmark;
 use crate::learn::progress::{Progress, ProgressLink, link_fragment};
-use crate::shared_models::lesson_bookmark::Bookmark;
 use raftglass_practice::Learner;
-use raftglass_text::challenges::CHALLENGES;
-use raftglass_text::lessons::LESSONS;
+use raftglass_text::learn::challenges::CHALLENGES;
+use raftglass_text::learn::lessons::LESSONS;
 
 fn status(stored: &str) -> CourseStatus {
     CourseStatus { progress: Progress::read(stored), learner: Learner::read(stored) }

@@ -1,7 +1,7 @@
 //! A learner's best score in each lesson, and in each chapter's exam questions.
 
 use crate::learn::course::Step;
-use raftglass_text::lessons::Lesson;
+use raftglass_text::learn::lessons::Lesson;
 use std::fmt;
 
 /// The prefix of the stored word for a score.

@@ -1,10 +1,11 @@
 //! The path of a client's command: the servers that it was sent to, its log entries, and which of them were executed.
 
-use crate::shared_models::quorum::superseded_at;
+use crate::common::quorum::superseded_at;
 use raftglass_node::kv::{Proposal, RequestTag};
 use raftglass_raft::{EntryId, Log, ServerId};
 use raftglass_sim::{Journey, JourneyEnd, LegOutcome, Request, Server, World};
-use raftglass_text::{CommandState, clients as words};
+use raftglass_text::CommandState;
+use raftglass_text::panels::clients as words;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The outcome of a log entry that holds a client's command.

@@ -10,7 +10,7 @@ use super::{draw_overview, tooltips};
 use crate::timeline::Window;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
-use raftglass_text::diagram as text;
+use raftglass_text::panels::diagram as text;
 
 /// The data of the space-time diagram at one of its two zoom levels.
 #[derive(Clone, Copy, Debug)]

@@ -4,10 +4,10 @@ use super::chart::{Arrow, Chart, End, Lane, MarkKind, State, Stretch};
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::hit_test::Item;
 use super::visible_items::{MergedItem, VisibleItems};
-use crate::shared_models::views::term_colour;
+use crate::common::views::term_colour;
 use raftglass_raft::{Kind, ServerId, Term};
 use raftglass_sim::{Gist, Micros};
-use raftglass_text::diagram as text;
+use raftglass_text::panels::diagram as text;
 use std::fmt::{self, Write as _};
 
 /// The width of a term's label, in CSS pixels.

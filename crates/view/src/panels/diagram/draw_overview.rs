@@ -4,7 +4,7 @@ use super::chart::{MarkKind, State};
 use super::draw::{state_class, write_axis, write_highlight, write_leader_terms, write_mark_icon};
 use super::drawing_area::DrawingArea;
 use super::overview::{Column, LanePiece, Overview, OverviewMark};
-use crate::shared_models::views::term_colour;
+use crate::common::views::term_colour;
 use raftglass_raft::ServerId;
 use raftglass_text::timeline as words;
 use std::fmt::{self, Write as _};

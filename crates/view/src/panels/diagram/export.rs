@@ -7,9 +7,9 @@ use super::drawing_area::DrawingArea;
 use super::viewport::Viewport;
 use raftglass_raft::Term;
 use raftglass_sim::Micros;
-use raftglass_text::diagram as text;
-use raftglass_text::diagram::Key;
-use raftglass_text::html_escaping::escaped;
+use raftglass_text::common::html_escaping::escaped;
+use raftglass_text::panels::diagram as text;
+use raftglass_text::panels::diagram::Key;
 use std::fmt::{self, Write as _};
 
 /// The footer of an exported diagram, which identifies its run.

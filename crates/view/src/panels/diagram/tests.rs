@@ -7,7 +7,7 @@ mod overview;
 mod viewport;
 
 use super::{Arrow, Chart, ChartBuilder, Mark, MarkKind};
-use crate::shared_models::views;
+use crate::common::views;
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, BranchId, History, Journal, Micros, Setup, Source, World};
 

@@ -3,7 +3,8 @@
 use super::chart::{Arrow, Chart, End, MarkSubject};
 use super::hit_test::Item;
 use raftglass_sim::Micros;
-use raftglass_text::{Sentence, diagram as text};
+use raftglass_text::Sentence;
+use raftglass_text::panels::diagram as text;
 
 #[must_use]
 pub fn tooltip(item: &Item) -> Sentence {

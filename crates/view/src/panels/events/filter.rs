@@ -53,7 +53,8 @@ impl Filter {
 
     fn matches_search(&self, line: &EventLine) -> bool {
         let Sentence { sentence, section, .. } = line.sentence();
-        let searchable = format!("{sentence} {section} {}", text::events::kind(line.kind)).to_lowercase();
+        let searchable =
+            format!("{sentence} {section} {}", text::panels::events::kind(line.kind)).to_lowercase();
         self.words.to_lowercase().split_whitespace().all(|word| searchable.contains(word))
     }
 }

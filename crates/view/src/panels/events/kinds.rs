@@ -2,7 +2,7 @@
 
 use raftglass_raft::{self as raft, Decision, Ignored, ServerId, ServerSet, Timer};
 use raftglass_sim::{Happening, HappeningKind, LossReason, MessageSummary};
-pub use raftglass_text::events::Kind;
+pub use raftglass_text::panels::events::Kind;
 
 /// A bit set of event categories ([`Kind`]), for filtering the event list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -172,7 +172,7 @@ fn singleton(server: ServerId) -> ServerSet {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views;
+    use crate::common::views;
     use raftglass_sim::{Action, Micros, Setup, World};
     use std::collections::BTreeMap;
 

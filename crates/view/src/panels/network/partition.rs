@@ -9,7 +9,7 @@ pub use boundary::boundaries;
 pub use line::other_side;
 pub use stroke::Stroke;
 
-use crate::shared_models::geometry::Point;
+use crate::stage::geometry::Point;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, World};
 
@@ -139,7 +139,7 @@ impl FromIterator<ServerSet> for Groups {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views::cut_off;
+    use crate::common::views::cut_off;
     use raftglass_sim::Setup;
 
     fn id(number: u8) -> ServerId {

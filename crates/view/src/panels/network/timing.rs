@@ -157,7 +157,7 @@ const SAMPLES: u64 = 16;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared_models::views::latest_term;
+    use crate::common::views::latest_term;
     use raftglass_sim::{Setup, Span, World};
 
     fn dials(change: impl FnOnce(&mut Dials)) -> Dials {

@@ -2,14 +2,14 @@
 //! violation.
 
 use raftglass_sim::Setup;
-use raftglass_text::rules::RULES;
-use raftglass_text::safety::rules_off;
+use raftglass_text::panels::rules::RULES;
+use raftglass_text::panels::safety::rules_off;
 
 /// Figure 2 of the Raft paper as the user has filled it in, by choosing a line (a correct or a wrong wording)
 /// for each rule. Rules are indexed as in [`RULES`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Figure {
-    /// The wording chosen for each rule, indexed as in [`Rule::line`](raftglass_text::rules::Rule::line),
+    /// The wording chosen for each rule, indexed as in [`Rule::line`](raftglass_text::panels::rules::Rule::line),
     /// where 0 is the paper's; `None` if the rule is unfilled.
     lines: [Option<usize>; RULES.len()],
     /// Indexes of the rules whose chosen wordings cause the safety violation that the last search found.

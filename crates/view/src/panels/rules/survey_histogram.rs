@@ -1,9 +1,9 @@
 //! An SVG histogram of a survey, which checks one yes-or-no question in many runs: the virtual times at which
 //! the runs reached their answers.
 
-use crate::shared_models::shape::{escaped, lines_of};
+use crate::common::shape::{escaped, lines_of};
 use raftglass_script::search::{Answer, Question, Sample};
-use raftglass_text::rules as words;
+use raftglass_text::panels::rules as words;
 use std::fmt::Write as _;
 
 /// A stacked bar of a survey's histogram, in SVG units: the runs with the answer yes are below the others.

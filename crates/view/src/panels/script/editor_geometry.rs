@@ -1,7 +1,7 @@
 //! Text geometry for the script editor: positions of parse errors, and line widths.
 
 use raftglass_script::script::{FoundText, ScriptError};
-use raftglass_text::scripts as words;
+use raftglass_text::panels::scripts as words;
 
 /// The size of a text in a monospace font.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

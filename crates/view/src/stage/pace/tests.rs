@@ -1,5 +1,5 @@
 use super::*;
-use crate::shared_models::views;
+use crate::common::views;
 use crate::stage::narration::reading_ms;
 use crate::stage::quick_actions::QuickActions;
 use raftglass_raft::Decision;

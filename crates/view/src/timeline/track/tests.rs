@@ -1,5 +1,5 @@
 use super::*;
-use crate::shared_models::test_fixture::run_with_faults;
+use crate::common::test_fixture::run_with_faults;
 use raftglass_sim::{Action, History, Progress, Setup, Source};
 
 const BRANCH: BranchId = BranchId(1);

@@ -1,6 +1,6 @@
 use super::super::kinds::{Kind, Kinds};
 use super::*;
-use crate::shared_models::test_fixture::{run_with_faults, setup};
+use crate::common::test_fixture::{run_with_faults, setup};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use raftglass_sim::{History, Invariant, Progress, Source, World};
 use std::collections::BTreeSet;

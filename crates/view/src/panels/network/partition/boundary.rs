@@ -1,7 +1,7 @@
 //! The geometry of the boundary lines between a partition's groups.
 
 use super::{Groups, midpoint};
-use crate::shared_models::geometry::{Point, Ring};
+use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 
 /// Distance by which a partition's boundary line extends beyond the ring of servers, in CSS pixels.

@@ -1,7 +1,7 @@
 //! Determines which servers lie on each side of a line drawn on the stage.
 
 use super::distance;
-use crate::shared_models::geometry::{Point, Ring};
+use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::{ServerId, ServerSet};
 
 /// Minimum length of a drawn line, in CSS pixels. Shorter drags are treated as accidental.

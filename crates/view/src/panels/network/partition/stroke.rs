@@ -1,7 +1,7 @@
 //! The drag gesture that partitions the network, by drawing a line or by dragging a server to another group.
 
 use super::{Groups, distance, other_side};
-use crate::shared_models::geometry::{Point, Ring};
+use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 use std::rc::Rc;
 

@@ -1,0 +1,85 @@
+//! Formats the commands of log entries, in full and abbreviated.
+
+use crate::Label;
+use crate::app::labels::NOOP;
+use raftglass_node::kv::RequestTag;
+use raftglass_raft::Payload;
+
+/// Returns the command of a log entry as text, or “no-op”.
+pub fn command(payload: &Payload) -> String {
+    match payload {
+        Payload::Noop => NOOP.to_string(),
+        Payload::Command(bytes) => String::from_utf8_lossy(bytes).into_owned(),
+    }
+}
+
+/// Abbreviates an entry's command for a narrow column: `set x 5` is `x=5`, `get x` is `x?`, `del x` is `−x`,
+/// `incr x` is `x+1`, and `cas x 5 6` is `x:5→6`.
+///
+/// A client's tag is omitted. The text is truncated to a [`display_width`] of `max_width`, and is empty if
+/// not even one character fits.
+pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
+    let full = command(payload);
+    let tagged = full.split_once(' ').filter(|(tag, _)| tag.parse::<RequestTag>().is_ok());
+    let words: Vec<&str> = tagged.map_or(&*full, |(_, command)| command).split(' ').collect();
+    let short = match words[..] {
+        ["set", key, value] => format!("{key}={value}"),
+        ["get", key] => format!("{key}?"),
+        ["del", key] => format!("−{key}"),
+        ["incr", key] => format!("{key}+1"),
+        ["cas", key, old, new] => format!("{key}:{old}→{new}"),
+        _ => full,
+    };
+    if display_width(&short) <= max_width {
+        return short;
+    }
+    let fits = |end: &usize| short.get(..*end).is_some_and(|start| display_width(start) < max_width);
+    let ends = short.char_indices().map(|(offset, letter)| offset + letter.len_utf8());
+    ends.take_while(fits)
+        .last()
+        .and_then(|end| short.get(..end))
+        .map_or_else(String::new, |start| format!("{start}…"))
+}
+
+/// Returns the width of a text in characters of a monospace font. A Chinese character counts 5/3.
+pub fn display_width(text: &str) -> usize {
+    text.chars().map(|letter| if letter < '\u{2e80}' { 3 } else { 5 }).sum::<usize>().div_ceil(3)
+}
+
+/// Formats a key-value state in one line: `x=5 y=7`.
+pub fn pairs_in_short<'a>(pairs: impl Iterator<Item = &'a (String, String)>) -> String {
+    let pairs: Vec<String> = pairs.map(|(key, value)| format!("{key}={value}")).collect();
+    if pairs.is_empty() { EMPTY.to_string() } else { pairs.join("  ") }
+}
+
+/// Shown for a state machine without any key-value pair.
+pub const EMPTY: Label = label!("empty");
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn short(command: &str) -> String {
+        command_in_short(&Payload::Command(command.as_bytes().into()), 6)
+    }
+
+    #[test]
+    fn abbreviates_commands() {
+        for (command, shown) in [
+            ("set x 5", "x=5"),
+            ("get x", "x?"),
+            ("del x", "−x"),
+            ("incr x", "x+1"),
+            ("cas x 5 6", "x:5→6"),
+            ("set colour red", "colou…"),
+            ("c1#3 incr x", "x+1"),
+            ("hello", "hello"),
+            ("set 名字 张三", "名字=…"),
+            ("", ""),
+        ] {
+            assert_eq!(short(command), shown);
+        }
+        assert_eq!(command_in_short(&Payload::Noop, 5), NOOP.say());
+        assert_eq!(command_in_short(&Payload::Noop, 1), "", "a lone ellipsis is omitted");
+    }
+}

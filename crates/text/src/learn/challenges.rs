@@ -1,0 +1,242 @@
+//! The list of challenges, and the texts of a challenge's card.
+
+use super::lessons::{EXTENSION, Part, format_names, localized_path, name_in};
+use crate::common::votes;
+use crate::stage::actions;
+use crate::{Label, Numbering};
+use raftglass_raft::{Kind, ServerId, VoteRefusal};
+use raftglass_script::script::{Blocker, ClientOutcome, Judgement, Pattern, Step, print_action};
+use raftglass_sim::{Action, Micros};
+
+/// An entry in the list of challenges (puzzles with a goal). Its script is `www/challenges/NAME.raft`, in
+/// Chinese `www/challenges/zh/NAME.raft`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ChallengeCard {
+    /// The identifier used in file names and URLs.
+    pub name: &'static str,
+    pub part: Part,
+    pub title: Label,
+    /// The difficulty, from 1 to 3.
+    pub level: u8,
+}
+
+const FOLDER: &str = "challenges/";
+
+pub const CHALLENGES: &[ChallengeCard] = &[
+    card(Part::Elections, 1, "elect-s3", label!("Elect S3")),
+    card(Part::Elections, 1, "lonely-candidate", label!("A lonely candidate in term 5")),
+    card(Part::Elections, 1, "two-leaders", label!("Two leaders at once")),
+    card(Part::Elections, 2, "behind", label!("Elect a server with an old log")),
+    card(Part::Elections, 2, "split-vote", label!("Two votes each")),
+    card(Part::Elections, 2, "no-leader", label!("Prevent every election")),
+    card(Part::Elections, 3, "pre-vote", label!("Elect S3 despite pre-vote")),
+    card(Part::Log, 1, "old-entry", label!("Commit an entry of an old term")),
+    card(Part::Log, 1, "two-replies", label!("Commit with two replies")),
+    card(Part::Log, 2, "lost-tail", label!("Delete a leader's entry")),
+    card(Part::Log, 2, "unchecked-log", label!("Break State Machine Safety")),
+    card(Part::Log, 3, "figure-7", label!("A log of Figure 7")),
+    card(Part::Log, 3, "majority-lost", label!("Lose an entry that a majority has")),
+    card(Part::Persistence, 2, "lying-disk", label!("Lose a confirmed command")),
+    card(Part::Persistence, 2, "wiped-disk", label!("Two leaders in one term")),
+    card(Part::Persistence, 3, "forgotten-vote", label!("Vote twice without touching a disk")),
+    card(Part::Clients, 1, "lost-read", label!("Lose a read")),
+    card(Part::Clients, 2, "old-value", label!("Change x behind the leader's back")),
+    card(Part::Clients, 2, "unknown-outcome", label!("Execute a command without a reply")),
+    card(Part::Clients, 3, "counted-twice", label!("Add 1 and get 2")),
+];
+
+const fn card(part: Part, level: u8, name: &'static str, title: Label) -> ChallengeCard {
+    ChallengeCard { name, part, title, level }
+}
+
+/// Returns the path of a challenge's English script: `challenges/NAME.raft`.
+pub fn address_of(name: &str) -> String {
+    format!("{FOLDER}{name}{EXTENSION}")
+}
+
+/// Returns the `NAME` in a script path `challenges/NAME.raft`, or `None` for any other path.
+pub fn name_at(path: &str) -> Option<&str> {
+    name_in(FOLDER, path)
+}
+
+impl ChallengeCard {
+    /// Returns the challenge with this name.
+    pub fn named(name: &str) -> Option<&'static ChallengeCard> {
+        CHALLENGES.iter().find(|card| card.name == name)
+    }
+
+    /// Returns the challenge whose English script has this path.
+    pub fn at(path: &str) -> Option<&'static ChallengeCard> {
+        ChallengeCard::named(name_at(path)?)
+    }
+
+    /// Returns the path of the challenge's script in the current language.
+    pub fn path(&self) -> String {
+        localized_path(FOLDER, self.name)
+    }
+
+    /// Returns the following challenge in `CHALLENGES`, or `None` after the last one.
+    pub fn next(&self) -> Option<&'static ChallengeCard> {
+        let index = CHALLENGES.iter().position(|card| card == self)?;
+        CHALLENGES.get(index + 1)
+    }
+
+    pub fn difficulty(&self) -> Label {
+        match self.level {
+            1 => label!("Easy"),
+            2 => label!("Medium"),
+            _ => label!("Hard"),
+        }
+    }
+}
+
+pub const TITLE: Label = label!("Challenges");
+
+/// Lists the names of all challenges in one line: `Challenges: elect-s3, lonely-candidate`.
+pub fn names() -> String {
+    format_names(TITLE, CHALLENGES.iter().map(|card| card.name))
+}
+
+pub const ABOUT: Label = label!(
+    "Each challenge has a goal. Time is paused until you press Play. You may use everything on the page. Going back and undoing are free."
+);
+pub const GOALS: Label = label!("Goals");
+/// Returns the label of the button that reveals hint number `next`.
+pub fn hint(next: usize, all: usize) -> String {
+    t!("Hint {next} of {all}", next, all)
+}
+pub const WATCH_SOLUTION: Label = label!("Watch the solution");
+pub const SOLUTION: Label = label!("Solution");
+pub const BACK_TO_ATTEMPT: Label = label!("Back to your attempt");
+/// Label of the button that leaves an unsolved challenge for the next task.
+pub const SKIP: Label = label!("Skip this challenge");
+pub const START_AGAIN: Label = label!("Start again");
+pub const ALL_CHALLENGES: Label = label!("All challenges");
+pub const BEGINS_OTHERWISE: Label =
+    label!("This moment is before the beginning of the challenge. Go forward, or start again.");
+
+pub fn next_challenge(card: &ChallengeCard) -> String {
+    t!("Next challenge: {title}", title = card.title)
+}
+
+fn action_count(count: usize) -> String {
+    if count == 1 { t!("1 action").to_string() } else { t!("{count} actions", count) }
+}
+
+/// Returns a challenge's status line: the number of actions so far or, once solved, that number and the
+/// lowest known one, `best`.
+pub fn standing(judgement: &Judgement, best: usize) -> String {
+    let (actions, best) = (action_count(judgement.actions), best);
+    if judgement.solved.is_some() && judgement.actions < best {
+        t!("Solved with {actions}. That is fewer than the best known: {best}.", actions, best)
+    } else if judgement.solved.is_some() {
+        t!("Solved with {actions}. Best known: {best}.", actions, best)
+    } else {
+        t!("{actions} so far", actions)
+    }
+}
+
+/// Describes an action of a solution, in the words of its button if it has one.
+pub fn solution_step(step: &Step) -> String {
+    let action = match step {
+        Step::Act(action) => action,
+        Step::Elect { server, .. } => &Action::Timeout { server: *server },
+        _ => return step.to_string(),
+    };
+    match *action {
+        Action::Propose { server, ref command } => t!("Send “{command}” to {server}", command, server),
+        Action::Timeout { server } => actions::TIME_OUT.name(server),
+        Action::Crash { server } => actions::CRASH.name(server),
+        Action::Restart { server } => actions::RESTART.name(server),
+        Action::Reload { server } => actions::RELOAD.name(server),
+        Action::Disconnect { server } => actions::DISCONNECT.name(server),
+        Action::Connect { server } => actions::CONNECT.name(server),
+        Action::Wipe { server } => actions::WIPE.name(server),
+        Action::Lie { server } => actions::LIE.name(server),
+        Action::Read { server, .. } => actions::READ.name(server),
+        Action::Cut { .. } | Action::Partition { .. } | Action::Turn { .. } => actions::done(action),
+        _ => step.to_string(),
+    }
+}
+
+/// Returns the message for an action that the challenge does not allow.
+pub fn forbidden(action: &Action) -> String {
+    t!("“{action}” is not allowed in this challenge. Undo it to continue.", action = print_action(action))
+}
+
+/// Label of the button that rewinds to the last point at which a challenge's goal was still reachable.
+pub const GO_BACK: Label = label!("Go back to just before");
+
+/// Explains why the next goal of a challenge can no longer be reached.
+pub fn hindrance(hindrance: &Blocker) -> String {
+    match hindrance {
+        Blocker::LaterTerm { server, term } => t!(
+            "{server} is already in term {term}. A server's term never goes down while its disk is intact.",
+            server,
+            term
+        ),
+        &Blocker::VoteSpent { server, candidate: voted_for, term } => {
+            let reason = votes::refusal_reason(
+                Numbering::PAPER,
+                server,
+                voted_for,
+                VoteRefusal::AlreadyVoted { voted_for, term },
+            );
+            t!("{server} has no vote left: {reason}.", server, reason)
+        }
+        Blocker::TooMany { messages, most: 0, .. } => {
+            t!(
+                "This goal does not allow {messages} messages, but a server has sent one.",
+                messages = kind_name(messages)
+            )
+        }
+        Blocker::TooMany { messages, sent, most } => t!(
+            "{sent} {messages} messages were sent, but this goal allows only {most}.",
+            sent,
+            messages = kind_name(messages),
+            most
+        ),
+        Blocker::Settled(ClientOutcome::Answered(_)) => t!("The client already has its reply.").to_owned(),
+        Blocker::Settled(ClientOutcome::Lost) => {
+            t!("The command is lost: it will never be executed.").to_owned()
+        }
+        Blocker::Settled(ClientOutcome::Waits | ClientOutcome::Unknown) => {
+            t!("The client has given up: it will not get a reply.").to_owned()
+        }
+        Blocker::ReadThroughLog { server, key } => t!(
+            "get {key} is a command in the log. This goal needs a read without an entry: read {key} from {server}.",
+            key,
+            server
+        ),
+    }
+}
+
+fn kind_name(messages: &Pattern) -> &'static str {
+    messages.kind.map_or("RPC", Kind::name)
+}
+
+/// Returns the hint to time out the leader instead of waiting for a long heartbeat interval.
+pub fn heartbeats_are_rare(leader: ServerId, interval: Micros) -> String {
+    t!(
+        "Heartbeats are {time} apart here. Time out {leader} to send one now.",
+        time = whole_seconds(interval),
+        leader
+    )
+}
+
+/// Returns the hint to time out a server instead of waiting for a long election timeout.
+pub fn timers_are_long(timeout: Micros) -> String {
+    t!(
+        "Election timeouts are {time} here. Time out a server to start an election now.",
+        time = whole_seconds(timeout)
+    )
+}
+
+fn whole_seconds(length: Micros) -> String {
+    format!("{} s", length.0 / 1_000_000)
+}
+
+/// Returns “solved with `count` actions”.
+pub fn solved_with(count: usize) -> String {
+    t!("solved with {actions}", actions = action_count(count))
+}

@@ -1,0 +1,398 @@
+//! The list of lessons, the paths of their scripts, and the texts of a lesson's card.
+
+pub use super::wrong_answers::why_wrong;
+use crate::{Label, Language};
+use raftglass_practice::Kind;
+
+/// A chapter of the lessons and challenges, in the order of the paper. The first three match the parts of the
+/// MIT 6.5840 lab.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Part {
+    Elections,
+    Log,
+    Persistence,
+    Clients,
+    /// The chapter on the most common bugs in Raft implementations.
+    Mistakes,
+}
+
+impl Part {
+    pub const ALL: [Part; 5] = [Part::Elections, Part::Log, Part::Persistence, Part::Clients, Part::Mistakes];
+
+    pub fn title(self) -> Label {
+        match self {
+            Part::Elections => label!("Elections"),
+            Part::Log => label!("Log"),
+            Part::Persistence => label!("Persistence"),
+            Part::Clients => crate::PANEL_CLIENTS,
+            Part::Mistakes => label!("Mistakes in your own Raft"),
+        }
+    }
+
+    /// Returns the matching part of the MIT 6.5840 lab, such as `3A`, or `None` if there is none.
+    pub fn lab(self) -> Option<&'static str> {
+        match self {
+            Part::Elections => Some("3A"),
+            Part::Log => Some("3B"),
+            Part::Persistence => Some("3C"),
+            Part::Clients | Part::Mistakes => None,
+        }
+    }
+}
+
+/// A lesson. Its script is `www/lessons/NAME.raft`, in Chinese `www/lessons/zh/NAME.raft`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Lesson {
+    /// The identifier used in file names and URLs.
+    pub name: &'static str,
+    pub part: Part,
+    pub title: Label,
+    /// A one-sentence summary.
+    pub about: Label,
+    pub minutes: u8,
+    /// The kind of exam question that the lesson prepares for.
+    pub questions: Kind,
+}
+
+const FOLDER: &str = "lessons/";
+pub(crate) const EXTENSION: &str = ".raft";
+/// The file extension in a SCORM package: some web servers do not serve unknown extensions.
+const SCORM_EXTENSION: &str = ".txt";
+
+/// All lessons, ordered so that each question can be answered from the lessons before it.
+pub const LESSONS: &[Lesson] = &[
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        3,
+        "first-election",
+        label!("The first election"),
+        label!("How five equal servers get one leader."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        3,
+        "split-vote",
+        label!("A split vote"),
+        label!("Why two candidates can both lose, and what ends it."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Timing,
+        4,
+        "timing",
+        label!("Timeouts and latency"),
+        label!("Why the election timeout is much longer than a message takes."),
+    ),
+    lesson(
+        Part::Elections,
+        Kind::Story,
+        4,
+        "disruptive-server",
+        label!("The server that comes back"),
+        label!("How one server with a high term ends a healthy leader's term."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Applied,
+        3,
+        "one-entry",
+        label!("The life of an entry"),
+        label!("When an entry is committed, and which server knows it first."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Story,
+        4,
+        "crashes",
+        label!("How many crashes are too many"),
+        label!("Why five servers survive two crashes, but not three."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Message,
+        4,
+        "follower-returns",
+        label!("A follower catches up"),
+        label!("How the leader finds out what a follower has missed."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Story,
+        4,
+        "minority-leader",
+        label!("A leader in a minority"),
+        label!("Why two leaders do no harm."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Elected,
+        4,
+        "election-restriction",
+        label!("Whose log is newer"),
+        label!("Why a server with an old log cannot become the leader."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Elected,
+        4,
+        "shared-voter",
+        label!("The voter in both majorities"),
+        label!("Why every new leader has all committed entries."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Possible,
+        5,
+        "figure-7",
+        label!("Figure 7: six followers"),
+        label!("How a new leader repairs six different logs."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        6,
+        "figure-8",
+        label!("Figure 8: a majority is not enough"),
+        label!("Why a leader does not count replicas of an old entry."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        4,
+        "figure-8-e",
+        label!("Figure 8 (e): safe after all"),
+        label!("How one entry of the current term protects those before it."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        5,
+        "crashed-leader",
+        label!("A leader crashes halfway"),
+        label!("One unfinished command with two possible futures."),
+    ),
+    lesson(
+        Part::Log,
+        Kind::Committed,
+        3,
+        "no-op",
+        label!("The first entry of a term"),
+        label!("Why a new leader appends an entry that does nothing."),
+    ),
+    lesson(
+        Part::Persistence,
+        Kind::Lost,
+        3,
+        "forgotten-vote",
+        label!("The forgotten vote"),
+        label!("What happens if votedFor is not on disk."),
+    ),
+    lesson(
+        Part::Persistence,
+        Kind::Lost,
+        4,
+        "saved-too-late",
+        label!("Saved too late"),
+        label!("Why a follower saves an entry before it replies."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Applied,
+        3,
+        "counted-twice",
+        label!("Counted twice"),
+        label!("Why a retried command needs a serial number."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Statements,
+        4,
+        "old-read",
+        label!("Reading from an old leader"),
+        label!("Why a leader asks a majority before it answers a read."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "late-message",
+        label!("A message that comes late"),
+        label!("Why a follower must not cut its log after every message."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "heartbeat",
+        label!("A heartbeat is checked, too"),
+        label!("Why an empty AppendEntries can still be rejected."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Message,
+        4,
+        "commit-index",
+        label!("How far a follower commits"),
+        label!("The minimum in the last line of AppendEntries."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Rule,
+        5,
+        "old-reply",
+        label!("An old reply in a new term"),
+        label!("Why a true statement from an old term must be ignored."),
+    ),
+    lesson(
+        Part::Mistakes,
+        Kind::Statements,
+        6,
+        "index-comes-back",
+        label!("An index that comes back"),
+        label!("Why an index alone does not tell a client that its command is done."),
+    ),
+];
+
+const fn lesson(
+    part: Part,
+    questions: Kind,
+    minutes: u8,
+    name: &'static str,
+    title: Label,
+    about: Label,
+) -> Lesson {
+    Lesson { name, part, title, about, minutes, questions }
+}
+
+impl Lesson {
+    /// Returns the lesson with this name.
+    pub fn named(name: &str) -> Option<&'static Lesson> {
+        LESSONS.iter().find(|lesson| lesson.name == name)
+    }
+
+    /// Returns the lesson whose English script has this path.
+    pub fn at(path: &str) -> Option<&'static Lesson> {
+        Lesson::named(name_at(path)?)
+    }
+
+    /// Returns the path of the lesson's script in the current language.
+    pub fn path(&self) -> String {
+        localized_path(FOLDER, self.name)
+    }
+
+    /// Returns the following lesson in `LESSONS`, or `None` after the last one.
+    pub fn next(&self) -> Option<&'static Lesson> {
+        let index = LESSONS.iter().position(|lesson| lesson == self)?;
+        LESSONS.get(index + 1)
+    }
+}
+
+/// Returns the path of a script in the current language.
+pub(crate) fn localized_path(folder: &str, name: &str) -> String {
+    let language = match crate::language() {
+        Language::English => "",
+        Language::Chinese => "zh/",
+    };
+    format!("{folder}{language}{name}{EXTENSION}")
+}
+
+/// Returns the name of the English script with this path, if it is in `folder`.
+pub(crate) fn name_in<'a>(folder: &str, path: &'a str) -> Option<&'a str> {
+    let file = path.strip_prefix(folder)?;
+    file.strip_suffix(EXTENSION).or_else(|| file.strip_suffix(SCORM_EXTENSION))
+}
+
+/// Returns the path of a script in a SCORM package: `lessons/figure-8-zh.txt`. Open edX finds a file by its
+/// base name only, so each language needs its own.
+pub fn packed(path: &str) -> String {
+    let path = path.strip_suffix(EXTENSION).unwrap_or(path);
+    match path.split_once("/zh/") {
+        Some((folder, name)) => format!("{folder}/{name}-zh{SCORM_EXTENSION}"),
+        None => format!("{path}{SCORM_EXTENSION}"),
+    }
+}
+
+/// Returns whether a path is that of a lesson's or challenge's script in a SCORM package, such as
+/// `lessons/figure-8.txt`.
+pub fn is_packed(path: &str) -> bool {
+    path.ends_with(SCORM_EXTENSION) && (name_at(path).is_some() || super::challenges::name_at(path).is_some())
+}
+
+/// Returns the path of a lesson's English script: `lessons/NAME.raft`.
+pub fn address_of(name: &str) -> String {
+    format!("{FOLDER}{name}{EXTENSION}")
+}
+
+/// Returns the `NAME` in a script path `lessons/NAME.raft`, or `None` for any other path.
+pub fn name_at(path: &str) -> Option<&str> {
+    name_in(FOLDER, path)
+}
+
+pub const LESSONS_TITLE: Label = label!("Lessons");
+
+/// Returns the title and the names of all lessons: `Lessons: first-election, split-vote`.
+pub fn names() -> String {
+    format_names(LESSONS_TITLE, LESSONS.iter().map(|lesson| lesson.name))
+}
+
+pub(crate) fn format_names(title: Label, names: impl Iterator<Item = &'static str>) -> String {
+    format!("{title}: {}", names.collect::<Vec<_>>().join(", "))
+}
+
+pub const LEARN: Label = label!("Learn");
+pub const LEARN_ABOUT: Label =
+    label!("Each lesson runs on a real cluster and asks you before something decisive happens.");
+pub const BACK: Label = super::introduction::BACK;
+pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
+/// Introduces an action that a lesson hands to the reader.
+pub const YOUR_TURN: Label = label!("Your turn");
+pub const OTHER_ACTION: Label =
+    label!("That is another action, so nothing has changed. Try again, or press Next.");
+/// The button of such an action if it concerns no single server or message.
+pub const DO_IT: Label = label!("Do it");
+pub fn send(command: &str) -> String {
+    t!("Send {command}", command)
+}
+pub const RETURN: Label = label!("Return to this step");
+pub const LEAVE: Label = label!("Leave");
+/// Message after a lesson's last step, which invites the learner to experiment.
+pub const END: Label = label!("All servers are running, with normal timers. You can change anything.");
+pub const ALL_LESSONS: Label = label!("All lessons");
+pub fn next_lesson(lesson: &Lesson) -> String {
+    t!("Next lesson: {title}", title = lesson.title)
+}
+
+pub const EXAM_QUESTIONS: Label = label!("Exam questions");
+
+pub fn minutes(lesson: &Lesson) -> String {
+    t!("{minutes} min", minutes = lesson.minutes)
+}
+
+pub fn continue_at(step: usize) -> String {
+    t!("Continue at step {step}", step)
+}
+
+pub fn questions_right(points: usize, of: usize) -> String {
+    t!("{points} of {of} questions answered correctly", points, of)
+}
+
+pub const RESULT_CODE: Label = label!("Result code");
+pub const RESULT_CODE_ABOUT: Label = label!("Copy this code if your teacher asks for your result.");
+pub const LINK_IS_CUT: Label = label!(
+    "The end of this link is missing, so some of your progress was not imported. Copy the whole link, and open it again."
+);
+pub const TAKE_ALONG: Label = label!("Continue on another device");
+pub const TAKE_ALONG_ABOUT: Label = label!(
+    "Open this link in another browser to continue there. Progress that is already saved there is kept."
+);
+/// Formats the number of completed items, such as `3 of 24 done`.
+pub fn done_of(done: usize, all: usize) -> String {
+    t!("{done} of {all} done", done, all)
+}
+
+/// Repeats the learner's answer to a lesson's question, while the run plays on to reveal the correct one.
+pub fn guessed(answer: &str) -> String {
+    t!("Your answer: {answer}", answer)
+}

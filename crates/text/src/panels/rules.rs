@@ -1,0 +1,235 @@
+//! The panel “Rules” and `raftglass search`: the search for a failing run, and statistics over many runs.
+
+mod variants;
+
+pub use super::names::PANEL_RULES as TITLE;
+use super::safety::rules_off;
+use crate::Label;
+use crate::common::units::{grouped, milliseconds, percentage};
+use crate::common::violations::invariant_name;
+use raftglass_script::script::{Line, Script};
+use raftglass_script::search::{Answer, Breach, Question, Sample};
+pub use variants::{RULES, Rule, WrongLine};
+
+/// Describes the failure that a search over random runs found: a safety violation, or no leader.
+pub fn breach(breach: Breach) -> String {
+    match breach {
+        Breach::Violated(invariant) => {
+            t!("This run violates {property}.", property = invariant_name(invariant))
+        }
+        Breach::NoLeader => {
+            t!("In this run, no leader is elected for 5 seconds, although all servers and links work.")
+                .to_owned()
+        }
+    }
+}
+
+/// Returns the result of a search that found no failure in `runs` runs.
+pub fn in_vain(runs: u64) -> String {
+    t!("Nothing breaks in {runs} runs.", runs = grouped(runs))
+}
+
+pub fn found_after(runs: u64) -> String {
+    if runs == 1 {
+        t!("Found in the first run.").to_owned()
+    } else {
+        t!("Found after {runs} runs.", runs = grouped(runs))
+    }
+}
+
+/// Returns the error for an unknown rule name.
+pub fn no_rule(word: &str) -> String {
+    t!("Unknown rule “{word}”. The rules are: {rules}.", word, rules = rule_names())
+}
+
+/// Returns the error for `--off` without a rule name.
+pub fn names_no_rule() -> String {
+    t!("--off needs a rule name. The rules are: {rules}.", rules = rule_names())
+}
+
+/// Returns the error for an option without its number.
+pub fn no_number(option: &str) -> String {
+    t!("{option} needs a whole number.", option)
+}
+
+/// Error for `raftglass search --runs 0`.
+pub const NO_RUNS: Label = label!("--runs must be at least 1.");
+
+fn rule_names() -> String {
+    RULES.map(|rule| rule.setting).join(", ")
+}
+
+pub const ABOUT: Label = label!(
+    "Write Figure 2: choose a line for each rule. The page then searches thousands of short runs with random faults for one that breaks your Raft."
+);
+/// The name of the panel for changing Raft's rules, as listed in the dialog “Learn”.
+pub const WRITE: Label = label!("Write the rules");
+pub const WRITE_ABOUT: Label = label!("Fill the gaps in Figure 2, and test your Raft in 20,000 random runs");
+/// The placeholder of a Raft rule whose variant the user has not chosen yet.
+pub const GAP: Label = label!("Choose a line…");
+pub const CLEAR: Label = label!("Start with gaps");
+pub const FILL: Label = label!("Use the paper's lines");
+/// Shown below an incorrect rule variant that causes the failure that a search found.
+pub const CAUSE: Label = label!("This line breaks it.");
+/// Shown below an incorrect rule variant that may cause the failure that a search found, if another one may,
+/// too.
+pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
+pub const SEARCH: Label = label!("Find a run that breaks");
+pub const STOP: Label = label!("Stop the search");
+pub const WATCH: Label = label!("Watch this run");
+pub const REVEAL: Label = label!("Show the wrong line");
+/// Introduces a run that was found for the rules that the user has chosen.
+pub const YOUR_SERVERS: Label = label!("These servers follow your lines.");
+pub const BACK: Label = label!("Back to the rules");
+pub const ALL_ON: Label = label!("All lines are the paper's: this is Raft.");
+pub const QUESTIONS: Label = label!("Ask 1000 runs");
+pub const QUESTIONS_ABOUT: Label = label!(
+    "In how many of 1000 runs does this happen? Each run has its own random seed. Separate the lines of the script with semicolons."
+);
+pub const EXAMPLES: Label = label!("Choose a question");
+pub const QUESTION: Label = label!("Question");
+pub const TIMEOUTS_FROM: Label = label!("Election timeouts from");
+/// Text between the fields for the shortest and the longest election timeout.
+pub const TIMEOUTS_TO: Label = label!("to");
+pub const ASK: Label = label!("Run 1000 clusters");
+/// Caption of the histogram of the times at which many random runs answered a yes-or-no question.
+pub const TIMES: Label =
+    label!("Histogram of the time until each run's result, in milliseconds: filled for yes, outlined for no");
+pub const NO_QUESTION: Label = label!("--ask needs a question, such as \"wait until leader within 300ms\".");
+
+/// Error for `raftglass search --csv` without `--ask`.
+pub const NO_ANSWERS: Label = label!("--csv can only be used with --ask.");
+pub const SAVE_CSV: Label = label!("Save as CSV");
+pub const SAVE_CHART: Label = label!("Save the chart");
+
+/// Plain-language forms of the example questions about random runs, in the order of [`Question::EXAMPLES`].
+pub const EXAMPLES_ASK: [Label; Question::EXAMPLES.len()] = [
+    label!("Is a vote split before the first leader is elected?"),
+    label!("Is there still no leader after 1 second?"),
+    label!("Is a crashed leader replaced within 300 ms?"),
+    label!("Are there two leaders within 300 ms after one is cut off?"),
+    label!("Is x = 5 on all servers within 60 ms?"),
+];
+
+/// States for how many Raft rules the user still has to choose a variant.
+pub fn gaps_left(gaps: usize) -> String {
+    if gaps == 1 { t!("1 gap left.").to_owned() } else { t!("{gaps} gaps left.", gaps) }
+}
+
+/// Formats the progress of a search for a failing run, after `runs` runs.
+pub fn searched(runs: u64) -> String {
+    t!("{runs} runs searched…", runs = grouped(runs))
+}
+
+/// Formats the progress of evaluating a yes-or-no question in `all` random runs.
+pub fn asked(runs: usize, all: u64) -> String {
+    t!("{runs} of {all} runs…", runs = grouped(runs as u64), all = grouped(all))
+}
+
+/// States in how many random runs the answer to a yes-or-no question is yes, and in how many its script could
+/// not be executed.
+pub fn answered(samples: &[Sample]) -> String {
+    let count = |answer| samples.iter().filter(|sample| sample.answer == answer).count() as u64;
+    let (yes, runs, impossible) = (count(Answer::Yes), samples.len() as u64, count(Answer::Impossible));
+    let share = percentage(1_000 * (1_000 * yes / runs.max(1)));
+    let answered =
+        t!("Yes in {yes} of {runs} runs ({share} %).", yes = grouped(yes), runs = grouped(runs), share);
+    if impossible == 0 {
+        return answered;
+    }
+    let impossible_note =
+        t!("In {runs} of them, a line of the script was not possible.", runs = grouped(impossible));
+    format!("{answered} {impossible_note}")
+}
+
+/// Describes one random run as an example of its answer to a yes-or-no question, with its seed and time.
+pub fn example(sample: &Sample) -> String {
+    let answer = match sample.answer {
+        Answer::Yes => t!("Yes"),
+        Answer::No => t!("No"),
+        Answer::Impossible => t!("Not possible"),
+    };
+    let (seed, time) = (sample.seed, milliseconds(sample.at.0));
+    t!("{answer}: for example seed {seed}, after {time}", answer, seed, time)
+}
+
+/// Returns the label of the button that plays a random run that gave this answer to a yes-or-no question.
+pub fn watch(answer: Answer) -> Label {
+    match answer {
+        Answer::Yes => label!("Watch a “yes”"),
+        Answer::No => label!("Watch a “no”"),
+        Answer::Impossible => label!("Watch one that was not possible"),
+    }
+}
+
+/// Describes the histogram for screen readers. Each bar is its start in milliseconds and its numbers of yes
+/// and no answers.
+pub fn chart(bars: impl Iterator<Item = (u64, u64, u64)>) -> String {
+    let bar = |(from, yes, no)| t!("from {from} ms on: {yes} yes, {no} no", from, yes, no);
+    bars.map(bar).collect::<Vec<_>>().join("; ")
+}
+
+/// Describes the cluster in which a yes-or-no question is evaluated: the election timeouts, a warning if
+/// their range is narrow, and the rules that are off.
+pub fn asked_of(question: &Question) -> String {
+    let timeouts = question.setup.dials.election_timeout;
+    let (from, to) = (timeouts.min.0 / 1_000, timeouts.max.0 / 1_000);
+    let mut text = t!("Election timeouts: {from} to {to} ms.", from, to);
+    if to - from < NARROW_RANGE_MS {
+        text.push(' ');
+        text.push_str(t!("They are almost equal, so votes are often split. Try 150 to 300 ms."));
+    }
+    let off = rules_off(&question.setup);
+    if !off.is_empty() {
+        text.push(' ');
+        text.push_str(&changed(&off));
+    }
+    text
+}
+
+/// Range of election timeouts, in milliseconds, below which votes split repeatedly.
+const NARROW_RANGE_MS: u64 = 30;
+
+/// Returns the plain-language form of an example question that is given in script syntax, or `text` itself
+/// for any other question.
+pub fn in_words(text: &str) -> &str {
+    let index = Question::EXAMPLES.iter().position(|example| *example == text);
+    index.map_or(text, |index| EXAMPLES_ASK[index].say())
+}
+
+/// Describes the previous yes-or-no question about random runs, with its settings and result, for comparison
+/// with the current one.
+pub fn answered_before(text: &str, question: &Question, samples: &[Sample]) -> String {
+    t!(
+        "Before: {text} {clusters} {answered}",
+        text = in_words(text),
+        clusters = asked_of(question),
+        answered = answered(samples)
+    )
+}
+
+/// Describes the incorrect rule variants that settings such as `up-to-date=length-only` select.
+pub fn changed(settings: &[String]) -> String {
+    let sentence = |setting: &String| {
+        let (name, value) = setting.split_once('=')?;
+        let rule = RULES.iter().find(|rule| rule.setting == name)?;
+        let line = rule.wrong.iter().find(|wrong| wrong.value == value)?;
+        Some(line.sentence.say())
+    };
+    let lines: Vec<&str> = settings.iter().filter_map(sentence).collect();
+    if lines.len() == 1 {
+        t!("Changed rule: {rules}", rules = lines.concat())
+    } else {
+        t!("Changed rules: {rules}", rules = lines.join(" "))
+    }
+}
+
+/// Returns the script of a failing run with an introductory note on the failure and on `off`, the settings of
+/// the changed rules.
+pub fn introduced(script: &Script, off: &[String]) -> Script {
+    let breach = breach(Breach::expected_by(script));
+    let note = if off.is_empty() { breach } else { format!("{} {breach}", changed(off)) };
+    let mut script = script.clone();
+    script.lines.insert(script.lines.len().min(1), Line::Prose(note));
+    script
+}

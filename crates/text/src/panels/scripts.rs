@@ -1,0 +1,301 @@
+//! The panel “Script”: the record, the editor, syntax errors, progress and failures.
+
+use crate::Label;
+use crate::common::errors::{self, expected_text, refused};
+use raftglass_script::script::{
+    Cause, Condition, Expected, Failure, FoundText, ScriptError, Step, Wait, WhyFailed,
+};
+use raftglass_sim::Micros;
+use std::fmt::Display;
+
+/// Label of the tab that lists the actions performed in this run.
+pub const RECORD: Label = label!("Record");
+pub const SCRIPT: Label = label!("Script");
+pub const PROGRESS: Label = label!("Progress of the script");
+pub const SCRIPT_VIEWS: Label = label!("Record or script");
+pub const RECORD_ABOUT: Label = label!("Everything you did in this run, with its time.");
+pub const EDIT_RECORD: Label = label!("Edit");
+pub const EDIT_RECORD_EXPLAINED: Label =
+    label!("Copy these lines to the editor, to change them and run them again");
+pub const RECORD_LINES: Label = label!("Recorded actions");
+pub const SCRIPT_LINES: Label = label!("Script listing");
+pub const SCRIPT_TEXT: Label = label!("Script");
+pub const EXAMPLES: Label = label!("Examples");
+/// Label of the button that restores the script editor's text after an example has replaced it.
+pub const TEXT_BEFORE: Label = label!("Previous text");
+pub const WATCH: Label = label!("Watch");
+pub const WATCH_EXPLAINED: Label =
+    label!("Start a new run and play the script at the chosen speed. It pauses at each note.");
+pub const RUN: Label = label!("Run");
+pub const RUN_EXPLAINED: Label = label!("Start a new run and go straight to the end of the script");
+pub const STOP: Label = label!("Stop");
+pub const STOP_EXPLAINED: Label = label!("Stop the script. The run can continue without it.");
+pub const EDIT: Label = label!("Edit");
+pub const EDIT_EXPLAINED: Label = label!("Go back to the text of this script. The run is kept.");
+pub const GO_ON: Label = crate::learn::introduction::NEXT;
+pub const NEXT_LINE: Label = label!("Next line");
+pub const RUN_BEFORE: Label = label!("Previous run");
+pub const RUN_BEFORE_EXPLAINED: Label =
+    label!("Go back to the run that was open before this script. Both are kept.");
+pub const MISTAKES: Label = label!("Errors");
+pub const UNITS: Label = label!("Durations without a unit");
+pub const LANGUAGE: Label = label!(
+    "Each line does one thing. For example: elect S1, propose S1 \"set x 5\", crash S1, wait until leader, expect S2 leader."
+);
+pub const TOO_LONG_TO_EDIT: Label =
+    label!("This text is too long to edit here. It was opened as a run instead.");
+pub const LESSON: Label = label!("Notes of the script");
+pub const MADE_BY_A_SCRIPT: Label = label!("This run comes with notes that explain it.");
+pub const FROM_THE_BEGINNING: Label = label!("Watch from the beginning");
+pub const ANSWERS: Label = label!("Answers");
+pub const RIGHT: Label = label!("Right.");
+pub const WRONG: Label = label!("Not quite.");
+/// Maximum number of messages in flight that the error message for a failed script line lists.
+const MAX_LISTED_MESSAGES: usize = 6;
+/// The separator (“; ”) between items that may contain commas, such as conditions or answers.
+pub const JOINED: Label = label!("; ");
+
+pub fn right_answer(answer: &str) -> String {
+    t!("The answer is: {answer}", answer)
+}
+
+pub fn lines(count: usize) -> String {
+    if count == 1 { t!("1 line").to_owned() } else { t!("{count} lines", count) }
+}
+
+/// States the number of syntax errors.
+pub fn mistakes(count: usize) -> String {
+    match count {
+        0 => t!("No errors.").to_owned(),
+        1 => t!("1 error.").to_owned(),
+        count => t!("{count} errors.", count),
+    }
+}
+
+/// Formats the line and column of a syntax error.
+pub fn mistake_at(mistake: &ScriptError) -> String {
+    t!("Line {line}, column {column}", line = mistake.line, column = mistake.error.column)
+}
+
+/// Describes a syntax error, including what is expected unless that is a long list.
+pub fn mistake(mistake: &ScriptError) -> String {
+    let found = match &mistake.error.found {
+        FoundText::End => t!("the line ends").to_owned(),
+        FoundText::Text(text) => format!("“{text}”"),
+    };
+    match (mistake.error.nearest(), mistake.error.expected) {
+        (Some(nearest), _) => t!("{found}: did you mean {nearest}?", found, nearest),
+        (None, Expected::End) => t!("{found}: the line should end here.", found),
+        (None, fits) if is_long(fits) => t!("{found}: not valid here.", found),
+        (None, expected) => t!("{found}: expected {fits}.", found, fits = expected_text(expected)),
+    }
+}
+
+/// Returns the warning for a duration without a unit in a script, which is read as microseconds.
+pub fn unitless(length: &ScriptError) -> String {
+    let found = match &length.error.found {
+        FoundText::End => "",
+        FoundText::Text(text) => text,
+    };
+    t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
+}
+
+/// Returns all words that are valid at a syntax error, or `None` if [`mistake`] already lists them.
+pub fn all_that_fits(mistake: &ScriptError) -> Option<String> {
+    let fits = mistake.error.expected;
+    (mistake.error.nearest().is_some() || is_long(fits)).then(|| errors::expected_text(fits))
+}
+
+pub const ALL_THAT_FITS: Label = label!("possible here");
+
+fn is_long(fits: Expected) -> bool {
+    matches!(fits, Expected::OneOf(words) if words.len() > 6)
+}
+
+/// Returns a short form of a syntax error, to display beside its line.
+pub fn mistake_in_short(mistake: &ScriptError) -> String {
+    match (mistake.error.nearest(), mistake.error.expected) {
+        (Some(nearest), _) => format!("{nearest}?"),
+        (None, fits) if is_long(fits) => "?".to_owned(),
+        (None, expected) => format!("{}?", expected_text(expected)),
+    }
+}
+
+/// Formats a script's progress, as line `line` of `all`. `line` is zero-based.
+pub fn script_progress(line: usize, all: usize) -> String {
+    t!("Line {line} of {all}", line = (line + 1).min(all), all)
+}
+
+/// States how many of a script's expectations are met. Empty if it has none.
+pub fn met((met, all): (usize, usize)) -> String {
+    match (met, all) {
+        (_, 0) => String::new(),
+        (met, all) if met == all => t!("all {all} expectations met", all),
+        (met, all) => t!("{met} of {all} expectations met", met, all),
+    }
+}
+
+/// Returns the message at the end of a script, with the number of `expectations` met and the virtual time.
+pub fn script_done((_, expectations): (usize, usize), at: Micros) -> String {
+    let at = crate::common::units::seconds(at.0);
+    match expectations {
+        0 => t!("End of the script, at {at}.", at),
+        1 => t!("End of the script, at {at}. Everything happened as expected.", at),
+        all => t!("End of the script, at {at}. All {all} expectations are met.", at, all),
+    }
+}
+
+pub const SCRIPT_LEFT: Label = label!("The script was stopped here. The run can continue without it.");
+pub const SCRIPT_BROKEN: Label = label!("A safety property is violated. The script is paused.");
+
+pub fn failed_at(failure: &Failure) -> String {
+    t!(
+        "Line {line} failed at {at}",
+        line = failure.line,
+        at = crate::common::units::seconds(failure.place.at.0)
+    )
+}
+
+/// Explains why a script line failed, with the likely cause.
+pub fn failure(failure: &Failure) -> String {
+    let why = &failure.why;
+    // A very short wait may lack its unit.
+    let unit = if why.is_perhaps_unitless() {
+        t!(" A duration without a unit is in microseconds: for 2 seconds write 2s.")
+    } else {
+        ""
+    };
+    describe_failure(why) + &likely_cause(failure) + unit
+}
+
+/// Hint for an `elect` line that timed out: the server's log may be out of date.
+const ELECT_HINT: Label = label!(
+    " A server is elected only if its log is as up-to-date as those of a majority. Elect another server, or let the leader \
+     replicate its entries before it crashes."
+);
+
+fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
+    if let Some(leader) = why.late_heartbeat() {
+        return t!(
+            " Followers learn of {leader}'s commit only with its next heartbeat, which is not due yet. Set a shorter heartbeat, or \
+             send one after the commit with “timer {leader} 1ms” and wait for it.",
+            leader
+        );
+    }
+    let cause = match cause.as_deref() {
+        Some(Cause::StillFollows { server, leader }) => {
+            return t!(
+                " {server} ignores pre-votes, because it still follows {leader}. It does so until its own election timer runs out, and \
+                 a frozen timer never does.",
+                server,
+                leader
+            );
+        }
+        Some(Cause::TimerRestarted { line, server, from }) => t!(
+            " Line {line} set {server}'s timer, but then a message from {from} restarted it. Messages in flight still arrive after a \
+             crash: wait for them before you set a timer.",
+            line,
+            server,
+            from
+        ),
+        Some(Cause::HeartbeatTaken { line, nth }) => t!(
+            " Line {line} matched a heartbeat. The entries were sent after it: to match them instead, add nth={nth} to that line.",
+            line,
+            nth
+        ),
+        None => String::new(),
+    };
+    if matches!(why, WhyFailed::TooLate { step: Step::Elect { .. }, .. }) {
+        return ELECT_HINT.say().to_owned() + &cause;
+    }
+    cause
+}
+
+fn describe_failure(why: &WhyFailed) -> String {
+    match why {
+        WhyFailed::Unmet { condition, observed } => {
+            t!("Expected: {condition}. Found: {observed}.", condition, observed = join_conditions(observed))
+        }
+        WhyFailed::TooLate { step: Step::Wait(Wait::Until { condition, within }), observed } => {
+            t!(
+                "Waited {within} for: {condition}. Found: {observed}.",
+                within = crate::common::units::seconds(within.0),
+                condition,
+                observed = join_conditions(observed)
+            )
+        }
+        WhyFailed::TooLate { step, observed } => {
+            let instead = if observed.is_empty() {
+                String::new()
+            } else {
+                t!(" Found: {observed}.", observed = join_conditions(observed))
+            };
+            t!("Timed out: {step}.{instead}", step, instead)
+        }
+        WhyFailed::NoSuchMessage { name, in_flight } => {
+            t!(
+                "No message in flight matches {name}. In flight: {in_flight}.",
+                name,
+                in_flight = join_limited(in_flight, MAX_LISTED_MESSAGES)
+            )
+        }
+        WhyFailed::Action(error) => refused(error),
+        WhyFailed::NoRoom => t!("The browser’s storage has no space for this disk.").to_owned(),
+        WhyFailed::Misplaced(place) => {
+            t!("The run never reaches {place}: something earlier was changed.", place)
+        }
+        WhyFailed::TooManyEvents(limit) => crate::cli::endless(*limit),
+        WhyFailed::NothingHappens => {
+            t!("No more events will happen, so there is nothing to wait for.").to_owned()
+        }
+        WhyFailed::Setup(error) => {
+            t!("The settings are not valid: {error}.", error = errors::setup_error(error))
+        }
+    }
+}
+
+fn join_conditions(observed: &[Condition]) -> String {
+    join_limited(observed, observed.len())
+}
+
+fn join_limited(items: &[impl Display], max: usize) -> String {
+    let shown: Vec<String> = items.iter().take(max).map(ToString::to_string).collect();
+    match (shown.is_empty(), items.len() - shown.len()) {
+        (true, _) => t!("nothing").to_owned(),
+        (false, 0) => shown.join(JOINED.say()),
+        (false, left) => t!("{shown}; and {left} more", shown = shown.join(JOINED.say()), left),
+    }
+}
+
+// The titles of the examples.
+
+pub const FIRST_ELECTION: Label = label!("The first election");
+pub const SPLIT_VOTE: Label = label!("A split vote");
+pub const LOG_COMPARISON: Label = label!("Which log is more up-to-date (§5.4.1)");
+pub const FIGURE_7: Label = label!("Figure 7: six followers");
+pub const FIGURE_8: Label = label!("Figure 8");
+pub const FIGURE_8_BROKEN: Label = label!("Figure 8 without its rule");
+pub const MINORITY: Label = label!("A leader in a minority");
+pub const DISRUPTION: Label = label!("A disruptive server");
+pub const OLD_READ: Label = label!("Reading from an old leader (§8)");
+pub const COUNTED_TWICE: Label = label!("A command that runs twice (§8)");
+pub const FORGOTTEN_VOTE: Label = label!("A server with a wiped disk votes twice");
+pub const LYING_DISK: Label = label!("A disk with fake fsync");
+
+// A script from the URL.
+
+pub const UNSCRIPTED: Label = label!("The script in the URL cannot be run");
+
+/// Returns the error for a script URL on another host.
+pub fn script_elsewhere(url: &str) -> String {
+    t!("{url} is on another host. Put the script on the host of this page, or include it in the URL.", url)
+}
+
+/// Returns the error for a script that could not be downloaded.
+pub fn script_not_fetched(url: &str, error: &str) -> String {
+    t!("{url} could not be loaded ({said}). Check the URL, and that the file exists.", url, said = error)
+}
+
+pub fn script_too_long(max: usize) -> String {
+    t!("The script is larger than {max} bytes. Shorten it.", max = crate::grouped(max as u64))
+}

@@ -1,0 +1,89 @@
+//! The animated SVG (“moving picture”): its dialog, its errors, and the messages of `raftglass picture`.
+
+use crate::Label;
+use crate::common::errors::replay_error;
+use crate::common::units::{decimals, milliseconds, seconds};
+use raftglass_sim::{Micros, ReplayError};
+
+/// Returns the default title of an animated SVG of a run, with its range of virtual time.
+pub fn title(servers: usize, from: Micros, to: Micros) -> String {
+    t!(
+        "Raft with {servers} servers, from {from} to {to}",
+        servers,
+        from = seconds(from.0),
+        to = seconds(to.0)
+    )
+}
+
+/// Returns the default title of a still picture of a run.
+pub fn still_title(servers: usize, at: Micros) -> String {
+    t!("Raft with {servers} servers, at {time}", servers, time = seconds(at.0))
+}
+
+pub const BACKWARDS: Label = label!("The end of the picture must be later than its start.");
+
+/// Returns the error for an animation that is too long. Both durations are in seconds.
+pub fn too_long(length: u64, limit: u64) -> String {
+    t!(
+        "The picture would play for {length} s; the limit is {longest} s. Choose a shorter part, or play it faster.",
+        length,
+        longest = limit
+    )
+}
+
+/// Returns the error for a run that cannot be replayed to draw its animated SVG.
+pub fn not_replayed(error: &ReplayError) -> String {
+    replay_error(error)
+}
+
+/// Formats an animated SVG's file size and playing time: `38 kB, plays for 12 s`.
+pub fn size(bytes: usize, millis: u64) -> String {
+    t!("{size} kB, plays for {length} s", size = bytes.div_ceil(1_000), length = decimals(millis, 3, 1))
+}
+
+pub const MOVING: Label = label!("Animation");
+pub const ABOUT: Label =
+    label!("An animated SVG of a part of this run. It plays in READMEs, wikis and slides, without scripts.");
+pub const MAKE: Label = label!("Export an animation");
+pub const PART: Label = label!("Part of the run");
+/// Label of the field for the virtual time at which an animated SVG starts.
+pub const FROM: Label = label!("From");
+/// Label of the field for the virtual time at which an animated SVG ends.
+pub const TO: Label = label!("to");
+pub const SAVE: Label = label!("Save as SVG");
+
+/// Returns the label of the option to export the last `millis` milliseconds before the current position as an
+/// animated SVG.
+pub fn last(millis: u64) -> String {
+    t!("The last {time}", time = milliseconds(millis * 1_000))
+}
+
+/// Error for `raftglass picture` without a file.
+pub const NO_SCRIPT: Label = label!("No script or saved run given. Usage: raftglass picture FILE.");
+pub const ONE_SCRIPT: Label = label!("raftglass picture accepts only one file.");
+/// Returns the error for `--title` or `-o` without a value.
+pub fn no_value(option: &str) -> String {
+    t!("{option} needs a value.", option)
+}
+/// Returns the error for `--from` or `--to` without a time.
+pub fn no_time(option: &str) -> String {
+    t!("{option} needs a time with a unit, such as 200ms or 1.5s.", option)
+}
+/// Error for `raftglass picture --speed` without a valid speed.
+pub const NO_SPEED: Label = label!("--speed needs a value from 1/1000 to 10, such as 1/50.");
+
+pub const STILL_HAS_NO_RANGE: Label =
+    label!("--still draws one moment, so it does not accept --from or --speed. Choose the moment with --to.");
+
+/// Returns the error for an output file whose extension names a format other than SVG.
+pub fn only_svg(file: &str) -> String {
+    t!(
+        "{file}: raftglass picture writes only SVG. Use a name that ends in .svg. For slides, add --still and insert the SVG file, or convert it with a program such as rsvg-convert or Inkscape.",
+        file
+    )
+}
+
+/// Returns the message that a picture was written, with its Markdown snippet.
+pub fn written(file: &str, size: &str, title: &str) -> String {
+    t!("{file}: {size}. In Markdown: ![{title}]({file})", file, size, title)
+}

@@ -1,0 +1,157 @@
+//! Status messages for a client's command: its outcome, the reply, or the reason why it was rejected.
+
+use crate::common::errors::refused;
+use crate::common::units::milliseconds;
+use raftglass_node::kv::{Answer, Argument, BadTag, ParseError};
+use raftglass_raft::Index;
+use raftglass_sim::{ActionError, Request, RequestOutcome, WhyLost, WhyUnknown};
+
+/// The status of a client's command, as the page displays it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CommandState {
+    Waiting,
+    Done,
+    /// The command was rejected or will never be applied.
+    Failed,
+    /// The client cannot know the outcome.
+    Unknown,
+}
+
+/// Returns the state of a client's request and a status message for it.
+pub fn request(request: &Request) -> (CommandState, String) {
+    let Request { command, server, entry, at, .. } = request;
+    match &request.outcome {
+        RequestOutcome::Pending => (
+            CommandState::Waiting,
+            t!(
+                "{command}: in {server}'s log at index {index}, waiting for a majority.",
+                command,
+                server,
+                index = entry.index
+            ),
+        ),
+        RequestOutcome::Answered { answer, at: answered } => (
+            CommandState::Done,
+            t!(
+                "{command}: {answer} (committed at index {index} after {time})",
+                command,
+                answer = reply(answer),
+                index = entry.index,
+                time = milliseconds(answered.since(*at).0)
+            ),
+        ),
+        RequestOutcome::Lost { why: WhyLost::Replaced { by }, .. } => (
+            CommandState::Failed,
+            t!(
+                "{command}: lost. Another entry, from term {term}, was committed at index {index}.",
+                command,
+                term = by.term,
+                index = by.index
+            ),
+        ),
+        RequestOutcome::Maybe { why, .. } => (
+            CommandState::Unknown,
+            match why {
+                WhyUnknown::ServerStopped => {
+                    t!(
+                        "{command}: outcome unknown. {server} stopped before it could reply (§8).",
+                        command,
+                        server
+                    )
+                }
+                WhyUnknown::Reloaded => {
+                    t!("{command}: outcome unknown. The page was reloaded before the reply (§8).", command)
+                }
+            },
+        ),
+    }
+}
+
+/// Returns the status of a pending request whose entry conflicts with the committed entry at `index`.
+pub fn superseded_request(command: &str, index: Index) -> String {
+    t!(
+        "{command}: can never commit, because another entry is committed at index {index}. The client does not know this yet.",
+        command,
+        index
+    )
+}
+
+/// Formats a reply of the key-value store.
+pub fn reply(answer: &Answer) -> String {
+    match answer {
+        Answer::Ok => t!("ok").to_string(),
+        Answer::Value(value) => value.clone(),
+        Answer::NotFound => t!("no such key").to_string(),
+        Answer::Differs { found } => t!("not changed: the value is {found}", found),
+        Answer::NotANumber { found } => t!("not changed: {found} is not a number", found),
+        Answer::Overflow => t!("not changed: {largest} is the largest number", largest = i64::MAX),
+        Answer::Stale { newest } => t!("not executed: its client has already sent #{newest} (§8)", newest),
+        Answer::Invalid(error) => command_error(error),
+    }
+}
+
+/// Describes why a text is not a valid command.
+fn command_error(error: &ParseError) -> String {
+    let argument = |argument: &Argument| match argument {
+        Argument::Key => t!("a key"),
+        Argument::Value => t!("a value"),
+        Argument::Old => t!("the expected value"),
+        Argument::New => t!("the new value"),
+    };
+    match error {
+        ParseError::Empty => t!("the command is empty").to_string(),
+        ParseError::NotText => t!("the entry is not text").to_string(),
+        ParseError::UnknownVerb { found } => t!("“{found}” is not a client command", found),
+        ParseError::Tag(BadTag { column, .. }) => {
+            t!("column {column}: write a client's name and number like c1#3 (§8)", column)
+        }
+        ParseError::Missing { verb, argument: missing } => {
+            t!("“{verb}” needs {missing}", verb = verb.name(), missing = argument(missing))
+        }
+        ParseError::Extra { verb, found, column } => t!(
+            "“{verb}” does not accept “{found}” (column {column}); put double quotes around a value with spaces",
+            verb = verb.name(),
+            found,
+            column
+        ),
+        ParseError::OpenQuote { column } => {
+            t!("the quote at column {column} is not closed", column)
+        }
+        ParseError::MisplacedQuote { column } => {
+            t!("a space is missing next to the quote at column {column}", column)
+        }
+    }
+}
+
+/// Returns the status of a command that was not proposed because there is no leader.
+pub fn no_leader(command: &str) -> (CommandState, String) {
+    (
+        CommandState::Failed,
+        t!("{command}: not proposed, there is no leader. Try again after the election.", command),
+    )
+}
+
+/// Returns the status of a command that a server rejected.
+pub fn not_taken(command: &str, error: &ActionError) -> (CommandState, String) {
+    let why = match error {
+        ActionError::NotLeader { server, leader: Some(leader) } => {
+            t!("{server} is not the leader, {leader} is (§8).", server, leader)
+        }
+        ActionError::NotLeader { server, leader: None } => {
+            t!("{server} is not the leader and does not know one.", server)
+        }
+        other => refused(other),
+    };
+    (CommandState::Failed, t!("{command}: not accepted. {why}", command, why))
+}
+
+/// Returns the status of input that is not a valid command.
+pub fn no_command(error: &ParseError) -> (CommandState, String) {
+    (
+        CommandState::Failed,
+        t!(
+            "Not proposed: {error}. Try set x 5, get x, del x, incr x or cas x 5 6.",
+            error = command_error(error)
+        ),
+    )
+}

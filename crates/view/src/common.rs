@@ -1,0 +1,12 @@
+//! View models that several features share.
+
+pub mod keys;
+pub mod paper_links;
+pub mod quorum;
+pub mod server_names;
+pub mod shape;
+#[cfg(test)]
+pub mod test_fixture;
+pub mod views;
+pub mod virtual_scrolling;
+pub mod why;

@@ -1,0 +1,127 @@
+//! SVG shapes as values: the page renders them as elements, the animated picture as text.
+
+use raftglass_text::common::html_escaping;
+use std::borrow::Cow;
+use std::fmt;
+
+/// An SVG shape. Colours come from the CSS class; lengths are in CSS pixels.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Shape {
+    Circle {
+        class: &'static str,
+        at: (i32, i32),
+        radius: i32,
+    },
+    Path {
+        class: Cow<'static, str>,
+        d: Cow<'static, str>,
+        transform: Option<String>,
+    },
+    /// The rectangle of a log entry, offset by half a pixel for its border.
+    Cell {
+        width: i32,
+        height: i32,
+    },
+    /// One line of text.
+    Words {
+        class: &'static str,
+        at: (i32, i32),
+        words: String,
+    },
+    /// A halo between two radii; `id` is the unique id of its gradient.
+    Glow {
+        id: String,
+        from: i32,
+        to: i32,
+    },
+    Group {
+        class: &'static str,
+        transform: String,
+        shapes: Vec<Shape>,
+    },
+}
+
+impl Shape {
+    /// Creates a circle centered on the origin.
+    #[must_use]
+    pub fn circle(class: &'static str, radius: i32) -> Shape {
+        Shape::Circle { class, at: (0, 0), radius }
+    }
+
+    #[must_use]
+    pub fn path(class: impl Into<Cow<'static, str>>, d: impl Into<Cow<'static, str>>) -> Shape {
+        Shape::Path { class: class.into(), d: d.into(), transform: None }
+    }
+
+    /// Creates a line of text at the given position.
+    #[must_use]
+    pub fn words(class: &'static str, x: i32, y: i32, words: String) -> Shape {
+        Shape::Words { class, at: (x, y), words }
+    }
+
+    /// Returns the offset of the first gradient stop of a halo between the radii `from` and `to`, in percent.
+    #[must_use]
+    pub fn glow_begins(from: i32, to: i32) -> i32 {
+        from * 100 / to.max(1)
+    }
+}
+
+/// Formats the shape as SVG markup.
+impl fmt::Display for Shape {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Shape::Circle { class, at: (x, y), radius } => {
+                write!(f, "<circle class=\"{class}\"")?;
+                // 0 is the default.
+                for (name, value) in [("cx", x), ("cy", y)].iter().filter(|(_, value)| **value != 0) {
+                    write!(f, " {name}=\"{value}\"")?;
+                }
+                write!(f, " r=\"{radius}\"/>")
+            }
+            Shape::Path { class, d, transform: None } => write!(f, "<path class=\"{class}\" d=\"{d}\"/>"),
+            Shape::Path { class, d, transform: Some(transform) } => {
+                write!(f, "<path class=\"{class}\" transform=\"{transform}\" d=\"{d}\"/>")
+            }
+            Shape::Cell { width, height } => {
+                write!(f, "<rect x=\".5\" y=\".5\" width=\"{width}\" height=\"{height}\" rx=\"4\"/>")
+            }
+            Shape::Words { class, at: (x, y), words } => {
+                write!(f, "<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text>", escaped(words))
+            }
+            Shape::Glow { id, from, to } => write!(
+                f,
+                "<g class=\"glow\"><radialGradient id=\"{id}\"><stop offset=\"{}%\" class=\"glow-near\"/>\
+                 <stop offset=\"1\" class=\"glow-far\"/></radialGradient><circle r=\"{to}\" fill=\"url(#{id})\"/></g>",
+                Shape::glow_begins(*from, *to)
+            ),
+            Shape::Group { class, transform, shapes } => {
+                write!(f, "<g class=\"{class}\" transform=\"{transform}\">")?;
+                shapes.iter().try_for_each(|shape| shape.fmt(f))?;
+                f.write_str("</g>")
+            }
+        }
+    }
+}
+
+/// Escapes text for XML content or attributes.
+#[must_use]
+pub fn escaped(text: &str) -> String {
+    // XML does not allow most control characters.
+    let allowed: String = text.chars().filter(|letter| !letter.is_control()).collect();
+    html_escaping::escaped(&allowed)
+}
+
+/// Wraps text into lines of at most `max_width` units, since SVG has no word wrap. The font is unknown, so an
+/// ASCII character counts as 2 units and any other as 3.
+#[must_use]
+pub fn lines_of(text: &str, max_width: usize) -> Vec<String> {
+    let width = |text: &str| text.chars().map(|letter| if letter.is_ascii() { 2 } else { 3 }).sum::<usize>();
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_inclusive([' ', '，', '。', '：', '；']) {
+        match lines.last_mut() {
+            Some(line) if width(line) + width(word.trim_end()) <= max_width => line.push_str(word),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines.into_iter().map(|line| line.trim_end().to_owned()).collect()
+}

@@ -1,0 +1,191 @@
+//! The onboarding checklist: three tasks for a new user to try. Completion is detected from the run's
+//! actions, whichever control triggered them.
+
+use crate::common::views;
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::{Action, World};
+
+/// A task on the onboarding checklist.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum FirstThing {
+    SendACommand,
+    CrashTheLeader,
+    CutTheNetwork,
+}
+
+impl FirstThing {
+    /// All tasks, in the order in which they are offered.
+    pub const ALL: [FirstThing; 3] =
+        [FirstThing::SendACommand, FirstThing::CrashTheLeader, FirstThing::CutTheNetwork];
+}
+
+/// The user's progress through the onboarding checklist.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Checklist {
+    done: [bool; FirstThing::ALL.len()],
+    /// The last known leader.
+    leader: Option<ServerId>,
+    /// Number of recorded actions checked so far.
+    checked_actions: usize,
+    /// The most recently completed task, while its explanation is shown.
+    last_completed: Option<FirstThing>,
+}
+
+impl Checklist {
+    /// Returns whether the task has been completed.
+    #[must_use]
+    pub fn has(&self, task: FirstThing) -> bool {
+        self.done[task as usize]
+    }
+
+    /// Returns the most recently completed task, whose outcome is being explained, and the next task to try.
+    #[must_use]
+    pub fn to_watch(&self) -> [Option<FirstThing>; 2] {
+        [self.last_completed, FirstThing::ALL.into_iter().find(|task| !self.has(*task))]
+    }
+
+    /// Returns whether all tasks have been completed.
+    #[must_use]
+    pub fn all(&self) -> bool {
+        self.done.iter().all(|done| *done)
+    }
+
+    /// Dismisses the explanation of the most recently completed task.
+    pub fn watched(&mut self) {
+        self.last_completed = None;
+    }
+
+    /// Marks as completed the tasks that the run's actions since the last call fulfil.
+    pub fn refresh(&mut self, world: &World) {
+        let actions = world.record().actions();
+        // After seeking back there are no new actions.
+        let unchecked = (self.checked_actions.min(actions.len())..actions.len())
+            .filter_map(|position| actions.get(position));
+        for placed in unchecked {
+            if let Some(task) = self.classify(&placed.action) {
+                self.done[task as usize] = true;
+                self.last_completed = Some(task);
+            }
+        }
+        self.checked_actions = actions.len();
+        self.leader = views::leader(world).map(|(leader, _)| leader).or(self.leader);
+    }
+
+    fn classify(&self, action: &Action) -> Option<FirstThing> {
+        match action {
+            Action::Crash { server } if Some(*server) == self.leader => Some(FirstThing::CrashTheLeader),
+            Action::Propose { .. } => Some(FirstThing::SendACommand),
+            Action::Partition { groups } if groups.len() > 1 => Some(FirstThing::CutTheNetwork),
+            _ => None,
+        }
+    }
+}
+
+/// Returns an action that partitions the network with the leader in a minority, or `None` without a leader or
+/// a second server. Each group is contiguous on the ring, so that one line separates them.
+#[must_use]
+pub fn two_groups(world: &World) -> Option<Action> {
+    let (leader, _) = views::leader(world)?;
+    let ring: Vec<ServerId> = world.members().iter().collect();
+    // The leader and its neighbours, fewer than a majority.
+    let size = ((ring.len() - 1) / 2).max(1);
+    let group_from =
+        |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
+    let with_leader = (0..ring.len()).map(group_from).filter(|minority| minority.contains(leader));
+    // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
+    let minority = with_leader
+        .max_by_key(|minority| stopped_servers(world).filter(|server| minority.contains(*server)).count())?;
+    let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
+    (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
+}
+
+/// Returns the actions that cut the leader off from the majority: restarts of the majority's stopped servers,
+/// so that it can elect a leader, and then the partition of [`two_groups`]. Empty if there is no such
+/// partition.
+#[must_use]
+pub fn partition(world: &World) -> Vec<Action> {
+    let Some(Action::Partition { groups }) = two_groups(world) else { return Vec::new() };
+    let needed = stopped_servers(world)
+        .filter(|server| groups.last().is_some_and(|majority| majority.contains(*server)));
+    let restarts = needed.map(|server| Action::Restart { server }).collect::<Vec<_>>();
+    restarts.into_iter().chain([Action::Partition { groups }]).collect()
+}
+
+fn stopped_servers(world: &World) -> impl Iterator<Item = ServerId> {
+    world.servers().filter(|server| server.running().is_none()).map(|server| server.id())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_script::script::{Script, run};
+    use raftglass_sim::Micros;
+
+    fn world(lines: &str) -> World {
+        let script = Script::parse(lines).map_err(|errors| errors[0].to_string()).expect("a script");
+        run(&script).expect("a run")
+    }
+
+    fn checklist_after(world: &mut World, action: Action) -> Checklist {
+        let mut checklist = Checklist::default();
+        checklist.refresh(world);
+        assert_eq!(checklist.done, [false; 3], "before anything was done");
+        world.act(action).expect("the action is valid");
+        checklist.refresh(world);
+        checklist
+    }
+
+    #[test]
+    fn each_action_completes_only_its_own_task() {
+        let elected = || world("raftglass servers=5\nelect S2");
+        let leader = ServerId::new(2).expect("a server");
+        let propose = Action::Propose { server: leader, command: "set x 5".to_owned() };
+        let groups = two_groups(&elected()).expect("a leader");
+        for (action, task) in [
+            (Action::Crash { server: leader }, FirstThing::CrashTheLeader),
+            (propose, FirstThing::SendACommand),
+            (groups, FirstThing::CutTheNetwork),
+        ] {
+            let checklist = checklist_after(&mut elected(), action);
+            let found = FirstThing::ALL.map(|other| checklist.has(other));
+            assert_eq!(found, FirstThing::ALL.map(|other| other == task));
+            assert_eq!(checklist.to_watch()[0], Some(task));
+            assert!(checklist.to_watch()[1].is_some_and(|next| next != task));
+        }
+        // Crashing a follower does not count.
+        let checklist =
+            checklist_after(&mut elected(), Action::Crash { server: ServerId::new(1).expect("a server") });
+        assert!(!checklist.has(FirstThing::CrashTheLeader));
+    }
+
+    #[test]
+    fn the_leader_is_left_with_a_minority() {
+        let Some(Action::Partition { groups }) = two_groups(&world("raftglass servers=5\nelect S1")) else {
+            panic!("no partition")
+        };
+        assert_eq!(groups.iter().map(|group| group.len()).collect::<Vec<_>>(), [2, 3]);
+        assert!(groups[0].contains(ServerId::new(1).expect("a server")));
+        let crashed = world("raftglass servers=5\nelect S1\ncrash S5");
+        let Some(Action::Partition { groups }) = two_groups(&crashed) else { panic!("no partition") };
+        assert!(groups[0].contains(ServerId::new(5).expect("a server")), "the majority runs");
+        assert_eq!(two_groups(&world("raftglass servers=5")), None);
+        assert_eq!(two_groups(&world("raftglass servers=1\nelect S1")), None);
+    }
+
+    #[test]
+    fn majority_elects_a_new_leader_after_any_follower_crash() {
+        for (leader, crashed) in (1..=5).flat_map(|leader| (1..=5).map(move |crashed| (leader, crashed))) {
+            if leader == crashed {
+                continue;
+            }
+            let mut world = world(&format!("raftglass servers=5\nelect S{leader}\ncrash S{crashed}"));
+            let (before, _) = views::leader(&world).expect("a leader");
+            for action in partition(&world) {
+                world.act(action).expect("the action is valid");
+            }
+            world.advance_to(world.now().plus(Micros::from_millis(3_000)));
+            let (after, _) = views::leader(&world).expect("a leader");
+            assert_ne!(after, before, "S{leader} leads, S{crashed} had crashed");
+        }
+    }
+}

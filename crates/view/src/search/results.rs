@@ -1,0 +1,157 @@
+//! The palette's search: finds commands and lessons by name, and answers by their similarity to a question.
+
+mod ranking;
+mod stems;
+
+use super::palette::CommandName;
+use raftglass_text::search::faq::QUESTIONS;
+use ranking::Ranking;
+use std::cell::OnceCell;
+pub(crate) use stems::MIN_PREFIX;
+use stems::{contains_all, keywords, stems};
+
+/// Words that begin a question, even if they look like typos of script verbs.
+pub(crate) const QUESTION_WORDS: [&str; 8] = ["what", "when", "why", "how", "who", "which", "can", "does"];
+
+/// Weight of a command's or lesson's similarity, where an answer's is 1. Short texts are often similar by chance.
+const COMMAND_WEIGHT: f64 = 0.4;
+/// Minimum coverage of the query at which an entry is listed.
+const MIN_COVERAGE: f64 = 0.25;
+/// Coverage of the query below which a match is weak.
+const CLOSE_COVERAGE: f64 = 0.5;
+/// Similarity below which a match is weak.
+const CLOSE_SIMILARITY: f64 = 0.08;
+/// Minimum similarity at which an entry is listed, as a fraction of the best one.
+const MIN_SHARE_OF_BEST: f64 = 0.5;
+const MAX_SIMILAR: usize = 6;
+
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Index {
+    entries: Vec<Entry>,
+    /// Built on first use, so that the palette opens at once.
+    ranking: OnceCell<Ranking>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct Entry {
+    /// The name in lower case.
+    name: String,
+    /// The stems of the name and its synonyms.
+    stems: Vec<String>,
+    /// The name, synonyms, description and indexed questions, one per line.
+    text: String,
+    /// The name of the FAQ entry, if this is one.
+    answer: Option<&'static str>,
+    is_lesson: bool,
+}
+
+/// Search results, as indexes into the names passed to `Index::new`. No index occurs twice.
+#[derive(Default)]
+pub(crate) struct Matches {
+    /// Names that begin with the query.
+    pub(crate) by_prefix: Vec<usize>,
+    /// Names that contain all keywords of the query. If nothing is similar, also those with its letters in order.
+    pub(crate) by_name: Vec<usize>,
+    /// Entries that are similar to the query, best first.
+    pub(crate) similar: Vec<usize>,
+    /// Whether even the most similar entry has little in common with the query.
+    pub(crate) is_weak: bool,
+}
+
+impl Index {
+    pub(crate) fn new(names: &[CommandName]) -> Index {
+        let entry = |CommandName { name, about, synonyms }: &CommandName| {
+            let question = QUESTIONS.iter().find(|question| question.asked.say() == name);
+            Entry {
+                name: name.to_lowercase(),
+                stems: stems(&format!("{name} {synonyms}")),
+                text: format!("{name}\n{synonyms}\n{about}"),
+                answer: question.map(|question| question.name),
+                is_lesson: question.is_none() && !about.is_empty(),
+            }
+        };
+        Index { entries: names.iter().map(entry).collect(), ranking: OnceCell::new() }
+    }
+
+    pub(crate) fn add_questions(&mut self, file: &str) {
+        for (name, questions) in sections(file) {
+            if let Some(entry) = self.entries.iter_mut().find(|entry| entry.answer == Some(name)) {
+                entry.text.extend(["\n", questions]);
+            }
+        }
+        self.ranking.take();
+    }
+
+    pub(crate) fn find(&self, query: &str) -> Matches {
+        let query = query.to_lowercase();
+        let (by_prefix, others): (Vec<_>, Vec<_>) =
+            (0..self.entries.len()).partition(|number| self.entries[*number].name.starts_with(&query));
+        let (mut similar, is_weak) = self.similar(&query);
+        let keywords = keywords(&query);
+        let (mut by_name, others): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|number| contains_all(&self.entries[*number].stems, &keywords));
+        // The titles of answers share many words, so only the most similar answer is found by its title.
+        let is_answer = |number: &usize| self.entries[*number].answer.is_some();
+        by_name.retain(|number| !is_answer(number) || similar.first() == Some(number));
+        // The shortest name has the fewest other words. Lessons come last, in their own order.
+        by_name.sort_by_key(|number| {
+            let Entry { name, is_lesson, .. } = &self.entries[*number];
+            (
+                if *is_lesson { usize::MAX } else { name.len() },
+                !keywords.iter().any(|keyword| name.contains(keyword)),
+            )
+        });
+        let is_abbreviated =
+            |number: &usize| !is_answer(number) && is_subsequence(&query, &self.entries[*number].name);
+        if similar.is_empty() {
+            by_name.extend(others.into_iter().filter(is_abbreviated));
+        }
+        similar.retain(|number| !by_prefix.contains(number) && !by_name.contains(number));
+        Matches { by_prefix, by_name, similar, is_weak }
+    }
+
+    /// Returns the entries that are most similar to the query, and whether the first is only a weak match.
+    fn similar(&self, query: &str) -> (Vec<usize>, bool) {
+        if query.len() < MIN_PREFIX {
+            return (Vec::new(), true);
+        }
+        let ranking =
+            self.ranking.get_or_init(|| Ranking::new(self.entries.iter().map(|entry| &*entry.text)));
+        let mut scores = ranking.scores(query);
+        scores.retain(|score| score.coverage >= MIN_COVERAGE);
+        for score in &mut scores {
+            let weight = if self.entries[score.document].answer.is_some() { 1.0 } else { COMMAND_WEIGHT };
+            // Prefer an entry with all keywords to one that repeats a single keyword.
+            score.similarity *= weight * score.coverage.sqrt();
+        }
+        scores.sort_by(|one, other| other.similarity.total_cmp(&one.similarity));
+        let Some(best) = scores.first() else { return (Vec::new(), true) };
+        let listed = scores
+            .iter()
+            .take(MAX_SIMILAR)
+            .filter(|score| score.similarity >= best.similarity * MIN_SHARE_OF_BEST);
+        let is_weak = best.coverage < CLOSE_COVERAGE || best.similarity < CLOSE_SIMILARITY;
+        (listed.map(|score| score.document).collect(), is_weak)
+    }
+}
+
+/// Splits a file of questions into the name of each FAQ entry and the lines below it.
+fn sections(file: &str) -> impl Iterator<Item = (&str, &str)> {
+    file.split('#').filter_map(|section| section.split_once('\n')).map(|(name, lines)| (name.trim(), lines))
+}
+
+/// Returns whether each keyword of the query occurs in one of the texts.
+pub(crate) fn matches_all_words(query: &str, texts: [&str; 3]) -> bool {
+    contains_all(&stems(&texts.join(" ")), &keywords(query))
+}
+
+/// Returns whether a name begins with the query's first letter and contains its other letters in order.
+fn is_subsequence(query: &str, name: &str) -> bool {
+    let mut letters = name.chars();
+    let all = query.chars().all(|wanted| letters.any(|letter| letter == wanted));
+    let same_initial = query.chars().next() == name.chars().next();
+    all && same_initial && query.chars().count() >= MIN_PREFIX && !query.contains(' ')
+}
+
+#[cfg(test)]
+mod tests;

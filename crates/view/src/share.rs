@@ -1,0 +1,3 @@
+//! Exported pictures of a run.
+
+pub mod picture;

@@ -1,0 +1,69 @@
+//! The time range and speed of an animated SVG.
+
+use raftglass_embed::Speed;
+use raftglass_sim::{Micros, ReplayError};
+use raftglass_text::share::picture as words;
+
+/// Frames per second of an exported animated SVG.
+pub const FPS: u64 = 50;
+
+/// Maximum playing time of an animated SVG, in seconds.
+pub const MAX_SECONDS: u64 = 30;
+
+/// The part of a run to export as an animated SVG, with its playback speed and title.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Clip {
+    pub from: Micros,
+    pub to: Micros,
+    pub speed: Speed,
+    /// The picture's title; `None` to generate one.
+    pub title: Option<String>,
+}
+
+/// The reason why a clip cannot be rendered.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    /// The clip does not end after it begins.
+    Backwards,
+    /// The playing time, given in seconds, exceeds [`MAX_SECONDS`].
+    TooLong(u64),
+    Replay(ReplayError),
+}
+
+impl Refusal {
+    #[must_use]
+    pub fn message(&self) -> String {
+        match self {
+            Refusal::Backwards => words::BACKWARDS.to_string(),
+            Refusal::TooLong(seconds) => words::too_long(*seconds, MAX_SECONDS),
+            Refusal::Replay(error) => words::not_replayed(error),
+        }
+    }
+}
+
+impl Clip {
+    /// Returns the page's default speed, or the slowest one at which `length` plays within [`MAX_SECONDS`].
+    #[must_use]
+    pub fn speed_for(length: Micros) -> Speed {
+        let slowest = u32::try_from(length.0.div_ceil(MAX_SECONDS)).ok().and_then(Speed::from_millionths);
+        slowest.unwrap_or(Speed::START).max(Speed::START)
+    }
+
+    /// Returns the virtual time of each frame.
+    ///
+    /// # Errors
+    /// Returns a [`Refusal`] if the clip is empty or too long.
+    pub fn frames(&self) -> Result<Vec<Micros>, Refusal> {
+        if self.from >= self.to {
+            return Err(Refusal::Backwards);
+        }
+        let speed = u64::from(self.speed.millionths()).max(1);
+        let length = self.to.since(self.from).0;
+        // Saturates only for runs that are too long to replay.
+        let frames = length.saturating_mul(FPS).div_ceil(speed);
+        if frames > MAX_SECONDS * FPS {
+            return Err(Refusal::TooLong(frames.div_ceil(FPS)));
+        }
+        Ok((0..=frames).map(|frame| self.from.plus(Micros(frame * speed / FPS)).min(self.to)).collect())
+    }
+}

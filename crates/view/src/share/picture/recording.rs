@@ -1,0 +1,117 @@
+//! Replays a part of a run, and records the page's view models for each frame.
+
+use super::clip::{Clip, FPS, Refusal};
+use crate::common::views::{self, LogView, ServerView};
+use crate::stage::message_icons::Glyph;
+use crate::stage::moving;
+use crate::stage::narration::Narrator;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{Happening, InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
+use raftglass_text::{self as text, Sentence};
+
+/// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
+pub struct Recording {
+    pub frames: Vec<Frame>,
+    /// The messages, in the order in which they were sent.
+    pub flights: Vec<Flight>,
+    /// Index of the frame shown for `prefers-reduced-motion`: the one in which the narration's most important
+    /// sentence appears.
+    pub still: usize,
+}
+
+/// The view models of one frame, except for the messages in flight.
+pub struct Frame {
+    pub servers: Vec<ServerView>,
+    /// The remaining time of each server's timer, from 0 to [`moving::WHOLE`] (a full arc).
+    pub timers: Vec<u64>,
+    pub logs: Vec<LogView>,
+    pub leader: Option<(ServerId, Term)>,
+    /// The sentence that narrates the latest notable event; `None` before the first.
+    pub sentence: Option<Sentence>,
+}
+
+/// A message's movement across the frames of a clip.
+pub struct Flight {
+    id: MessageId,
+    pub glyph: Glyph,
+    /// The zero-based indexes of sender and receiver among the servers.
+    pub ends: (usize, usize),
+    /// Label such as `×3` for the number of entries that the message carries; `None` for fewer than two.
+    pub weight: Option<String>,
+    /// Index of the first frame in which the message is visible.
+    pub first: usize,
+    /// For each frame from `first` on: the message's progress from 0 to 1, and its opacity in tenths.
+    pub steps: Vec<(f64, u8)>,
+}
+
+impl Frame {
+    /// Captures the current state of `world`, with the sentence about `narrated`.
+    pub fn new(world: &World, narrated: Option<&Happening>) -> Frame {
+        let leader = views::leader(world);
+        let leader_id = leader.map(|(leader, _)| leader);
+        Frame {
+            servers: views::on_the_ring(world).collect(),
+            timers: world.servers().map(|server| moving::timer(world, server.id())).collect(),
+            logs: world.servers().map(|server| LogView::new(server, world, leader_id)).collect(),
+            leader,
+            sentence: narrated.map(|narrated| text::happening(&narrated.what)),
+        }
+    }
+
+    pub fn sentence_or_default(&self) -> Sentence {
+        self.sentence.clone().unwrap_or_else(|| Sentence::new("", text::NOTHING_YET.to_string()))
+    }
+}
+
+impl Flight {
+    /// Captures a message in the first frame in which it is visible.
+    pub fn new(flight: &InFlight, frame: usize, now: Micros) -> Flight {
+        Flight {
+            id: flight.id,
+            glyph: Glyph::of(&flight.message),
+            ends: (flight.message.from.position(), flight.message.to.position()),
+            weight: moving::weight(&flight.message),
+            first: frame,
+            steps: vec![step(flight, now)],
+        }
+    }
+}
+
+fn step(flight: &InFlight, now: Micros) -> (f64, u8) {
+    (moving::share(flight, now), moving::opacity(flight, now))
+}
+
+impl Recording {
+    pub fn new(mut world: World, record: &Record, clip: &Clip) -> Result<Recording, Refusal> {
+        let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
+        let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
+        for (number, moment) in clip.frames()?.into_iter().enumerate() {
+            record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
+            let known = narrator.current().map(|current| current.number);
+            narrator.listen(1_000.0 / FPS as f64, true, world.notable());
+            let current = narrator.current();
+            if let Some(current) = current.filter(|current| known != Some(current.number)) {
+                // Prefer a sentence that appears at once: after a delay the cluster may look different.
+                let immediate = before.is_none_or(|before| before < current.at);
+                let score: (Weight, bool) = (weight(&current.what), immediate);
+                if best.is_none_or(|best| score >= best) {
+                    (best, recording.still) = (Some(score), number);
+                }
+            }
+            before = Some(moment);
+            for flight in world.in_flight() {
+                recording.record_flight(flight, number, world.now());
+            }
+            recording.frames.push(Frame::new(&world, current));
+        }
+        Ok(recording)
+    }
+
+    fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
+        // Search backward, since recent messages are at the end.
+        match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
+            Some(known) => known.steps.push(step(flight, now)),
+            None => self.flights.push(Flight::new(flight, frame, now)),
+        }
+    }
+}

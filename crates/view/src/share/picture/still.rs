@@ -1,0 +1,154 @@
+//! Lays out a still picture for slides and paper: the sentence above, and the ring beside the logs.
+
+use super::recording::{Flight, Frame};
+use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN, one_decimal};
+use super::{Picture, attributes};
+use crate::common::server_names::Names;
+use crate::common::shape::Shape;
+use crate::common::views::LogView;
+use crate::stage::geometry::Ring;
+use crate::stage::logs::cell::{self, Cell};
+use crate::stage::moving::WHOLE;
+use crate::stage::narration::{LATELY, weightiest};
+use crate::stage::server_shape::ServerShape;
+use raftglass_raft::Index;
+use raftglass_sim::World;
+use raftglass_text::share::picture as words;
+use std::f64::consts::TAU;
+use std::fmt::Write as _;
+
+const STYLE: &str = include_str!("still.css");
+
+/// Height of a log, including the gap below it. This and the following lengths are in CSS pixels.
+const ROW_HEIGHT: i32 = 42;
+const CELL: Cell = Cell { column: 0.0, height: 37, letter: cell::LETTER };
+const NAMES_WIDTH: i32 = 28;
+const MIN_LOGS_WIDTH: i32 = 260;
+const MAX_LOGS_WIDTH: i32 = 420;
+const MIN_COLUMN: i32 = 32;
+/// Number of characters to which a long command is shortened.
+const MAX_LETTERS: usize = 14;
+/// Maximum number of messages drawn, which bounds the file's size if the network is flooded.
+const MAX_MESSAGES: usize = 200;
+
+/// Renders the current state of `world` as an SVG in light colours, without animation, CSS or IDs. `title` is
+/// for screen readers; `None` generates one.
+#[must_use]
+pub fn still(world: &World, title: Option<String>) -> Picture {
+    let frame = Frame::new(world, weightiest(world.notable().rev(), LATELY));
+    let count = frame.servers.len();
+    let (ring_width, ring_height) = match count {
+        ..=5 => (440, 320),
+        6..=7 => (530, 410),
+        _ => (600, 480),
+    };
+    let ring = Ring::round(count, f64::from(ring_width), f64::from(ring_height));
+    let (logs, logs_width) = logs(&frame.logs);
+    let logs_left = ring_width + SIDE_MARGIN;
+    let width = logs_left + logs_width + SIDE_MARGIN;
+
+    let sentence = frame.sentence_or_default();
+    // Pixels per unit of line width, which underestimates Chinese characters.
+    let unit = if sentence.sentence.chars().any(|letter| letter >= '\u{2e80}') { 5.4 } else { 4.3 };
+    let lines = svg::sentence_lines(&sentence, (f64::from(width - 2 * SIDE_MARGIN) / unit) as usize);
+    let top = LINE_HEIGHT * (lines.len().max(2) as i32 + 1);
+    let height = top + ring_height + 16;
+
+    let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world.now()));
+    let title = title.unwrap_or_else(|| words::still_title(count, world.now()));
+    let markup = format!(
+        "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
+         <g transform=\"translate(0 {})\">{}{}{}<g transform=\"translate({logs_left} {})\">{logs}</g></g></svg>\n",
+        svg::header(width, height, &title, &sentence.sentence),
+        svg::sheet(width, height),
+        width - 1,
+        lines.concat(),
+        top + 8,
+        markup(&svg::lines(&ring, &frame)),
+        flights.filter_map(|flight| message(&ring, &flight)).collect::<String>(),
+        servers(&ring, &frame),
+        (ring_height - HEADER_HEIGHT - ROW_HEIGHT * count as i32) / 2,
+    );
+    Picture { svg: attributes::apply(&[svg::STYLE, STYLE].concat(), &markup), title, millis: 0 }
+}
+
+fn markup(shapes: &[Shape]) -> String {
+    shapes.iter().map(Shape::to_string).collect()
+}
+
+fn servers(ring: &Ring, frame: &Frame) -> String {
+    let (names, mut svg) = (Names::default(), String::new());
+    let places = ring.servers.iter().zip(&ring.captions);
+    for ((view, timer), (at, caption)) in frame.servers.iter().zip(&frame.timers).zip(places) {
+        let shape =
+            ServerShape { view, radius: ring.radius.round() as i32, caption: *caption, names: &names };
+        let shapes = [shape.disc(), vec![timer_arc(shape.ring(), *timer)], shape.words()].concat();
+        let (class, shapes) = (shape.class(), markup(&shapes));
+        let _ =
+            write!(svg, "<g class=\"{class}\" transform=\"translate({:.0} {:.0})\">{shapes}</g>", at.x, at.y);
+    }
+    svg
+}
+
+/// Returns a timer as a path, since slide programs ignore the `pathLength` of a dashed circle.
+fn timer_arc(radius: i32, remaining: u64) -> Shape {
+    // A single arc cannot be a full circle, so there are two halves.
+    let arcs = [0.5, 1.0].map(|part| {
+        let angle = part * TAU * remaining as f64 / WHOLE as f64;
+        let [x, y] = [angle.sin(), -angle.cos()].map(|unit| one_decimal(unit * f64::from(radius)));
+        format!("A{radius} {radius} 0 0 1 {x} {y}")
+    });
+    Shape::path("timer", format!("M0 -{radius}{}", arcs.concat()))
+}
+
+fn message(ring: &Ring, flight: &Flight) -> Option<String> {
+    let ((from, to), (progress, opacity), glyph) = (flight.ends, *flight.steps.first()?, flight.glyph);
+    let at = ring.on_the_way(from, to, progress)?;
+    let transform = Some(format!("rotate({:.0})", ring.direction(from, to)?.to_degrees()));
+    let mut shapes = vec![
+        Shape::Path { class: "wake".into(), d: glyph.wake().into(), transform },
+        Shape::path("outline", glyph.outline()),
+        Shape::path("mark", glyph.mark()),
+    ];
+    shapes.extend(svg::entry_count(flight));
+    Some(format!(
+        "<g class=\"{}\" opacity=\"{}\" transform=\"translate({:.0} {:.0})\">{}</g>",
+        glyph.class(),
+        one_decimal(f64::from(opacity) / 10.0),
+        at.x,
+        at.y,
+        markup(&shapes)
+    ))
+}
+
+/// Renders as many of the newest entries as fit. Returns the markup and its width.
+fn logs(logs: &[LogView]) -> (String, i32) {
+    let last = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
+    let newest = |column: i32| last.saturating_sub((MAX_LOGS_WIDTH / column) as u64) + 1..=last;
+    let entries =
+        logs.iter().flat_map(|log| newest(MIN_COLUMN).filter_map(|index| log.log.get(Index(index))));
+    let index_width = 9 * last.to_string().len() as i32;
+    let column = entries
+        .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
+        .fold(MIN_COLUMN.max(index_width), i32::max);
+    let columns = (newest(column).count() as i32).max(MIN_LOGS_WIDTH / column);
+    let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
+    let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
+
+    let mut svg = String::new();
+    for (y, log) in rows() {
+        let _ = write!(
+            svg,
+            "{}<rect class=\"lanes\" x=\"{NAMES_WIDTH}\" y=\"{y}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>",
+            Shape::words("log-owner", 0, y + CELL.height / 2 + 5, log.id.to_string()),
+            CELL.height - 1
+        );
+    }
+    for (number, index) in (0..columns).zip(*newest(column).start()..) {
+        let x = f64::from(NAMES_WIDTH + number * column);
+        svg::log_column(Index(index), x, cell, rows(), &mut |class, part| {
+            let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
+        });
+    }
+    (svg, NAMES_WIDTH + width)
+}

@@ -1,0 +1,80 @@
+use super::*;
+use raftglass_text::learn::challenges::CHALLENGES;
+use raftglass_text::learn::lessons::LESSONS;
+
+/// Prints a figure, and supplies the file of the site that it asks for.
+fn print(query: &str) -> Printout {
+    let result = match printout(query, None) {
+        Err(PrintError::NeedsFile(path)) => {
+            printout(query, Some(&std::fs::read(format!("../../www/{path}")).expect("a script")))
+        }
+        result => result,
+    };
+    result.expect(query)
+}
+
+fn svg(query: &str) -> String {
+    print(query).svg.expect(query)
+}
+
+#[test]
+fn every_built_in_figure_prints_without_css_or_references() {
+    let lessons = LESSONS.iter().map(|lesson| format!("lesson={}", lesson.name));
+    let challenges = CHALLENGES.iter().map(|card| format!("challenge={}", card.name));
+    for query in lessons.chain(challenges).chain((1..=9).map(|count| format!("servers={count}"))) {
+        let svg = svg(&query);
+        roxmltree::Document::parse(&svg).expect(&query);
+        for unsupported in ["style", "class=", "var(", "url(", "href", " id=", "pathLength"] {
+            assert!(!svg.contains(unsupported), "{query}: {unsupported}");
+        }
+    }
+}
+
+#[test]
+fn attributes_follow_the_cascade() {
+    let sheet = "g{--red:red}\n@media(x){g{--red:pink}}\n.a{--term:var(--red)}\n\
+                 .a :is(.b,.c){fill:var(--term)}\n.c{fill:blue;font-size:9px}\n.x,.y{display:none}";
+    let markup =
+        r#"<g class="a"><g class="y"><text>no</text></g><path class="c" d=""/></g><text class="c">t</text>"#;
+    assert_eq!(
+        attributes::apply(sheet, markup),
+        r#"<g><path d="" font-size="9" fill="red"/></g><text fill="blue" font-size="9">t</text>"#
+    );
+}
+
+#[test]
+fn printout_shows_the_expected_moment() {
+    let script = "script=elect+S1%0Await+200ms%0Acrash+S1";
+    for (at, has_leader) in [("", false), ("&at=end", false), ("&at=100", true), ("&at=5000", true)] {
+        assert_eq!(svg(&format!("{script}{at}")).contains(">leader<"), has_leader, "{at}");
+    }
+    assert!(svg("seed=3").contains(">leader<") && !svg("seed=3&at=0").contains(">leader<"));
+    for at in ["", "&at=end", "&at=5000"] {
+        assert!(svg(&format!("challenge=elect-s3{at}")).contains("<desc>S1 is leader"), "{at}");
+    }
+}
+
+#[test]
+fn printout_has_the_language_of_its_figure() {
+    assert!(print("lesson=figure-8&lang=zh-CN").title.contains("图 8"));
+    assert!(svg("lang=zh").contains("领导者"));
+    assert!(print("lesson=figure-8&lang=de").title.contains("Figure 8"));
+}
+
+#[test]
+fn markup_in_a_script_stays_text() {
+    let query = "script=//+<b+class=\"x\">%0Aelect+S1%0Apropose+S1+\"<b>\"";
+    assert_eq!(print(query).title, "<b class=\"x\">");
+    assert!(!svg(query).contains("<b") && svg(query).contains(">&lt;b&gt;<"));
+}
+
+#[test]
+fn figures_without_a_picture() {
+    for query in ["practice", "rules", "write", "at=3600000"] {
+        assert_eq!(print(query), Printout::default(), "{query}");
+    }
+    assert_eq!(print("script=//+Long%0Await+3600s"), Printout { title: "Long".to_owned(), svg: None });
+    for query in ["script=nonsense", "script=expect+S1+leader"] {
+        assert_eq!(printout(query, None), Err(PrintError::Invalid), "{query}");
+    }
+}

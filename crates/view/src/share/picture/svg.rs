@@ -1,0 +1,429 @@
+//! Lays out the animated picture and writes its SVG: the narration, the ring, the logs, and a progress bar.
+
+use super::Picture;
+use super::animation::{Animations, Layer, simplify_curve};
+use super::clip::{Clip, FPS};
+use super::recording::{Flight, Frame, Recording};
+use crate::common::server_names::Names;
+use crate::common::shape::{Shape, escaped, lines_of};
+use crate::common::views::{LogView, term_colour};
+use crate::stage::geometry::Ring;
+use crate::stage::lines_between_servers;
+use crate::stage::logs::cell::{self, Cell};
+use crate::stage::logs::window::{COLUMN, Extent, Window};
+use crate::stage::message_icons::Glyph;
+use crate::stage::moving::WHOLE;
+use crate::stage::server_shape::{SHADES, ServerShape};
+use raftglass_raft::{Index, Term};
+use raftglass_text::share::picture as words;
+use raftglass_text::{self as text, Sentence};
+use std::fmt::Write as _;
+
+pub const STYLE: &str = include_str!("picture.css");
+
+/// The picture's width and its side margins, in CSS pixels.
+const WIDTH: i32 = 640;
+pub const SIDE_MARGIN: i32 = 20;
+/// Height of the narration above the cluster. This and the following heights are in CSS pixels.
+const SENTENCE_HEIGHT: i32 = 60;
+const STAGE_HEIGHT: i32 = 290;
+/// Height of the cluster's drawing with more than five servers, in CSS pixels.
+const LARGE_STAGE_HEIGHT: i32 = 340;
+pub const LINE_HEIGHT: i32 = 20;
+pub const HEADER_HEIGHT: i32 = 22;
+const ROW_HEIGHT: i32 = 24;
+const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
+const PROGRESS_HEIGHT: i32 = 34;
+/// The width of the servers' names beside their logs, in CSS pixels.
+const NAMES_WIDTH: i32 = 36;
+/// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
+const MAX_LINE_WIDTH: usize = 152;
+/// Length of the pause at the end, in frames, which leaves time to read the last sentence.
+const PAUSE_FRAMES: usize = 100;
+
+pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
+    let servers = recording.frames.first().map_or(0, |frame| frame.servers.len());
+    let last = recording.frames.len().saturating_sub(1);
+    let stage = if servers > 5 { LARGE_STAGE_HEIGHT } else { STAGE_HEIGHT };
+    let logs = HEADER_HEIGHT + ROW_HEIGHT * i32::try_from(servers).unwrap_or_default();
+    let mut writer = SvgWriter {
+        recording,
+        last,
+        ring: Ring::new(servers, f64::from(WIDTH), f64::from(stage)),
+        animations: Animations::new(last, PAUSE_FRAMES, recording.still),
+    };
+    let parts = [
+        writer.sentence(),
+        // Servers are drawn last, so that messages pass beneath their sender and receiver.
+        format!(
+            "<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{}{}{}</g>",
+            writer.lines(),
+            writer.flights(),
+            writer.servers()
+        ),
+        format!(
+            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
+            SENTENCE_HEIGHT + stage,
+            writer.logs(logs)
+        ),
+        format!(
+            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
+            SENTENCE_HEIGHT + stage + logs,
+            writer.progress_bar(clip)
+        ),
+    ];
+    let height = SENTENCE_HEIGHT + stage + logs + PROGRESS_HEIGHT;
+    let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
+    let title = clip.title.clone().unwrap_or_else(|| words::title(servers, clip.from, clip.to));
+    let svg = format!(
+        "{}<style>{STYLE}{}</style>{}{}{}</svg>\n",
+        header(WIDTH, height, &title, &description(recording)),
+        writer.animations.rules(millis),
+        definitions(recording),
+        background(height, stage),
+        parts.concat()
+    );
+    Picture { svg, title, millis }
+}
+
+/// Returns the start tag of a picture, with its title and description.
+pub fn header(width: i32, height: i32, title: &str, description: &str) -> String {
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
+         role=\"img\" lang=\"{}\"><title>{}</title><desc>{}</desc>",
+        text::language().tag(),
+        escaped(title),
+        escaped(description)
+    )
+}
+
+/// Renders a picture's background and border.
+pub fn sheet(width: i32, height: i32) -> String {
+    format!(
+        "<rect class=\"sheet\" x=\".5\" y=\".5\" width=\"{}\" height=\"{}\" rx=\"10\"/>",
+        width - 1,
+        height - 1
+    )
+}
+
+/// Returns all sentences of the narration in order, for the `<desc>` element.
+fn description(recording: &Recording) -> String {
+    let mut sentences: Vec<&str> =
+        recording.frames.iter().filter_map(|frame| Some(&*frame.sentence.as_ref()?.sentence)).collect();
+    sentences.dedup();
+    sentences.join(" ")
+}
+
+fn background(height: i32, stage: i32) -> String {
+    let (width, below) = (WIDTH - 1, SENTENCE_HEIGHT + stage);
+    format!(
+        "{}<rect fill=\"url(#stage)\" x=\"1\" y=\"{SENTENCE_HEIGHT}\" width=\"{}\" height=\"{stage}\"/>\
+         <path class=\"row-line\" d=\"M1 {SENTENCE_HEIGHT}.5H{width}M1 {below}.5H{width}\"/>",
+        sheet(WIDTH, height),
+        width - 1
+    )
+}
+
+/// Returns the `<defs>` element, with the gradients and the icons of the messages that occur.
+fn definitions(recording: &Recording) -> String {
+    let mut definitions = String::from(
+        "<defs><radialGradient id=\"stage\" cy=\".45\" r=\".75\"><stop class=\"stage-middle\"/>\
+         <stop offset=\"1\" class=\"stage-edge\"/></radialGradient>",
+    );
+    definitions.push_str(SHADES);
+    for (number, glyph) in Glyph::ALL.into_iter().enumerate() {
+        if recording.flights.iter().any(|flight| flight.glyph == glyph) {
+            let _ = write!(
+                definitions,
+                "<g id=\"g{number}\" class=\"{class}\"><path class=\"outline\" d=\"{}\"/><path class=\"mark\" d=\"{}\"/></g>\
+                 <g id=\"w{number}\" class=\"{class}\"><path class=\"wake\" d=\"{}\"/></g>",
+                glyph.outline(),
+                glyph.mark(),
+                glyph.wake(),
+                class = glyph.class()
+            );
+        }
+    }
+    definitions.push_str("</defs>");
+    definitions
+}
+
+struct SvgWriter<'a> {
+    recording: &'a Recording,
+    last: usize,
+    ring: Ring,
+    animations: Animations,
+}
+
+impl SvgWriter<'_> {
+    /// Renders a part of the picture that changes between frames. `show` is called for each frame, with a
+    /// callback that takes a CSS class and an SVG fragment visible in that frame.
+    fn layer(&mut self, show: impl Fn(&Frame, &mut dyn FnMut(&str, String))) -> String {
+        let mut layer = Layer::default();
+        for (number, frame) in self.recording.frames.iter().enumerate() {
+            show(frame, &mut |class, svg| layer.show(number, class, svg));
+        }
+        self.animations.layer(&layer)
+    }
+
+    fn sentence(&mut self) -> String {
+        self.layer(|frame, show| {
+            show("told", sentence_lines(&frame.sentence_or_default(), MAX_LINE_WIDTH).concat());
+        })
+    }
+
+    fn lines(&mut self) -> String {
+        let ring = self.ring.clone();
+        self.layer(|frame, show| {
+            lines(&ring, frame).iter().for_each(|line| show("", line.to_string()));
+        })
+    }
+
+    fn servers(&mut self) -> String {
+        let (ring, names, mut svg) = (self.ring.clone(), Names::default(), String::new());
+        let radius = ring.radius.round() as i32;
+        for (server, (at, caption)) in ring.servers.iter().zip(&ring.captions).enumerate() {
+            let layer = |writer: &mut SvgWriter, pieces: &dyn Fn(&ServerShape) -> Vec<String>| {
+                writer.layer(|frame, show| {
+                    let Some(view) = frame.servers.get(server) else { return };
+                    let shape = ServerShape { view, radius, caption: *caption, names: &names };
+                    pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
+                })
+            };
+            let _ = write!(svg, "<g transform=\"translate({:.0} {:.0})\">", at.x, at.y);
+            svg += &layer(self, &|shape| vec![shape.disc().iter().map(Shape::to_string).collect()]);
+            let arc = self.timer(server);
+            svg += &layer(self, &|shape| {
+                vec![format!(
+                    "<circle class=\"timer m\" r=\"{}\" pathLength=\"{WHOLE}\" stroke-dasharray=\"{WHOLE}\" \
+                     transform=\"rotate(-90)\"{arc}/>",
+                    shape.ring()
+                )]
+            });
+            svg += &layer(self, &|shape| shape.words().iter().map(Shape::to_string).collect());
+            svg.push_str("</g>");
+        }
+        svg
+    }
+
+    /// Returns the attributes that animate the arc of a server's timer.
+    fn timer(&mut self, server: usize) -> String {
+        let remaining = |frame: &Frame| frame.timers.get(server).copied().unwrap_or_default();
+        let elapsed: Vec<f64> =
+            self.recording.frames.iter().map(|frame| (WHOLE - remaining(frame)) as f64).collect();
+        let still = elapsed.get(self.recording.still).copied().unwrap_or_default();
+        let style = self.animations.curve(&elapsed, 4.0, |value| format!("stroke-dashoffset:{value}"));
+        format!(" stroke-dashoffset=\"{still}\"{style}")
+    }
+
+    fn flights(&mut self) -> String {
+        let recording = self.recording;
+        recording.flights.iter().filter_map(|flight| self.flight(flight)).collect()
+    }
+
+    fn flight(&mut self, flight: &Flight) -> Option<String> {
+        let (from, to) = flight.ends;
+        let end = flight.first + flight.steps.len();
+        let mut progress: Vec<f64> = flight.steps.iter().map(|(share, _)| *share).collect();
+        if end <= self.last {
+            // Extrapolate to the first frame in which the message is gone.
+            let step = match progress[..] {
+                [.., before, last] => last - before,
+                _ => 0.0,
+            };
+            progress.push((progress.last()? + step).min(1.0));
+        }
+        let position = |frame: usize| {
+            let at = self.ring.on_the_way(from, to, *progress.get(frame)?)?;
+            Some((at.x, at.y))
+        };
+        let opacities: Vec<f64> = flight.steps.iter().map(|(_, opacity)| f64::from(*opacity)).collect();
+        let fades = opacities.iter().any(|opacity| *opacity < 10.0);
+        let opacity = |frame: usize| match opacities.get(frame).or(opacities.last()) {
+            Some(opacity) if fades => format!(";opacity:{}", one_decimal(opacity / 10.0)),
+            _ => String::new(),
+        };
+        let mut corners = simplify_curve(&progress, 0.002);
+        if fades {
+            corners.extend(simplify_curve(&opacities, 0.9));
+            corners.sort_unstable();
+            corners.dedup();
+        }
+        let mut keyframes = String::new();
+        if flight.first > 0 {
+            let before = self.animations.percent_plus(flight.first, -1);
+            let _ = write!(keyframes, "0%,{before}{{visibility:hidden}}");
+        }
+        let (first, last) = (corners.first().copied(), corners.last().copied());
+        for corner in corners {
+            let visible = if [first, last].contains(&Some(corner)) { "visibility:visible;" } else { "" };
+            let (x, y) = position(corner)?;
+            // A message in flight at the end stays in place during the pause.
+            let rest = if flight.first + corner >= self.last { ",100%" } else { "" };
+            let _ = write!(
+                keyframes,
+                "{}{rest}{{{visible}transform:translate({}px,{}px){}}}",
+                self.animations.percent((flight.first + corner).min(self.last)),
+                one_decimal(x),
+                one_decimal(y),
+                opacity(corner)
+            );
+        }
+        if end <= self.last {
+            let _ = write!(keyframes, "{},100%{{visibility:hidden}}", self.animations.percent_plus(end, 1));
+        }
+        let still =
+            self.recording.still.checked_sub(flight.first).filter(|frame| *frame < flight.steps.len());
+        let (class, at) = match still.and_then(position) {
+            Some((x, y)) => ("m", format!(" transform=\"translate({} {})\"", one_decimal(x), one_decimal(y))),
+            None => ("m h", String::new()),
+        };
+        let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
+        let angle = self.ring.direction(from, to)?.to_degrees().round();
+        let count = entry_count(flight).map(|count| count.to_string());
+        Some(format!(
+            "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>{}</g>",
+            self.animations.animation(keyframes),
+            count.unwrap_or_default()
+        ))
+    }
+
+    fn logs(&mut self, height: i32) -> String {
+        let width = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
+        let window_of = |frame: &Frame| window(&frame.logs, width);
+        let mut svg = String::new();
+        let servers = self.recording.frames.first().map_or(&[][..], |frame| &frame.logs[..]);
+        for (row, log) in servers.iter().enumerate() {
+            let y = HEADER_HEIGHT + ROW_HEIGHT * row as i32 + 15;
+            let _ = write!(svg, "<text class=\"log-owner\" y=\"{y}\">{}</text>", log.id);
+        }
+        let offsets: Vec<f64> =
+            self.recording.frames.iter().map(|frame| -scroll_offset(&window_of(frame))).collect();
+        let shifted = if offsets.iter().any(|x| *x < 0.0) {
+            let still = one_decimal(offsets.get(self.recording.still).copied().unwrap_or_default());
+            let style = self
+                .animations
+                .curve(&offsets, 0.1, |x| format!("transform:translate({}px,0)", one_decimal(x)));
+            format!(" class=\"m\" transform=\"translate({still} 0)\"{style}")
+        } else {
+            String::new()
+        };
+        let cells = self.layer(|frame, show| {
+            let visible = window_of(frame);
+            for index in (visible.first..visible.first + visible.columns).map(Index) {
+                let x = (index.0 as f64 - 1.0) * COLUMN;
+                let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
+                log_column(index, x, CELL, rows, show);
+            }
+        });
+        let _ = write!(
+            svg,
+            "<rect class=\"lanes\" x=\"{NAMES_WIDTH}\" y=\"{}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>\
+             <svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>",
+            HEADER_HEIGHT - 1,
+            height - HEADER_HEIGHT
+        );
+        svg
+    }
+
+    /// Renders the progress bar, coloured by the leader's term.
+    fn progress_bar(&mut self, clip: &Clip) -> String {
+        let width = WIDTH - 2 * SIDE_MARGIN;
+        let x = |frame: usize| frame as i32 * width / (self.last.max(1) as i32);
+        let mut svg = format!("<path class=\"time\" d=\"M0 12H{width}\"/>");
+        let leader_term = |frame: &Frame| frame.leader.map(|(_, term)| term);
+        let terms: Vec<Option<Term>> = self.recording.frames.iter().map(leader_term).collect();
+        let mut from = 0;
+        for stretch in terms.chunk_by(|one, other| one == other) {
+            if let Some(Some(term)) = stretch.first() {
+                let (start, end) = (x(from), x((from + stretch.len()).min(self.last)));
+                let _ =
+                    write!(svg, "<path class=\"led term-{}\" d=\"M{start} 12H{end}\"/>", term_colour(*term));
+            }
+            from += stretch.len();
+        }
+        let end = self.animations.percent(self.last);
+        let keyframes = format!("0%{{transform:none}}{end},100%{{transform:translate({width}px,0)}}");
+        let style = self.animations.animation(keyframes);
+        let still = x(self.recording.still);
+        let _ = write!(
+            svg,
+            "<g class=\"m\" transform=\"translate({still} 0)\"{style}><circle class=\"now\" cy=\"12\" r=\"5\"/></g>\
+             <text class=\"moment\" y=\"28\">{}</text><text class=\"moment end\" x=\"{width}\" y=\"28\">{}</text>",
+            text::seconds(clip.from.0),
+            text::seconds(clip.to.0)
+        );
+        svg
+    }
+}
+
+/// Returns the network links, and the lines from each leader to its followers.
+pub fn lines(ring: &Ring, frame: &Frame) -> Vec<Shape> {
+    let links = lines_between_servers::links(ring, &frame.servers);
+    links.into_iter().chain(lines_between_servers::following(ring, &frame.servers)).collect()
+}
+
+/// Returns the label of a message that carries several entries.
+pub fn entry_count(flight: &Flight) -> Option<Shape> {
+    flight.weight.clone().map(|count| Shape::words("count", 13, -7, count))
+}
+
+/// Renders an index and its entries at `x`. `rows` yields each log with its y coordinate, and `show` receives
+/// each SVG fragment with its CSS class.
+pub fn log_column<'a>(
+    index: Index,
+    x: f64,
+    size: Cell,
+    rows: impl Iterator<Item = (i32, &'a LogView)>,
+    show: &mut dyn FnMut(&str, String),
+) {
+    let middle = x + (size.column - f64::from(cell::GAP)) / 2.0;
+    show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
+    for (y, log) in rows {
+        let Some(entry) = log.log.get(index) else { continue };
+        let inside: String =
+            cell::shapes(entry, log.conflicts(index), size).iter().map(Shape::to_string).collect();
+        show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
+    }
+}
+
+/// Returns the visible columns of the logs, scrolled to the newest entries.
+fn window(logs: &[LogView], width: i32) -> Window {
+    let last_index = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
+    let extent = Extent { view: f64::from(width), last_index, column: COLUMN };
+    extent.window(extent.end())
+}
+
+/// Returns the scroll offset of the logs for a window, in pixels.
+fn scroll_offset(window: &Window) -> f64 {
+    (window.first as f64 - 1.0) * COLUMN + window.cut
+}
+
+/// Renders a sentence and its citation of the paper, as one element per line. See [`lines_of`] for the unit
+/// of `max_width`.
+pub fn sentence_lines(text: &Sentence, max_width: usize) -> Vec<String> {
+    let lines = lines_of(&format!("{} {}", text.sentence, text.section), max_width);
+    let first = if lines.len() > 1 { 26 } else { 36 };
+    let mut svg = Vec::new();
+    for (number, line) in lines.iter().enumerate() {
+        let y = first + LINE_HEIGHT * number as i32;
+        let (line, section) = match line.strip_suffix(text.section) {
+            Some(line) if !text.section.is_empty() => {
+                (line, format!("<tspan class=\"cited\">{}</tspan>", text.section))
+            }
+            _ => (&**line, String::new()),
+        };
+        svg.push(format!("<text x=\"{SIDE_MARGIN}\" y=\"{y}\">{}{section}</text>", escaped(line)));
+    }
+    svg
+}
+
+/// Formats a number with at most one decimal place.
+pub fn one_decimal(number: f64) -> String {
+    let tenths = (number * 10.0).round() as i64;
+    let sign = if tenths < 0 { "-" } else { "" };
+    match (tenths.abs() / 10, tenths.abs() % 10) {
+        (whole, 0) => format!("{sign}{whole}"),
+        (whole, part) => format!("{sign}{whole}.{part}"),
+    }
+}

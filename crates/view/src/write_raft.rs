@@ -1,0 +1,4 @@
+//! The test results of *Write Raft*.
+
+pub mod test_result;
+pub mod test_results;

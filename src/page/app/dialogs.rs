@@ -1,0 +1,82 @@
+//! The contents of each dialog. Those that belong to a run are rendered by its tools.
+
+use super::open_run::introduction;
+use crate::page::common::dom::url::shows_exits;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::dialog::dialog_header;
+use crate::page::common::widgets::memoized_component::part;
+use crate::page::panels::dock::dialog::PanelsDialog;
+use crate::page::share::saved_runs::{NewRunDialog, SavedRun};
+use crate::page::traces::debug_dialog;
+use raftglass_embed::Layout;
+use raftglass_text::learn::introduction::AGAIN;
+use raftglass_text::{self as text, Label};
+use raftglass_view::common::keys;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Event, Html, NodeRef, TargetCast as _, html};
+
+/// The values that the app passes to the dialogs.
+pub struct DialogProps {
+    /// Whether single-key shortcuts are enabled.
+    pub shortcuts_enabled: bool,
+    /// The number of servers of the run that is open.
+    pub servers: u8,
+    /// The seed that is suggested for a new run.
+    pub seed: u64,
+    pub saved_runs: Rc<[SavedRun]>,
+    /// The new run's `select` for the number of servers, and its `input` for the seed.
+    pub fields: (NodeRef, NodeRef),
+    pub layout: Layout,
+    pub on: Callback<Msg>,
+}
+
+/// Renders the contents of a dialog.
+pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
+    match kind {
+        Dialog::Help => help(props),
+        Dialog::NewRun => part(NewRunDialog {
+            servers: props.servers,
+            seed: props.seed,
+            saved_runs: props.saved_runs.clone(),
+            fields: props.fields.clone(),
+            on: props.on.clone(),
+        }),
+        Dialog::Panels => part(PanelsDialog { layout: props.layout, on: props.on.clone() }),
+        Dialog::Debug => debug_dialog::view(&props.on),
+        Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Palette | Dialog::Learn => {
+            Html::default()
+        }
+    }
+}
+
+/// Renders the list of keyboard shortcuts. Single-key shortcuts can be disabled, for users who trigger them
+/// accidentally by speech input or by hand.
+fn help(DialogProps { shortcuts_enabled, on, .. }: &DialogProps) -> Html {
+    let onchange = on.reform(|event: Event| {
+        Msg::EnableShortcuts(
+            event.target_dyn_into::<HtmlInputElement>().is_none_or(|checkbox| checkbox.checked()),
+        )
+    });
+    let is_available = |(_, description): &&(_, Label)| *description != text::KEY_NEW_RUN || shows_exits();
+    html! {
+        <>
+            { dialog_header(text::KEYS_TITLE, on) }
+            <table class="keys">
+                <tbody>
+                    { for keys::LIST.iter().filter(is_available).map(|(keys, description)| html! {
+                        <tr>
+                            <th scope="row">{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</th>
+                            <td>{ *description }</td>
+                        </tr>
+                    }) }
+                </tbody>
+            </table>
+            { Button { class: "introduce", ..Button::new(AGAIN, introduction()) }.view(on) }
+            <label class="check">
+                <input type="checkbox" checked={*shortcuts_enabled} {onchange} />{ text::KEYS_ON }
+            </label>
+        </>
+    }
+}

@@ -1,0 +1,142 @@
+//! The empty state and its errors, shown instead of a cluster: while a run is opened, or when it cannot be.
+
+use crate::page::common::browser::{RunInOtherTab, UnreadableRun};
+use crate::page::common::message::open_request::{Access, OpenRequest, RunSource};
+use crate::page::common::message::{Dialog, Msg, ScriptProblem};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::loading;
+use raftglass_sim::SetupError;
+use raftglass_text::{self as text, Label};
+use yew::{Callback, Html, html};
+
+/// The reason why no run is open.
+pub enum EmptyState {
+    /// A run is being opened, and `done` of `total` events have been replayed.
+    Opening {
+        done: u64,
+        total: u64,
+    },
+    /// Another tab has the run open.
+    OpenInOtherTab(RunInOtherTab),
+    Unreadable(UnreadableRun),
+    /// The code that reads the URL's script or link could not be fetched.
+    NotFetched {
+        outdated: bool,
+    },
+    /// The setup is invalid.
+    InvalidSetup(SetupError),
+    /// The script in the URL has these errors.
+    ScriptErrors(Vec<ScriptProblem>),
+}
+
+impl Default for EmptyState {
+    fn default() -> EmptyState {
+        EmptyState::Opening { done: 0, total: 0 }
+    }
+}
+
+impl EmptyState {
+    pub fn view(&self, request: &OpenRequest, on: &Callback<Msg>) -> Html {
+        match self {
+            EmptyState::Opening { done, total } if *total > 0 => html! {
+                <main class="waiting" aria-busy="true">
+                    <h1>{ text::NAME }</h1>
+                    { loading::progress_bar(text::OPENING, (*done, *total)) }
+                </main>
+            },
+            EmptyState::Opening { .. } => html! { <main class="waiting" aria-busy="true"></main> },
+            EmptyState::NotFetched { outdated } => html! {
+                <main class="waiting">
+                    <h1>{ text::NOT_FETCHED_TITLE }</h1>
+                    <p>{ fetch_error_text(*outdated) }</p>
+                    { loading::retry_button(*outdated, request.retry().into(), on) }
+                </main>
+            },
+            EmptyState::ScriptErrors(problems) => script_errors(problems, request, on),
+            EmptyState::OpenInOtherTab(_) | EmptyState::Unreadable(_) | EmptyState::InvalidSetup(_) => {
+                view_error(self, request, on)
+            }
+        }
+    }
+
+    /// Returns whether the user has to make a choice before a run can open.
+    pub fn needs_user_choice(&self) -> bool {
+        !matches!(self, EmptyState::Opening { .. } | EmptyState::NotFetched { .. })
+    }
+
+    /// Returns the error to report to the host page, or `None` while a run is being opened.
+    pub fn problem(&self) -> Option<ScriptProblem> {
+        if let EmptyState::ScriptErrors(problems) = self {
+            return problems.first().cloned();
+        }
+        let (title, explanation) = match self {
+            EmptyState::NotFetched { outdated } => {
+                (text::NOT_FETCHED_TITLE, fetch_error_text(*outdated).to_string())
+            }
+            _ => error_text(self)?,
+        };
+        Some(ScriptProblem { position: None, message: format!("{title}. {explanation}") })
+    }
+}
+
+fn fetch_error_text(outdated: bool) -> Label {
+    if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED }
+}
+
+/// Returns the title and explanation for a run that is locked, unreadable or invalid.
+fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
+    match empty_state {
+        EmptyState::OpenInOtherTab(_) => Some((text::ELSEWHERE_TITLE, text::ELSEWHERE.to_string())),
+        EmptyState::Unreadable(run) => Some((text::UNREADABLE_TITLE, text::unreadable(run.why()))),
+        EmptyState::InvalidSetup(error) => Some((text::IMPOSSIBLE_TITLE, text::impossible(error))),
+        EmptyState::Opening { .. } | EmptyState::NotFetched { .. } | EmptyState::ScriptErrors(_) => None,
+    }
+}
+
+/// Renders an error with the buttons that resolve it.
+fn view_error(empty_state: &EmptyState, request: &OpenRequest, on: &Callback<Msg>) -> Html {
+    let Some((title, explanation)) = error_text(empty_state) else { return Html::default() };
+    let (advice, buttons) = match empty_state {
+        EmptyState::OpenInOtherTab(elsewhere) => {
+            let open = |access| request.with_source(RunSource::OtherTab(elsewhere.clone(), access)).into();
+            let copy = button(text::OPEN_COPY, "main", open(Access::Copy), on);
+            (None, vec![copy, button(text::OPEN_VIEW, "", open(Access::View), on)])
+        }
+        EmptyState::Unreadable(run) => {
+            let open = request.with_source(RunSource::FromDisks(run.clone())).into();
+            (Some(text::UNREADABLE), vec![button(text::OPEN_DISKS, "main", open, on)])
+        }
+        _ => (None, Vec::new()),
+    };
+    html! {
+        <main class="waiting">
+            <h1>{ title }</h1>
+            <p>{ explanation }</p>
+            if let Some(advice) = advice {
+                <p>{ advice }</p>
+            }
+            <p class="choices">{ for buttons }{ new_run_button(on) }</p>
+        </main>
+    }
+}
+
+/// Maximum number of script errors that are listed.
+const MAX_LISTED_ERRORS: usize = 10;
+
+fn script_errors(problems: &[ScriptProblem], request: &OpenRequest, on: &Callback<Msg>) -> Html {
+    html! {
+        <main class="waiting">
+            <h1>{ text::panels::scripts::UNSCRIPTED }</h1>
+            <ul class="wrong">{ for problems.iter().take(MAX_LISTED_ERRORS).map(|problem| html! { <li>{ &problem.message }</li> }) }</ul>
+            <p class="choices">{ button(text::TRY_AGAIN, "main", request.retry().into(), on) }{ new_run_button(on) }</p>
+        </main>
+    }
+}
+
+fn button(label: Label, class: &'static str, msg: Msg, on: &Callback<Msg>) -> Html {
+    Button { class, ..Button::new(label, msg) }.view(on)
+}
+
+fn new_run_button(on: &Callback<Msg>) -> Html {
+    Button::new(text::NEW_RUN, Msg::Dialog(Some(Dialog::NewRun))).view(on)
+}

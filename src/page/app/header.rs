@@ -1,0 +1,85 @@
+//! The page's header: title, save status, and the toolbar.
+
+use crate::page::common::dom::key_press::{is_in, target};
+use crate::page::common::languages;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::buttons::{Button, icon_button};
+use crate::page::common::widgets::icons;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use crate::page::lazy::{self, Level};
+use crate::page::stage::controls::play_pause_button;
+use raftglass_text::learn::introduction::SKIP;
+use raftglass_text::{self as text, Label};
+use yew::{AttrValue, Callback, Html, MouseEvent, html};
+
+#[derive(PartialEq)]
+pub struct Header {
+    /// The tooltip of the badge for a cluster whose rules differ from Raft; `None` hides the badge.
+    pub modified: Option<AttrValue>,
+    /// The save status, in a few words.
+    pub save_status: Label,
+    /// Whether the toolbar is reduced: in a lesson, a challenge or an iframe without the panels.
+    pub reduced: bool,
+    pub dark: bool,
+    /// Whether the run is playing during the introduction; `None` outside of the introduction.
+    pub introduction: Option<bool>,
+    /// Whether the panels are open; `None` hides *Inspect*.
+    pub panels_open: Option<bool>,
+    /// Whether the page is in another page's iframe.
+    pub embedded: bool,
+    /// The URL of the full page, for an iframe.
+    pub full_page_url: Option<AttrValue>,
+    pub on: Callback<Msg>,
+}
+
+/// Starts loading what the button under the pointer opens.
+fn preload(event: MouseEvent) {
+    match target(&event) {
+        Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Lessons),
+        Some(target) if is_in(&target, ".stage-only:not(.figure) button") => lazy::preload(Level::Panels),
+        _ => {}
+    }
+}
+
+impl Part for Header {
+    fn view(&self) -> Html {
+        let on = &self.on;
+        let open = |dialog| Msg::Dialog(Some(dialog));
+        html! {
+            <header class="head" onmouseover={preload}>
+                <h1>{ text::NAME }</h1>
+                if let Some(playing) = self.introduction {
+                    { play_pause_button("quiet bare", playing, on) }
+                    { Button::new(SKIP, Msg::EndIntroduction).view(on) }
+                } else {
+                    if let Some(modified) = &self.modified {
+                        <div class="modified" title={modified}>{ text::NOT_RAFT }</div>
+                    }
+                    <div class={if self.save_status == text::SAVED_RUN { "keeping saved" } else { "keeping" }}>{ self.save_status }</div>
+                    if let Some(full_page_url) = &self.full_page_url {
+                        <a class="whole" href={full_page_url} target="_blank" rel="noopener">{ text::OPEN_FULL }</a>
+                    }
+                    if !self.embedded {
+                        { icon_button("quiet learn-button", text::learn::lessons::LEARN, icons::LEARN, Some(text::learn::lessons::LEARN), on, open(Dialog::Learn)) }
+                    }
+                    if !self.reduced {
+                        { icon_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
+                        { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
+                        { icon_button("quiet bare", text::search::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
+                    }
+                }
+                { languages::menu(on) }
+                if self.panels_open != Some(false) {
+                    { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
+                    if self.introduction.is_none() && !self.reduced {
+                        { icon_button("quiet bare keys-button", text::KEYS, icons::KEYS, None, on, open(Dialog::Help)) }
+                    }
+                }
+                if let Some(open) = self.panels_open {
+                    <button type="button" class="inspect" aria-pressed={if open { "true" } else { "false" }}
+                        onclick={on_click(on, Msg::TogglePanels)}>{ text::stage::INSPECT }</button>
+                }
+            </header>
+        }
+    }
+}

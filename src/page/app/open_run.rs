@@ -1,0 +1,318 @@
+//! The open run with its view state: playback, selection, layout, timeline and tools.
+
+mod frame;
+mod introduction;
+mod layout;
+pub mod lesson_tools;
+pub mod panel_tools;
+pub mod stage_tools;
+mod tool_loading;
+pub mod tools;
+mod update;
+
+use crate::page::common::browser::PageSession;
+use crate::page::common::cached_view_models::Snapshot;
+use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::opening;
+use crate::page::common::run_state::{Playback, RunState};
+use crate::page::common::safety_stop::SafetyStop;
+use crate::page::lazy::Level;
+use crate::page::panels::dock::sizes::DockSizes;
+use crate::page::panels::panel::PanelContext;
+use crate::page::share::links_and_files::restore_shared_view;
+use crate::page::stage::last_command::LastCommand;
+use crate::page::stage::motion::Painter;
+use crate::page::timeline::Timeline;
+use introduction::Introduction;
+pub use introduction::restart_msg as introduction;
+use raftglass_embed::Layout;
+use raftglass_raft::{Index, ServerId};
+use raftglass_run::{OpenResult, Persistence, RunId};
+use raftglass_script::script::Script;
+use raftglass_sim::{Happening, World};
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::geometry::Ring;
+use raftglass_view::stage::narration::Narrator;
+use raftglass_view::stage::pace::AutomaticPace;
+use std::cell::Cell;
+use std::rc::Rc;
+use tools::{RunEvent, Slot, Tools};
+use yew::{Callback, Html, NodeRef};
+
+/// The open run with its view state: playback, selection, layout, timeline and tools.
+pub struct OpenRun {
+    session: PageSession,
+    pub playback: Playback,
+    introduction: Option<Introduction>,
+    /// Whether the first-visit introduction has ended, after which the panels fade in.
+    introduced: bool,
+    /// The last known save status, for detecting when saving stops.
+    save_status: Persistence,
+    painter: Option<Painter>,
+    snapshot: Snapshot,
+    narrator: Narrator,
+    pace: AutomaticPace,
+    /// Real time since the panels were refreshed, in milliseconds.
+    panels_age_ms: f64,
+    ring: Rc<Ring>,
+    /// The CSS transform that scales messages.
+    scale: String,
+    selection: Selection,
+    /// Whether selecting a message has paused the run, which continues when the message's card closes.
+    resumes_after_card: bool,
+    /// The decision whose rule is shown after *Why?* was pressed, if any.
+    reason: Option<ShownReason>,
+    /// The hovered log entry.
+    hovered: Option<(ServerId, Index)>,
+    /// The server that receives commands; `None` for the leader.
+    target: Option<ServerId>,
+    last_command: LastCommand,
+    timeline: Timeline,
+    safety: SafetyStop,
+    /// The script that produced a shared run, held until the tools are created.
+    source_script: Option<Script>,
+    /// The lazily loaded panels and tools; `None` until the views are loaded.
+    tools: Option<Box<dyn Tools>>,
+    /// The level of `tools`.
+    pub level: Level,
+    /// Whether the run may have a task to resume, which needs the lessons.
+    may_have_task: bool,
+    /// The messages that wait for a higher level of the tools.
+    deferred: Vec<Msg>,
+    pub layout: Layout,
+    /// Whether the user has opened the panels (*Inspect*).
+    pub panels_open: bool,
+    dock_sizes: DockSizes,
+    /// Whether the resize handles have to measure the docks (panel areas) again.
+    docks_changed: bool,
+    stage: NodeRef,
+    size_observer: Option<SizeObserver>,
+    /// The input field for client commands.
+    command_field: NodeRef,
+    /// Whether the run is still open; shared with the callback of [`while_open`].
+    open: Rc<Cell<bool>>,
+    on: Callback<Msg>,
+}
+
+impl Drop for OpenRun {
+    fn drop(&mut self) {
+        self.open.set(false);
+    }
+}
+
+/// Wraps a callback so that it drops messages once the run is closed, since a late one would reach the next
+/// run. Notices are still forwarded.
+fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
+    let open = open.clone();
+    Callback::from(move |msg| {
+        if open.get() || matches!(msg, Msg::Notice(_)) {
+            on.emit(msg);
+        }
+    })
+}
+
+/// The decision whose rule is shown after *Why?* was pressed.
+struct ShownReason {
+    /// The number of the happening (the observer notification) that reported the decision.
+    number: u64,
+    /// Whether the run was playing before *Why?* paused it.
+    was_playing: bool,
+}
+
+impl ShownReason {
+    fn is_about(&self, event: Option<&Happening>) -> bool {
+        event.is_some_and(|event| event.number == self.number)
+    }
+}
+
+impl OpenRun {
+    pub fn new(
+        mut session: PageSession,
+        mut playback: Playback,
+        mut layout: Layout,
+        mut panels_open: bool,
+        on: Callback<Msg>,
+    ) -> OpenRun {
+        // A shared run starts at the position at which it was shared.
+        if playback.playing && !matches!(session.open_result(), OpenResult::Shared(_)) {
+            opening::skip_idle_time(&mut session, opening::LEAD_TIME);
+            session.flush();
+        }
+        let open = Rc::new(Cell::new(true));
+        let on = while_open(&open, on);
+        let mut selection = Selection::Nothing;
+        let mut metadata = session.take_import_metadata();
+        let source_script = metadata.as_mut().and_then(|metadata| metadata.script.take());
+        let mut run = RunState {
+            session: &mut session,
+            playback: &mut playback,
+            selection: &mut selection,
+            layout: &mut layout,
+            panels_open: &mut panels_open,
+            jumped: false,
+            on: &on,
+        };
+        metadata.iter().for_each(|metadata| restore_shared_view(metadata, &mut run));
+        let timeline = Timeline::new(&mut run, metadata);
+        let mut run = OpenRun {
+            snapshot: Snapshot::new(session.world()),
+            may_have_task: tool_loading::may_have_task(&session),
+            save_status: session.persistence(),
+            session,
+            playback,
+            introduction: None,
+            introduced: false,
+            painter: None,
+            narrator: Narrator::default(),
+            pace: AutomaticPace::default(),
+            panels_age_ms: f64::INFINITY,
+            ring: Rc::default(),
+            scale: String::new(),
+            selection,
+            resumes_after_card: false,
+            reason: None,
+            hovered: None,
+            target: None,
+            last_command: LastCommand::Nothing,
+            timeline,
+            safety: SafetyStop::default(),
+            source_script,
+            tools: None,
+            level: Level::Nothing,
+            deferred: Vec::new(),
+            layout,
+            panels_open,
+            dock_sizes: DockSizes::default(),
+            docks_changed: true,
+            stage: NodeRef::default(),
+            size_observer: None,
+            command_field: NodeRef::default(),
+            open,
+            on,
+        };
+        run.refresh(0.0);
+        run
+    }
+
+    /// Returns the notices about how the run was opened and whether it is saved.
+    pub fn opening_notices(&self) -> impl Iterator<Item = String> {
+        opening::notices(&self.session).into_iter().chain(opening::unsaved_notice(&self.save_status))
+    }
+
+    /// Rebuilds all cached text after the language has changed.
+    pub fn retranslate(&mut self) {
+        self.snapshot.invalidate();
+        // The painter caches the messages' labels.
+        self.painter = None;
+        self.notify(RunEvent::LanguageChanged);
+        self.refresh_now();
+    }
+
+    /// Calls `act` with the run's context and a function that notifies the tools.
+    fn with_context<T>(
+        &mut self,
+        act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
+    ) -> T {
+        let OpenRun {
+            session, playback, selection, layout, panels_open, timeline, safety, tools, on, ..
+        } = self;
+        let mut run = RunState { session, playback, selection, layout, panels_open, jumped: false, on };
+        let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
+            tools.as_mut().is_some_and(|tools| tools.handle(context, event))
+        });
+        if run.jumped {
+            self.reset_after_jump();
+        }
+        result
+    }
+
+    /// Resets the state that assumes that time moves forward, after a seek or an undo.
+    fn reset_after_jump(&mut self) {
+        self.snapshot = Snapshot::new(self.session.world());
+        (self.narrator, self.pace) = Default::default();
+        self.refresh_now();
+    }
+
+    /// Sends an event to the panels and tools. Returns the result documented on its `RunEvent` variant, or
+    /// `false` if they are not loaded.
+    pub fn notify(&mut self, event: RunEvent) -> bool {
+        self.with_context(|context, notify| notify(context, event))
+    }
+
+    /// Renders the content of the panels and tools for one area of the page, or nothing if they are not
+    /// loaded.
+    pub fn slot(&self, slot: Slot) -> Html {
+        self.tools.as_ref().map(|tools| tools.view(slot, &self.on)).unwrap_or_default()
+    }
+
+    /// Returns the kind of the open task, if any.
+    pub fn task_kind(&self) -> Option<TaskKind> {
+        self.tools.as_ref()?.task_kind()
+    }
+
+    /// Returns whether the introduction, a task or a script has a text of its own. These have their own layout
+    /// and speed.
+    fn is_guided(&self) -> bool {
+        self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.has_text())
+    }
+
+    /// Returns the picture of the open lesson or challenge.
+    pub fn scene(&self) -> Option<&Scene> {
+        self.tools.as_ref()?.scene()
+    }
+
+    /// Returns whether *Inspect* opens and closes the panels.
+    fn has_optional_panels(&self) -> bool {
+        !self.is_guided() || self.scene().is_some()
+    }
+
+    /// Returns whether the page shows only the stage: one text, the ring, the logs and the bar.
+    pub fn is_stage_only(&self) -> bool {
+        !self.panels_open && self.has_optional_panels()
+    }
+
+    pub fn server_count(&self) -> u8 {
+        self.world().setup().servers
+    }
+
+    /// Returns the hash of the simulated cluster's state while the run is paused, for tests that compare the
+    /// run with its replay. The cost grows with the state, so this returns `None` unless the browser is
+    /// controlled by WebDriver.
+    pub fn digest(&self) -> Option<String> {
+        let is_needed = !self.playback.playing && self.level >= self.needed_level() && is_automated();
+        is_needed.then(|| self.world().digest().to_string())
+    }
+
+    /// Returns the decision whose rule is shown after *Why?* was pressed, as long as the run is paused at its
+    /// event.
+    fn reason(&self) -> Option<&ShownReason> {
+        let paused = !self.playback.playing;
+        self.reason.as_ref().filter(|reason| paused && reason.is_about(self.narrator.current()))
+    }
+
+    /// Returns the run's ID in the browser's storage, or `None` for a run in memory.
+    pub fn id(&self) -> Option<&RunId> {
+        self.session.run()
+    }
+
+    pub fn world(&self) -> &World {
+        self.session.world()
+    }
+
+    /// Updates the DOM after a render: sizes the docks, and paints messages and timers.
+    pub fn after_render(&mut self, root: &NodeRef) {
+        self.prepare_painter(root);
+        self.size_docks(root);
+        self.paint();
+    }
+}
+
+/// Returns whether the browser is controlled by WebDriver, as in tests.
+fn is_automated() -> bool {
+    let navigator = web_sys::window().map(|window| window.navigator());
+    navigator.is_some_and(|value| {
+        js_sys::Reflect::get(&value, &"webdriver".into()).is_ok_and(|value| value.is_truthy())
+    })
+}

@@ -1,0 +1,155 @@
+//! One animation frame: advances the simulation, refreshes panels and paints messages and timers.
+
+use super::OpenRun;
+use crate::page::app::open_run::tools::{self, RunEvent};
+use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::opening;
+use crate::page::panels::dock::resize_handle;
+use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
+use raftglass_run::Pace;
+use raftglass_view::learn::staging::is_staging;
+use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::geometry::Ring;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::NodeRef;
+
+/// Minimum interval between refreshes of the clock and the panels while the run plays, in milliseconds.
+const PANEL_REFRESH_MS: f64 = 120.0;
+
+/// Maximum virtual time simulated in one slice, in milliseconds. The simulated cluster keeps only recent
+/// events, and a late frame at a high speed can cover a second of them.
+const MAX_SLICE_MS: f64 = 100.0;
+
+impl OpenRun {
+    /// Advances the run by one animation frame. Returns whether the page has to be rendered again.
+    pub(super) fn frame(&mut self, elapsed_ms: f64) -> bool {
+        if !self.playback.playing {
+            return false;
+        }
+        let moment = self.introduction_moment();
+        let elapsed_ms = self.pace_introduction(elapsed_ms.min(Pace::MAX_FRAME_MS));
+        self.playback.frame_speed = self.narrator.paced.then(|| {
+            let reduced_motion = self.painter.as_ref().is_some_and(Painter::reduces_motion);
+            let (world, servers) = (self.session.world(), &self.snapshot.servers);
+            self.pace.speed(world, servers, &self.narrator, elapsed_ms, reduced_motion)
+        });
+        self.advance(elapsed_ms);
+        self.playback.frame_speed = None;
+        self.check_introduction();
+        self.session.flush();
+        // If the run has stopped in this frame, the playback buttons have to be rendered again.
+        let changed =
+            self.refresh(elapsed_ms) || self.introduction_moment() != moment || !self.playback.playing;
+        if !changed {
+            self.paint();
+        }
+        changed
+    }
+
+    /// Advances the simulation by `elapsed_ms` milliseconds of real time.
+    pub(super) fn advance(&mut self, elapsed_ms: f64) {
+        let speed = f64::from(self.playback.millionths()) / 1e6;
+        let slices = (elapsed_ms * speed / MAX_SLICE_MS).ceil().max(1.0);
+        for _ in 0..slices as u32 {
+            self.with_context(|context, notify| tools::advance(context, elapsed_ms / slices, notify));
+            // A violation or a script may have paused the run.
+            if !self.playback.playing {
+                break;
+            }
+        }
+    }
+
+    /// Refreshes the view models after `elapsed_ms` of real time. Returns `true` if the page has to be
+    /// rendered again.
+    pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
+        let world = self.session.world();
+        let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
+        let narrated = world.notable().filter(|happening| !(is_staged && is_staging(happening)));
+        self.narrator.paced = self.playback.automatic && !self.is_guided();
+        self.narrator.listen(elapsed_ms, self.playback.playing, narrated);
+        let mut changed = self.snapshot.refresh(world, self.narrator.current());
+        self.panels_age_ms += elapsed_ms;
+        if !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS {
+            self.panels_age_ms = 0.0;
+            self.snapshot.command_status = self.last_command.status(world);
+            self.check_save_status();
+            self.with_context(|context, notify| {
+                context.timeline.refresh(context.run);
+                notify(context, RunEvent::Changed);
+                context.timeline.schedule_work(context.run);
+            });
+            changed = true;
+        }
+        changed
+    }
+
+    /// Shows a notice, once, when the run is no longer saved.
+    fn check_save_status(&mut self) {
+        let status = self.session.persistence();
+        if self.save_status != status {
+            if let Some(notice) = opening::unsaved_notice(&status) {
+                self.on.emit(Msg::Notice(notice));
+            }
+            self.save_status = status;
+        }
+    }
+
+    /// Moves messages, timers and the clock without a render.
+    pub(super) fn paint(&mut self) {
+        self.notify(RunEvent::Paint);
+        let selected = match self.selection {
+            Selection::Message(id) => Some(id),
+            _ => None,
+        };
+        if let Some(painter) = &mut self.painter {
+            let scene = self.tools.as_ref().and_then(|tools| tools.scene());
+            painter.paint(&PaintInput {
+                motion: self.session.world(),
+                ring: &self.ring,
+                scale: &self.scale,
+                selected,
+                marked: scene.map_or(&[], |scene| &scene.messages),
+                update_clock: !self.playback.playing || self.panels_age_ms == 0.0,
+            });
+        }
+    }
+
+    /// Finds the animated elements after the first render.
+    pub(super) fn prepare_painter(&mut self, root: &NodeRef) {
+        if self.painter.is_some() {
+            return;
+        }
+        if let (Some(window), Some(root)) = (web_sys::window(), root.cast::<Element>()) {
+            self.painter = Painter::new(&window, &root, self.world().members().iter());
+        }
+        if let Some(stage) = self.stage.cast::<Element>() {
+            let on_resize = self.on.reform(|(width, height)| Msg::StageSize(width, height));
+            self.size_observer = SizeObserver::new(&stage, on_resize);
+        }
+    }
+
+    /// Applies the layout's dock sizes, and updates the resize handles if the docks have changed.
+    pub(super) fn size_docks(&mut self, root: &NodeRef) {
+        let Some(page) = root.cast::<Element>() else { return };
+        self.dock_sizes.apply(&page, &self.layout);
+        if std::mem::take(&mut self.docks_changed) {
+            resize_handle::update_aria_values(&page);
+        }
+    }
+
+    /// Lays out the ring of servers for an area of this size in CSS pixels. Returns `true` if the layout has
+    /// changed.
+    pub(super) fn layout_ring(&mut self, width: f64, height: f64) -> bool {
+        self.docks_changed = true;
+        let layout = if self.is_stage_only() { Ring::round } else { Ring::new };
+        let ring = layout(self.world().members().len(), width, height);
+        let changed = *self.ring != ring;
+        if changed {
+            self.scale = scale_transform(&ring);
+            self.ring = Rc::new(ring);
+        }
+        changed
+    }
+}

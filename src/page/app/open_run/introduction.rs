@@ -1,0 +1,320 @@
+//! The introduction (onboarding) of a first visit: how it drives the open run, and its card.
+
+use super::OpenRun;
+use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::opening;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use crate::page::lazy;
+use crate::page::learn::next_task::{FinishedTask, next_button};
+use raftglass_embed::Layout;
+use raftglass_raft::{Index, ServerId};
+use raftglass_sim::{Action, Micros, RequestOutcome};
+use raftglass_text::learn::introduction as text;
+use raftglass_text::learn::introduction::Moment;
+use raftglass_view::common::keys::Command;
+use raftglass_view::learn::introduction::{
+    FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes, with_single_candidate,
+};
+use std::mem;
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
+
+/// The state of the introduction that a first visit shows.
+pub struct Introduction {
+    progress: FirstMinute,
+    /// The earlier steps with the virtual times at which they began, for *Back*.
+    history: Vec<(Moment, Micros)>,
+    /// The virtual time at which the current step began.
+    step_start: Micros,
+    /// The reader's answer: whether the command is lost when the leader crashes.
+    guess: Option<bool>,
+    /// Whether `prefers-reduced-motion` is set, so that nothing moves while a card is read.
+    reduced_motion: bool,
+    /// The layout to restore when the introduction ends.
+    layout: Layout,
+}
+
+/// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
+const MAX_FAST_FORWARD_MS: u32 = 3_000;
+
+/// Returns the message that restarts the introduction in a new run.
+pub fn restart_msg() -> Msg {
+    let setup = with_single_candidate(opening::default_setup(opening::random_seed()));
+    let options = OpenOptions { starts_introduction: true, ..OpenOptions::default() };
+    OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
+}
+
+/// Returns the button that opens the first lesson, or `None` while no tools can be loaded.
+fn lesson_button() -> Option<Button> {
+    lazy::loaded().stage.and(next_button(FinishedTask::Introduction))
+}
+
+impl Introduction {
+    /// Returns whether a click on the cluster counts as *Next*.
+    pub fn continues_on_click(&self) -> bool {
+        !self.progress.awaits_choice()
+    }
+}
+
+impl OpenRun {
+    pub fn start_introduction(&mut self) {
+        opening::skip_idle_time(&mut self.session, LEAD);
+        self.playback.playing = true;
+        let reduced_motion = web_sys::window()
+            .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
+        self.introduction = Some(Introduction {
+            progress: FirstMinute::default(),
+            history: Vec::new(),
+            step_start: self.session.now(),
+            guess: None,
+            reduced_motion: reduced_motion.is_some_and(|query| query.matches()),
+            layout: mem::take(&mut self.layout),
+        });
+    }
+
+    /// Returns the user's layout, even while the introduction replaces it.
+    pub fn user_layout(&self) -> Layout {
+        self.introduction.as_ref().map_or(self.layout, |introduction| introduction.layout)
+    }
+
+    pub fn is_introducing(&self) -> bool {
+        self.introduction.is_some()
+    }
+
+    pub(super) fn introduction_moment(&self) -> Option<Moment> {
+        self.introduction.as_ref().map(|introduction| introduction.progress.moment())
+    }
+
+    fn is_asking(&self) -> bool {
+        matches!(self.introduction_moment(), Some(Moment::Committed(..)))
+    }
+
+    /// Returns the page's CSS classes: `introducing` during the introduction, `introduced` after it, and
+    /// `None` if there was none.
+    pub fn introduction_class(&self) -> Option<&'static str> {
+        self.introduction_moment().map(page_classes).or(self.introduced.then_some("introduced"))
+    }
+
+    /// Maps shortcuts and selections to their meaning during the introduction. Other shortcuts end the
+    /// introduction.
+    pub fn map_introduction_msg(&mut self, msg: Msg) -> Msg {
+        if !self.is_introducing() {
+            return msg;
+        }
+        match msg {
+            Msg::Key(Command::Continue | Command::PlayPause | Command::Step) => Msg::IntroductionNext,
+            Msg::Key(Command::SelectServer(number @ (1 | 2))) if self.is_asking() => {
+                Msg::IntroductionAnswer(number == 1)
+            }
+            // A wrong digit must not end the introduction.
+            Msg::Key(Command::SelectServer(_)) if self.is_asking() => Msg::IntroductionNext,
+            Msg::Key(Command::Back) => Msg::IntroductionBack,
+            Msg::Key(Command::Deselect) => Msg::EndIntroduction,
+            // The inspector is hidden during the introduction, so a click only advances it.
+            Msg::Select(_) => Msg::Select(Selection::Nothing),
+            Msg::Key(_) => {
+                self.end_introduction();
+                msg
+            }
+            _ => msg,
+        }
+    }
+
+    pub(super) fn end_introduction(&mut self) {
+        if let Some(introduction) = self.introduction.take() {
+            (self.layout, self.introduced) = (introduction.layout, true);
+            if self.session.is_past() {
+                self.with_context(|context, _| context.timeline.return_to_now(context.run));
+            }
+            self.playback.playing = true;
+        }
+    }
+
+    /// Handles *Next*, which does not pass the question, and opens the first lesson at the last step.
+    pub(super) fn introduction_next(&mut self) {
+        let Some(Introduction { progress, .. }) = &self.introduction else { return };
+        self.playback.playing = true;
+        match progress.moment() {
+            _ if progress.is_unseen() => {}
+            Moment::Committed(..) => {}
+            Moment::Kept(_) => {
+                self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg))
+            }
+            _ => self.hurry_introduction(false),
+        }
+    }
+
+    /// Records the reader's answer to the introduction's question, whether a command is `lost` when the
+    /// leader crashes, and continues.
+    pub(super) fn answer_introduction(&mut self, lost: bool) {
+        if let Some(introduction) =
+            self.introduction.as_mut().filter(|introduction| !introduction.progress.is_unseen())
+        {
+            introduction.guess = Some(lost);
+            self.playback.playing = true;
+            self.hurry_introduction(true);
+        }
+    }
+
+    /// Shows the next step. If the run has not reached it, fast-forwards to it on a repeated press, or on the
+    /// first one with `at_once`.
+    fn hurry_introduction(&mut self, at_once: bool) {
+        let Some(Introduction { progress, .. }) = &mut self.introduction else { return };
+        let is_repeated = !progress.hurry();
+        if !self.next_introduction_step(false) && (is_repeated || at_once) {
+            self.skip_to_next_step();
+        }
+    }
+
+    /// Shows the next step, or applies the action that leads to it. `automatic` is set unless the reader
+    /// asked for it. Returns `false` if time has to pass first.
+    fn next_introduction_step(&mut self, automatic: bool) -> bool {
+        let (world, past) = (self.session.world(), self.session.is_past());
+        let Some(introduction) = &mut self.introduction else { return false };
+        let from = introduction.progress.moment();
+        if introduction.progress.advance(automatic) {
+            introduction.history.push((from, introduction.step_start));
+            introduction.step_start = world.now();
+            return true;
+        }
+        // In the past, the recorded action is replayed instead.
+        match introduction.progress.action(world).filter(|_| !past) {
+            Some(Action::Propose { command, .. }) => self.propose(&command),
+            Some(action) => self.act(action),
+            None => return false,
+        }
+        true
+    }
+
+    /// Fast-forwards until the next step is reached, by at most `MAX_FAST_FORWARD_MS`.
+    fn skip_to_next_step(&mut self) {
+        let millisecond = 1e6 / f64::from(self.playback.speed.millionths());
+        for _ in 0..MAX_FAST_FORWARD_MS {
+            self.advance(millisecond);
+            self.check_introduction();
+            if self.next_introduction_step(false) {
+                return;
+            }
+        }
+    }
+
+    pub(super) fn introduction_back(&mut self) {
+        let Some(introduction) = &mut self.introduction else { return };
+        let Some((moment, at)) = introduction.history.pop() else { return };
+        (introduction.progress, introduction.step_start) = (FirstMinute::at(moment, false), at);
+        self.with_context(|context, _| context.timeline.seek_to_time(context.run, at));
+        self.playback.playing = true;
+    }
+
+    /// Checks whether the run has reached the introduction's next step.
+    pub(super) fn check_introduction(&mut self) {
+        if let Some(introduction) = &mut self.introduction {
+            introduction.progress.refresh(self.session.world());
+        }
+    }
+
+    /// Returns a frame's elapsed time scaled to the introduction's pace, and advances to the next step when
+    /// that is due. Outside the introduction, returns `elapsed_ms` unchanged.
+    pub(super) fn pace_introduction(&mut self, elapsed_ms: f64) -> f64 {
+        let Some(Introduction { progress, reduced_motion, .. }) = &mut self.introduction else {
+            return elapsed_ms;
+        };
+        let speed = match progress.pass(elapsed_ms, self.session.world(), *reduced_motion) {
+            Pace::GoOn if self.next_introduction_step(true) => 0,
+            Pace::GoOn => FOLLOWED_BY_EYE,
+            Pace::Pass(speed) => speed,
+        };
+        elapsed_ms * f64::from(speed) / f64::from(self.playback.speed.millionths())
+    }
+
+    /// Returns the log entry of the introduction's command, whose replicas are highlighted.
+    pub(super) fn introduced_entry(&self) -> Option<(ServerId, Index)> {
+        let request = self.world().requests().last().filter(|_| self.is_introducing())?;
+        Some((request.server, request.entry.index))
+    }
+
+    pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {
+        let Introduction { progress, history, guess, .. } = self.introduction.as_ref()?;
+        let is_last = matches!(progress.moment(), Moment::Kept(_));
+        let on = self.on.clone();
+        Some(IntroductionCard {
+            moment: progress.moment(),
+            can_go_back: !history.is_empty(),
+            guess: guess.filter(|_| is_last),
+            lesson: is_last.then(lesson_button).flatten().map(|button| button.label),
+            on,
+        })
+    }
+
+    /// Renders the client whose command the introduction follows.
+    pub(super) fn view_client(&self) -> Html {
+        let request = self.world().requests().last();
+        let answered =
+            request.is_some_and(|request| matches!(request.outcome, RequestOutcome::Answered { .. }));
+        html! {
+            <p class="client">
+                <b>{ text::CLIENT }</b>
+                <code>{ raftglass_text::COMMAND_HINT }</code>
+                <span>{ text::client(request.map(|request| request.server), answered) }</span>
+            </p>
+        }
+    }
+}
+
+/// The card with the introduction's current step and its buttons.
+#[derive(PartialEq)]
+pub struct IntroductionCard {
+    moment: Moment,
+    can_go_back: bool,
+    /// The reader's answer, at the last step.
+    guess: Option<bool>,
+    /// The label of the button that opens the first lesson, at the last step.
+    lesson: Option<AttrValue>,
+    on: Callback<Msg>,
+}
+
+impl Part for IntroductionCard {
+    fn view(&self) -> Html {
+        let IntroductionCard { moment, can_go_back, guess, lesson, on } = self;
+        let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
+            html! {
+                <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
+                    if let Some(key) = key {
+                        <kbd aria-hidden="true">{ key }</kbd>
+                    }
+                    { label }
+                </button>
+            }
+        };
+        // The first button keeps its element, and so the keyboard focus, through all steps.
+        let (first, second) = match (moment, lesson) {
+            (Moment::Committed(..), _) => (
+                button("main", text::LOST.into(), Some("1"), Msg::IntroductionAnswer(true)),
+                button("main", text::NOT_LOST.into(), Some("2"), Msg::IntroductionAnswer(false)),
+            ),
+            (_, Some(lesson)) => (
+                button("main", lesson.clone(), None, Msg::IntroductionNext),
+                button("alternative", moment.next().into(), None, Msg::EndIntroduction),
+            ),
+            _ => (button("main", moment.next().into(), None, Msg::IntroductionNext), Html::default()),
+        };
+        html! {
+            <section class="introduction" aria-label={text::INTRODUCTION}>
+                <p class="hint">{ text::progress(moment.step(), Moment::STEPS) }</p>
+                <p class="says" aria-live="polite">
+                    if let Some(lost) = *guess {
+                        { if lost { text::WRONG } else { text::RIGHT } }{ " " }
+                    }
+                    { moment.says() }
+                </p>
+                <footer>
+                    <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
+                    { first }
+                    { second }
+                </footer>
+            </section>
+        }
+    }
+}

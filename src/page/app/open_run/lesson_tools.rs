@@ -1,0 +1,183 @@
+//! The tools of the stage, extended by scripts, the course and the host page.
+
+mod host_calls;
+mod remote_control;
+
+use super::stage_tools::{StageTools, reload_with_link};
+use super::tools::{RunEvent, Slot, Tools, downcast};
+use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::embedding::host::Host;
+use crate::page::learn::card_keys;
+use crate::page::learn::learn_dialog::LearnDialog;
+use crate::page::learn::learning::Learning;
+use crate::page::panels::panel::PanelContext;
+use crate::page::stage::ring::Overlay;
+use raftglass_embed::Panel;
+use raftglass_script::script::Script;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::geometry::Ring;
+use std::rc::Rc;
+use yew::{Callback, Html};
+
+pub struct LessonTools {
+    pub stage: StageTools,
+    pub learning: Learning,
+    pub learn_dialog: LearnDialog,
+    host: Host,
+}
+
+/// Extends the tools of the stage. `script_start` is a script to play in the run, and `source_script` the script
+/// that produced a shared run.
+pub fn extend(
+    stage: Box<dyn Tools>,
+    PanelContext { run, .. }: &mut PanelContext,
+    source_script: Option<Script>,
+    script_start: Option<Rc<ScriptStart>>,
+) -> Option<Box<dyn Tools>> {
+    Some(Box::new(LessonTools {
+        stage: downcast(stage)?,
+        learning: Learning::new(run, source_script, script_start),
+        learn_dialog: LearnDialog::default(),
+        // Must be created after `Learning`, whose script may have started playing.
+        host: Host::new(run),
+    }))
+}
+
+impl Tools for LessonTools {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+        let PanelContext { run, timeline, .. } = context;
+        match event {
+            RunEvent::BeforeFrame(elapsed_ms) => {
+                let moved = self.stage.handle(context, event);
+                return self.drive(context, elapsed_ms, moved);
+            }
+            RunEvent::AfterFrame(_) => {
+                self.stage.handle(context, event);
+                self.notify_host(context);
+                return false;
+            }
+            RunEvent::BeforeStep => {
+                return !run.session.is_past() && (self.learning.step(run) || self.stage.network.step(run));
+            }
+            RunEvent::AfterStep => return self.learning.awaits_reader(run.session),
+            RunEvent::BeforeActions(actions) => return self.learning.intercept(run, timeline, actions),
+            RunEvent::Key(command) if card_keys::handle_key(command) => return true,
+            RunEvent::Key(_) => self.notify_host(context),
+            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Changed => {
+                self.refresh(context);
+                self.refresh_stage(context, self.has_text());
+                return false;
+            }
+            RunEvent::Paint => {
+                self.host.watch_height();
+                self.learning.apply_focus();
+                card_keys::after_render();
+            }
+            RunEvent::LanguageChanged => self.learning.retranslate(run),
+            RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
+            RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
+            RunEvent::Typed(_) | RunEvent::Escape => {}
+        }
+        self.stage.handle(context, event)
+    }
+
+    fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
+        match slot {
+            Slot::Dialog(Dialog::Learn) => self.learn_dialog.view(on),
+            Slot::TaskCard => self.learning.card(on),
+            _ => self.stage.view_with_scene(slot, self.scene(), self.learning.prompted(), on),
+        }
+    }
+
+    fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
+        self.stage.overlay(ring, selection, on)
+    }
+
+    fn task_kind(&self) -> Option<TaskKind> {
+        self.learning.kind()
+    }
+
+    fn has_text(&self) -> bool {
+        self.learning.has_text()
+    }
+
+    fn scene(&self) -> Option<&Scene> {
+        self.learning.scene()
+    }
+}
+
+impl LessonTools {
+    /// Sends the host page its events. Call it before a message can replace the run.
+    pub fn notify_host(&mut self, context: &mut PanelContext) {
+        self.host.send_updates(context.run, context.timeline, &mut self.learning);
+    }
+
+    /// Lets the host page, the script or random faults advance the run by one frame, unless another tool has
+    /// `moved` it. Returns `false` if no tool controls playback.
+    pub fn drive(&mut self, context: &mut PanelContext, elapsed_ms: f64, moved: bool) -> bool {
+        let PanelContext { run, timeline, .. } = context;
+        // Lessons and random faults drive only the latest state. The past is replayed as recorded.
+        let moved = moved
+            || self.host.advance(run, timeline, elapsed_ms)
+            || self.learning.history_forward(run, timeline)
+            || !run.session.is_past()
+                && (self.learning.advance(run, elapsed_ms) || self.stage.network.advance(run, elapsed_ms));
+        let (scripted, in_challenge) =
+            (self.learning.running_player().is_some(), self.learning.has_challenge());
+        if !moved && (scripted || in_challenge) {
+            let past = run.session.is_past();
+            timeline.advance(run, elapsed_ms, scripted);
+            // Pause on returning to the head if a script is waiting for the user there.
+            run.playback.playing &=
+                !(past && !run.session.is_past() && self.learning.awaits_reader(run.session));
+        }
+        if in_challenge {
+            // A challenge may violate safety properties on the way.
+            run.session.ignore_past_violations();
+        }
+        self.release_held_lines(context);
+        moved || scripted || in_challenge
+    }
+
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+        self.notify_host(context);
+        match msg {
+            ToolMsg::Invariants(_) => {
+                self.stage.handle_message(context, msg);
+                let is_on_stage = self.scene().is_some() && !*context.run.panels_open;
+                if self.learning.running_player().is_some() && !is_on_stage {
+                    context.run.on.emit(Msg::RaisePanel(Panel::Script));
+                }
+            }
+            ToolMsg::Host(msg) => self.handle_host_message(context, *msg),
+            ToolMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
+            ToolMsg::Task(msg) => {
+                self.learning.handle_message(context.run, context.timeline, msg);
+                context.safety.after_change(context.run);
+            }
+            ToolMsg::Presenter(msg) => self.handle_presenter_message(context, *msg),
+            _ => return self.stage.handle_message(context, msg),
+        }
+        true
+    }
+
+    pub fn refresh(&mut self, context: &mut PanelContext) {
+        self.release_held_lines(context);
+        self.notify_host(context);
+        if let Some(position) = self.learning.save_position(context.run.session.run()) {
+            self.host.send_position(&position);
+        }
+        self.learning.refresh(context.run, context.timeline);
+        self.update_page_keys();
+    }
+
+    /// Refreshes the stage, and returns whether the panels are shown. They are beside a text without a scene.
+    pub fn refresh_stage(&mut self, context: &mut PanelContext, has_text: bool) -> bool {
+        let shows_panels = *context.run.panels_open || has_text && self.scene().is_none();
+        self.stage.refresh(context, shows_panels, self.task_kind().is_some_and(TaskKind::is_staged));
+        shows_panels
+    }
+}

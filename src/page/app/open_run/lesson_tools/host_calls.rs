@@ -1,0 +1,183 @@
+//! The methods of the embedding API: applies each call of the host page to the run.
+
+use super::{LessonTools, Tools as _};
+use crate::page::app::open_run::tools;
+use crate::page::common::dom::clock::now_ms;
+use crate::page::common::message::Msg;
+use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
+use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::tools::HostMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::embedding::host::{self, Channel, Failure, ReadyEvent, State, TimeResult};
+use crate::page::learn::Player;
+use crate::page::panels::panel::PanelContext;
+use crate::page::timeline::emit_deferred;
+use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
+use raftglass_text as text;
+use std::mem;
+use std::rc::Rc;
+
+/// Time for which a hidden page runs script lines at once, in milliseconds. Browsers wake a hidden page once
+/// a second.
+const TIME_SLICE_MS: f64 = 50.0;
+
+/// Length of each simulated frame on a hidden page, in milliseconds of real time at maximum speed.
+const SIMULATED_FRAME_MS: f64 = 10.0;
+
+impl LessonTools {
+    pub(super) fn handle_host_message(&mut self, context: &mut PanelContext, msg: HostMsg) {
+        match msg {
+            HostMsg::Called => {}
+            HostMsg::CheckVisibility => {
+                if self.host.hidden_page.check(context.run.playback.playing) {
+                    self.run_while_hidden(context);
+                }
+            }
+            HostMsg::SlideKey(key) => return self.handle_slide_key(context, key),
+            HostMsg::ContinueCall => self.continue_seek(context),
+        }
+        // Calls apply to the run at its starting position, so finish fast-forwarding first, even if the page
+        // is hidden.
+        if self.learning.is_fast_forwarding() {
+            self.advance(context, 0.0);
+            emit_deferred(context.run.on, HostMsg::Called);
+            return;
+        }
+        let Some(channel) = self.host.channel() else { return };
+        while let Some(call) = channel.next_call() {
+            self.handle_call(context, &channel, call);
+        }
+    }
+
+    fn advance(&mut self, context: &mut PanelContext, elapsed_ms: f64) {
+        tools::advance(context, elapsed_ms, |context, event| self.handle(context, event));
+    }
+
+    /// Runs the host page's script lines at maximum speed for one time slice. Used on a hidden page, which
+    /// gets no animation frames.
+    fn run_while_hidden(&mut self, context: &mut PanelContext) {
+        let speed = mem::replace(&mut context.run.playback.speed, Speed::MAX);
+        let deadline = now_ms() + TIME_SLICE_MS;
+        while self.host.pending_calls.has_lines() && context.run.playback.playing && now_ms() < deadline {
+            self.advance(context, SIMULATED_FRAME_MS);
+        }
+        context.run.playback.speed = speed;
+        self.host.hidden_page.mark_hidden();
+    }
+
+    fn handle_call(
+        &mut self,
+        context: &mut PanelContext,
+        channel: &Rc<Channel>,
+        Call { number: call_id, method }: Call,
+    ) {
+        let PanelContext { run, timeline, safety } = context;
+        match method {
+            // The host page may have started listening only now.
+            Method::Hello => {
+                channel.send_result(call_id, &ReadyEvent::of(run.session.world()));
+                return host::send_height(channel);
+            }
+            Method::State => return channel.send_result(call_id, &State::of(run)),
+            Method::Play => run.playback.playing = true,
+            Method::Pause => {
+                run.playback.playing = false;
+                run.session.save();
+            }
+            Method::Step => {
+                run.playback.playing = false;
+                tools::step(context, |context, event| self.handle(context, event));
+            }
+            Method::Seek { at } => {
+                safety.before_advance(run);
+                self.host.pending_calls.seek(call_id, at);
+                return self.continue_seek(context);
+            }
+            Method::Run { lines } => {
+                let held = run.playback.playing && self.script_is_playing(run);
+                self.host.pending_calls.run(run, timeline, call_id, &lines, held);
+                return safety.after_change(run);
+            }
+            Method::Cancel { which: cancelled_id } => {
+                self.host.pending_calls.cancel(run, timeline, cancelled_id)
+            }
+            Method::Reset { script } => {
+                return match self.reset_request(run, script.as_deref()) {
+                    Ok(request) => run.on.emit(channel.with_reply(call_id, request).into()),
+                    Err(failure) => channel.send_error(call_id, &failure),
+                };
+            }
+            Method::Set { name, value } => {
+                if let Err(message) = set_parameter(run, &name, &value) {
+                    return channel.send_error(call_id, &Failure::new(message));
+                }
+            }
+        }
+        // Send the resulting events before the reply.
+        self.notify_host(context);
+        channel.send_result(call_id, &TimeResult::of(context.run));
+    }
+
+    /// Returns whether the run's own script is playing and not waiting for the user.
+    fn script_is_playing(&mut self, run: &RunState) -> bool {
+        !run.session.is_past()
+            && self
+                .learning
+                .running_player()
+                .is_some_and(|play| !play.is_paused() && play.is_in_sync(run.session))
+    }
+
+    /// Starts the host page's queued script lines if the run's own script has ended or is waiting for the
+    /// user.
+    pub(super) fn release_held_lines(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext) {
+        if !self.script_is_playing(run) {
+            self.host.pending_calls.release(run, timeline);
+        }
+    }
+
+    fn continue_seek(&mut self, PanelContext { run, timeline, safety }: &mut PanelContext) {
+        let scripted = self.learning.running_player().is_some();
+        self.host.pending_calls.continue_seek(run, timeline, scripted);
+        safety.after_change(run);
+    }
+
+    /// Returns the request that restarts the run, or that starts `script` if one is given. Fails if the
+    /// script is invalid.
+    fn reset_request(&self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
+        let script = script.map(host::parse_script).transpose()?;
+        let watch = |script| ScriptStart::new(Rc::new(script), run.session.run().cloned());
+        let start = script.map(watch).or_else(|| self.learning.player.as_ref().map(Player::restart_options));
+        let plays = !host::starts_paused();
+        Ok(match start {
+            Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into_request(),
+            None => {
+                let source = RunSource::New(Rc::new(run.session.world().setup().clone()));
+                OpenRequest { source, options: OpenOptions { autoplay: plays, ..OpenOptions::default() } }
+            }
+        })
+    }
+}
+
+/// Changes one of the URL parameters that may change during a run: `speed`, `paused`, `panels`, `theme` or
+/// `lang`. Returns an error message for any other name or an invalid value.
+fn set_parameter(run: &mut RunState, name: &str, value: &str) -> Result<(), String> {
+    let encoded = |text: &str| String::from(js_sys::encode_uri_component(text));
+    let (options, problems) = embed::parse(&format!("{}={}", encoded(name), encoded(value)));
+    match problems.first() {
+        Some(Problem::Bad { because, .. }) => return Err(text::bad_value(name, value, &because.expected())),
+        Some(other) => return Err(other.to_string()),
+        None => {}
+    }
+    match name {
+        "speed" => run.playback.set_speed(options.speed.or(run.playback.fixed_speed())),
+        "paused" => run.playback.playing = !options.paused,
+        "panels" => run.open_panels(options.panels.unwrap_or(*run.layout)),
+        "theme" => run.on.emit(Msg::Theme(options.theme)),
+        "lang" => options.language.into_iter().for_each(|language| run.on.emit(Msg::Language(language))),
+        _ => {
+            let wanted = "speed, paused, panels, theme or lang: the others apply only at the start of a run";
+            return Err(CallError::Field { name: "name", wanted }.to_string());
+        }
+    }
+    Ok(())
+}

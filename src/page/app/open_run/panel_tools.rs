@@ -1,0 +1,205 @@
+//! The tools of the lessons, extended by the panels and the dialogs.
+
+use super::lesson_tools::LessonTools;
+use super::tools::{RunEvent, Slot, Tools, downcast};
+use crate::page::common::message::learn::{LearnMsg, PrintMsg};
+use crate::page::common::message::panels::DiagramMsg;
+use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::tools::ShareMsg;
+use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::download::DownloadFallback;
+use crate::page::embedding::dialog::EmbeddingTool;
+use crate::page::learn::script_loading;
+use crate::page::panels::all::Panels;
+use crate::page::panels::details::scroller::DetailsScroller;
+use crate::page::panels::panel::PanelContext;
+use crate::page::search::palette::PaletteTool;
+use crate::page::share::links_and_files::Share;
+use crate::page::share::picture::SvgExportTool;
+use crate::page::stage::ring::Overlay;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::geometry::Ring;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+pub struct PanelTools {
+    lessons: LessonTools,
+    panels: Panels,
+    embedding: EmbeddingTool,
+    share: Share,
+    files: DownloadFallback,
+    picture: SvgExportTool,
+    palette: PaletteTool,
+    details_scroller: DetailsScroller,
+}
+
+/// Extends the tools of the lessons.
+pub fn extend(
+    lessons: Box<dyn Tools>,
+    PanelContext { run, .. }: &mut PanelContext,
+) -> Option<Box<dyn Tools>> {
+    let lessons: LessonTools = downcast(lessons)?;
+    let mut panels = Panels::new(run.session.world());
+    if lessons.learning.player.is_some() {
+        panels.script.show_script();
+    }
+    Some(Box::new(PanelTools {
+        lessons,
+        panels,
+        embedding: EmbeddingTool::default(),
+        share: Share::new(run),
+        files: DownloadFallback::default(),
+        picture: SvgExportTool::default(),
+        palette: PaletteTool::default(),
+        details_scroller: DetailsScroller::default(),
+    }))
+}
+
+impl Tools for PanelTools {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+        let PanelContext { run, timeline, safety } = context;
+        match event {
+            RunEvent::BeforeFrame(elapsed_ms) => {
+                let moved = self.lessons.stage.presenter.advance(run, timeline, elapsed_ms)
+                    || self.palette.advance(run, timeline, elapsed_ms);
+                return self.lessons.drive(context, elapsed_ms, moved);
+            }
+            RunEvent::Typed(typed) => {
+                let found = self.palette.run_typed(run, timeline, typed);
+                safety.after_change(run);
+                return found;
+            }
+            RunEvent::Key(command) => {
+                if self.lessons.handle(context, event) {
+                    return true;
+                }
+                let seek = self.panels.events.handle_key(context.run, command, context.timeline);
+                return seek.is_some_and(|seek| self.handle_message(context, &ToolMsg::Timeline(seek)));
+            }
+            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Changed => {
+                self.refresh(context);
+                return false;
+            }
+            RunEvent::Paint => self.panels.each(|_, state| state.paint(context)),
+            RunEvent::LanguageChanged => {
+                self.panels.each(|_, state| state.retranslate(context));
+                self.share.retranslate(context.run);
+            }
+            RunEvent::Dialog(dialog) => self.prepare_dialog(context, dialog),
+            _ => {}
+        }
+        self.lessons.handle(context, event)
+    }
+
+    fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
+        match slot {
+            Slot::Panel(panel) => match self.panels.get(panel, &self.lessons.stage.network) {
+                Some(state) => {
+                    html! { <div key={panel as u64} class={state.class()} tabindex="0">{ state.view(on) }</div> }
+                }
+                None => Html::default(),
+            },
+            Slot::Dialog(Dialog::Share) => self.share.view(on),
+            Slot::Dialog(Dialog::Picture) => self.picture.view(on),
+            Slot::Dialog(Dialog::File) => self.files.view(on),
+            Slot::Dialog(Dialog::Embed) => self.embedding.view(on),
+            Slot::Dialog(Dialog::Palette) => self.palette.view(on),
+            Slot::SharedRun => self.share.banner(on),
+            Slot::RulesCard => self.panels.rules.card(on),
+            _ => self.lessons.view(slot, on),
+        }
+    }
+
+    fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
+        self.lessons.overlay(ring, selection, on)
+    }
+
+    fn task_kind(&self) -> Option<TaskKind> {
+        self.lessons.task_kind()
+    }
+
+    fn has_text(&self) -> bool {
+        self.lessons.has_text() || self.panels.rules.is_exercise()
+    }
+
+    fn scene(&self) -> Option<&Scene> {
+        self.lessons.scene()
+    }
+}
+
+impl PanelTools {
+    fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+        if let ToolMsg::Diagram(DiagramMsg::Hover(point)) = msg {
+            self.panels.diagram.point(context.run, context.timeline, *point);
+            return false;
+        }
+        self.lessons.notify_host(context);
+        match msg {
+            ToolMsg::Diagram(msg) => self.panels.diagram.handle_message(context, msg),
+            ToolMsg::Events(msg) => self.panels.events.handle_message(context, msg),
+            ToolMsg::Network(msg) => self.lessons.stage.network.handle_message(context, msg),
+            ToolMsg::Rules(msg) => {
+                self.panels.rules.react(context, msg);
+                self.watch_counterexample(context.run);
+            }
+            ToolMsg::Script(msg) => self.panels.script.handle_message(context, msg),
+            // Save the run up to its head, whichever moment is shown.
+            ToolMsg::Share(msg @ ShareMsg::RunSlot(_)) => {
+                context.timeline.at_head(context.run, |run| self.share.handle_message(run, msg));
+            }
+            ToolMsg::Share(msg) => self.share.handle_message(context.run, msg),
+            ToolMsg::Learn(LearnMsg::Print(msg @ (PrintMsg::SaveSheet | PrintMsg::SaveKey))) => {
+                self.lessons.learn_dialog.printable_exam.save(*msg, context.run.on);
+            }
+            ToolMsg::File(msg) => self.files.set_file(msg),
+            ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
+            ToolMsg::Embedding(msg) => self.embedding.handle_message(msg),
+            ToolMsg::Palette(msg) => {
+                self.palette.handle_message(context.run, context.timeline, msg);
+                context.safety.after_change(context.run);
+            }
+            _ => return self.lessons.handle_message(context, msg),
+        }
+        true
+    }
+
+    /// Opens the counterexample that the Rules panel has found, if the user wants to watch it.
+    fn watch_counterexample(&mut self, run: &RunState) {
+        if let Some((script, breach)) = self.panels.rules.take_script() {
+            let start = script_loading::rules_run_start(script, breach, run.session.run().cloned());
+            let shows_panel = !self.panels.rules.is_exercise();
+            run.on.emit(ScriptStart { shows_panel, ..start }.into_request().into());
+        }
+    }
+
+    fn refresh(&mut self, context: &mut PanelContext) {
+        self.lessons.refresh(context);
+        let (player, session) = (self.lessons.learning.player.as_ref(), &context.run.session);
+        self.panels.script.update_progress(player, session.now());
+        self.panels.rules.follow_player(player, session.has_new_violations());
+        let shows_panels = self.lessons.refresh_stage(context, self.has_text());
+        // Hidden panels skip their work.
+        let layout = *context.run.layout;
+        self.panels.each(|panel, state| state.refresh(context, shows_panels && layout.in_sight(panel)));
+        self.share.refresh(context.run);
+        self.palette.refresh(context.run);
+        self.details_scroller.refresh(context.run);
+    }
+
+    fn prepare_dialog(
+        &mut self,
+        PanelContext { run, timeline, .. }: &mut PanelContext,
+        dialog: Option<Dialog>,
+    ) {
+        let learning = &self.lessons.learning;
+        if dialog == Some(Dialog::Share) {
+            self.share.begin(run, &timeline.branch_heads(run.session), learning.script());
+        }
+        self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
+        self.picture.open(run, timeline, dialog == Some(Dialog::Picture));
+        self.palette.open(run, dialog == Some(Dialog::Palette));
+    }
+}

@@ -1,0 +1,161 @@
+//! The tools of the default screen: the timeline, cards, menus, partitions and presenter mode.
+
+use super::tools::{RunEvent, Slot, Tools};
+use crate::page::common::browser;
+use crate::page::common::message::panels::InvariantsMsg;
+use crate::page::common::message::tools::PresenterMsg;
+use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::common::widgets::why;
+use crate::page::embedding::presenter::Presenter;
+use crate::page::panels::network::NetworkPanel;
+use crate::page::panels::panel::{PanelContext, PanelState as _};
+use crate::page::panels::safety::{self, ViolationHighlight};
+use crate::page::share::{links_and_files, saved_runs};
+use crate::page::stage::annotations::Annotations;
+use crate::page::stage::announcements::LiveRegion;
+use crate::page::stage::card::SelectionCard;
+use crate::page::stage::effects::Effects;
+use crate::page::stage::menu::Menus;
+use crate::page::stage::ring::Overlay;
+use raftglass_script::script::Script;
+use raftglass_view::common::keys::Command;
+use raftglass_view::learn::prompt::PromptedAction;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::stage::geometry::Ring;
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+pub struct StageTools {
+    /// The state of the Network panel, which also draws the links and partitions on the stage.
+    pub network: NetworkPanel,
+    pub presenter: Presenter,
+    menus: Menus,
+    card: SelectionCard,
+    annotations: Annotations,
+    effects: Effects,
+    violation: ViolationHighlight,
+    live_region: LiveRegion,
+    shows_panels: bool,
+}
+
+pub fn create(PanelContext { run, .. }: &mut PanelContext) -> Box<dyn Tools> {
+    run.session.run().into_iter().for_each(saved_runs::delete_disposable);
+    Box::new(StageTools {
+        network: NetworkPanel::new(run.session.world()),
+        presenter: Presenter::new(run),
+        menus: Menus::new(run.on),
+        card: SelectionCard::default(),
+        annotations: Annotations::default(),
+        effects: Effects::default(),
+        violation: ViolationHighlight::default(),
+        live_region: LiveRegion::default(),
+        shows_panels: *run.panels_open,
+    })
+}
+
+impl Tools for StageTools {
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
+        let PanelContext { run, timeline, safety } = context;
+        match event {
+            RunEvent::BeforeFrame(elapsed_ms) => return self.presenter.advance(run, timeline, elapsed_ms),
+            RunEvent::AfterFrame(elapsed_ms) => {
+                timeline.update_journal(run.session);
+                self.live_region.advance(elapsed_ms);
+            }
+            RunEvent::Key(Command::Present) => {
+                self.presenter.handle_message(run, timeline, false, PresenterMsg::Toggle);
+                return true;
+            }
+            RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
+            RunEvent::Message(msg) => return self.handle_message(context, msg),
+            RunEvent::Changed => self.refresh(context, *context.run.panels_open, false),
+            RunEvent::Paint => {
+                timeline.paint(run);
+                self.card.place();
+                self.effects.show(run, !self.shows_panels);
+                self.violation.paint(safety);
+            }
+            RunEvent::LanguageChanged => timeline.retranslate(),
+            RunEvent::Reload => return reload_with_link(context, None),
+            _ => {}
+        }
+        false
+    }
+
+    fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
+        self.view_with_scene(slot, None, None, on)
+    }
+
+    fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
+        self.network.overlay(ring, selection, on)
+    }
+}
+
+impl StageTools {
+    pub fn view_with_scene(
+        &self,
+        slot: Slot,
+        scene: Option<&Scene>,
+        prompted: Option<&PromptedAction>,
+        on: &Callback<Msg>,
+    ) -> Html {
+        match slot {
+            Slot::Timeline(timeline) => timeline.view(on),
+            Slot::Banner(timeline, safety) => {
+                html! { <>{ safety::banner(safety, on) }{ timeline.banner(on) }</> }
+            }
+            Slot::Reason(decision) => why::reason_of(decision),
+            Slot::OnStage(ring) => self.annotations.view(ring, scene, prompted),
+            Slot::TopLayer => html! {
+                <>
+                    { self.card.view(scene, prompted, on) }
+                    { self.presenter.view(on) }
+                    { self.menus.view(on) }
+                    { self.live_region.view() }
+                </>
+            },
+            _ => Html::default(),
+        }
+    }
+
+    pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
+        let PanelContext { run, timeline, safety } = context;
+        match msg {
+            ToolMsg::Invariants(InvariantsMsg::Continue) => {
+                safety.before_advance(run);
+                run.playback.playing = true;
+            }
+            ToolMsg::Timeline(msg) => timeline.handle_message(run, msg),
+            ToolMsg::Gesture(gesture) => self.network.handle_gesture(run, gesture),
+            ToolMsg::Presenter(msg) => self.presenter.handle_message(run, timeline, false, *msg),
+            ToolMsg::Menu(msg) => self.menus.handle_message(run, msg),
+            _ => return false,
+        }
+        true
+    }
+
+    /// Updates the view models. With `omits_staging`, the actions that set up a lesson are not announced.
+    pub fn refresh(&mut self, context: &mut PanelContext, shows_panels: bool, omits_staging: bool) {
+        self.shows_panels = shows_panels;
+        self.network.refresh(context, true);
+        let PanelContext { run, timeline, .. } = context;
+        timeline.update_view_models(run);
+        self.menus.refresh(run);
+        self.card
+            .refresh(run.session.world(), if shows_panels { Selection::Nothing } else { *run.selection });
+        self.annotations.refresh(run);
+        self.live_region.refresh(run, timeline.past(run.session).journal, omits_staging);
+    }
+}
+
+/// Reloads the page with the run in its URL, and returns `true`. An outdated page needs this, and cannot load more
+/// code for it.
+pub fn reload_with_link(
+    PanelContext { run, timeline, .. }: &mut PanelContext,
+    script: Option<&Script>,
+) -> bool {
+    browser::reload(
+        links_and_files::link_fragment(run, &timeline.branch_heads(run.session), script).as_deref(),
+    );
+    true
+}

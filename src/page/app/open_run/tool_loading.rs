@@ -1,0 +1,91 @@
+//! The level of the tools that the run needs, and the messages that wait for it.
+
+use super::OpenRun;
+use crate::page::common::browser::{PageSession, task_runs};
+use crate::page::common::message::learn::{LearnMsg, PrintMsg};
+use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::{Msg, ToolMsg};
+use crate::page::lazy::{self, Level, Loaded};
+use raftglass_node::kv;
+use raftglass_script::script;
+use raftglass_sim::Setup;
+use raftglass_view::common::keys::Command;
+use std::mem;
+use std::rc::Rc;
+
+/// Returns whether a task is stored with the run, or whether it has the long timeouts of an abandoned one.
+pub(super) fn may_have_task(session: &PageSession) -> bool {
+    session.run().and_then(task_runs::stored_task).is_some()
+        || session.world().dials().election_timeout.min >= Setup::MAX_DURATION
+}
+
+impl OpenRun {
+    pub fn needed_level(&self) -> Level {
+        let of_screen = if !self.is_stage_only() && !self.is_introducing() {
+            Level::Panels
+        } else if self.may_have_task {
+            Level::Lessons
+        } else {
+            Level::Stage
+        };
+        self.deferred.iter().map(|msg| self.level_of_message(msg)).fold(of_screen, Level::max)
+    }
+
+    /// Returns whether a message is for tools that are not loaded.
+    pub fn must_defer(&self, msg: &Msg) -> bool {
+        self.level_of_message(msg) > self.level
+    }
+
+    pub fn has_deferred(&self) -> bool {
+        !self.deferred.is_empty()
+    }
+
+    fn level_of_message(&self, msg: &Msg) -> Level {
+        match msg {
+            Msg::Tool(msg) => match **msg {
+                // The host page's calls have their own queue, and a drag is over when the tools arrive.
+                ToolMsg::Host(_) | ToolMsg::Gesture(_) => Level::Nothing,
+                ToolMsg::Timeline(_) | ToolMsg::Invariants(_) | ToolMsg::Menu(_) | ToolMsg::Presenter(_) => {
+                    Level::Stage
+                }
+                ToolMsg::Learn(LearnMsg::Print(PrintMsg::SaveSheet | PrintMsg::SaveKey)) => Level::Panels,
+                ToolMsg::Learn(LearnMsg::Practise(_)) => Level::Panels,
+                ToolMsg::Learn(_) | ToolMsg::Task(_) => Level::Lessons,
+                _ => Level::Panels,
+            },
+            Msg::Key(Command::Present) => Level::Stage,
+            Msg::Key(Command::PreviousDecision | Command::NextDecision) => Level::Panels,
+            // While no tools can be loaded, a typing error is still reported.
+            Msg::Propose(input) if self.tools.is_some() && may_be_script_line(input) => Level::Panels,
+            _ => Level::Nothing,
+        }
+    }
+
+    /// Adds the tools that have been loaded since the last call, starts the `requested` script, and repeats the
+    /// messages that have waited.
+    pub fn extend_tools(&mut self, requested: Option<Rc<ScriptStart>>) {
+        let Loaded { level, stage: Some(create_stage), lessons, panels } = lazy::loaded() else { return };
+        let before = mem::replace(&mut self.level, level);
+        if before == level {
+            return;
+        }
+        let (tools, source_script) = (self.tools.take(), self.source_script.take_if(|_| lessons.is_some()));
+        self.tools = self.with_context(|context, _| {
+            let mut tools = tools.unwrap_or_else(|| create_stage(context));
+            if let Some(lessons) = lessons.filter(|_| before < Level::Lessons) {
+                tools = (lessons.extend)(tools, context, source_script, requested)?;
+            }
+            match panels {
+                Some(panels) => (panels.extend)(tools, context),
+                None => Some(tools),
+            }
+        });
+        self.docks_changed = true;
+        self.refresh_now();
+        self.deferred.drain(..).for_each(|msg| self.on.emit(msg));
+    }
+}
+
+fn may_be_script_line(input: &str) -> bool {
+    matches!(script::command(input).parse::<kv::Proposal>(), Err(kv::ParseError::UnknownVerb { .. }))
+}

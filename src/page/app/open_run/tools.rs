@@ -1,0 +1,135 @@
+//! The tools of a run: panels, dialogs, scripts and the host page. They are loaded in three
+//! [levels](crate::page::lazy::Level), each of which wraps the one before it.
+
+use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::common::safety_stop::SafetyStop;
+use crate::page::panels::panel::PanelContext;
+use crate::page::stage::ring::Overlay;
+use crate::page::timeline::Timeline;
+use raftglass_embed::Panel;
+use raftglass_sim::{Action, HappeningKind};
+use raftglass_view::common::keys::Command;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::geometry::Ring;
+use std::any::Any;
+use std::rc::Rc;
+use yew::{Callback, Html};
+
+/// Interface through which the open run calls its lazily loaded tools. Dynamic dispatch keeps their code
+/// out of the initial wasm module.
+pub trait Tools: Any {
+    /// Handles an event. Returns the result documented on its [`RunEvent`] variant, or `false` if there is
+    /// none.
+    fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool;
+
+    /// Renders the content of one area of the page, such as a panel or a dialog.
+    fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html;
+
+    /// Returns the links and the partition line to draw over the cluster.
+    fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
+
+    /// Returns the kind of the open task, if any.
+    fn task_kind(&self) -> Option<TaskKind> {
+        None
+    }
+
+    /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
+    fn has_text(&self) -> bool {
+        false
+    }
+
+    /// Returns the picture of the open lesson or challenge. Other texts are always shown beside the panels.
+    fn scene(&self) -> Option<&Scene> {
+        None
+    }
+}
+
+/// Returns the tools of a lower level as their own type, for the next level to wrap.
+pub(super) fn downcast<T: Tools>(tools: Box<dyn Any>) -> Option<T> {
+    tools.downcast().ok().map(|tools| *tools)
+}
+
+/// An event that the open run passes to [`Tools::handle`].
+#[derive(Clone, Copy)]
+pub enum RunEvent<'a> {
+    /// A frame of this many milliseconds of real time is about to be played. Returns `true` if a tool, such
+    /// as a script, the presenter or the host page, has advanced the run itself.
+    BeforeFrame(f64),
+    /// A frame of this many milliseconds of real time has been played.
+    AfterFrame(f64),
+    /// The run is about to step to its next event. Returns `true` if a script or the random fault injector
+    /// has taken the step.
+    BeforeStep,
+    /// The run has taken a step. Returns `true` if a script is waiting for the user.
+    AfterStep,
+    /// The user is about to apply these actions. Returns `true` if a lesson has handled them instead.
+    BeforeActions(&'a [Action]),
+    /// The input field for client commands has text that is not one. Returns `true` if it is a script line,
+    /// which the command palette then runs.
+    Typed(&'a str),
+    /// A shortcut was pressed. Returns `true` if a tool has handled it.
+    Key(Command),
+    /// Escape was pressed. Returns `true` if that ended partition drawing or presenter mode.
+    Escape,
+    /// A message for a tool. Returns `true` if the page has to be re-rendered.
+    Message(&'a ToolMsg),
+    /// The simulated cluster may have changed.
+    Changed,
+    /// An animation frame is due: the tools update the DOM directly, without a yew render.
+    Paint,
+    LanguageChanged,
+    /// A dialog opens, or with `None`, all dialogs are closed.
+    Dialog(Option<Dialog>),
+    /// The page should be reloaded while the run is unsaved. Returns `true` if the tools have reloaded it,
+    /// with the run encoded in the URL.
+    Reload,
+}
+
+/// An area of the page whose content the tools render.
+#[derive(Clone, Copy)]
+pub enum Slot<'a> {
+    Panel(Panel),
+    Dialog(Dialog),
+    Timeline(&'a Timeline),
+    /// The banners above the cluster: a violation, and the timeline's notification.
+    Banner(&'a Timeline, &'a SafetyStop),
+    /// The banner of a run from a link or file.
+    SharedRun,
+    /// The card of a lesson, challenge or exam question.
+    TaskCard,
+    /// The card of *Write the rules*.
+    RulesCard,
+    /// The explanation of the Raft rule behind a server's decision.
+    Reason(&'a HappeningKind),
+    /// The client, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
+    OnStage(&'a Rc<Ring>),
+    /// The layer over the whole page: the selection's card, context menu, presenter controls and live region.
+    TopLayer,
+}
+
+/// Plays one frame of `elapsed_ms` real time, notifying the tools before and after. A violated safety
+/// property stops the run.
+pub fn advance(
+    context: &mut PanelContext,
+    elapsed_ms: f64,
+    mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool,
+) {
+    context.safety.before_advance(context.run);
+    if !notify(context, RunEvent::BeforeFrame(elapsed_ms)) {
+        context.timeline.advance(context.run, elapsed_ms, false);
+    }
+    context.safety.after_change(context.run);
+    notify(context, RunEvent::AfterFrame(elapsed_ms));
+}
+
+/// Steps to the next event. Returns `false` if the run stops there, at a violation or because a script waits
+/// for the user.
+pub fn step(context: &mut PanelContext, mut notify: impl FnMut(&mut PanelContext, RunEvent) -> bool) -> bool {
+    context.safety.before_advance(context.run);
+    if !notify(context, RunEvent::BeforeStep) {
+        context.timeline.step(context.run);
+    }
+    context.safety.after_change(context.run);
+    !context.run.session.has_new_violations() && !notify(context, RunEvent::AfterStep)
+}

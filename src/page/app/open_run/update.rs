@@ -1,0 +1,283 @@
+//! The open run's message handler: actions, commands, playback, selection and keyboard shortcuts.
+
+use super::{OpenRun, ShownReason};
+use crate::page::app::open_run::tools::{self, RunEvent};
+use crate::page::common::message::{Msg, Selection, ToolMsg};
+use crate::page::stage::command_input;
+use crate::page::stage::last_command::{CommandError, LastCommand, refusal_message};
+use raftglass_embed::{Layout, Panel};
+use raftglass_node::kv;
+use raftglass_raft::ServerId;
+use raftglass_run::Refused;
+use raftglass_script::script;
+use raftglass_sim::{Action, Micros, Outcome, Place};
+use raftglass_view::common::keys::Command;
+use raftglass_view::common::views;
+use raftglass_view::stage::actions::{message_buttons, server_buttons};
+use raftglass_view::stage::narration::is_worth_telling;
+use raftglass_view::stage::quick_actions::next_command;
+use raftglass_view::stage::speed_slider;
+
+/// Maximum virtual time that the step button advances if no notable event occurs. Equals the default maximum
+/// election timeout.
+const MAX_STEP_TIME: Micros = Micros::from_millis(300);
+
+impl OpenRun {
+    /// Handles a message. Returns whether the page has to be rendered again.
+    pub fn handle_message(&mut self, msg: Msg) -> bool {
+        if self.must_defer(&msg) {
+            self.deferred.push(msg);
+            return true;
+        }
+        let actions = self.world().record().actions().len();
+        match msg {
+            Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),
+            Msg::Unload => {
+                self.session.save();
+                self.timeline.save_before_closing(&mut self.session);
+                return false;
+            }
+            Msg::Hover(hovered) => {
+                return std::mem::replace(&mut self.hovered, hovered) != hovered;
+            }
+            Msg::StageSize(width, height) => return self.layout_ring(width, height),
+            Msg::TimelineWork => {
+                self.with_context(|context, _| context.timeline.run_scheduled_work(context.run))
+            }
+            Msg::Act(action) => self.act_for_user(&[action]),
+            Msg::ActAll(actions) => self.act_for_user(&actions),
+            Msg::Propose(command) => self.propose(&command),
+            Msg::ProposeExample => {
+                self.target = None;
+                self.propose(&next_command(self.world()));
+            }
+            Msg::SetTarget(target) => self.target = target,
+            Msg::FocusCommandLine(server) => {
+                self.target = Some(server);
+                command_input::focus();
+            }
+            Msg::PlayPause => self.play_pause(),
+            Msg::Step => drop(self.step()),
+            Msg::StepToNarration => self.step_to_narration(),
+            Msg::ToggleWhy => self.toggle_why(),
+            Msg::IntroductionNext => self.introduction_next(),
+            Msg::IntroductionBack => self.introduction_back(),
+            Msg::IntroductionAnswer(lost) => self.answer_introduction(lost),
+            Msg::EndIntroduction => self.end_introduction(),
+            Msg::Speed(speed) => self.playback.set_speed(speed),
+            Msg::Select(selection) => self.select(selection),
+            Msg::ShowPanel(panel) => {
+                self.set_panels(self.layout.with(panel), self.panels_open || self.has_optional_panels())
+            }
+            Msg::RaisePanel(panel) => self.set_panels(self.layout.with(panel), self.panels_open),
+            Msg::TogglePanels => self.set_panels(self.layout, !self.panels_open),
+            Msg::SetLayout(layout) => self.set_panels(layout, self.panels_open || self.has_optional_panels()),
+            Msg::Tool(msg) => return self.forward_to_tools(&msg),
+            Msg::Key(command) | Msg::Command(command) => self.handle_key(command),
+            _ => return false,
+        }
+        self.close_message_card(self.world().record().actions().len() != actions);
+        self.session.flush();
+        self.refresh_now();
+        true
+    }
+
+    /// Refreshes all panels now, without the throttle.
+    pub fn refresh_now(&mut self) {
+        self.panels_age_ms = f64::INFINITY;
+        self.refresh(0.0);
+    }
+
+    fn set_panels(&mut self, layout: Layout, open: bool) {
+        (self.layout, self.panels_open) = (layout, open);
+        self.docks_changed = true;
+    }
+
+    /// Closes a message's card once the user `has_acted`, and continues a run that the card has paused.
+    fn close_message_card(&mut self, has_acted: bool) {
+        self.resumes_after_card &= self.is_stage_only() && !self.playback.playing;
+        if has_acted && self.is_stage_only() && matches!(self.selection, Selection::Message(_)) {
+            self.selection = Selection::Nothing;
+        }
+        if !matches!(self.selection, Selection::Message(_)) {
+            self.playback.playing |= std::mem::take(&mut self.resumes_after_card);
+        }
+    }
+
+    /// Forwards a message to the tools. Returns whether anything has changed.
+    fn forward_to_tools(&mut self, msg: &ToolMsg) -> bool {
+        let changed = self.notify(RunEvent::Message(msg));
+        if changed {
+            self.session.flush();
+            self.refresh_now();
+        }
+        changed
+    }
+
+    /// Applies the user's actions, unless a lesson is waiting for one.
+    fn act_for_user(&mut self, actions: &[Action]) {
+        if !self.notify(RunEvent::BeforeActions(actions)) {
+            actions.iter().for_each(|action| self.act(action.clone()));
+        }
+    }
+
+    /// Applies an action, or shows a notice with the reason why it was rejected.
+    pub(super) fn act(&mut self, action: Action) {
+        if let Err(error) = self.try_act(action) {
+            self.on.emit(Msg::Notice(refusal_message(&error)));
+        }
+    }
+
+    fn try_act(&mut self, action: Action) -> Result<Outcome, Refused> {
+        self.with_context(|context, _| {
+            let outcome = context.timeline.act(context.run, action);
+            context.safety.after_change(context.run);
+            outcome
+        })
+    }
+
+    fn play_pause(&mut self) {
+        self.playback.playing = !self.playback.playing;
+        if !self.playback.playing {
+            self.session.save();
+        }
+    }
+
+    /// Shows or hides the rule behind the narrated decision (*Why?*). The run pauses while it is shown.
+    fn toggle_why(&mut self) {
+        if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.current())) {
+            self.playback.playing |= shown.was_playing;
+        } else if let Some(number) = self.narrator.current().map(|event| event.number) {
+            let was_playing = std::mem::take(&mut self.playback.playing);
+            self.narrator.stay();
+            self.reason = Some(ShownReason { number, was_playing });
+        }
+    }
+
+    /// Pauses and steps to the next event. Returns `false` if the run stops there, at a safety violation or
+    /// because a script waits for the user.
+    fn step(&mut self) -> bool {
+        self.playback.playing = false;
+        self.with_context(|context, notify| tools::step(context, notify))
+    }
+
+    /// Steps to the next event that is notable enough to be narrated, or by one election timeout if there is
+    /// none.
+    fn step_to_narration(&mut self) {
+        let end = self.world().now().plus(MAX_STEP_TIME);
+        loop {
+            let before = self.world();
+            let (events_before, place) = (before.happening_count(), Place::of(before));
+            let can_continue = self.step();
+            let world = self.world();
+            let is_narrated = world.since(events_before).any(|happening| is_worth_telling(&happening.what));
+            if !can_continue || is_narrated || Place::of(world) == place {
+                break;
+            }
+            if world.now() >= end {
+                return self.narrator.forget();
+            }
+        }
+    }
+
+    fn select(&mut self, selection: Selection) {
+        self.set_selection(selection);
+        if selection != Selection::Nothing {
+            self.layout = self.layout.raising(Panel::Details);
+        }
+    }
+
+    fn set_selection(&mut self, selection: Selection) {
+        // Pause, or the message would be delivered before it could be read.
+        if matches!(selection, Selection::Message(_)) {
+            self.resumes_after_card |= std::mem::take(&mut self.playback.playing);
+        }
+        self.selection = selection;
+    }
+
+    /// Parses a client command that the user typed, and proposes it to the target server or the leader.
+    pub(super) fn propose(&mut self, input: &str) {
+        let command = &*script::command(input);
+        let leader = || views::leader(self.world()).map(|(leader, _)| leader);
+        self.last_command = match (command.parse::<kv::Proposal>(), self.target.or_else(leader)) {
+            // Text that does not start like a client command may be a script line.
+            (Err(kv::ParseError::UnknownVerb { .. }), _) if self.notify(RunEvent::Typed(input)) => {
+                LastCommand::Nothing
+            }
+            (Err(error), _) => LastCommand::Failed(CommandError::Parse(error)),
+            (Ok(_), None) => LastCommand::Failed(CommandError::NoLeader(command.to_string())),
+            (Ok(_), Some(server)) => self.propose_to(server, command),
+        };
+    }
+
+    fn propose_to(&mut self, server: ServerId, command: &str) -> LastCommand {
+        let action = Action::Propose { server, command: command.to_owned() };
+        if self.notify(RunEvent::BeforeActions(std::slice::from_ref(&action))) {
+            return LastCommand::Nothing;
+        }
+        match self.try_act(action) {
+            Ok(Outcome::Proposed { request, .. }) => LastCommand::Request(request),
+            Ok(_) => LastCommand::Nothing,
+            Err(refused) => LastCommand::Failed(CommandError::Refused(command.to_string(), refused)),
+        }
+    }
+
+    fn handle_key(&mut self, command: Command) {
+        if self.notify(RunEvent::Key(command)) {
+            return;
+        }
+        self.with_context(|context, _| context.timeline.handle_key(context.run, command));
+        match command {
+            Command::PlayPause => self.play_pause(),
+            Command::Step => self.step_to_narration(),
+            Command::NextEvent => drop(self.step()),
+            Command::Faster | Command::Slower => {
+                let speed = speed_slider::beside(self.playback.speed, command == Command::Faster);
+                self.playback.set_speed(Some(speed));
+            }
+            Command::SelectServer(number) => self.select_server(ServerId::new(number)),
+            Command::SelectLeader => {
+                self.select_server(views::leader(self.world()).map(|(leader, _)| leader))
+            }
+            Command::NextMessage => self.select_next_message(),
+            Command::CommandLine => command_input::focus(),
+            Command::Deselect if self.reason().is_some() => self.toggle_why(),
+            Command::Deselect if !self.notify(RunEvent::Escape) => {
+                self.selection = Selection::Nothing;
+            }
+            other => self.act_on_selection(other),
+        }
+    }
+
+    fn select_server(&mut self, server: Option<ServerId>) {
+        if let Some(server) = server.filter(|server| self.world().server(*server).is_some()) {
+            self.select(Selection::Server(server));
+        }
+    }
+
+    fn select_next_message(&mut self) {
+        let ids = || self.world().in_flight().map(|flight| flight.id);
+        let next = match self.selection {
+            Selection::Message(current) => ids().find(|id| *id > current).or_else(|| ids().next()),
+            _ => ids().next(),
+        };
+        if let Some(next) = next {
+            self.select(Selection::Message(next));
+        }
+    }
+
+    /// Applies the selected server's or message's action that has this shortcut, if any.
+    fn act_on_selection(&mut self, key: Command) {
+        let world = self.world();
+        let buttons = match (self.selection, self.selection.server().and_then(|id| world.server(id))) {
+            (Selection::Message(id), _) => {
+                message_buttons(id, world.in_flight().any(|flight| flight.id == id && flight.held.is_some()))
+            }
+            (_, Some(server)) => server_buttons(server, world),
+            _ => return,
+        };
+        if let Some((action, _)) = buttons.into_iter().find(|(_, row)| row.key == Some(key)) {
+            self.act_for_user(&[action]);
+        }
+    }
+}

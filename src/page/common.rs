@@ -1,0 +1,12 @@
+//! Code that all features use: messages, widgets, the DOM and browser services.
+
+pub(crate) mod browser;
+pub mod cached_view_models;
+pub mod dom;
+pub mod languages;
+pub mod message;
+pub mod opening;
+pub mod preferences;
+pub mod run_state;
+pub mod safety_stop;
+pub mod widgets;

@@ -1,0 +1,55 @@
+//! Browser APIs: animation frames, localStorage, locks between tabs, workers. The storage format is defined
+//! in [`run`](raftglass_run).
+//!
+//! | topic | files |
+//! |---|---|
+//! | opening a stored run; importing one from a link or file | `page_session.rs`; `import.rs` |
+//! | caching the open file across a reload | `open_file_cache.rs` |
+//! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_metadata.rs` |
+//! | telling the runs of tasks from the user's own | `task_runs.rs` |
+//! | ensuring that only one tab writes a run | `lock.rs` |
+//! | unload, reload, new versions; the panic hook | `lifecycle.rs`; `rescue.rs` |
+
+mod animation;
+mod code_splitting;
+pub(crate) mod course_scope;
+pub(crate) mod host_settings;
+mod import;
+mod lifecycle;
+mod lock;
+mod open_file_cache;
+mod page_session;
+mod preferences;
+pub mod random;
+pub mod rescue;
+mod run_metadata;
+pub(crate) mod task_runs;
+mod wait;
+mod web_storage;
+pub mod worker;
+
+pub use animation::{AnimationLoop, NextFrame};
+pub(crate) use code_splitting::fetched_with;
+pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
+pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
+pub use lock::{Locked, TabLock, lock};
+pub use open_file_cache::{forget_file, has_kept_file, keep_file, kept_file};
+pub use page_session::{
+    Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, delete_run,
+    fast_forward, last_run_of_tab, open, replace_run, runs,
+};
+pub(crate) use page_session::{ReplacedBranches, discard_run, replace_run_and_report};
+pub use preferences::{preference, set_preference};
+pub(crate) use run_metadata::is_stored;
+pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
+pub use wait::{wait_for_paint, yield_now};
+pub(crate) use web_storage::storage_change;
+pub use web_storage::{Area, WebStorage};
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use self::{
+    PageHideListener as Leaving, format_date_time as moment, last_run_of_tab as last_here,
+    last_used as used_last, record_use as note_use, reject_host_call as cannot_answer, replace_run as anew,
+    wait_for_paint as drawn, yield_now as pause,
+};

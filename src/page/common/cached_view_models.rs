@@ -1,0 +1,94 @@
+//! The view models of the ring, the logs and the narration, recomputed only when the simulated cluster has
+//! changed.
+
+use crate::page::stage::command_input::CommandStatus;
+use raftglass_raft::{ServerId, Term};
+use raftglass_sim::{Digest, Happening, World};
+use raftglass_text::{self as text, Sentence};
+use raftglass_view::common::views::{self, KvView, LogView, ServerView};
+use raftglass_view::stage::quick_actions::QuickActions;
+use std::rc::Rc;
+
+/// The cached view models of the ring of servers, the logs and the narration (the sentence about the current
+/// event).
+#[derive(Default)]
+pub struct Snapshot {
+    /// The cache key: the hash of the cluster's state, and the number of actions.
+    cache_key: Option<(Digest, usize)>,
+    pub servers: Rc<[ServerView]>,
+    pub logs: Rc<[LogView]>,
+    pub states: Rc<[KvView]>,
+    pub leader: Option<(ServerId, Term)>,
+    pub term: Term,
+    pub quick_actions: QuickActions,
+    /// The sentence that describes the current event.
+    pub narration: Option<Rc<Sentence>>,
+    narration_number: u64,
+    /// The status of the last client command that the user entered.
+    pub command_status: Option<CommandStatus>,
+}
+
+impl Snapshot {
+    pub fn new(world: &World) -> Snapshot {
+        let mut snapshot = Snapshot::default();
+        snapshot.refresh(world, None);
+        snapshot
+    }
+
+    /// Updates the view models, and returns whether one has changed. In most frames messages only move, and
+    /// nothing is rendered.
+    pub fn refresh(&mut self, world: &World, event: Option<&Happening>) -> bool {
+        let narration_changed = self.narrate(event);
+        let cache_key = Some((world.running_digest(), world.record().actions().len()));
+        if self.cache_key == cache_key {
+            return narration_changed;
+        }
+        self.cache_key = cache_key;
+        let leader = views::leader(world);
+        let mut changed = update(&mut self.servers, views::on_the_ring(world));
+        let leader_id = leader.map(|(leader, _)| leader);
+        changed |=
+            update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, leader_id)));
+        changed |= self.refresh_states(world);
+        (self.leader, self.term) = (leader, views::latest_term(world));
+        let quick_actions = QuickActions::of(world);
+        changed |= self.quick_actions != quick_actions;
+        self.quick_actions = quick_actions;
+        changed || narration_changed
+    }
+
+    /// Drops the cache, after the language has changed.
+    pub fn invalidate(&mut self) {
+        (self.narration_number, self.cache_key, self.states) = (0, None, Rc::default());
+    }
+
+    fn refresh_states(&mut self, world: &World) -> bool {
+        let up_to_date = self.states.len() == world.servers().len()
+            && self
+                .states
+                .iter()
+                .zip(world.servers())
+                .all(|(view, server)| view.is_of(server.incarnation(), server.kv()));
+        if !up_to_date {
+            self.states =
+                world.servers().map(|server| KvView::new(server.incarnation(), server.kv())).collect();
+        }
+        !up_to_date
+    }
+
+    fn narrate(&mut self, event: Option<&Happening>) -> bool {
+        let number = event.map_or(0, |event| event.number);
+        if number == self.narration_number {
+            return false;
+        }
+        self.narration_number = number;
+        self.narration = event.map(|event| Rc::new(text::happening(&event.what)));
+        true
+    }
+}
+
+/// Replaces `old` with the new values. Returns `true` if they differ.
+fn update<T: PartialEq>(old: &mut Rc<[T]>, new: impl Iterator<Item = T>) -> bool {
+    let before = std::mem::replace(old, new.collect());
+    **old != *before
+}

@@ -1,0 +1,13 @@
+//! Helpers for the DOM and its events. They render nothing and send no messages to the app.
+
+pub mod clipboard;
+pub mod clock;
+pub mod fetch;
+pub mod generated_file;
+pub mod key_buffer;
+pub mod key_press;
+pub mod measure;
+pub mod query;
+pub mod style_sheet;
+pub mod url;
+pub mod wheel;

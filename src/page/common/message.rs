@@ -1,0 +1,233 @@
+//! The messages that components send to the app: [`Msg`] for the run and the page, [`ToolMsg`] for a panel or a tool.
+
+pub mod exits;
+pub mod imports;
+pub mod learn;
+pub mod open_request;
+pub mod panels;
+pub mod script_start;
+pub mod take_once;
+pub mod timeline;
+pub mod tools;
+
+use raftglass_embed::{Layout, Panel, Speed, Theme};
+use raftglass_raft::{Index, ServerId};
+use raftglass_run::RunId;
+use raftglass_sim::{Action, MessageId};
+use raftglass_text::{Label, Language};
+use raftglass_view::common::keys::Command;
+use std::rc::Rc;
+use yew::AttrValue;
+
+use imports::{ImportMsg, TraceMsg};
+use learn::{LearnMsg, TaskMsg};
+use open_request::{OpenRequest, Ticket, UrlChange};
+use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
+use timeline::{Gesture, TimelineMsg};
+use tools::{EmbedMsg, FileMsg, HostMsg, MenuMsg, PaletteMsg, PresenterMsg, ShareMsg, SvgExportMsg};
+
+/// Attribute of a message's element that holds the message id.
+pub const MESSAGE_ID: &str = "data-id";
+
+/// A message from a component to the app, for the page or for the open run.
+#[derive(Clone, Debug)]
+pub enum Msg {
+    /// An animation frame has started, with the milliseconds since the last one.
+    Frame(f64),
+    /// The timeline's next slice of background work, such as replaying the past, is due. Sent only while the
+    /// run is paused.
+    TimelineWork,
+    /// Applies an action to the simulated cluster.
+    Act(Action),
+    ActAll(Rc<[Action]>),
+    /// Proposes a client command to the selected target server, or else to the leader.
+    Propose(String),
+    /// Sends the leader a new example command.
+    ProposeExample,
+    /// Sets the server that receives commands; `None` for the leader.
+    SetTarget(Option<ServerId>),
+    /// Makes this server the target of client commands, and focuses their input field.
+    FocusCommandLine(ServerId),
+    PlayPause,
+    /// Steps to the next event.
+    Step,
+    /// Steps to the next event that is notable enough to be described above the cluster.
+    StepToNarration,
+    /// Shows or hides the Raft rule behind the decision that is described above the cluster.
+    ToggleWhy,
+    /// Sets a fixed speed, or for `None` the automatic pace.
+    Speed(Option<Speed>),
+    Select(Selection),
+    /// Sets the log entry under the pointer, by its server and index; `None` if there is none.
+    Hover(Option<(ServerId, Index)>),
+    /// Opens the panels, with this one in front in its dock (the panel area beside or below the cluster).
+    ShowPanel(Panel),
+    /// Brings a panel to the front of its dock, but leaves the panels closed if they are.
+    RaisePanel(Panel),
+    /// Opens or closes the panels (*Inspect*).
+    TogglePanels,
+    /// Opens the panels in this layout.
+    SetLayout(Layout),
+    Tool(Rc<ToolMsg>),
+    Import(Rc<ImportMsg>),
+    Trace(TraceMsg),
+    /// Loads the code of the panels and dialogs now.
+    LoadViews,
+    /// Opens a dialog; `None` closes it.
+    Dialog(Option<Dialog>),
+    /// The browser has closed a dialog. A shortcut may have opened the next one in the meantime.
+    DialogClosed,
+    /// Goes to the page *Write Raft*, or for `false` back to the cluster.
+    WriteRaft(bool),
+    /// Opens a run, cancelling any pending request to open one.
+    Open(Box<OpenRequest>),
+    /// Changes the URL because a task was resumed or closed in the open run.
+    Url(UrlChange),
+    /// Reports the progress of opening a run: the request's ticket, a label, and the work done and in total.
+    Progress(Ticket, Label, (u64, u64)),
+    Language(Language),
+    /// Sets the theme; `None` toggles between light and dark.
+    Theme(Option<Theme>),
+    /// The theme and language of the element's page, which apply until the URL or the reader chooses others.
+    FollowHost(Theme, Option<Language>),
+    /// *Next* was pressed in the introduction.
+    IntroductionNext,
+    /// *Back* was pressed in the introduction.
+    IntroductionBack,
+    /// The reader has answered the introduction's question: `true` for "the command is lost".
+    IntroductionAnswer(bool),
+    EndIntroduction,
+    DeleteRuns(Vec<RunId>),
+    /// Deleting saved runs has finished: `true` if all were deleted.
+    RunsDeleted(bool),
+    /// The page is being unloaded.
+    Unload,
+    /// The web server has a newer version of the page.
+    Outdated,
+    /// Reloads the page, and keeps its run.
+    Reload,
+    /// Shows a notice at the top of the page.
+    Notice(String),
+    /// Removes the notice with this text.
+    DismissNotice(AttrValue),
+    /// A keyboard shortcut was pressed.
+    Key(Command),
+    /// Runs a shortcut's command from a button, a menu or the palette.
+    Command(Command),
+    /// Enables or disables single-key shortcuts.
+    EnableShortcuts(bool),
+    /// The stage (the drawing of the cluster) was resized to this width and height, in CSS pixels.
+    StageSize(f64, f64),
+}
+
+/// Defines [`ToolMsg`], the enum of the messages for panels and tools, and converts each of them into a
+/// [`Msg`].
+macro_rules! tool_messages {
+    ($($tool:ident($message:ty),)+) => {
+        #[derive(Debug)]
+        pub enum ToolMsg {
+            $($tool($message),)+
+        }
+
+        $(impl From<$message> for Msg {
+            fn from(msg: $message) -> Msg {
+                Msg::Tool(Rc::new(ToolMsg::$tool(msg)))
+            }
+        })+
+    };
+}
+
+tool_messages! {
+    Diagram(DiagramMsg),
+    Events(EventsMsg),
+    Invariants(InvariantsMsg),
+    Network(NetworkMsg),
+    Rules(RulesMsg),
+    Script(ScriptMsg),
+    Timeline(TimelineMsg),
+    Gesture(Gesture),
+    Learn(LearnMsg),
+    Task(TaskMsg),
+    Embedding(EmbedMsg),
+    File(FileMsg),
+    Host(HostMsg),
+    Menu(MenuMsg),
+    Palette(PaletteMsg),
+    Picture(SvgExportMsg),
+    Presenter(PresenterMsg),
+    Share(ShareMsg),
+}
+
+impl From<ImportMsg> for Msg {
+    fn from(msg: ImportMsg) -> Msg {
+        Msg::Import(Rc::new(msg))
+    }
+}
+
+impl From<TraceMsg> for Msg {
+    fn from(msg: TraceMsg) -> Msg {
+        Msg::Trace(msg)
+    }
+}
+
+/// The selected server, message, link or log entry, which the inspector shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Selection {
+    #[default]
+    Nothing,
+    Server(ServerId),
+    Message(MessageId),
+    /// A link between two servers, with the lower ID first.
+    Link(ServerId, ServerId),
+    /// An entry of a server's log.
+    Entry(ServerId, Index),
+}
+
+impl Selection {
+    /// Returns the CSS selector of the element that draws a server, message or link on the stage. Returns
+    /// `None` for a log entry or no selection.
+    pub fn selector(self) -> Option<String> {
+        match self {
+            Selection::Server(server) => Some(format!("[data-server={server}]")),
+            Selection::Message(MessageId(id)) => Some(format!("[{MESSAGE_ID}=\"{id}\"]")),
+            Selection::Link(one, other) => Some(format!("[data-link={one}-{other}]")),
+            Selection::Entry(..) | Selection::Nothing => None,
+        }
+    }
+
+    pub fn server(self) -> Option<ServerId> {
+        match self {
+            Selection::Server(server) => Some(server),
+            _ => None,
+        }
+    }
+}
+
+/// A modal dialog of the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dialog {
+    /// The keyboard shortcuts.
+    Help,
+    NewRun,
+    /// Sharing the run as a link or file.
+    Share,
+    /// Exporting a part of the run as an animated image.
+    Picture,
+    /// The fallback for a download that may be blocked.
+    File,
+    /// The embed code for a course page.
+    Embed,
+    Panels,
+    Palette,
+    Learn,
+    /// Instructions for debugging the user's own Raft implementation.
+    Debug,
+}
+
+/// A user-facing error from loading a script or opening a run.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ScriptProblem {
+    /// The line and column of the error in the script, starting at 1.
+    pub position: Option<(usize, usize)>,
+    pub message: String,
+}

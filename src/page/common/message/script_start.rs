@@ -1,0 +1,217 @@
+//! The options with which a script starts in a new run, and the lesson, challenge or exam question that it
+//! belongs to.
+
+use super::imports::TraceMsg;
+use super::open_request::{OpenOptions, OpenRequest, RunSource, UrlChange};
+use raftglass_practice::{Kind, Question, QuestionFilter, Series};
+use raftglass_run::RunId;
+use raftglass_script::script::{Challenge, Line, Script};
+use raftglass_sim::{Invariant, Micros};
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
+use raftglass_view::learn::task::TaskKind;
+use std::rc::Rc;
+
+/// A script with the options for starting it in a new run.
+#[derive(Clone)]
+pub struct ScriptStart {
+    pub script: Rc<Script>,
+    pub mode: PlayMode,
+    /// The virtual time to which the script is fast-forwarded.
+    pub at: Micros,
+    /// The index of the line at which fast-forwarding stops, if that comes before `at`.
+    pub until: Option<usize>,
+    /// Whether the run plays after fast-forwarding.
+    pub autoplay: bool,
+    /// Whether to show the script panel.
+    pub shows_panel: bool,
+    /// The previously open run, for the button that returns to it.
+    pub previous_run: Option<RunId>,
+    pub task: Option<Task>,
+    /// The step at which the solution of a challenge resumes, or 0 to play it from its beginning.
+    pub solution_step: usize,
+    /// The factor by which the page's speed is multiplied.
+    pub speed_factor: f64,
+    /// The safety property that the script is expected to violate. Violations of other properties do not stop
+    /// the script.
+    pub expected_violation: Option<Invariant>,
+}
+
+impl ScriptStart {
+    /// Creates the default options: play from the first line, at the page's speed, with the script panel
+    /// shown.
+    pub fn new(script: Rc<Script>, previous_run: Option<RunId>) -> ScriptStart {
+        ScriptStart {
+            script,
+            mode: PlayMode::Watch,
+            at: Micros::ZERO,
+            until: None,
+            autoplay: true,
+            shows_panel: true,
+            previous_run,
+            task: None,
+            solution_step: 0,
+            speed_factor: 1.0,
+            expected_violation: None,
+        }
+    }
+
+    /// Returns the request that opens a new run with this script.
+    pub fn into_request(self) -> OpenRequest {
+        OpenRequest {
+            source: RunSource::New(Rc::new(self.script.setup())),
+            options: self.into_open_options(),
+        }
+    }
+
+    pub fn into_open_options(self) -> OpenOptions {
+        let url = self.task.as_ref().map_or(UrlChange::LeaveTask, Task::url);
+        OpenOptions { script: Some(Rc::new(self)), url, ..OpenOptions::default() }
+    }
+}
+
+/// The pace at which a script is played.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PlayMode {
+    /// At the page's speed, pausing at explanatory text and questions.
+    Watch,
+    /// As fast as possible.
+    ToTheEnd,
+}
+
+/// The task that a script belongs to. A task has a run and a history entry of its own.
+#[derive(Clone)]
+pub enum Task {
+    /// A built-in lesson, fast-forwarded to the bookmarked step.
+    Lesson(Bookmark),
+    CustomLesson(CustomLesson),
+    Challenge(Rc<LoadedChallenge>),
+    /// The playback of a challenge's solution.
+    Solution(Rc<LoadedChallenge>),
+    /// An exam question, or the demonstration of its answer.
+    Question(Rc<PosedQuestion>),
+    /// *Write the rules*, whose script only sets up a cluster.
+    Rules,
+    /// A run that is watched from the rules.
+    RulesRun,
+}
+
+impl Task {
+    pub fn kind(&self) -> Option<TaskKind> {
+        match self {
+            Task::Lesson(_) | Task::CustomLesson(_) => Some(TaskKind::Lesson),
+            Task::Challenge(_) | Task::Solution(_) => Some(TaskKind::Challenge),
+            Task::Question(posed) => Some(posed.kind()),
+            Task::Rules => Some(TaskKind::Rules),
+            Task::RulesRun => None,
+        }
+    }
+
+    /// Returns the change to the URL when the task starts.
+    pub fn url(&self) -> UrlChange {
+        UrlChange::Push(match self {
+            Task::Lesson(mark) => Some(format!("lesson={}", mark.lesson.name)),
+            Task::CustomLesson(_) => None,
+            Task::Challenge(loaded) | Task::Solution(loaded) => {
+                loaded.card.map(|card| format!("challenge={}", card.name))
+            }
+            // Questions about a trace have no URL, and share the trace viewer's history entry.
+            Task::Question(posed) if !posed.traced.is_empty() => return UrlChange::Replace(None),
+            Task::Question(posed) => {
+                // A seed selects the first question only as a part of its full name.
+                let filter =
+                    QuestionFilter { seed: posed.filter.name().map(|name| name.seed), ..posed.filter };
+                Some(format!("practice={filter}").trim_end_matches('=').to_owned())
+            }
+            Task::Rules | Task::RulesRun => Some("rules".to_owned()),
+        })
+    }
+}
+
+/// A custom lesson: a script with questions from a user's file or a host page.
+#[derive(Clone)]
+pub struct CustomLesson {
+    /// The file's name, which is part of the code with which a teacher verifies the score.
+    pub file: Option<Rc<str>>,
+    /// The point at which to resume: the step, and the number of the chosen answer for each question (0 if
+    /// unanswered).
+    pub resume_at: Option<(usize, Vec<usize>)>,
+    /// Whether the cluster is restored to normal operation at the end. Otherwise the host page continues with
+    /// it as it is.
+    pub recovers: bool,
+}
+
+/// A challenge whose script has been loaded.
+#[derive(PartialEq, Eq, Debug)]
+pub struct LoadedChallenge {
+    pub challenge: Challenge,
+    /// The challenge's entry in the Learn dialog, if it is built in.
+    pub card: Option<&'static ChallengeCard>,
+}
+
+/// An exam question within its series.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PosedQuestion {
+    pub question: Question,
+    /// The filter for the questions of the series.
+    pub filter: QuestionFilter,
+    /// The questions so far with their answers, ending with this one.
+    pub series: Series,
+    /// The number of questions in the series.
+    pub length: usize,
+    /// Whether the run demonstrates the right answer.
+    pub is_demonstration: bool,
+    /// The error to show if this question replaces an invalid selection in the URL.
+    pub fallback_notice: Option<String>,
+    /// All questions about the open trace, if this is one of them; otherwise empty.
+    pub traced: Rc<[TracedQuestion]>,
+}
+
+/// An exam question about the open trace.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct TracedQuestion {
+    pub question: Question,
+    /// The description of the trace line that the question is about.
+    pub context: String,
+    /// The indexes of the test and of its event.
+    pub event_index: (usize, usize),
+}
+
+impl TracedQuestion {
+    /// Returns the message that shows the question's event in the trace viewer.
+    pub fn show_msg(&self) -> TraceMsg {
+        let (test, event) = self.event_index;
+        TraceMsg::ShowEvent { test, event }
+    }
+}
+
+impl PosedQuestion {
+    pub fn kind(&self) -> TaskKind {
+        if self.question.name.kind == Kind::Study { TaskKind::StudyQuiz } else { TaskKind::Question }
+    }
+
+    /// Returns this question's entry in `traced`, if it is about a trace.
+    pub fn of_trace(&self) -> Option<&TracedQuestion> {
+        self.traced.get(self.series.given().count().checked_sub(1)?)
+    }
+
+    pub fn has_next(&self) -> bool {
+        self.traced.is_empty() || self.series.given().count() < self.traced.len()
+    }
+}
+
+pub fn has_questions(script: &Script) -> bool {
+    script.lines.iter().any(|line| matches!(line, Line::Question(_)))
+}
+
+/// Returns the point at which a lesson resumes: the step, starting at 1, and the answers given before.
+/// Returns `None` if the script is not a lesson to resume.
+pub fn resume_point(start: &ScriptStart) -> Option<(usize, &[usize])> {
+    match &start.task {
+        Some(Task::Lesson(mark)) => Some((mark.step.max(1), &mark.answers)),
+        Some(Task::CustomLesson(custom)) => {
+            custom.resume_at.as_ref().map(|(step, answers)| (*step, answers.as_slice()))
+        }
+        _ => (start.solution_step > 0).then_some((start.solution_step, &[])),
+    }
+}

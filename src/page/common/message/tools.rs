@@ -1,0 +1,81 @@
+//! Messages to the tools: dialogs, context menus, presenter mode, the host page.
+
+use super::Selection;
+use super::take_once::TakeOnce;
+use crate::page::common::browser::RunSlot;
+use crate::page::common::dom::clipboard::CopyResult;
+use crate::page::common::dom::generated_file::File;
+use raftglass_node::store::StorageError;
+use raftglass_view::embedding::embed_code::Embedding;
+use raftglass_view::embedding::presenter_keys::Press;
+use raftglass_view::stage::menu_placement::Area;
+use std::rc::Rc;
+use web_sys::Element;
+
+/// The changed options of the dialog that generates the HTML for embedding the page.
+#[derive(Debug)]
+pub struct EmbedMsg(pub Rc<Embedding>);
+
+/// A file whose download may have been blocked, for the fallback dialog.
+#[derive(Debug)]
+pub struct FileMsg(pub Rc<File>);
+
+/// A message for the connection to the host page, which embeds this page in an iframe.
+#[derive(Clone, Copy, Debug)]
+pub enum HostMsg {
+    /// The host page has made a call.
+    Called,
+    /// The browser is idle, so a long-running call can continue.
+    ContinueCall,
+    /// A timer has fired. Checks whether the iframe is visible while the host page's script lines run.
+    CheckVisibility,
+    /// This key was pressed in the slides that show the figure.
+    SlideKey(&'static str),
+}
+
+#[derive(Clone, Debug)]
+pub enum MenuMsg {
+    Open(MenuAnchor),
+    OpenAtSelection,
+    Close,
+}
+
+/// The subject of a context menu (a server, message, link or log entry), and its position in the viewport.
+#[derive(Clone, Debug)]
+pub struct MenuAnchor {
+    pub subject: Selection,
+    pub area: Area,
+    /// The element that gets the focus back when the menu closes.
+    pub opener: Option<Element>,
+}
+
+#[derive(Debug)]
+pub enum PaletteMsg {
+    Run(String),
+}
+
+#[derive(Debug)]
+pub enum SvgExportMsg {
+    /// Sets the start and end of the exported image, in milliseconds of virtual time.
+    Range(u64, u64),
+    Save,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub enum PresenterMsg {
+    Toggle,
+    Press(Press),
+}
+
+#[derive(Debug)]
+pub enum ShareMsg {
+    /// Continues exporting the run for one time slice.
+    ContinueExport,
+    Copy,
+    Copied(CopyResult),
+    Save,
+    /// Saves a run from a link or file in this browser's storage.
+    SaveInBrowser,
+    /// The new run ID and lock for `SaveInBrowser` are ready, or the storage is unavailable.
+    RunSlot(TakeOnce<Result<RunSlot, StorageError>>),
+}

@@ -1,0 +1,71 @@
+//! The state of the open run that panels and tools may change.
+
+use super::message::{Msg, Selection};
+use crate::page::common::browser::PageSession;
+use raftglass_embed::{Layout, Speed};
+use yew::Callback;
+
+/// Whether the run is playing, and at what speed.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Playback {
+    pub playing: bool,
+    /// The nominal speed. It is the actual one unless the pace is automatic.
+    pub speed: Speed,
+    /// Whether the pace is automatic: quick through waiting, slow at decisions.
+    pub automatic: bool,
+    /// The speed that the automatic pace has chosen, while a frame is played.
+    pub frame_speed: Option<Speed>,
+}
+
+impl Playback {
+    /// Creates a playback at a fixed speed, or for `None` at the automatic pace.
+    pub fn new(playing: bool, speed: Option<Speed>) -> Playback {
+        Playback {
+            playing,
+            speed: speed.unwrap_or(Speed::START),
+            automatic: speed.is_none(),
+            frame_speed: None,
+        }
+    }
+
+    /// Sets a fixed speed, or for `None` the automatic pace.
+    pub fn set_speed(&mut self, speed: Option<Speed>) {
+        *self = Playback::new(self.playing, speed);
+    }
+
+    /// Returns the speed, or `None` if the pace is automatic.
+    pub fn fixed_speed(self) -> Option<Speed> {
+        (!self.automatic).then_some(self.speed)
+    }
+
+    /// Returns the speed of the frame that is being played, in millionths of real time.
+    pub fn millionths(self) -> u32 {
+        self.frame_speed.unwrap_or(self.speed).millionths()
+    }
+}
+
+/// Mutable access to the parts of the open run that panels and tools may change.
+pub struct RunState<'a> {
+    pub session: &'a mut PageSession,
+    pub playback: &'a mut Playback,
+    pub selection: &'a mut Selection,
+    pub layout: &'a mut Layout,
+    /// Whether the panels are open (*Inspect*).
+    pub panels_open: &'a mut bool,
+    /// Whether virtual time has jumped. Set it after a seek or an undo, to reset the narration and the view
+    /// models.
+    pub jumped: bool,
+    pub on: &'a Callback<Msg>,
+}
+
+impl RunState<'_> {
+    /// Opens the panels in this layout.
+    pub fn open_panels(&mut self, layout: Layout) {
+        (*self.layout, *self.panels_open) = (layout, true);
+    }
+
+    /// Shows a notice at the top of the page.
+    pub fn notice(&self, message: String) {
+        self.on.emit(Msg::Notice(message));
+    }
+}

@@ -1,0 +1,282 @@
+//! Presenter mode for lectures: a toolbar and keys that play from one notable event to the next, blank the
+//! screen, or enter full screen.
+//!
+//! An attribute of the root element stores whether the mode is on, for the style sheets and for the next run.
+
+use crate::page::common::dom::key_press::{KeyPress, has_keyboard_focus, is_field, is_in, target};
+use crate::page::common::dom::query::find;
+use crate::page::common::dom::url;
+use crate::page::common::message::Msg;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::message::tools::PresenterMsg;
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::embedding::slide_keys;
+use crate::page::timeline::Timeline;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use raftglass_run::Pace;
+use raftglass_sim::Micros;
+use raftglass_text::search::palette as text;
+use raftglass_text::timeline as words;
+use raftglass_view::embedding::presenter_keys::{Press, press};
+use raftglass_view::stage::narration::is_worth_telling;
+use std::cell::Cell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{Document, Element, Event};
+use yew::{Callback, Html, html};
+
+pub struct Presenter {
+    enabled: bool,
+    /// Whether the screen is blanked.
+    blank: bool,
+    /// The state of playing up to the next notable event, after *Next* was pressed; otherwise `None`.
+    seeking: Option<Seeking>,
+    /// The virtual time at which *Next* has given up its search.
+    exhausted_at: Option<Micros>,
+    seed: u64,
+    page_keys: Rc<Cell<PageKeys>>,
+    _keys: Option<EventListener>,
+}
+
+/// Whether Page Down and Page Up are handled while presenter mode is off.
+#[derive(Clone, Copy, Default)]
+struct PageKeys {
+    down: bool,
+    up: bool,
+}
+
+struct Seeking {
+    pace: Pace,
+    last_happening: u64,
+    end: Micros,
+}
+
+/// Maximum virtual time for which *Next* plays in search of a notable event.
+const SEEK_LIMIT: Micros = Micros::from_millis(1_500);
+
+const PRESENTING_ATTRIBUTE: &str = "data-presenting";
+
+thread_local! {
+    /// Whether the URL's `present` option has been applied. It counts only for the first run that the page
+    /// opens.
+    static URL_OPTION_APPLIED: Cell<bool> = const { Cell::new(false) };
+}
+
+impl Presenter {
+    pub fn new(run: &RunState) -> Presenter {
+        if !URL_OPTION_APPLIED.replace(true) && url::options().present {
+            set_presenting(true);
+        }
+        let page_keys = Rc::default();
+        Presenter {
+            exhausted_at: None,
+            enabled: is_presenting(),
+            blank: false,
+            seeking: None,
+            seed: run.session.world().setup().seed,
+            _keys: listen(run.on, Rc::clone(&page_keys)),
+            page_keys,
+        }
+    }
+
+    pub fn is_blank(&self) -> bool {
+        self.blank
+    }
+
+    /// Returns whether presenter mode is on, and *Next* has not just failed to find a notable event.
+    pub fn may_have_events(&self, run: &RunState) -> bool {
+        self.enabled && self.exhausted_at != Some(run.session.now())
+    }
+
+    pub fn use_page_keys(&self, down: bool, up: bool) {
+        self.page_keys.set(PageKeys { down, up });
+    }
+
+    /// Toggles presenter mode or handles one of its buttons. If a script is running (`scripted`), *Next*
+    /// plays or pauses it.
+    pub fn handle_message(
+        &mut self,
+        run: &mut RunState,
+        timeline: &mut Timeline,
+        scripted: bool,
+        msg: PresenterMsg,
+    ) {
+        match msg {
+            PresenterMsg::Toggle => self.set_enabled(!self.enabled),
+            PresenterMsg::Press(Press::Leave) => self.set_enabled(false),
+            // Any press ends the blank screen.
+            PresenterMsg::Press(_) if self.blank => self.blank = false,
+            PresenterMsg::Press(Press::Blank) => self.blank = true,
+            PresenterMsg::Press(Press::FullScreen) => toggle_full_screen(),
+            PresenterMsg::Press(Press::Next) if self.seeking.is_some() => self.stop(run),
+            PresenterMsg::Press(Press::Next) if scripted => run.playback.playing = !run.playback.playing,
+            PresenterMsg::Press(Press::Next) => self.seek(run),
+            PresenterMsg::Press(Press::Back) => {
+                self.stop(run);
+                timeline.handle_message(run, &TimelineMsg::Jump { kind: None, forward: false });
+            }
+        }
+    }
+
+    fn set_enabled(&mut self, enabled: bool) {
+        (self.enabled, self.blank, self.seeking) = (enabled, false, None);
+        set_presenting(enabled);
+        if !enabled {
+            exit_full_screen();
+        }
+    }
+
+    fn stop(&mut self, run: &mut RunState) {
+        if self.seeking.take().is_some() {
+            run.playback.playing = false;
+        }
+    }
+
+    /// Starts playing up to the next notable event.
+    fn seek(&mut self, run: &mut RunState) {
+        let last_happening = run.session.world().happening_count();
+        run.session.ignore_past_violations();
+        let end = run.session.now().plus(SEEK_LIMIT);
+        self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
+        run.playback.playing = true;
+    }
+
+    /// Advances by one frame, but not past the next notable event. Returns `false`, without advancing, unless
+    /// *Next* is in progress.
+    pub fn advance(&mut self, run: &mut RunState, timeline: &mut Timeline, elapsed_ms: f64) -> bool {
+        let Some(seeking) = &mut self.seeking else { return false };
+        let time = seeking.pace.pass(elapsed_ms, run.playback.millionths());
+        let moment = run.session.now().plus(time);
+        while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
+            timeline.advance_one_event(run);
+            let world = run.session.world();
+            let notable =
+                world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
+            seeking.last_happening = world.happening_count();
+            if notable || run.session.has_new_violations() {
+                self.stop(run);
+                return true;
+            }
+        }
+        timeline.advance_to(run, moment);
+        if moment >= seeking.end {
+            self.stop(run);
+            self.exhausted_at = Some(run.session.now());
+            run.notice(text::NOTHING_TO_TELL.to_string());
+        }
+        true
+    }
+
+    /// Leaves presenter mode. Returns `false` if it was not on.
+    pub fn leave(&mut self) -> bool {
+        let was_on = self.enabled;
+        if was_on {
+            self.set_enabled(false);
+        }
+        was_on
+    }
+
+    /// Renders the toolbar, and the cover of the blank screen.
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        if !self.enabled {
+            return Html::default();
+        }
+        let button = |label, key, command| {
+            Button { tooltip: key, ..Button::new(label, PresenterMsg::Press(command).into()) }.view(on)
+        };
+        let next = if self.seeking.is_some() { text::PRESENT_STOP } else { text::PRESENT_NEXT };
+        html! {
+            <>
+                <section class="presenter" aria-label={text::PRESENTER}>
+                    { button(text::PRESENT_BACK, "PageUp", Press::Back) }
+                    { Button { class: "main", tooltip: "PageDown", ..Button::new(next, PresenterMsg::Press(Press::Next).into()) }.view(on) }
+                    <p>{ text::seed(self.seed) }</p>
+                    { Button::new(words::NOW, TimelineMsg::Now.into()).view(on) }
+                    { button(text::FULL_SCREEN, "F5", Press::FullScreen) }
+                    { button(text::LEAVE_PRESENTER, "Esc", Press::Leave) }
+                </section>
+                if self.blank {
+                    <div class="blank" aria-hidden="true"></div>
+                }
+            </>
+        }
+    }
+}
+
+fn document() -> Option<Document> {
+    web_sys::window()?.document()
+}
+
+fn root() -> Option<Element> {
+    document()?.document_element()
+}
+
+fn is_presenting() -> bool {
+    root().is_some_and(|root| root.has_attribute(PRESENTING_ATTRIBUTE))
+}
+
+fn set_presenting(enabled: bool) {
+    if let Some(root) = root() {
+        root.toggle_attribute_with_force(PRESENTING_ATTRIBUTE, enabled).ok();
+    }
+}
+
+fn toggle_full_screen() {
+    if !exit_full_screen() {
+        request_full_screen();
+    }
+}
+
+/// Requests full screen. Has no effect if the browser does not support or allow it.
+fn request_full_screen() -> Option<()> {
+    let root = root()?;
+    let request = js_sys::Reflect::get(&root, &"requestFullscreen".into()).ok()?;
+    let promise: js_sys::Promise =
+        request.dyn_ref::<js_sys::Function>()?.call0(&root).ok()?.dyn_into().ok()?;
+    spawn_local(async move { drop(JsFuture::from(promise).await) });
+    Some(())
+}
+
+/// Exits full screen. Returns `false` if the page was not in full screen.
+fn exit_full_screen() -> bool {
+    let document = document().filter(|document| document.fullscreen_element().is_some());
+    document.inspect(Document::exit_fullscreen).is_some()
+}
+
+/// Listens for presenter keys in the capture phase, before the page's other shortcuts.
+fn listen(on: &Callback<Msg>, page_keys: Rc<Cell<PageKeys>>) -> Option<EventListener> {
+    let (window, on) = (web_sys::window()?, on.clone());
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
+        let Some(pressed) = KeyPress::without_control(event) else { return };
+        if let Some(command) = command_for_key(event, &pressed, page_keys.get()) {
+            event.prevent_default();
+            event.stop_propagation();
+            if !pressed.repeat {
+                on.emit(PresenterMsg::Press(command).into());
+            }
+        }
+    }))
+}
+
+/// Returns the presenter command for a key press, or `None` if the key is not in use, or if the slides or the
+/// focused control need it.
+fn command_for_key(event: &Event, pressed: &KeyPress, page_keys: PageKeys) -> Option<Press> {
+    let command = press(&pressed.key).filter(|_| slide_keys::of_event(event).is_none())?;
+    let target = target(event);
+    let within = |selector: &str| target.as_ref().is_some_and(|target| is_in(target, selector));
+    let steps_lesson = pressed.key == "PageDown" && page_keys.down || pressed.key == "PageUp" && page_keys.up;
+    if !is_presenting() && (!steps_lesson || within(".dock, .strip") || find(".page.behind").is_some()) {
+        return None;
+    }
+    // Enter activates a button, and arrow keys move sliders and the timeline.
+    let used_by_control = match pressed.key.as_str() {
+        "Enter" => within("button, a, [role=button]") && target.as_ref().is_some_and(has_keyboard_focus),
+        key if key.starts_with("Arrow") => within("input, [role=slider]"),
+        _ => false,
+    };
+    let field = target.as_ref().is_some_and(is_field);
+    (!used_by_control && !field && !within("dialog[open], .menu, .workbench")).then_some(command)
+}

@@ -1,0 +1,53 @@
+//! The entry points of the exam questions. Their code is loaded with the panels, which a question's demonstration
+//! needs anyway, so that lessons do not wait for it.
+
+use super::question::{QuestionTask, QuestionView};
+use super::question_generation::{QuestionGenerator, open_question};
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::message::open_request::OpenRequest;
+use crate::page::common::message::script_start::PosedQuestion;
+use crate::page::common::message::{Msg, ScriptProblem};
+use crate::page::common::run_state::RunState;
+use crate::page::lazy::{self, Level};
+use crate::page::learn::card::Card;
+use crate::page::learn::card_focus::CardFocus;
+use crate::page::learn::script_loading::Problems;
+use raftglass_embed::Speed;
+use raftglass_practice::{Question, QuestionFilter};
+use raftglass_run::RunId;
+use raftglass_text::LATER_NOT_FETCHED;
+use std::pin::Pin;
+use std::rc::Rc;
+use yew::Callback;
+
+type Generating = Pin<Box<dyn Future<Output = Question>>>;
+
+#[derive(Clone, Copy)]
+pub struct QuestionCode {
+    pub generate: fn(QuestionFilter) -> Generating,
+    pub open: fn(PosedQuestion, Option<&RunId>, Speed) -> OpenRequest,
+    pub start: fn(Rc<PosedQuestion>, &RunState, &mut CardFocus) -> QuestionTask,
+    pub handle_message: fn(&mut QuestionTask, &RunState, &mut CardFocus, &TaskMsg),
+    pub card: fn(&QuestionView, &Callback<Msg>) -> Card,
+}
+
+impl QuestionCode {
+    pub const ENTRY_POINTS: QuestionCode = QuestionCode {
+        generate: |filter| Box::pin(QuestionGenerator::new(filter, None).finish()),
+        open: open_question,
+        start: QuestionTask::new,
+        handle_message: QuestionTask::handle_message,
+        card: QuestionView::card,
+    };
+
+    /// Returns the code if it is loaded, as it is once a question exists.
+    pub fn loaded() -> Option<QuestionCode> {
+        lazy::loaded().panels.map(|panels| panels.questions)
+    }
+
+    pub async fn load() -> Result<QuestionCode, Problems> {
+        lazy::load(Level::Panels, &Callback::noop()).await;
+        let not_fetched = || vec![ScriptProblem { position: None, message: LATER_NOT_FETCHED.to_string() }];
+        QuestionCode::loaded().ok_or_else(not_fetched)
+    }
+}

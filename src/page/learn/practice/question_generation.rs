@@ -1,0 +1,243 @@
+//! Generates exam questions without blocking the page, and creates the requests that open their runs.
+
+use super::question_code::QuestionCode;
+use crate::page::common::browser::{self, yield_now};
+use crate::page::common::dom::clock::now_ms;
+use crate::page::common::dom::url::options;
+use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
+use crate::page::common::message::script_start::{PosedQuestion, ScriptStart, Task, TracedQuestion};
+use crate::page::common::preferences;
+use crate::page::learn::progress_storage;
+use crate::page::learn::task_resumption::StoredTask;
+use raftglass_embed::{Options, SCRIPT_END, Speed};
+use raftglass_practice::{
+    self as practice, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Seed, Series,
+};
+use raftglass_run::RunId;
+use raftglass_script::script::{Condition, Line, Script, Step};
+use raftglass_sim::{Generator, Invariant};
+use raftglass_text::learn::exams;
+use raftglass_view::learn::task::TaskNote;
+use std::rc::Rc;
+
+/// The playback speed of a run that demonstrates an answer, as a fraction of real time, regardless of the
+/// page's speed. A message takes about a second.
+const DEMONSTRATION_SPEED: f64 = 1.0 / 100.0;
+/// The playback speed of the events leading up to a question, as a fraction of real time. Each step takes two
+/// or three seconds.
+const STORY_SPEED: f64 = 1.0 / 30.0;
+
+/// Returns the request that opens a run at the state that a question is about. To demonstrate an answer, the
+/// run plays from there. `run` is the open run, and `speed` the page's speed.
+pub fn open_question(posed: PosedQuestion, run: Option<&RunId>, speed: Speed) -> OpenRequest {
+    let (question, answered) = (
+        &posed.question,
+        posed.series.last().and_then(|(_, answer)| answer).filter(|_| posed.is_demonstration),
+    );
+    let shown = answered.map(|answer| question.demonstrate(answer));
+    let until = shown.as_ref().map(|shown| shown.from);
+    let lines = shown.map_or_else(|| question.shown(), |shown| shown.script.lines);
+    let expected_violation = violated_at_end(&lines);
+    let is_long = !question.story.is_empty() || matches!(question.asked, Prompt::Possible(_) | Prompt::Study);
+    let pace = if is_long { STORY_SPEED } else { DEMONSTRATION_SPEED };
+    // A series has one run and one history entry, which its first question creates.
+    let continues = posed.is_demonstration || posed.series.given().count() > 1;
+    let start = ScriptStart {
+        at: SCRIPT_END,
+        until,
+        autoplay: answered.is_some(),
+        shows_panel: false,
+        speed_factor: pace * 1e6 / f64::from(speed.millionths()),
+        expected_violation,
+        task: Some(Task::Question(Rc::new(posed))),
+        ..ScriptStart::new(Rc::new(Script { lines }), run.filter(|_| !continues).cloned())
+    };
+    let request = start.into_request();
+    if continues { request.replacing(run.cloned()).with_url(UrlChange::Keep) } else { request }
+}
+
+/// Returns the safety property that the script's last line expects to be violated.
+fn violated_at_end(lines: &[Line]) -> Option<Invariant> {
+    match lines.last()? {
+        Line::Step { step: Step::Expect(Condition::Violated(invariant, _)), .. } => Some(*invariant),
+        _ => None,
+    }
+}
+
+impl PosedQuestion {
+    /// Appends a question to a series, or starts a new series with it if `length` questions have been
+    /// answered.
+    pub fn next_in_series(
+        series: Series,
+        length: usize,
+        question: Question,
+        filter: QuestionFilter,
+    ) -> PosedQuestion {
+        let (mut series, length) =
+            if series.answered() < length { (series, length) } else { (Series::default(), filter.length()) };
+        series.ask(question.name);
+        PosedQuestion::new(question, filter, series, length)
+    }
+
+    fn new(question: Question, filter: QuestionFilter, series: Series, length: usize) -> PosedQuestion {
+        PosedQuestion {
+            question,
+            filter,
+            series,
+            length,
+            is_demonstration: false,
+            fallback_notice: None,
+            traced: Rc::default(),
+        }
+    }
+}
+
+/// Returns the request that opens the next question about a trace, or `None` after the last one.
+pub fn next_trace_question(
+    traced: Rc<[TracedQuestion]>,
+    mut series: Series,
+    run: Option<&RunId>,
+    speed: Speed,
+) -> Option<OpenRequest> {
+    let question = traced.get(series.given().count())?.question.clone();
+    series.ask(question.name);
+    let posed = PosedQuestion::new(question, QuestionFilter::default(), series, traced.len());
+    Some(open_question(PosedQuestion { traced, ..posed }, run, speed))
+}
+
+/// Returns the request that generates and opens the next question of a series of `length` questions. `run` is
+/// the open run.
+pub fn next_question(
+    filter: QuestionFilter,
+    series: Series,
+    length: usize,
+    run: Option<RunId>,
+) -> OpenRequest {
+    OpenRequest::fetched(move |_| {
+        let (series, run) = (series.clone(), run.clone());
+        async move {
+            let Ok(code) = QuestionCode::load().await else { return OpenStepResult::NotFetched };
+            let question = (code.generate)(filter).await;
+            let posed = PosedQuestion::next_in_series(series, length, question, filter);
+            OpenStepResult::Next((code.open)(posed, run.as_ref(), Speed::START))
+        }
+    })
+}
+
+/// Returns the request that resumes a stored series at its last question, answered or not. `filter` is the
+/// one in the URL, if any. Returns `None` if the stored task is not a series that began with that filter.
+pub async fn resume(
+    code: QuestionCode,
+    stored: &StoredTask,
+    filter: Option<QuestionFilter>,
+) -> Option<OpenRequest> {
+    let TaskNote::Questions(series, length) = &stored.note else { return None };
+    let (first, last) = (series.given().next()?.0, series.last()?.0);
+    let filter = filter.unwrap_or_else(|| filter_of(series, first, *length));
+    matches_filter(&first, &filter).then_some(())?;
+    let question = (code.generate)(last.into()).await;
+    let posed = PosedQuestion::new(question, filter, series.clone(), *length);
+    let posed = PosedQuestion { is_demonstration: stored.is_demonstration(), ..posed };
+    let speed = preferences::speed(&options()).unwrap_or(Speed::START);
+    Some((code.open)(posed, None, speed).replacing(Some(stored.run.clone())))
+}
+
+/// Returns a filter that fits a series of `length` questions, for one whose own filter is not known.
+fn filter_of(series: &Series, first: Name, length: usize) -> QuestionFilter {
+    let kind = Some(first.kind).filter(|kind| series.given().all(|(name, _)| name.kind == *kind));
+    let filter =
+        if length == 1 { first.into() } else { QuestionFilter { kind, ..QuestionFilter::default() } };
+    QuestionFilter { questions: Some(length).filter(|length| *length != filter.length()), ..filter }
+}
+
+fn matches_filter(name: &Name, filter: &QuestionFilter) -> bool {
+    filter.kind.is_none_or(|kind| kind == name.kind)
+        && filter.level.is_none_or(|level| level == name.level)
+        && filter.seed.is_none_or(|seed| seed == name.seed)
+}
+
+/// Returns the request for the filter in a URL, which resumes `stored` or starts a series. If the filter is
+/// invalid, falls back to any question and shows the error.
+pub async fn open_from_url(
+    code: QuestionCode,
+    filter: &str,
+    options: &Options,
+    stored: Option<&StoredTask>,
+) -> OpenRequest {
+    let filter = filter.parse::<QuestionFilter>().and_then(|filter| filter.with_seed(options.seed));
+    let fallback_notice = filter.as_ref().err().map(exams::unwanted);
+    let filter = filter.unwrap_or_default();
+    if let Some(stored) = stored
+        && let Some(request) = resume(code, stored, Some(filter)).await
+    {
+        return request;
+    }
+    let question = (code.generate)(filter).await;
+    let posed = PosedQuestion::next_in_series(Series::default(), filter.length(), question, filter);
+    (code.open)(PosedQuestion { fallback_notice, ..posed }, None, Speed::START)
+}
+
+/// The time budget of one slice of generating, in milliseconds: less than half a frame.
+const SLICE_MS: f64 = 6.0;
+
+/// Maximum number of questions generated to find one about the learner's misconception. After that, the last
+/// one is used.
+const MAX_ATTEMPTS: usize = 30;
+
+/// Generates an exam question in time slices, so that the page stays responsive.
+pub struct QuestionGenerator {
+    filter: QuestionFilter,
+    random: Generator,
+    next: NextQuestion,
+    builder: practice::QuestionGenerator,
+    attempts: usize,
+}
+
+impl QuestionGenerator {
+    /// Picks a question that matches the filter and suits the learner; `last` is the kind of the previous one.
+    pub fn new(filter: QuestionFilter, last: Option<Kind>) -> QuestionGenerator {
+        let mut random = Generator::new(browser::random::seed().unwrap_or_default(), b"practice page", 0);
+        let next = progress_storage::learner().next(filter, last, &mut random);
+        let builder = practice::QuestionGenerator::new(random_name(next, filter, &mut random));
+        QuestionGenerator { filter, random, next, builder, attempts: 0 }
+    }
+
+    /// Works for one time slice. Returns the question once it is ready.
+    pub fn run_slice(&mut self) -> Option<Question> {
+        let end = now_ms() + SLICE_MS;
+        loop {
+            if let Some(question) = self.builder.attempt() {
+                let covers =
+                    |about| question.mistakes.iter().any(|(misconception, _)| *misconception == about);
+                if self.next.about.is_none_or(covers)
+                    || self.attempts >= MAX_ATTEMPTS
+                    || self.filter.seed.is_some()
+                {
+                    return Some(question);
+                }
+                self.attempts += 1;
+                self.builder =
+                    practice::QuestionGenerator::new(random_name(self.next, self.filter, &mut self.random));
+            }
+            if now_ms() >= end {
+                return None;
+            }
+        }
+    }
+
+    /// Runs slices until the question is ready, and yields to the browser between them.
+    pub async fn finish(mut self) -> Question {
+        loop {
+            if let Some(question) = self.run_slice() {
+                return question;
+            }
+            yield_now().await;
+        }
+    }
+}
+
+fn random_name(next: NextQuestion, filter: QuestionFilter, random: &mut Generator) -> Name {
+    let first = (next.kind == Kind::Study).then(Seed::default);
+    let seed = filter.seed.or(first).unwrap_or_else(|| Seed::draw(random));
+    Name { kind: next.kind, level: next.level, seed }
+}

@@ -1,0 +1,40 @@
+//! The tab bar of a dock. The two docks hold the panels beside and below the cluster.
+
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::icons;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use raftglass_embed::{Dock, Layout, Panel};
+use raftglass_text as text;
+use yew::{Callback, Html, html};
+
+/// The tab bar of a dock (the panel area beside or below the cluster), with one tab for each of its panels.
+#[derive(PartialEq)]
+pub struct Tabs {
+    pub layout: Layout,
+    pub dock: Dock,
+    pub on: Callback<Msg>,
+}
+
+impl Part for Tabs {
+    fn view(&self) -> Html {
+        let Tabs { layout, dock, on } = self;
+        let tab = |panel: Panel| {
+            let front = layout.front(*dock) == Some(panel);
+            html! {
+                <button type="button" class="tab" aria-pressed={if front { "true" } else { "false" }}
+                    title={panel.title()} data-panel={panel.name()} onclick={on_click(on, Msg::ShowPanel(panel))}>
+                    { icons::icon(panel.icon()) }<span>{ panel.title() }</span>
+                </button>
+            }
+        };
+        html! {
+            <nav class="tabs" aria-label={if *dock == Dock::Side { text::DOCK_SIDE } else { text::DOCK_BOTTOM }}>
+                { for layout.panels(*dock).map(tab) }
+                if *dock == Dock::Side {
+                    { icon_button("quiet bare choose-panels", text::PANELS, icons::MORE, None, on, Msg::Dialog(Some(Dialog::Panels))) }
+                }
+            </nav>
+        }
+    }
+}

@@ -1,0 +1,3 @@
+//! The command palette.
+
+pub mod palette;

@@ -1,0 +1,111 @@
+//! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
+
+use crate::page::app::open_run::introduction;
+use crate::page::common::message::learn::{LearnMsg, LearnTab};
+use crate::page::common::message::panels::NetworkMsg;
+use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::message::tools::PresenterMsg;
+use crate::page::common::message::{Dialog, Msg};
+use raftglass_embed::{Panel, Theme};
+use raftglass_practice::QuestionFilter;
+use raftglass_sim::Action;
+use raftglass_text::embedding::EMBED;
+use raftglass_text::learn::introduction::AGAIN;
+use raftglass_text::learn::lessons::{LEARN, LESSONS};
+use raftglass_text::learn::{challenges, practice_ui};
+use raftglass_text::panels::events;
+use raftglass_text::search::faq::QUESTIONS;
+use raftglass_text::search::palette::page_commands as names;
+use raftglass_text::search::{palette as text, synonyms};
+use raftglass_text::share::picture;
+use raftglass_text::stage::narration;
+use raftglass_text::traces::debug_dialog::DEBUG;
+use raftglass_text::write_raft::WRITE_RAFT;
+use raftglass_text::{COMMAND_HINT, Label, Language};
+use raftglass_view::common::keys::Command;
+use raftglass_view::embedding::presenter_keys::Press;
+use raftglass_view::search::palette::CommandName;
+
+pub struct PageCommand {
+    pub name_info: CommandName,
+    /// The shortcut as it is shown; empty if there is none.
+    pub key: &'static str,
+    pub msg: Msg,
+}
+
+impl PageCommand {
+    fn synonyms(mut self, words: Label) -> PageCommand {
+        self.name_info.synonyms = words.say();
+        self
+    }
+}
+
+fn command(name: impl ToString, key: &'static str, msg: impl Into<Msg>) -> PageCommand {
+    PageCommand { name_info: CommandName::new(name.to_string()), key, msg: msg.into() }
+}
+
+fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
+    PageCommand { name_info: name_info.into(), key: "", msg: msg.into() }
+}
+
+/// Returns all page commands. `playing` selects the label of the play/pause command.
+pub fn all(playing: bool) -> Vec<PageCommand> {
+    let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
+    let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
+    let back = TimelineMsg::Jump { kind: None, forward: false };
+    let forward = TimelineMsg::Jump { kind: None, forward: true };
+    let mut all = vec![
+        command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
+        command(narration::STEP_ON, ".", Msg::StepToNarration),
+        command(names::STEP, "Shift →", Msg::Step),
+        key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
+        command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
+        command(narration::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
+        key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
+        key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
+        command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
+        command(names::REDO, "Ctrl Shift Z", TimelineMsg::Redo),
+        command(names::NEXT_MARK, "L", forward),
+        command(names::MARK_BEFORE, "J", back),
+        key(events::NEXT_DECISION, ">", Command::NextDecision),
+        key(events::DECISION_BEFORE, "<", Command::PreviousDecision),
+        command(names::NOW, "End", TimelineMsg::Now),
+        command(names::BRANCHES, "", TimelineMsg::BranchesDialog(true)).synonyms(synonyms::PAST),
+        key(names::LEADER, "0", Command::SelectLeader),
+        key(names::COMMAND_LINE, "/", Command::CommandLine),
+        command(names::PARTITION, "", NetworkMsg::PartitionMode(true)),
+        command(names::HEAL, "", Msg::Act(Action::HealAll)),
+        dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
+        dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
+        dialog(picture::MAKE, "", Dialog::Picture),
+        dialog(EMBED, "", Dialog::Embed).synonyms(synonyms::EMBED),
+        command(names::LIGHT, "", Msg::Theme(Some(Theme::Light))),
+        command(names::DARK, "", Msg::Theme(Some(Theme::Dark))),
+        command(names::AUTO, "", Msg::Theme(Some(Theme::Auto))),
+        dialog(LEARN, "", Dialog::Learn).synonyms(synonyms::LEARN),
+        dialog(DEBUG, "", Dialog::Debug).synonyms(synonyms::DEBUG),
+        command(WRITE_RAFT, "", Msg::WriteRaft(true)).synonyms(synonyms::WRITE_RAFT),
+        command(challenges::TITLE, "", LearnMsg::ShowTab(LearnTab::Challenges)),
+        command(practice_ui::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
+            .synonyms(synonyms::PRACTICE),
+        command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
+        key(text::PRESENTER, "P", Command::Present),
+        command(text::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
+            .synonyms(synonyms::FULL_SCREEN),
+        dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
+    ];
+    all.extend(Language::ALL.map(|language| command(text::speak_in(language), "", Msg::Language(language))));
+    all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0))));
+    all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question))));
+    all.extend(Panel::EVERY.map(|panel| {
+        let shown = command(text::show_panel(&panel.title()), "", Msg::ShowPanel(panel));
+        match panel {
+            Panel::Promises => shown.synonyms(synonyms::SAFETY),
+            Panel::Logs => shown.synonyms(synonyms::LOGS),
+            _ => shown,
+        }
+    }));
+    all.push(dialog(names::PANELS, "", Dialog::Panels));
+    all.retain(|command| !crate::page::common::message::exits::is_disabled(&command.msg));
+    all
+}

@@ -1,0 +1,7 @@
+//! Links, files, saved runs and pictures.
+
+pub mod dropped_and_pasted;
+pub mod import;
+pub mod links_and_files;
+pub mod picture;
+pub mod saved_runs;

@@ -1,0 +1,250 @@
+//! Sharing a run as a link or a file, and the banner of a run that was opened from one.
+
+mod dialog;
+
+use crate::page::common::browser::{PageSession, RunSlot, yield_now};
+use crate::page::common::dom::clipboard::{self, CopyResult};
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::dom::url;
+use crate::page::common::message::take_once::TakeOnce;
+use crate::page::common::message::tools::ShareMsg;
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::run_state::RunState;
+use crate::page::common::widgets::download;
+use crate::page::share::import;
+use raftglass_embed::{Panel, Speed};
+use raftglass_run::share::{
+    Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
+};
+use raftglass_run::{ImportMetadata, OpenResult};
+use raftglass_script::script::Script;
+use raftglass_sim::{Place, ReplayError, World};
+use raftglass_text as text;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::window;
+use yew::{AttrValue, Callback, Html, NodeRef};
+
+#[derive(Default)]
+pub struct Share {
+    state: State,
+    /// The script that produced the run, shared for its explanatory text and questions.
+    script: Option<Script>,
+    field: NodeRef,
+    copied: Option<CopyResult>,
+    /// The banner of a shared run, shown until the run is saved.
+    banner: Option<BannerText>,
+    _link_in_url: Option<LinkInUrl>,
+}
+
+#[derive(Default)]
+enum State {
+    #[default]
+    Idle,
+    Exporting(Box<Export>),
+    Ready(Box<Ready>),
+}
+
+struct Ready {
+    run: SharedRun,
+    link: AttrValue,
+    /// The text of the file.
+    file: AttrValue,
+    /// Whether the page would refuse to open the file.
+    too_large: bool,
+}
+
+/// The banner of a run from a link or file.
+struct BannerText {
+    sentence: AttrValue,
+    /// Text that states whether the replay matched the original.
+    replay: AttrValue,
+}
+
+/// Guard for the link in the page's URL that opened the run. Dropping it removes the link from the URL, so
+/// that a reload opens the run that is current by then.
+struct LinkInUrl(String);
+
+impl Drop for LinkInUrl {
+    fn drop(&mut self) {
+        let Some(window) = window().filter(|_| import::run_fragment().as_ref() == Some(&self.0)) else {
+            return;
+        };
+        let location = window.location();
+        if let (Ok(path), Ok(query), Ok(history)) = (location.pathname(), location.search(), window.history())
+        {
+            let url = format!("{path}{query}");
+            // If the browser forbids this, the link stays in the URL.
+            history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url)).ok();
+        }
+    }
+}
+
+/// Number of events replayed before yielding to the browser: about ten milliseconds of work.
+const EVENTS_PER_SLICE: u64 = 10_000;
+
+impl Share {
+    pub fn new(run: &RunState) -> Share {
+        let banner = banner_text(run.session);
+        Share {
+            _link_in_url: banner.as_ref().and_then(|_| import::run_fragment()).map(LinkInUrl),
+            banner,
+            ..Share::default()
+        }
+    }
+
+    pub fn retranslate(&mut self, run: &RunState) {
+        if self.banner.is_some() {
+            self.banner = banner_text(run.session);
+        }
+    }
+
+    /// Starts preparing the link and the file for `branches`, each a name and its latest cluster state. The
+    /// first is the viewed one.
+    pub fn begin(&mut self, run: &RunState, branches: &[(&str, &World)], script: Option<Script>) {
+        self.copied = None;
+        self.script = script;
+        match start_export(run, branches) {
+            Some(Ok(export)) => self.advance_export(export, run.on),
+            Some(Err(error)) => run.notice(error.to_string()),
+            None => {}
+        }
+    }
+
+    /// Runs one slice of the export, then schedules the next or builds the link and the file.
+    fn advance_export(&mut self, mut export: Export, on: &Callback<Msg>) {
+        self.state = match export.advance(EVENTS_PER_SLICE) {
+            Ok(false) => {
+                let on = on.clone();
+                spawn_local(async move {
+                    yield_now().await;
+                    on.emit(ShareMsg::ContinueExport.into());
+                });
+                State::Exporting(Box::new(export))
+            }
+            Ok(true) => {
+                let run = export.into_run();
+                let link =
+                    format!("{}#{}", url::page_url(), to_fragment_with(&run, self.script.as_ref())).into();
+                let file = with_script(to_file(&run), self.script.as_ref());
+                let too_large = run.has_too_many_actions() || run.is_too_large(&file);
+                State::Ready(Box::new(Ready { run, link, file: file.into(), too_large }))
+            }
+            Err(error) => {
+                on.emit(Msg::Notice(error.to_string()));
+                State::Idle
+            }
+        };
+    }
+
+    pub fn handle_message(&mut self, run: &mut RunState, msg: &ShareMsg) {
+        match (msg, &self.state) {
+            // A dialog that was opened twice receives surplus messages of this kind.
+            (ShareMsg::ContinueExport, State::Exporting(_)) => {
+                if let State::Exporting(export) = std::mem::take(&mut self.state) {
+                    self.advance_export(*export, run.on);
+                }
+            }
+            (ShareMsg::Copy, State::Ready(ready)) => {
+                let on = run.on.clone();
+                clipboard::copy(&ready.link, &self.field, move |result| {
+                    on.emit(ShareMsg::Copied(result).into())
+                });
+            }
+            (ShareMsg::Save, State::Ready(ready)) => {
+                let name = text::file_name(ready.run.setup.seed);
+                let content = Content::Text(ready.file.clone(), "text/plain");
+                download::save(File { name, content }, run.on);
+            }
+            (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
+            (ShareMsg::SaveInBrowser, _) => {
+                let on = run.on.clone();
+                spawn_local(async move {
+                    let slot = RunSlot::new().await;
+                    on.emit(ShareMsg::RunSlot(TakeOnce::new(slot)).into());
+                });
+            }
+            (ShareMsg::RunSlot(slot), _) => {
+                let Some(slot) = slot.take() else { return };
+                match slot.map_or_else(Some, |slot| slot.keep(run.session)) {
+                    Some(error) => run.notice(text::not_kept(&error)),
+                    None => self._link_in_url = None,
+                }
+            }
+            (ShareMsg::ContinueExport | ShareMsg::Copy | ShareMsg::Save, _) => {}
+        }
+    }
+
+    pub fn refresh(&mut self, run: &RunState) {
+        self.banner = banner_text(run.session);
+    }
+
+    pub fn banner(&self, on: &Callback<Msg>) -> Html {
+        self.banner.as_ref().map_or_else(Html::default, |banner| dialog::banner(banner, on))
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        match &self.state {
+            State::Idle => Html::default(),
+            State::Exporting(export) => dialog::progress_view(export.progress(), on),
+            State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
+        }
+    }
+}
+
+fn start_export(run: &RunState, branches: &[(&str, &World)]) -> Option<Result<Export, ReplayError>> {
+    let shown = run.session.is_past().then(|| Place::of(run.session.world()));
+    let (active, others) = branches.split_first()?;
+    Some(Export::new(*active, others.iter().copied(), shown, current_view(run)))
+}
+
+/// Returns the URL fragment of a link to `branches`, computed without yielding, or `None` if they cannot be
+/// replayed. Each branch is a name and its latest cluster state; the first is the viewed one.
+pub fn link_fragment(run: &RunState, branches: &[(&str, &World)], script: Option<&Script>) -> Option<String> {
+    let mut export = start_export(run, branches)?.ok()?;
+    while !export.advance(u64::MAX).ok()? {}
+    Some(to_plain_fragment(&export.into_run(), script))
+}
+
+fn banner_text(session: &PageSession) -> Option<BannerText> {
+    let OpenResult::Shared(agreement) = session.open_result() else { return None };
+    session.can_be_kept().then(|| BannerText {
+        sentence: text::arrived(agreement).into(),
+        replay: text::share_agreement(agreement).into(),
+    })
+}
+
+fn current_view(run: &RunState) -> View {
+    let selected = match *run.selection {
+        Selection::Nothing | Selection::Link(..) => None,
+        Selection::Server(server) | Selection::Entry(server, _) => Some(Selected::Server(server)),
+        Selection::Message(message) => Some(Selected::Message(message)),
+    };
+    View {
+        selected,
+        tab: None,
+        panels: run.panels_open.then(|| run.layout.to_string()),
+        speed: run.playback.fixed_speed().map(Speed::millionths),
+        playing: run.playback.playing,
+        done: run.session.is_past().then(|| run.session.world().record().actions().len()),
+    }
+}
+
+/// Restores the sender's selection, speed and layout. A run that was shared at a past moment stays paused
+/// until that moment is shown.
+pub fn restore_shared_view(ImportMetadata { view, shown, .. }: &ImportMetadata, run: &mut RunState) {
+    *run.selection = match view.selected {
+        None => Selection::Nothing,
+        Some(Selected::Server(server)) => Selection::Server(server),
+        Some(Selected::Message(message)) => Selection::Message(message),
+    };
+    run.playback.playing = view.playing && shown.is_none();
+    if let Some(speed) = view.speed.and_then(Speed::from_millionths) {
+        run.playback.set_speed(Some(speed));
+    }
+    if let Some(layout) = view.panels.as_deref().and_then(|text| text.parse().ok()) {
+        run.open_panels(layout);
+    }
+    if let Some(panel) = view.tab.as_deref().and_then(Panel::named) {
+        run.open_panels(run.layout.with(panel));
+    }
+}

@@ -1,0 +1,96 @@
+//! The views of sharing: the share dialog, and the banner of a run from a link or file.
+
+use super::{BannerText, CopyResult, Ready};
+use crate::page::common::message::tools::ShareMsg;
+use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::dialog::dialog_header;
+use crate::page::share::import::file_picker;
+use raftglass_run::share::ShareError;
+use raftglass_text as text;
+use web_sys::HtmlInputElement;
+use yew::{Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
+
+/// Link length in characters above which mail and chat programs truncate links.
+const LONG_LINK_CHARS: usize = 8_000;
+
+/// Renders the share dialog with a progress bar, while the run is being exported.
+pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
+    html! {
+        <div class="share">
+            { dialog_header(text::SHARE_TITLE, on) }
+            <p role="status">{ text::GATHERING }</p>
+            <progress max={total.to_string()} value={done.to_string()} aria-label={text::GATHERING}></progress>
+        </div>
+    }
+}
+
+/// Renders the share dialog with the finished link and file.
+pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Callback<Msg>) -> Html {
+    let Ready { run, link, too_large, .. } = ready;
+    let length = link.chars().count();
+    let long = length > LONG_LINK_CHARS;
+    let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
+    let (copy_class, save_class) = if long { ("", "main") } else { ("main", "") };
+    let copy_label = if copied == Some(CopyResult::Copied) { text::COPIED_LINK } else { text::COPY_LINK };
+    let status = copied.map(|copied| match copied {
+        CopyResult::Copied => text::LINK_IS_COPIED,
+        CopyResult::Selected => text::COPY_BY_HAND,
+    });
+    let select_all = |event: FocusEvent| {
+        if let Some(field) = event.target_dyn_into::<HtmlInputElement>() {
+            field.select();
+        }
+    };
+    html! {
+        <div class="share">
+            { dialog_header(text::SHARE_TITLE, on) }
+            <p>{ text::shares(end) }</p>
+            if *too_large {
+                <p class="hint long">{ text::share_error(&ShareError::TooLarge) }{ " " }{ text::DELETE_BRANCHES }</p>
+            }
+            <h3>{ text::LINK }</h3>
+            <div class="share-link">
+                <input ref={field} type="text" readonly=true value={link} aria-label={text::LINK}
+                    aria-describedby="link-length" onfocus={select_all} />
+                { Button { class: copy_class, ..Button::new(copy_label, ShareMsg::Copy.into()) }.view(on) }
+            </div>
+            <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
+            <p class="hint said" role="status">{ status }</p>
+            <h3>{ text::FILE }</h3>
+            <p class="hint">{ text::FILE_ABOUT }</p>
+            <div class="share-file">
+                { Button { class: save_class, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
+                { file_picker(text::OPEN_FILE, on) }
+                { Button::new(text::traces::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
+            </div>
+            <h3>{ text::share::picture::MOVING }</h3>
+            <p class="hint">{ text::share::picture::ABOUT }</p>
+            <div class="share-file">
+                { Button::new(text::share::picture::MAKE, Msg::Dialog(Some(Dialog::Picture))).view(on) }
+            </div>
+            <h3>{ text::embedding::EMBED }</h3>
+            <p class="hint">{ text::embedding::ABOUT }</p>
+            <div class="share-file">
+                { Button::new(text::embedding::EMBED, Msg::Dialog(Some(Dialog::Embed))).view(on) }
+            </div>
+        </div>
+    }
+}
+
+pub fn banner(banner_text: &BannerText, on: &Callback<Msg>) -> Html {
+    let keep =
+        Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::SaveInBrowser.into()) };
+    html! {
+        <div class="notice arrived" role="status">
+            <p>
+                <span>{ banner_text.sentence.clone() }</span>
+                // If the replay differed, the sentence already includes this text.
+                if !banner_text.sentence.contains(&*banner_text.replay) {
+                    <span class="replay" aria-hidden="true">{ banner_text.replay.clone() }</span>
+                }
+            </p>
+            { keep.view(on) }
+        </div>
+    }
+}

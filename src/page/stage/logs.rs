@@ -1,0 +1,389 @@
+//! The logs panel: all servers' logs, aligned by index, each with its state machine's data.
+
+mod indexes;
+mod input;
+mod row;
+mod row_height;
+
+pub use input::element_id as entry_element_id;
+
+use crate::page::common::dom::measure::{SizeObserver, zoom};
+use crate::page::common::message::{Msg, Selection};
+use crate::page::common::widgets::memoized_component::{keyed_part, on_click, on_event};
+use crate::page::common::widgets::{icons, log_marks};
+use raftglass_raft::{Index, Payload, ServerId, Term};
+use raftglass_text::{self as text, Language};
+use raftglass_view::common::quorum::Quorum;
+use raftglass_view::common::server_names::Names;
+use raftglass_view::common::views::{KvView, LogView, ServerView, term_colour};
+use raftglass_view::stage::logs::cell::{self, Cell};
+use raftglass_view::stage::logs::keyboard_navigation;
+use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
+use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
+use row_height::RowLayout;
+use std::rc::Rc;
+use web_sys::{Element, MediaQueryList};
+use yew::{AttrValue, Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub logs: Rc<[LogView]>,
+    /// The key-value states, in the order of `logs`.
+    pub states: Rc<[KvView]>,
+    /// The servers, in the order of `logs`.
+    pub servers: Rc<[ServerView]>,
+    /// The server in the inspector.
+    pub selected: Option<ServerId>,
+    /// The hovered or selected entry, and which servers have it.
+    pub quorum: Option<Rc<Quorum>>,
+    /// The height of the panel's area in CSS pixels, if the user has resized it.
+    pub room: Option<u16>,
+    /// Whether the logs stand beside or below the ring, without a panel around them.
+    #[prop_or_default]
+    pub on_stage: bool,
+    /// Whether the stage shares the window with the text of a lesson or challenge.
+    #[prop_or_default]
+    pub in_task: bool,
+    /// The cells to highlight. They may be empty.
+    #[prop_or_default]
+    pub marked: Rc<[(ServerId, Index)]>,
+    pub language: Language,
+    /// A log index to keep visible, if need be instead of the newest entries.
+    #[prop_or_default]
+    pub at: Option<Index>,
+    #[prop_or_default]
+    pub names: Names,
+    pub on: Callback<Msg>,
+}
+
+/// The logs component. It follows the newest entry until the user scrolls back.
+pub struct Logs {
+    scroller: NodeRef,
+    /// A hidden sample text, to measure the width of a letter in this browser.
+    sample: NodeRef,
+    /// Resize observers of the scroller and of the browser window.
+    size_observer: [Option<SizeObserver>; 2],
+    /// Media query that matches if the window is tall, or so narrow that the page scrolls.
+    tall_rows_query: Option<MediaQueryList>,
+    extent: Extent,
+    layout: RowLayout,
+    /// Width of one character of a command, in pixels.
+    char_width: f64,
+    /// Whether commands are single letters, as in the figures of the paper. No key has a value then.
+    single_letter_commands: bool,
+    column_keys: ColumnKeys,
+    /// The scroll position, in pixels.
+    scroll_left: f64,
+    /// The scroll position, in pixels, that shows the newest entry or the index to keep visible.
+    follow_position: f64,
+    /// Whether the view scrolls with the newest entry, or with the index to keep visible.
+    follows: bool,
+    /// The entry that the arrow keys have moved to since the last render. The next key press may arrive
+    /// before new props do.
+    key_cursor: Option<(ServerId, Index)>,
+}
+
+pub enum LogsMsg {
+    /// The viewport's new width, in CSS pixels.
+    Width(f64),
+    WindowResized,
+    Scrolled,
+    /// Scrolls back to the newest entries.
+    Follow,
+    /// Scrolls to this log index and selects its entry.
+    Jump(u64),
+    Key(String),
+}
+
+impl Component for Logs {
+    type Message = LogsMsg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Logs>) -> Logs {
+        let mut logs = Logs {
+            scroller: NodeRef::default(),
+            sample: NodeRef::default(),
+            size_observer: [None, None],
+            tall_rows_query: web_sys::window()
+                .and_then(|window| window.match_media(TALL_ROWS_QUERY).ok().flatten()),
+            extent: Extent::default(),
+            layout: RowLayout::default(),
+            char_width: cell::LETTER,
+            single_letter_commands: false,
+            column_keys: ColumnKeys::default(),
+            scroll_left: 0.0,
+            follow_position: 0.0,
+            follows: true,
+            key_cursor: None,
+        };
+        logs.update_layout(ctx);
+        logs
+    }
+
+    fn update(&mut self, ctx: &Context<Logs>, msg: LogsMsg) -> bool {
+        match msg {
+            LogsMsg::Width(width) => {
+                self.extent.view = width;
+                // A wider viewport makes the browser scroll back. That must not count as the user's doing.
+                if let Some(scroller) = self.scroller.cast::<Element>() {
+                    self.scroll_left = f64::from(scroller.scroll_left());
+                }
+                self.char_width = self.measure_char_width().unwrap_or(cell::LETTER);
+                self.update_layout(ctx);
+            }
+            LogsMsg::WindowResized => self.update_layout(ctx),
+            LogsMsg::Follow => self.follows = true,
+            LogsMsg::Jump(index) => self.jump(ctx, index),
+            LogsMsg::Key(key) => self.handle_key(ctx, &key),
+            LogsMsg::Scrolled => {
+                let Some(scroller) = self.scroller.cast::<Element>() else { return false };
+                let at = f64::from(scroller.scroll_left());
+                // If the width is fractional, browsers stop scrolling up to a pixel before the end.
+                if (at - self.scroll_left).abs() <= 1.0 {
+                    return false;
+                }
+                // The browser has scrolled because of a new width, which is reported after this event.
+                if (f64::from(scroller.client_width()) - self.extent.view).abs() > 1.0 {
+                    return false;
+                }
+                let remaining = f64::from(scroller.scroll_width()) - at - f64::from(scroller.client_width());
+                let may_follow = self.follows || ctx.props().at.is_none();
+                (self.follows, self.scroll_left) = (remaining <= 1.0 && may_follow, at);
+            }
+        }
+        self.column_keys.show(self.window());
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Logs>, old: &Props) -> bool {
+        self.follows |= ctx.props().at != old.at;
+        self.update_layout(ctx);
+        self.key_cursor = None;
+        self.column_keys.show(self.window());
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Logs>, first_render: bool) {
+        let Some(scroller) = self.scroller.cast::<Element>() else { return };
+        if first_render {
+            let width = ctx.link().callback(|(width, _)| LogsMsg::Width(width));
+            let window = scroller.owner_document().and_then(|document| document.document_element());
+            let resized = ctx.link().callback(|_| LogsMsg::WindowResized);
+            self.size_observer = [
+                SizeObserver::new(&scroller, width),
+                window.and_then(|window| SizeObserver::new(&window, resized)),
+            ];
+        }
+        let end = self.follow_position;
+        if self.follows && self.scroll_left != end && !self.user_scrolled_back(&scroller, end) {
+            scroller.set_scroll_left(end as i32);
+            // An element without layout does not scroll. That must not count as the user scrolling back.
+            let reached = f64::from(scroller.scroll_left());
+            self.scroll_left = if reached < end - 1.0 { reached } else { end };
+        }
+    }
+
+    fn view(&self, ctx: &Context<Logs>) -> Html {
+        let Props { logs, states, servers, selected, quorum, on, names, on_stage, in_task, marked, .. } =
+            ctx.props();
+        let window = self.window();
+        // Hide the state column until a command has been applied. A lesson may discuss that none has.
+        let applied =
+            !self.single_letter_commands && (*on_stage && *in_task || states.iter().any(KvView::has_applied));
+        let RowLayout { height, class, has_legend } = self.layout;
+        let width = self.extent.view as i32;
+        // A lesson may speak of the next index.
+        let filled = (self.extent.last_index + 1 + u64::from(*in_task))
+            .saturating_sub(window.first)
+            .min(window.columns);
+        let numbered = if *on_stage { Window { columns: filled, ..window } } else { window };
+        let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
+        let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
+        html! {
+            <section {class} aria-label={text::LOGS}>
+                <div class="log-names">
+                    <div class="log-head">
+                        if *on_stage {
+                            <h2>{ text::LOGS }</h2>
+                        } else {
+                            { input::jump_field(ctx.link().callback(LogsMsg::Jump)) }
+                        }
+                    </div>
+                    { for servers.iter().map(|view| row_name(view, *selected == Some(view.id), names, on)) }
+                </div>
+                <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| LogsMsg::Scrolled)} tabindex="0"
+                    role="listbox" aria-label={text::LOGS_SCROLL} aria-activedescendant={active}
+                    onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Hover(None))}>
+                    <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
+                        onclick={on_event(on, input::on_click)}>
+                        <svg class="log-indexes" width={width.to_string()} height="24" aria-hidden="true">
+                            { indexes::view(&numbered, quorum.as_deref(), self.char_width, width) }
+                            <g class="entry log-letters"><text class="entry-command" ref={self.sample.clone()}>{ SAMPLE_TEXT }</text></g>
+                        </svg>
+                        { for logs.iter().map(|view| {
+                            let inspected = inspected_entry(view, quorum.as_deref());
+                            let marked = marked.iter().filter(|(server, _)| *server == view.id).map(|(_, index)| *index).collect();
+                            let row = LogRow { view: view.clone(), window, char_width: self.char_width, column_keys: self.column_keys, width, height, inspected, marked, doomed: view.doomed(logs), names: names.clone() };
+                            keyed_part(u64::from(view.id.number()), row)
+                        }) }
+                    </div>
+                    // As wide as all columns together: gives the scrollbar its range.
+                    <svg class="log-spacer" aria-hidden="true" width={((self.extent.end() + self.extent.view) as i32).to_string()} height="1" />
+                </div>
+                <div class="log-states">
+                    <div class="log-head">
+                        <span>{ applied.then_some(text::DATA.say()) }</span>
+                    </div>
+                    { for states.iter().zip(servers.iter()).map(|(state, server)| html! {
+                        // The inspector shows this in full.
+                        <span class="log-state" hidden={!applied} title={AttrValue::from(state.summary.clone())}
+                            onclick={on_click(on, Msg::Select(Selection::Server(server.id)))}>{ AttrValue::from(state.summary.clone()) }</span>
+                    }) }
+                </div>
+                if !self.follows {
+                    <button class="follow" type="button" aria-label={text::FOLLOW} title={text::FOLLOW}
+                        onclick={ctx.link().callback(|_| LogsMsg::Follow)}>{ icons::icon(icons::STEP) }</button>
+                }
+                if has_legend {
+                    { log_marks::legend(logs, quorum.as_deref(), names) }
+                }
+            </section>
+        }
+    }
+}
+
+impl Logs {
+    /// Recomputes the row height from the available space, and the column width from the newest commands.
+    fn update_layout(&mut self, ctx: &Context<Logs>) {
+        let Props { logs, room, at, on_stage, in_task, .. } = ctx.props();
+        let tall_rows = self.tall_rows_query.as_ref().is_some_and(MediaQueryList::matches);
+        self.layout = match on_stage {
+            true => RowLayout::on_stage(logs.len(), *in_task),
+            false => RowLayout::new(logs.len(), *room, tall_rows),
+        };
+        self.single_letter_commands = logs.iter().all(|view| {
+            let newest = view.log.get(view.last().index);
+            newest
+                .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
+        });
+        let cell =
+            Cell { column: 0.0, height: self.layout.height - MARK_AREA_HEIGHT, letter: self.char_width };
+        let (term, longest) = term_and_command_width(logs);
+        let min_chars = if self.single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
+        let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
+        let Extent { view, last_index, column } = &mut self.extent;
+        *last_index = max_index(logs);
+        *column = window::column(
+            *view,
+            *last_index,
+            (preferred_width, cell.column_for(min_chars, term)),
+            self.single_letter_commands,
+        );
+        let end = self.extent.end();
+        let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
+        self.follow_position = target.unwrap_or(end).floor();
+    }
+
+    fn measure_char_width(&self) -> Option<f64> {
+        let sample = self.sample.cast::<Element>()?;
+        let width = sample.get_bounding_client_rect().width() / zoom(&sample);
+        (width > 0.0).then_some(width / SAMPLE_TEXT.len() as f64)
+    }
+
+    /// Returns whether the user has just scrolled back and the scroll event is still pending. A new entry
+    /// must not undo that.
+    fn user_scrolled_back(&self, scroller: &Element, end: f64) -> bool {
+        self.scroll_left <= end && f64::from(scroller.scroll_left()) < self.scroll_left - 1.0
+    }
+
+    /// Scrolls an index into view.
+    fn scroll_to(&mut self, index: u64) {
+        let (Some(target), Some(scroller)) =
+            (self.extent.towards(index, self.scroll_left), self.scroller.cast::<Element>())
+        else {
+            return;
+        };
+        (self.follows, self.scroll_left) = (false, target.floor());
+        // The cast cannot overflow: see `MAX_SCROLL`.
+        scroller.set_scroll_left(self.scroll_left as i32);
+    }
+
+    fn window(&self) -> Window {
+        self.extent.window(if self.follows { self.follow_position } else { self.scroll_left })
+    }
+
+    /// Handles a key press: arrow keys move to another entry, and Enter and the space bar select it.
+    fn handle_key(&mut self, ctx: &Context<Logs>, key: &str) {
+        let Props { logs, quorum, on, .. } = ctx.props();
+        let at = self.key_cursor.or(quorum.as_ref().map(|quorum| (quorum.server, quorum.entry.index)));
+        if let (" " | "Enter", Some((server, index))) = (key, at) {
+            return on.emit(Msg::Select(Selection::Entry(server, index)));
+        }
+        let ends: Vec<(ServerId, Index)> = logs.iter().map(|view| (view.id, view.last().index)).collect();
+        let Some((server, index)) = keyboard_navigation::beside(&ends, at, key) else { return };
+        self.scroll_to(index.0);
+        self.key_cursor = Some((server, index));
+        on.emit(Msg::Hover(self.key_cursor));
+    }
+
+    /// Scrolls to an index, and selects the entry there.
+    fn jump(&mut self, ctx: &Context<Logs>, index: u64) {
+        let Props { logs, selected, on, .. } = ctx.props();
+        let index = index.clamp(1, self.extent.last_index.max(1));
+        self.follows = false;
+        self.scroll_to(index);
+        let has_entry = |view: &&LogView| view.last().index.0 >= index;
+        let selected_log = logs.iter().find(|view| Some(view.id) == *selected).filter(has_entry);
+        if let Some(view) =
+            selected_log.or_else(|| logs.iter().max_by_key(|view| view.last().term)).filter(has_entry)
+        {
+            on.emit(Msg::Select(Selection::Entry(view.id, Index(index))));
+        }
+    }
+}
+
+fn inspected_entry(view: &LogView, quorum: Option<&Quorum>) -> Option<InspectedEntry> {
+    let quorum = quorum?;
+    let index = quorum.entry.index;
+    Some(InspectedEntry { index, presence: quorum.at(view.id), in_this_row: quorum.server == view.id })
+}
+
+/// Returns the highest index to show: the end of the longest log, or the index before a leader's nextIndex.
+fn max_index(logs: &[LogView]) -> u64 {
+    logs.iter()
+        .map(|view| view.last().index.0.max(view.marks.map_or(0, |marks| marks.next.0 - 1)))
+        .max()
+        .unwrap_or(0)
+}
+
+/// Returns the highest term of the logs' last entries, and the length in characters of the longest recent
+/// command.
+fn term_and_command_width(logs: &[LogView]) -> (Term, usize) {
+    let term = logs.iter().map(|view| view.last().term).max().unwrap_or_default();
+    let commands = logs.iter().flat_map(|view| {
+        let last = view.last().index.0;
+        (last.saturating_sub(WIDTH_SAMPLE_ENTRIES)..last).filter_map(|before| view.log.get(Index(before + 1)))
+    });
+    (term, commands.map(|entry| cell::letters(&entry.payload)).max().unwrap_or_default())
+}
+
+/// Media query under which rows are taller.
+const TALL_ROWS_QUERY: &str = "(min-height: 45em), (max-width: 44.9375em)";
+const SAMPLE_TEXT: &str = "0000000000";
+/// Number of newest entries that determine the column width.
+const WIDTH_SAMPLE_ENTRIES: u64 = 24;
+/// Minimum column width in characters. Five are enough to distinguish commands: `k1=11`, `no-op`.
+const MIN_COLUMN_CHARS: usize = 5;
+/// Maximum column width in characters.
+const MAX_COLUMN_CHARS: usize = 16;
+
+fn row_name(view: &ServerView, selected: bool, names: &Names, on: &Callback<Msg>) -> Html {
+    let selected = if selected { " selected" } else { "" };
+    let class = format!("log-name {} term-{}{selected}", view.class(), term_colour(view.term));
+    html! {
+        <button {class} type="button" tabindex="-1" aria-label={names.say(text::inspect(view.id))}
+            onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}>
+            <span class="log-dot" aria-hidden="true"></span>{ names.say(view.id.to_string()) }
+        </button>
+    }
+}

@@ -1,0 +1,41 @@
+//! The dialog for debugging a user's own Raft: an example, the commands that record a trace, and a file picker.
+
+use crate::page::common::dom::url;
+use crate::page::common::message::Msg;
+use crate::page::common::message::imports::ImportMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::copy_field::CopyField;
+use crate::page::common::widgets::dialog::dialog_header;
+use crate::page::share::import::file_picker;
+use raftglass_text::embedding as code;
+use raftglass_text::traces::debug_dialog as words;
+use yew::{Callback, Html, html};
+
+pub fn view(on: &Callback<Msg>) -> Html {
+    html! {
+        <section class="debugging" aria-labelledby="dialog-title">
+            { dialog_header(words::DEBUG, on) }
+            <p>{ words::DEBUG_ABOUT }</p>
+            <div class="share-file">
+                { Button::new(words::OPEN_EXAMPLE, ImportMsg::OpenExample.into()).primary().view(on) }
+                { file_picker(words::OPEN_TRACE, on) }
+            </div>
+            <h3>{ words::RECORD }</h3>
+            <p class="hint">{ words::RECORD_ABOUT }</p>
+            <CopyField label={words::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
+            <p class="hint">{ words::THEN_OPEN }</p>
+        </section>
+    }
+}
+
+/// Returns the shell commands that record a trace of the MIT 6.5840 Raft lab. They download the recording
+/// hook, whose files are served beside the page.
+fn commands() -> String {
+    let page = url::page_url();
+    let folder = page.rfind('/').map_or("", |end| &page[..=end]);
+    format!(
+        "curl -fO \"{folder}hook/raftglass{{.sh,.go,_hang.go,_lists.go,_state.go}}\"\n\
+     sh raftglass.sh 6.5840/src\n\
+     (cd 6.5840/src && RAFTGLASS=/tmp/trace make RUN=\"-run 3B\" raft1)"
+    )
+}

@@ -1,0 +1,97 @@
+//! Parses and checks a file that may be a trace, without blocking the page. The parser is loaded lazily.
+
+use super::log_output_view::NotesView;
+use super::report::TraceView;
+use crate::page::common::browser::{ProgressCallback, yield_now};
+use crate::page::common::message::imports::ParsedFile;
+use crate::page::lazy;
+use js_sys::{Date, Uint8Array};
+use raftglass_run::share::is_foreign;
+use raftglass_text::traces as words;
+use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
+use std::cell::Cell;
+use std::future::poll_fn;
+use std::pin::{Pin, pin};
+use std::task::Poll;
+use wasm_bindgen_futures::JsFuture;
+
+/// A function that parses and checks a trace, given the file's bytes, its name and a progress callback.
+pub type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<Output = ParsedFile>>>;
+
+/// Maximum time between two yields to the browser, in milliseconds.
+const SLICE_MS: f64 = 12.0;
+/// The progress bar's maximum. The first half is for parsing, the second for checking.
+const PROGRESS_MAX: usize = 1_000;
+
+/// Loads the trace parser and parses a file. `on_progress` receives the progress, and cancels by returning
+/// `false`.
+pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> ParsedFile {
+    // One byte beyond the limit shows that the trace is longer.
+    let Ok(beginning) = file.slice_with_i32_and_i32(0, MAX_TRACE_BYTES as i32 + 1) else {
+        return ParsedFile::NotATrace;
+    };
+    let Ok(bytes) = JsFuture::from(beginning.array_buffer()).await else { return ParsedFile::NotATrace };
+    let Some(read) = lazy::load_traces().await else { return ParsedFile::NotFetched };
+    read(Uint8Array::new(&bytes).to_vec(), file.name(), on_progress).await
+}
+
+/// Parses and checks a trace, or a file of log output or tester annotations, and creates its viewer. This is
+/// the entry point of the lazily loaded `trace` chunk.
+pub fn read(
+    bytes: Vec<u8>,
+    name: String,
+    on_progress: ProgressCallback,
+) -> Pin<Box<dyn Future<Output = ParsedFile>>> {
+    Box::pin(async move {
+        let done = Cell::new(0);
+        let mut work = pin!(parse_and_judge(&bytes, &done));
+        let read = poll_fn(|context| {
+            if !on_progress(done.get() as u64, PROGRESS_MAX as u64) {
+                return Poll::Ready(None);
+            }
+            work.as_mut().poll(context).map(Some)
+        });
+        match read.await {
+            None => ParsedFile::Cancelled,
+            Some(Ok((File::Trace(trace), judgements))) => {
+                ParsedFile::Trace(Box::new(TraceView::new(name, trace, judgements)))
+            }
+            Some(Ok((File::Notes(notes), _))) => {
+                ParsedFile::Notes(notes.clone(), Box::new(NotesView::new(name, notes)))
+            }
+            Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => ParsedFile::UnknownFormat,
+            Some(Err(Unreadable::NoTrace)) => ParsedFile::NotATrace,
+            Some(Err(error)) => ParsedFile::Unreadable(words::not_read(error)),
+        }
+    })
+}
+
+/// Parses and checks a file, yielding to the browser within each frame. Writes the progress to `done`, from 0
+/// to `PROGRESS_MAX`. Returns the file and the verdict on each of its tests.
+pub async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, Vec<Judgement>), Unreadable> {
+    let mut last_yield = Date::now();
+    let mut yield_if_due = async || {
+        if Date::now() - last_yield > SLICE_MS {
+            yield_now().await;
+            last_yield = Date::now();
+        }
+    };
+    let mut reading = async |line: usize, lines: usize| {
+        done.set(PROGRESS_MAX / 2 * line / lines.max(1));
+        yield_if_due().await;
+    };
+    let file = File::read_in_pieces(bytes, &mut reading).await?;
+    let File::Trace(trace) = &file else { return Ok((file, Vec::new())) };
+    let events: usize = trace.tests.iter().map(|test| test.events.len()).sum();
+    let (mut events_done, mut judgements) = (0, Vec::new());
+    for test in &trace.tests {
+        let mut judging = async |part: usize, parts: usize| {
+            let judged = events_done + test.events.len() * part / parts.max(1);
+            done.set(PROGRESS_MAX / 2 + PROGRESS_MAX / 2 * judged / events.max(1));
+            yield_if_due().await;
+        };
+        judgements.push(test.judge_in_pieces(&mut judging).await);
+        events_done += test.events.len();
+    }
+    Ok((file, judgements))
+}
