@@ -45,7 +45,7 @@ pub fn mount() {
             mount_at(element);
         }
         other => wasm_bindgen_futures::spawn_local(async move {
-            common::languages::activate(common::languages::fetch(other).await.flatten());
+            common::languages::activate(lazy::load_language(other).await.flatten());
             mount_at(element);
         }),
     }

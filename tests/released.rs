@@ -39,4 +39,4 @@ mod auto_traits {
     include!("released/names/auto_traits.rs");
 }
 
-include_name_checks!(added browser embed kv node paths raft renamed script sim store text ui wire);
+include_name_checks!(added browser embed kv node paths raft renamed script sim store text ui view_paths wire);

@@ -1,4 +1,4 @@
-//! The web app as a figure in the `<raft-glass>` element. The public `postMessage` API is in `tools::host`.
+//! The web app in a course page or a lecture: the `postMessage` API, the embed dialog, and presenter mode.
 
 pub mod dialog;
 pub mod host;

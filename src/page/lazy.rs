@@ -36,7 +36,7 @@ use crate::page::panels::rules::worker;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_script::script::Script;
-use raftglass_text as text;
+use raftglass_text::{self as text, Catalogue, Language};
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -89,11 +89,31 @@ pub struct Loaded {
     pub panels: Option<Panels>,
 }
 
-browser::fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
-browser::fetched_with!(lessons, fetch_lessons() -> Lessons {
+/// Defines an async function whose first call fetches a WebAssembly chunk: `fetched_with!(part,
+/// function(arguments) -> Type { … })`.
+///
+/// The chunk `part` contains the function's body and all code that only the body reaches. The function
+/// returns an error if the chunk cannot be fetched. Without the feature `split`, it runs the body directly.
+macro_rules! fetched_with {
+    ($part:ident, $name:ident($($argument:ident: $kind:ty),*) -> $made:ty { $body:expr }) => {
+        #[cfg(feature = "split")]
+        #[wasm_split_helpers::wasm_split($part, fallible)]
+        fn $name($($argument: $kind),*) -> Result<$made, wasm_split_helpers::SplitLoaderError> {
+            Ok($body)
+        }
+
+        #[cfg(not(feature = "split"))]
+        async fn $name($($argument: $kind),*) -> Result<$made, std::convert::Infallible> {
+            Ok($body)
+        }
+    };
+}
+
+fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
+fetched_with!(lessons, fetch_lessons() -> Lessons {
     Lessons { extend: lesson_tools::extend, handle_no_run, handle_calls_while_writing }
 });
-browser::fetched_with!(panels, fetch_panels() -> Panels {
+fetched_with!(panels, fetch_panels() -> Panels {
     Panels {
         extend: panel_tools::extend,
         dialog: dialogs::dialog,
@@ -101,14 +121,33 @@ browser::fetched_with!(panels, fetch_panels() -> Panels {
         questions: QuestionCode::ENTRY_POINTS,
     }
 });
-browser::fetched_with!(panels, fetch_search() -> () { worker::serve() });
-browser::fetched_with!(lessons, read_address(options: Options) -> Fetching { url_script::read(&options) });
-browser::fetched_with!(panels, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+fetched_with!(panels, fetch_search() -> () { worker::serve() });
+fetched_with!(lessons, read_address(options: Options) -> Fetching { url_script::read(&options) });
+fetched_with!(panels, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     dropped_and_pasted::open(source, ticket, on)
 });
-browser::fetched_with!(trace, fetch_trace() -> reader::TraceReader { reader::read });
-browser::fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });
-browser::fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::pin(write_raft::testing::run()) });
+fetched_with!(trace, fetch_trace() -> reader::TraceReader { reader::read });
+fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });
+fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::pin(write_raft::testing::run()) });
+
+/// Defines `load_language`, and puts each language's catalogue of translations into its own WebAssembly chunk.
+macro_rules! language_chunks {
+    ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
+        $(
+            fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
+        )+
+
+        /// Fetches a language's catalogue of translations. Returns `Some(None)` for English,
+        /// and `None` if the fetch fails.
+        pub async fn load_language(language: Language) -> Option<Option<Catalogue>> {
+            match language {
+                Language::English => Some(None),
+                $(Language::$language => $module().await.ok().map(Some),)+
+            }
+        }
+    };
+}
+raftglass_text::translations!(language_chunks);
 
 thread_local! {
     static LOADED: Cell<Loaded> =

@@ -1,7 +1,7 @@
 //! Lessons, challenges and exam questions in the browser.
 //!
 //! A click in `learn_dialog` creates a request to open a run (`script_loading`, `question_generation`). In
-//! that run, `learning` holds the task (the lesson, challenge or question): `player` plays its script, and
+//! that run, `learning` holds the task (the lesson, challenge or question): `script_player` plays its script, and
 //! `lesson`, `challenge` or `question` fills its `card`. After a reload, *Back* or *Forward*, `url_script`
 //! reads the task from the URL, and `task_resumption` restores the position that is stored with its run.
 
@@ -9,6 +9,7 @@ pub mod card;
 pub mod card_focus;
 pub mod card_keys;
 mod challenge;
+pub mod introduction;
 pub mod learn_dialog;
 pub mod learning;
 mod lesson;

@@ -1,15 +1,5 @@
 //! *Write Raft*: an editor for a student's program, and the lab's tests for it. Loaded lazily when its page
 //! opens; `app/write_page.rs` navigates there.
-//!
-//! | topic | files |
-//! |---|---|
-//! | the layout of the page | `workbench.rs` |
-//! | the tests and their results | `tests_panel.rs`, `results.rs` |
-//! | saving the program, and its versions | `source*.rs`, `versions.rs`, [`raftglass_run::program`] |
-//! | Figure 2 and the protocol | `reference.rs` |
-//! | the editor | `editor.rs`, `www/write/editor.js` |
-//! | running the tests in a worker | `testing.rs` |
-//! | running the student's program in that worker | `program.rs`, `www/write/programs.js` |
 
 mod editor;
 mod program;

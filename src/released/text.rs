@@ -6,18 +6,18 @@ pub use self::{
     status_and_search_labels as finding, user_study_quiz as study,
 };
 pub use self::{palette as hand, palette_synonyms as other_words};
-pub use raftglass_text::*;
 pub use raftglass_text::{
     common::html_escaping,
     embedding::scorm,
     learn::practice::{log_markup, user_study_quiz},
-    learn::{challenges, course, exam_solver, exams, introduction as first_minute, practice_ui},
+    learn::{challenges, exam_solver, exams, introduction as first_minute, practice_ui},
     panels::{clients, diagram, events, rules, safety, scripts},
     search::faq,
     share::picture,
-    stage::{actions, announcements, narration as status_and_search_labels},
+    stage::{actions, announcements},
     traces::{debug_dialog, player as run_player},
 };
+pub use raftglass_text::{earlier_names::*, *};
 
 use raftglass_raft::{Decision, ServerId};
 use raftglass_text::stage::actions::ActionText;
@@ -27,6 +27,16 @@ pub use raftglass_text::{
     link_direction_state as way_is, message_button as deed_to_message, run_button as deed_to_run,
     slow_direction as slow_way, time_since_heard as heard_before,
 };
+
+pub mod course {
+    pub use raftglass_text::{earlier_names::OR_EXPLORE, learn::course::*};
+}
+
+pub mod status_and_search_labels {
+    pub use raftglass_text::learn::{challenge_title as challenge, lesson_title as lesson};
+    pub use raftglass_text::search::palette::SETTINGS;
+    pub use raftglass_text::stage::narration::*;
+}
 
 pub mod tour {
     pub use raftglass_text::learn::introduction::{
@@ -93,7 +103,7 @@ pub fn usual_decision(server: ServerId, about: &Decision) -> Option<Sentence> {
 pub fn equip() {}
 
 pub mod lessons {
-    pub use raftglass_text::learn::lessons::*;
+    pub use raftglass_text::{earlier_names::LEARN_ABOUT, learn::lessons::*};
 
     #[deprecated = "called `why_wrong`"]
     pub fn needed(answer: &raftglass_script::script::JudgedAnswer) -> String {
@@ -102,7 +112,8 @@ pub mod lessons {
 }
 
 pub mod palette {
-    pub use raftglass_text::search::palette::*;
+    pub use raftglass_text::stage::{CRASH_THE_LEADER, CUT_THE_NETWORK, SEND_A_COMMAND};
+    pub use raftglass_text::{earlier_names::*, embedding::presenter::*, search::palette::*, stage::menu::*};
 
     pub mod page_commands {
         pub use raftglass_text::embedding::{LANGUAGE as CHINESE, LANGUAGE as ENGLISH};

@@ -1,5 +1,6 @@
 //! The dialog “Embed in a page”.
 
+pub mod presenter;
 pub mod scorm;
 
 use crate::Label;

@@ -45,6 +45,8 @@ mod i18n;
 pub mod app;
 pub mod cli;
 pub mod common;
+#[doc(hidden)]
+pub mod earlier_names;
 pub mod embedding;
 pub mod lab;
 pub mod learn;
@@ -83,7 +85,7 @@ pub use app::notices::*;
 pub use app::shortcuts::*;
 pub use common::decisions::{Sentence, decision};
 pub use common::disk_errors::corruption;
-pub use common::entry_commands::{EMPTY, command, command_in_short, display_width, pairs_in_short};
+pub use common::entry_commands::{EMPTY, NOOP, command, command_in_short, display_width, pairs_in_short};
 pub use common::errors::refused;
 pub use common::messages::*;
 pub use common::numbering::Numbering;
@@ -100,7 +102,12 @@ pub use panels::entry_details::*;
 pub use panels::names::*;
 pub use panels::network::*;
 pub use share::links_and_files::*;
+pub use share::saved_runs::*;
 pub use stage::command_status::{
     CommandState, no_command, no_leader, not_taken, request, superseded_request,
 };
 pub use stage::legend::*;
+pub use stage::narration::{
+    NARRATION, NO_LEADER, NOTHING_LATELY, NOTHING_YET, election, leads, no_leader_in,
+};
+pub use stage::{controls::*, logs::*};

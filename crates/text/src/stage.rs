@@ -3,7 +3,10 @@
 pub mod actions;
 pub mod announcements;
 pub(crate) mod command_status;
+pub(crate) mod controls;
 pub(crate) mod legend;
+pub(crate) mod logs;
+pub mod menu;
 pub mod narration;
 
 use super::{CommandState, Label};
@@ -14,6 +17,9 @@ pub const INSPECT: Label = label!("Inspect");
 /// The accessible name of the bar's buttons that act on the cluster.
 pub const ACTIONS: Label = label!("Actions");
 pub const SEND: Label = label!("Send a command");
+pub const SEND_A_COMMAND: Label = label!("Send set x 5");
+pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
+pub const CUT_THE_NETWORK: Label = label!("Partition the network");
 pub const HINT: Label = label!("Click a server, or draw a line to split the ring.");
 
 pub fn restart(server: ServerId) -> String {

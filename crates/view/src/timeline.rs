@@ -1,12 +1,4 @@
 //! The timeline's view model: the scale of its strip (the slider), marks, branches and their differences.
-//!
-//! | topic | file |
-//! |---|---|
-//! | conversion between virtual time and pixels | `window.rs` |
-//! | the summary of a run, in bounded memory | `track.rs`, `marks.rs`, `spans.rs`, `role_history.rs`, `traffic.rs` |
-//! | layout of marks and bands | `layout.rs` |
-//! | layout of branches | `branch_tree.rs` |
-//! | comparison of two branches | `branch_comparison.rs` |
 
 mod branch_comparison;
 mod branch_tree;

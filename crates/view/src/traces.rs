@@ -1,11 +1,4 @@
 //! View models for the trace of another Raft. This file has the tables and the lesson that explain a fault.
-//!
-//! | topic | file |
-//! |---|---|
-//! | the servers at one event, and the event list | `event_view.rs` |
-//! | the timeline of a test, and the message diagram | `timeline_svg.rs`, `event_conversion.rs` |
-//! | the test as an animation on the ring | `playback.rs` |
-//! | the same run on the simulated cluster | `replay.rs`, `actions.rs` |
 
 mod event_conversion;
 mod event_view;

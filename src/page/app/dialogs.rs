@@ -1,11 +1,11 @@
 //! The contents of each dialog. Those that belong to a run are rendered by its tools.
 
-use super::open_run::introduction;
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::memoized_component::part;
+use crate::page::learn::introduction;
 use crate::page::panels::dock::dialog::PanelsDialog;
 use crate::page::share::saved_runs::{NewRunDialog, SavedRun};
 use crate::page::traces::debug_dialog;
@@ -73,7 +73,7 @@ fn help(DialogProps { shortcuts_enabled, on, .. }: &DialogProps) -> Html {
                     }) }
                 </tbody>
             </table>
-            { Button { class: "introduce", ..Button::new(AGAIN, introduction()) }.view(on) }
+            { Button { class: "introduce", ..Button::new(AGAIN, introduction::restart_msg()) }.view(on) }
             <label class="check">
                 <input type="checkbox" checked={*shortcuts_enabled} {onchange} />{ text::KEYS_ON }
             </label>

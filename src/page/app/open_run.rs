@@ -25,7 +25,6 @@ use crate::page::stage::last_command::LastCommand;
 use crate::page::stage::motion::Painter;
 use crate::page::timeline::Timeline;
 use introduction::Introduction;
-pub use introduction::restart_msg as introduction;
 use raftglass_embed::Layout;
 use raftglass_raft::{Index, ServerId};
 use raftglass_run::{OpenResult, Persistence, RunId};

@@ -1,17 +1,7 @@
 //! Browser APIs: animation frames, localStorage, locks between tabs, workers. The storage format is defined
 //! in [`run`](raftglass_run).
-//!
-//! | topic | files |
-//! |---|---|
-//! | opening a stored run; importing one from a link or file | `page_session.rs`; `import.rs` |
-//! | caching the open file across a reload | `open_file_cache.rs` |
-//! | storage, preferences, metadata of runs | `web_storage.rs`, `preferences.rs`, `run_metadata.rs` |
-//! | telling the runs of tasks from the user's own | `task_runs.rs` |
-//! | ensuring that only one tab writes a run | `lock.rs` |
-//! | unload, reload, new versions; the panic hook | `lifecycle.rs`; `rescue.rs` |
 
 mod animation;
-mod code_splitting;
 pub(crate) mod course_scope;
 pub(crate) mod host_settings;
 mod import;
@@ -29,7 +19,6 @@ mod web_storage;
 pub mod worker;
 
 pub use animation::{AnimationLoop, NextFrame};
-pub(crate) use code_splitting::fetched_with;
 pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
 pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
 pub use lock::{Locked, TabLock, lock};

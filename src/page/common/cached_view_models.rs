@@ -1,13 +1,14 @@
 //! The view models of the ring, the logs and the narration, recomputed only when the simulated cluster has
 //! changed.
 
-use crate::page::stage::command_input::CommandStatus;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{Digest, Happening, World};
+use raftglass_text::CommandState;
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::{self, KvView, LogView, ServerView};
 use raftglass_view::stage::quick_actions::QuickActions;
 use std::rc::Rc;
+use yew::AttrValue;
 
 /// The cached view models of the ring of servers, the logs and the narration (the sentence about the current
 /// event).
@@ -91,4 +92,11 @@ impl Snapshot {
 fn update<T: PartialEq>(old: &mut Rc<[T]>, new: impl Iterator<Item = T>) -> bool {
     let before = std::mem::replace(old, new.collect());
     **old != *before
+}
+
+/// The status of the last client command that was entered, shown below the input field.
+#[derive(Clone, PartialEq)]
+pub struct CommandStatus {
+    pub state: CommandState,
+    pub message: AttrValue,
 }

@@ -67,22 +67,3 @@ pub fn menu(on: &Callback<Msg>) -> Html {
         </span>
     }
 }
-
-/// Defines `fetch`, and puts each language's catalogue of translations into its own WebAssembly chunk.
-macro_rules! fetched_apart {
-    ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
-        $(
-            browser::fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
-        )+
-
-        /// Fetches a language's catalogue of translations for [`activate`]. Returns `Some(None)` for English,
-        /// and `None` if the fetch fails.
-        pub async fn fetch(language: Language) -> Option<Option<Catalogue>> {
-            match language {
-                Language::English => Some(None),
-                $(Language::$language => $module().await.ok().map(Some),)+
-            }
-        }
-    };
-}
-raftglass_text::translations!(fetched_apart);

@@ -16,7 +16,7 @@ use crate::page::timeline::Timeline;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_run::Pace;
 use raftglass_sim::Micros;
-use raftglass_text::search::palette as text;
+use raftglass_text::embedding::presenter;
 use raftglass_text::timeline as words;
 use raftglass_view::embedding::presenter_keys::{Press, press};
 use raftglass_view::stage::narration::is_worth_telling;
@@ -164,7 +164,7 @@ impl Presenter {
         if moment >= seeking.end {
             self.stop(run);
             self.exhausted_at = Some(run.session.now());
-            run.notice(text::NOTHING_TO_TELL.to_string());
+            run.notice(presenter::NOTHING_TO_TELL.to_string());
         }
         true
     }
@@ -186,16 +186,16 @@ impl Presenter {
         let button = |label, key, command| {
             Button { tooltip: key, ..Button::new(label, PresenterMsg::Press(command).into()) }.view(on)
         };
-        let next = if self.seeking.is_some() { text::PRESENT_STOP } else { text::PRESENT_NEXT };
+        let next = if self.seeking.is_some() { presenter::PRESENT_STOP } else { presenter::PRESENT_NEXT };
         html! {
             <>
-                <section class="presenter" aria-label={text::PRESENTER}>
-                    { button(text::PRESENT_BACK, "PageUp", Press::Back) }
+                <section class="presenter" aria-label={presenter::PRESENTER}>
+                    { button(presenter::PRESENT_BACK, "PageUp", Press::Back) }
                     { Button { class: "main", tooltip: "PageDown", ..Button::new(next, PresenterMsg::Press(Press::Next).into()) }.view(on) }
-                    <p>{ text::seed(self.seed) }</p>
+                    <p>{ presenter::seed(self.seed) }</p>
                     { Button::new(words::NOW, TimelineMsg::Now.into()).view(on) }
-                    { button(text::FULL_SCREEN, "F5", Press::FullScreen) }
-                    { button(text::LEAVE_PRESENTER, "Esc", Press::Leave) }
+                    { button(presenter::FULL_SCREEN, "F5", Press::FullScreen) }
+                    { button(presenter::LEAVE_PRESENTER, "Esc", Press::Leave) }
                 </section>
                 if self.blank {
                     <div class="blank" aria-hidden="true"></div>

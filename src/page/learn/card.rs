@@ -9,8 +9,7 @@ use crate::page::common::widgets::icons;
 use raftglass_embed::Part;
 use raftglass_practice::{Kind, QuestionFilter};
 use raftglass_text::learn::lessons::{self, Lesson};
-use raftglass_text::stage::narration;
-use raftglass_text::{self as text, Label};
+use raftglass_text::{self as text, Label, learn};
 use yew::{AttrValue, Callback, Classes, Html, classes, html};
 
 /// The contents of the card that shows a task.
@@ -91,7 +90,7 @@ pub fn shows_links() -> bool {
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {
-    Button::new(narration::lesson(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
+    Button::new(learn::lesson_title(&lesson.title), LearnMsg::OpenLesson(lesson, 0).into())
 }
 
 /// Returns the message that starts a series of exam questions of one kind.

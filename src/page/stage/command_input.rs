@@ -1,20 +1,14 @@
 //! The page's input field for client commands (its "command line"), which proposes them to the leader or to a
 //! chosen server.
 
+use crate::page::common::cached_view_models::CommandStatus;
 use crate::page::common::message::Msg;
 use crate::page::common::widgets::memoized_component::{Part, on_enter};
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, CommandState};
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
-use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
-
-/// The status of the last client command that was entered, shown below the input field.
-#[derive(Clone, PartialEq)]
-pub struct CommandStatus {
-    pub state: CommandState,
-    pub message: AttrValue,
-}
+use yew::{Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _, html};
 
 /// The input field for client commands, with its target selector and status line.
 #[derive(PartialEq)]

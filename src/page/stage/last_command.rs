@@ -1,6 +1,6 @@
 //! The status line below the input field for client commands: the last command and its result.
 
-use crate::page::stage::command_input::CommandStatus;
+use crate::page::common::cached_view_models::CommandStatus;
 use raftglass_node::kv::ParseError;
 use raftglass_run::Refused;
 use raftglass_sim::{RequestId, World};

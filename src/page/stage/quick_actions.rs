@@ -5,7 +5,7 @@ use crate::page::common::widgets::icons::{self, icon};
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_sim::Action;
 use raftglass_text::search::palette;
-use raftglass_text::stage as text;
+use raftglass_text::{stage, stage as text};
 use raftglass_view::stage::quick_actions::QuickActions;
 use yew::{AttrValue, Callback, Html, html};
 
@@ -43,7 +43,7 @@ impl Part for QuickActionBar {
         let network = if *has_faulty_link {
             button("repair", HEAL_ICON, palette::page_commands::HEAL.into(), Some(Msg::Act(Action::HealAll)))
         } else {
-            button("fault", PARTITION_ICON, palette::CUT_THE_NETWORK.into(), partition.clone().map(Msg::Act))
+            button("fault", PARTITION_ICON, stage::CUT_THE_NETWORK.into(), partition.clone().map(Msg::Act))
         };
         let restart = stopped.map(|server| {
             button(
@@ -60,7 +60,7 @@ impl Part for QuickActionBar {
                     { button("send", SEND_ICON, text::SEND.into(), leader.map(|_| Msg::ProposeExample)) }
                 }
                 if self.forbidden.is_none() {
-                    { button("fault", CRASH_ICON, palette::CRASH_THE_LEADER.into(), crash) }
+                    { button("fault", CRASH_ICON, stage::CRASH_THE_LEADER.into(), crash) }
                     { network }
                     { restart.unwrap_or_default() }
                 } else if *has_faulty_link && allows("heal-all") {

@@ -4,9 +4,8 @@ use super::tests_panel::{Recording, TestsMsg, TestsPanel};
 use crate::page::traces::player::RunPlayer;
 use raftglass_lab::schedules::SCHEDULES;
 use raftglass_text::learn::lessons::Lesson;
-use raftglass_text::stage::narration;
 use raftglass_text::write_raft::results as words;
-use raftglass_text::{self as text, Label, lab};
+use raftglass_text::{self as text, Label, lab, learn};
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::traces::rule_lesson;
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
@@ -201,7 +200,7 @@ fn lesson_link(lesson: &Lesson) -> Html {
     let href = format!("?lesson={}&lang={}", lesson.name, text::language().tag());
     html! {
         <a {href} target="_blank" rel="noopener" title={words::OPENS_TAB}>
-            { narration::lesson(&lesson.title) }
+            { learn::lesson_title(&lesson.title) }
         </a>
     }
 }

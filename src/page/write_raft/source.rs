@@ -1,5 +1,6 @@
 //! The program in the editor: connects the editor's field and the user's commands to the stored [`Program`].
 
+use super::source_events::SourceMsg;
 use super::{editor, source_events};
 use crate::page::common::browser::{self, WebStorage};
 use crate::page::common::dom::generated_file::{Content, File};
@@ -18,28 +19,6 @@ use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Event, NodeRef};
 
 const FILE_NAME: &str = "my_raft.js";
-
-#[derive(Clone)]
-pub enum SourceMsg {
-    /// The user has edited the field.
-    Typed,
-    /// Another tab has set or removed this key.
-    Stored(String, Option<String>),
-    /// Reads the storage, whose events may have been missed.
-    Sync,
-    StartOver,
-    /// The starter program, or `None` if it could not be fetched. The flag is set for *Start over*.
-    Starter(Option<String>, bool),
-    Open(web_sys::File),
-    /// The result of reading a file; `None` if the browser could not read it.
-    Opened(Option<Result<String, FileError>>),
-    Restore(Arc<str>),
-    Download,
-    /// Shows the text of the version with this key, or hides it again.
-    Preview(Arc<str>),
-    DismissNotice,
-    DismissConflict,
-}
 
 /// The outcome of the last command.
 pub enum Notice {

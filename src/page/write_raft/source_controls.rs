@@ -1,6 +1,7 @@
 //! The toolbar above the editor, and the notices about saving the program.
 
-use super::source::{Notice, Source, SourceMsg};
+use super::source::{Notice, Source};
+use super::source_events::SourceMsg;
 use crate::page::common::widgets::icons::{self, icon};
 use raftglass_text::write_raft::{self as words, workbench as labels};
 use raftglass_text::{self as text, Label};

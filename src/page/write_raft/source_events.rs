@@ -1,13 +1,35 @@
 //! The browser events that concern the program: other tabs' writes, dropped files, and leaving the page.
 
-use super::source::SourceMsg;
 use crate::page::common::browser::storage_change;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Reflect;
-use raftglass_run::program::is_program_key;
+use raftglass_run::program::{FileError, is_program_key};
+use std::sync::Arc;
 use wasm_bindgen::JsCast as _;
 use web_sys::{DragEvent, Event, HtmlElement, window};
 use yew::Callback;
+
+#[derive(Clone)]
+pub enum SourceMsg {
+    /// The user has edited the field.
+    Typed,
+    /// Another tab has set or removed this key.
+    Stored(String, Option<String>),
+    /// Reads the storage, whose events may have been missed.
+    Sync,
+    StartOver,
+    /// The starter program, or `None` if it could not be fetched. The flag is set for *Start over*.
+    Starter(Option<String>, bool),
+    Open(web_sys::File),
+    /// The result of reading a file; `None` if the browser could not read it.
+    Opened(Option<Result<String, FileError>>),
+    Restore(Arc<str>),
+    Download,
+    /// Shows the text of the version with this key, or hides it again.
+    Preview(Arc<str>),
+    DismissNotice,
+    DismissConflict,
+}
 
 /// Registers the listeners. `root` is the root element of *Write Raft*.
 pub fn listen(root: &HtmlElement, on: &Callback<SourceMsg>) -> Vec<EventListener> {

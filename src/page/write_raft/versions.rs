@@ -1,8 +1,9 @@
 //! The list of the program's earlier versions.
 
 use super::result_storage;
-use super::source::{Source, SourceMsg};
+use super::source::Source;
 use super::source_controls::{button, on_click};
+use super::source_events::SourceMsg;
 use crate::page::common::browser::format_date_time;
 use raftglass_run::program::Version;
 use raftglass_text::{self as text, write_raft::workbench as words};

@@ -2,7 +2,8 @@
 
 use super::editor::Mark;
 use super::reference::Reference;
-use super::source::{Source, SourceMsg};
+use super::source::Source;
+use super::source_events::SourceMsg;
 use super::tests_panel::TestsPanel;
 use super::{Props, back_button, editor, source_controls, source_events, versions};
 use crate::page::common::languages;

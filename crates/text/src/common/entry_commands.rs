@@ -1,7 +1,6 @@
 //! Formats the commands of log entries, in full and abbreviated.
 
 use crate::Label;
-use crate::app::labels::NOOP;
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::Payload;
 
@@ -54,6 +53,8 @@ pub fn pairs_in_short<'a>(pairs: impl Iterator<Item = &'a (String, String)>) -> 
 
 /// Shown for a state machine without any key-value pair.
 pub const EMPTY: Label = label!("empty");
+
+pub const NOOP: Label = label!("no-op");
 
 #[cfg(test)]
 mod tests {

@@ -20,8 +20,6 @@ pub const SEVERAL_HOURS: Label = label!("Several hours");
 /// Explains the controls in a challenge, which the lessons before it do not use.
 pub const CHALLENGE_CONTROLS: Label =
     label!("Select a server to act on it. Time passes when you press Play.");
-/// Introduces the onboarding checklist, below the button that opens the course's next step.
-pub const OR_EXPLORE: Label = label!("Or experiment with this cluster:");
 
 pub fn questions(chapter: Label) -> String {
     t!("Questions: {chapter}", chapter)

@@ -81,7 +81,7 @@ impl Moment {
     /// Returns the label of the button that advances the first-visit introduction to its next step.
     pub fn next(self) -> Label {
         match self {
-            Moment::Ready(_) => crate::search::palette::SEND_A_COMMAND,
+            Moment::Ready(_) => crate::stage::SEND_A_COMMAND,
             Moment::Kept(_) => label!("Try it yourself"),
             _ => NEXT,
         }

@@ -342,8 +342,6 @@ pub(crate) fn format_names(title: Label, names: impl Iterator<Item = &'static st
 }
 
 pub const LEARN: Label = label!("Learn");
-pub const LEARN_ABOUT: Label =
-    label!("Each lesson runs on a real cluster and asks you before something decisive happens.");
 pub const BACK: Label = super::introduction::BACK;
 pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");
 /// Introduces an action that a lesson hands to the reader.

@@ -4,7 +4,7 @@
 //! The matches on conditions and decisions are exhaustive, so a new one does not compile without a sentence.
 
 use crate::Numbering;
-use crate::app::labels::NOOP;
+use crate::common::entry_commands::NOOP;
 use crate::common::servers::server_list;
 use crate::common::units::milliseconds;
 use crate::common::violations::invariant_name;

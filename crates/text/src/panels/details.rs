@@ -19,13 +19,11 @@ pub const MEMORY: Label = label!("Memory");
 pub const DISK: Label = label!("Disk");
 /// Placeholder in the column “Disk” of a server's state table, for a variable that is only in memory.
 pub const NOT_STORED: Label = label!("—");
-pub const LAST_ENTRY: Label = label!("last entry");
 pub const WRITES: Label = label!("Writes in progress");
 /// Heading of a server's outgoing messages that wait for a disk write.
 pub const WAITING: Label = label!("Waiting for the disk");
 pub const FOLLOWERS: Label = label!("Replication progress");
 pub const KEY_VALUES: Label = label!("Key-value state");
-pub const TIMER: Label = label!("Timer");
 
 /// Label of the button that reveals the less common actions on a server.
 pub const MORE: Label = label!("More");

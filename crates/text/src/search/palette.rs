@@ -1,12 +1,10 @@
-//! The command palette with its suggestions and page commands; also context menus, first things to try, and presenter mode.
+//! The command palette with its suggestions and page commands.
 
 use crate::{Label, Language};
-use raftglass_raft::ServerId;
 use raftglass_script::script::Verb;
 
 pub const PALETTE: Label = label!("Search");
 pub const KEY_PALETTE: Label = label!("search for answers and commands");
-pub const PALETTE_ABOUT: Label = label!("Search for answers and commands (Ctrl K)");
 /// The accessible name of the command palette's input field.
 pub const PALETTE_LINE: Label = label!("Question or command");
 /// The placeholder of the command palette's input field.
@@ -193,66 +191,8 @@ pub fn show_panel(panel: &str) -> String {
     t!("Show {panel}", panel)
 }
 
-/// Returns the heading of a server's context menu.
-pub fn in_role(server: ServerId, role: &str) -> String {
-    t!("{server}, {role}", server, role)
-}
-
-/// Returns the heading of a message's context menu.
-pub fn message(kind: &str, from: &str, to: &str) -> String {
-    t!("{kind}, {from} → {to}", kind, from, to)
-}
-
-/// Returns the heading of a log entry's context menu.
-pub fn entry_of(server: ServerId, index: u64, term: u64) -> String {
-    t!("{server}, entry {index} of term {term}", server, index, term)
-}
-
-pub const LOOK_INTO: Label = label!("Show the server's details");
-pub const PROPOSE_AGAIN: Label = label!("Send the command again");
-pub const KEY_MENU: Label = label!("menu of the focused server or message; also right-click or long press");
-
 /// Description of the valid values of the URL parameter `theme`.
 pub const FITS_THEME: Label = label!("light, dark or auto");
-
-pub const FIRST_THINGS: Label = label!("First things to try");
-pub const SEND_A_COMMAND: Label = label!("Send set x 5");
-pub const WATCH_COMMAND: Label = label!(
-    "The leader appends it to its log and copies it to the others. Once a majority has it on disk, it is \
-     committed, and its box is filled in."
-);
-pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
-pub const WATCH_CRASH: Label = label!(
-    "Its heartbeats stop. The server whose timer (the arc) runs out first asks for votes, and usually \
-     becomes the next leader."
-);
-pub const CUT_THE_NETWORK: Label = label!("Partition the network");
-pub const WATCH_CUT: Label = label!(
-    "The old leader is left in a minority and can no longer commit. The majority elects a new leader in a \
-     higher term. “Heal” reconnects them."
-);
-/// Marks a completed item in the list of first things to try.
-pub const TRIED: Label = label!("done");
-pub const ALL_TRIED: Label =
-    label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
-
-pub const PRESENTER: Label = label!("Presenter mode");
-pub const PRESENT_NEXT: Label = label!("Next step");
-pub const PRESENT_STOP: Label = label!("Stop here");
-pub const PRESENT_BACK: Label = label!("Previous step");
-pub const FULL_SCREEN: Label = label!("Full screen");
-pub const LEAVE_PRESENTER: Label = label!("Exit presenter mode");
-pub const NOTHING_TO_TELL: Label = label!("Nothing important happens for a while.");
-pub const KEY_PRESENTER: Label = label!("presenter mode: large type, few controls");
-pub const KEY_PRESENT: Label = label!(
-    "in presenter mode, also with a remote control: next step, previous step, blank screen, full screen, \
-     exit"
-);
-
-/// Formats the seed for presenter mode.
-pub fn seed(seed: u64) -> String {
-    t!("seed {seed}", seed)
-}
 
 /// The keys listed in the command palette's footer, each with its effect.
 pub const PALETTE_KEYS: [(&str, Label); 4] = [
@@ -261,6 +201,8 @@ pub const PALETTE_KEYS: [(&str, Label); 4] = [
     ("Enter", label!("run")),
     ("Esc", label!("close")),
 ];
+
+pub const SETTINGS: Label = label!("Settings: latency, loss, election timeout, heartbeat, disk");
 
 #[cfg(test)]
 mod tests {

@@ -1,20 +1,7 @@
-//! Navigation hints: titles of search results, the header's election status, and the buttons for the next
-//! event and its reason.
+//! The sentence above the ring: the election's status, and the buttons for the next event and its reason.
 
 use crate::Label;
 use raftglass_raft::{ServerId, Term};
-
-/// Returns the title of a lesson in the search results.
-pub fn lesson(title: &Label) -> String {
-    t!("Lesson: {title}", title)
-}
-
-/// Returns the title of a challenge in the search results.
-pub fn challenge(title: &Label) -> String {
-    t!("Challenge: {title}", title)
-}
-
-pub const SETTINGS: Label = label!("Settings: latency, loss, election timeout, heartbeat, disk");
 
 pub fn split_vote(majority: usize, servers: usize) -> String {
     t!("Split vote: no candidate has {majority} of {servers} votes", majority, servers)
@@ -35,3 +22,24 @@ pub fn two_leaders((new, term): (ServerId, Term), (old, before): (ServerId, Term
 pub const STEP_ON: Label = label!("Step to the next important event");
 pub const ASK_WHY: Label = label!("Why?");
 pub const KEY_EVENT: Label = label!("step one event forward or back");
+
+/// The accessible name of the narration line, which describes the latest decision of a server.
+pub const NARRATION: Label = label!("What is happening");
+pub const NOTHING_YET: Label = label!("The servers have just started. There is no leader yet.");
+pub const NOTHING_LATELY: Label = label!("Nothing has changed recently.");
+pub const NO_LEADER: Label = label!("No leader");
+
+/// Returns the header's status for a term with a leader.
+pub fn leads(leader: ServerId, term: Term) -> String {
+    t!("{leader} leads term {term}", leader, term)
+}
+
+/// Returns the header's status during an election.
+pub fn election(term: Term) -> String {
+    t!("Election in term {term}", term)
+}
+
+/// Returns the header's status if the latest term has no leader, but an earlier one still has.
+pub fn no_leader_in(term: Term) -> String {
+    t!("No leader in term {term}", term)
+}

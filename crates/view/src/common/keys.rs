@@ -185,7 +185,7 @@ fn server_number(key: &str) -> Option<u8> {
 /// The shortcuts with their descriptions, as the help dialog lists them.
 pub const LIST: [(&[&str], text::Label); 30] = [
     (&["Ctrl K"], text::search::palette::KEY_PALETTE),
-    (&["Shift F10"], text::search::palette::KEY_MENU),
+    (&["Shift F10"], text::stage::menu::KEY_MENU),
     (&["1", "…", "9"], text::KEY_CHOOSE),
     (&["Enter"], text::KEY_CONTINUE),
     (&["Space", "K"], text::KEY_PLAY),
@@ -207,8 +207,8 @@ pub const LIST: [(&[&str], text::Label); 30] = [
     (&["U"], text::KEY_DUPLICATE),
     (&["/"], text::KEY_COMMAND),
     (&["N"], text::KEY_NEW_RUN),
-    (&["P"], text::search::palette::KEY_PRESENTER),
-    (&["PgDn", "PgUp", "B", "F5", "Esc"], text::search::palette::KEY_PRESENT),
+    (&["P"], text::embedding::presenter::KEY_PRESENTER),
+    (&["PgDn", "PgUp", "B", "F5", "Esc"], text::embedding::presenter::KEY_PRESENT),
     (&["?"], text::KEY_HELP),
     (&["Esc"], text::KEY_DESELECT),
     (&["Ctrl Z"], text::KEY_UNDO),

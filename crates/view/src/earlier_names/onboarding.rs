@@ -1,8 +1,9 @@
-//! The onboarding checklist: three tasks for a new user to try. Completion is detected from the run's
-//! actions, whichever control triggered them.
+//! The checklist of three things for a new user to try. The page does not show it, but its paths are released.
 
 use crate::common::views;
-use raftglass_raft::{ServerId, ServerSet};
+use crate::stage::quick_actions::stopped_servers;
+pub use crate::stage::quick_actions::two_groups;
+use raftglass_raft::ServerId;
 use raftglass_sim::{Action, World};
 
 /// A task on the onboarding checklist.
@@ -81,24 +82,6 @@ impl Checklist {
     }
 }
 
-/// Returns an action that partitions the network with the leader in a minority, or `None` without a leader or
-/// a second server. Each group is contiguous on the ring, so that one line separates them.
-#[must_use]
-pub fn two_groups(world: &World) -> Option<Action> {
-    let (leader, _) = views::leader(world)?;
-    let ring: Vec<ServerId> = world.members().iter().collect();
-    // The leader and its neighbours, fewer than a majority.
-    let size = ((ring.len() - 1) / 2).max(1);
-    let group_from =
-        |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
-    let with_leader = (0..ring.len()).map(group_from).filter(|minority| minority.contains(leader));
-    // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
-    let minority = with_leader
-        .max_by_key(|minority| stopped_servers(world).filter(|server| minority.contains(*server)).count())?;
-    let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
-    (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
-}
-
 /// Returns the actions that cut the leader off from the majority: restarts of the majority's stopped servers,
 /// so that it can elect a leader, and then the partition of [`two_groups`]. Empty if there is no such
 /// partition.
@@ -109,10 +92,6 @@ pub fn partition(world: &World) -> Vec<Action> {
         .filter(|server| groups.last().is_some_and(|majority| majority.contains(*server)));
     let restarts = needed.map(|server| Action::Restart { server }).collect::<Vec<_>>();
     restarts.into_iter().chain([Action::Partition { groups }]).collect()
-}
-
-fn stopped_servers(world: &World) -> impl Iterator<Item = ServerId> {
-    world.servers().filter(|server| server.running().is_none()).map(|server| server.id())
 }
 
 #[cfg(test)]

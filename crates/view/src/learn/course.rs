@@ -13,8 +13,7 @@ use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::course as words;
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::panels::rules;
-use raftglass_text::stage::narration;
-use raftglass_text::{Label, write_raft};
+use raftglass_text::{Label, learn, write_raft};
 
 /// A chapter: core lessons, a challenge and exam questions. Each needs only the core lessons before it.
 #[derive(PartialEq, Eq, Debug)]
@@ -211,7 +210,7 @@ impl Step {
     pub fn title(self) -> String {
         match self {
             Step::Lesson(lesson) => lesson.title.to_string(),
-            Step::Challenge(card) => narration::challenge(&card.title),
+            Step::Challenge(card) => learn::challenge_title(&card.title),
             Step::Questions(chapter) => words::questions(chapter.title),
             Step::Rules => rules::WRITE.to_string(),
             Step::WriteRaft => write_raft::WRITE_RAFT.to_string(),

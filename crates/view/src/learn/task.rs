@@ -2,8 +2,8 @@
 
 use crate::learn::lesson_bookmark::{self, Bookmark};
 use raftglass_practice::Series;
+use raftglass_text::learn;
 use raftglass_text::learn::challenges::ChallengeCard;
-use raftglass_text::stage::narration;
 use std::fmt;
 
 /// The kind of the open task.
@@ -80,8 +80,8 @@ impl TaskNote {
     #[must_use]
     pub fn title(&self) -> Option<String> {
         match self {
-            TaskNote::Lesson(mark) => Some(narration::lesson(&mark.lesson.title)),
-            TaskNote::Challenge(Some(card)) => Some(narration::challenge(&card.title)),
+            TaskNote::Lesson(mark) => Some(learn::lesson_title(&mark.lesson.title)),
+            TaskNote::Challenge(Some(card)) => Some(learn::challenge_title(&card.title)),
             _ => None,
         }
     }

@@ -1,18 +1,6 @@
 //! The space-time diagram: time runs from left to right, each server has a lane, each message is an arrow.
 //!
 //! Only the visible time range and a margin are kept in memory. Earlier parts are replayed when they are needed.
-//!
-//! | topic | file |
-//! |---|---|
-//! | the model: lanes, arrows, marks | `chart.rs` |
-//! | building the model from events, and replay | `chart_builder.rs`, `chart_cache.rs` |
-//! | zoom, pan, follow | `viewport.rs` |
-//! | selection of the drawn items, and their coordinates | `visible_items.rs`, `drawing_area.rs` |
-//! | hit testing, keyboard order | `hit_test.rs` |
-//! | the zoomed-out overview | `overview.rs`, `draw_overview.rs` |
-//! | one interface for chart and overview | `diagram_view.rs` |
-//! | tooltips, and sentences for screen readers | `tooltips.rs` |
-//! | SVG, the exported file, the legend | `draw.rs`, `export.rs` |
 
 mod chart;
 mod chart_builder;
@@ -30,6 +18,7 @@ mod tooltips;
 mod viewport;
 mod visible_items;
 
+pub use chart::Key;
 pub use chart::{Arrow, Chart, End, Lane, Mark, MarkKind, State, Stretch};
 pub use chart_builder::ChartBuilder;
 pub use chart_cache::ChartCache;
@@ -37,7 +26,7 @@ pub use diagram_view::{DiagramItem, DiagramView, Drawing};
 pub use draw::{content, content_with, outline};
 pub use drawing_area::DrawingArea;
 pub use export::{Origin, export, legend_rows};
-pub use hit_test::{HitTargets, Item, Key, all, beside};
+pub use hit_test::{HitTargets, Item, all, beside};
 pub use overview::{Column, LanePiece, Overview, OverviewMark};
 pub use tooltips::{summary, tooltip};
 pub use viewport::Viewport;

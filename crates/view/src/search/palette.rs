@@ -3,14 +3,12 @@
 //! A script line is completed word by word and run once it is complete; a client's command is sent. The
 //! page's commands, lessons and answers are found by a fuzzy search, and opened at once.
 
+pub use super::results::CommandName;
 use super::results::{Index, MIN_PREFIX, QUESTION_WORDS, matches_all_words};
 use raftglass_node::kv;
 use raftglass_script::script::{CompletionContext, Line, Offer, OfferKind, Script, ScriptError, complete};
-use raftglass_text::learn::lessons::Lesson;
-use raftglass_text::search::faq::Question;
 use raftglass_text::search::palette::command_explained;
 use raftglass_text::search::synonyms;
-use raftglass_text::stage::narration::lesson;
 
 /// A row in the command palette's list of suggestions.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,36 +17,6 @@ pub enum Row {
     Offer(Offer),
     /// A command of the page, by its index in the names given to [`Palette::new`].
     Page(usize),
-}
-
-/// The texts by which the command palette finds a page command, a lesson or an FAQ answer.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct CommandName {
-    pub name: String,
-    /// A description, or the answer of an FAQ entry; may be empty.
-    pub about: String,
-    /// Additional words that the search matches, but that are not shown.
-    pub synonyms: &'static str,
-}
-
-impl CommandName {
-    /// Creates a command name with no description and no synonyms.
-    #[must_use]
-    pub fn new(name: String) -> CommandName {
-        CommandName { name, about: String::new(), synonyms: "" }
-    }
-}
-
-impl From<&Lesson> for CommandName {
-    fn from(known: &Lesson) -> CommandName {
-        CommandName { name: lesson(&known.title), about: known.about.to_string(), synonyms: "" }
-    }
-}
-
-impl From<&Question> for CommandName {
-    fn from(question: &Question) -> CommandName {
-        CommandName { name: question.asked.to_string(), about: question.answer.to_string(), synonyms: "" }
-    }
 }
 
 /// The follow-up that the component must perform after the palette has handled a key.

@@ -3,12 +3,42 @@
 mod ranking;
 mod stems;
 
-use super::palette::CommandName;
-use raftglass_text::search::faq::QUESTIONS;
+use raftglass_text::learn::{lesson_title, lessons::Lesson};
+use raftglass_text::search::faq::{QUESTIONS, Question};
 use ranking::Ranking;
 use std::cell::OnceCell;
 pub(crate) use stems::MIN_PREFIX;
 use stems::{contains_all, keywords, stems};
+
+/// The texts by which the command palette finds a page command, a lesson or an FAQ answer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CommandName {
+    pub name: String,
+    /// A description, or the answer of an FAQ entry; may be empty.
+    pub about: String,
+    /// Additional words that the search matches, but that are not shown.
+    pub synonyms: &'static str,
+}
+
+impl CommandName {
+    /// Creates a command name with no description and no synonyms.
+    #[must_use]
+    pub fn new(name: String) -> CommandName {
+        CommandName { name, about: String::new(), synonyms: "" }
+    }
+}
+
+impl From<&Lesson> for CommandName {
+    fn from(known: &Lesson) -> CommandName {
+        CommandName { name: lesson_title(&known.title), about: known.about.to_string(), synonyms: "" }
+    }
+}
+
+impl From<&Question> for CommandName {
+    fn from(question: &Question) -> CommandName {
+        CommandName { name: question.asked.to_string(), about: question.answer.to_string(), synonyms: "" }
+    }
+}
 
 /// Words that begin a question, even if they look like typos of script verbs.
 pub(crate) const QUESTION_WORDS: [&str; 8] = ["what", "when", "why", "how", "who", "which", "can", "does"];

@@ -1,17 +1,6 @@
 //! Exports a part of a run as one animated SVG, for pages that do not allow JavaScript, or one moment as a
 //! still SVG, for slides and paper.
 //!
-//! | topic | file |
-//! |---|---|
-//! | the time range and speed | `clip.rs` |
-//! | the view models of each frame | `recording.rs` |
-//! | the layout, and the SVG file | `svg.rs` |
-//! | CSS keyframes | `animation.rs` |
-//! | the still picture's layout | `still.rs` |
-//! | presentation attributes in place of CSS | `attributes.rs` |
-//! | simulating up to a moment | `moment.rs` |
-//! | the printed form of an embedded figure | `printout.rs` |
-//!
 //! The shapes and text are the same as on the page. `picture.css` copies the page's colours and rules, and a
 //! test keeps them equal.
 

@@ -1,8 +1,7 @@
 //! The actions that the bar offers in the cluster's current state.
 
 use crate::common::views;
-use crate::earlier_names::onboarding::two_groups;
-use raftglass_raft::ServerId;
+use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, World};
 
 /// The actions that the bar offers. Those that are `None` are not possible now.
@@ -36,6 +35,28 @@ impl QuickActions {
 pub fn next_command(world: &World) -> String {
     let sent = world.requests().last().map_or(0, |request| request.id.0);
     format!("set {} {}", ["x", "y", "z"][(sent % 3) as usize], sent + 1)
+}
+
+/// Returns an action that partitions the network with the leader in a minority, or `None` without a leader or
+/// a second server. Each group is contiguous on the ring, so that one line separates them.
+#[must_use]
+pub fn two_groups(world: &World) -> Option<Action> {
+    let (leader, _) = views::leader(world)?;
+    let ring: Vec<ServerId> = world.members().iter().collect();
+    // The leader and its neighbours, fewer than a majority.
+    let size = ((ring.len() - 1) / 2).max(1);
+    let group_from =
+        |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
+    let with_leader = (0..ring.len()).map(group_from).filter(|minority| minority.contains(leader));
+    // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
+    let minority = with_leader
+        .max_by_key(|minority| stopped_servers(world).filter(|server| minority.contains(*server)).count())?;
+    let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
+    (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
+}
+
+pub(crate) fn stopped_servers(world: &World) -> impl Iterator<Item = ServerId> {
+    world.servers().filter(|server| server.running().is_none()).map(|server| server.id())
 }
 
 #[cfg(test)]

@@ -3,15 +3,6 @@
 //! A message takes about 0.1 ms and an election timeout 300 ms, so no constant speed shows both. A point of
 //! the animation is therefore a [`Position`] on an axis of its own, on which virtual time slows down while
 //! messages are in flight. Everything is computed once; a lookup is a binary search.
-//!
-//! | topic | file |
-//! |---|---|
-//! | the order of events, and the messages between them | `cues.rs`, `trigger.rs` |
-//! | the position of each event | `pacing.rs` |
-//! | the state of each server over time | `servers.rs`, `snapshot.rs`, `inferred.rs` |
-//! | messages and timers in one frame | `frame.rs` |
-//! | the place and the cause of the first fault | `mistake.rs` |
-//! | sentences | `captions.rs` |
 
 mod captions;
 mod cues;

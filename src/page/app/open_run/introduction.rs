@@ -1,12 +1,11 @@
-//! The introduction (onboarding) of a first visit: how it drives the open run, and its card.
+//! Drives the open run through the steps of the introduction.
 
 use super::OpenRun;
-use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::widgets::buttons::Button;
-use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::lazy;
+use crate::page::learn::introduction::IntroductionCard;
 use crate::page::learn::next_task::{FinishedTask, next_button};
 use raftglass_embed::Layout;
 use raftglass_raft::{Index, ServerId};
@@ -14,12 +13,9 @@ use raftglass_sim::{Action, Micros, RequestOutcome};
 use raftglass_text::learn::introduction as text;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
-use raftglass_view::learn::introduction::{
-    FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes, with_single_candidate,
-};
+use raftglass_view::learn::introduction::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
 use std::mem;
-use std::rc::Rc;
-use yew::{AttrValue, Callback, Html, html};
+use yew::{Html, html};
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
@@ -38,13 +34,6 @@ pub struct Introduction {
 
 /// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
 const MAX_FAST_FORWARD_MS: u32 = 3_000;
-
-/// Returns the message that restarts the introduction in a new run.
-pub fn restart_msg() -> Msg {
-    let setup = with_single_candidate(opening::default_setup(opening::random_seed()));
-    let options = OpenOptions { starts_introduction: true, ..OpenOptions::default() };
-    OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
-}
 
 /// Returns the button that opens the first lesson, or `None` while no tools can be loaded.
 fn lesson_button() -> Option<Button> {
@@ -259,62 +248,6 @@ impl OpenRun {
                 <code>{ raftglass_text::COMMAND_HINT }</code>
                 <span>{ text::client(request.map(|request| request.server), answered) }</span>
             </p>
-        }
-    }
-}
-
-/// The card with the introduction's current step and its buttons.
-#[derive(PartialEq)]
-pub struct IntroductionCard {
-    moment: Moment,
-    can_go_back: bool,
-    /// The reader's answer, at the last step.
-    guess: Option<bool>,
-    /// The label of the button that opens the first lesson, at the last step.
-    lesson: Option<AttrValue>,
-    on: Callback<Msg>,
-}
-
-impl Part for IntroductionCard {
-    fn view(&self) -> Html {
-        let IntroductionCard { moment, can_go_back, guess, lesson, on } = self;
-        let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
-            html! {
-                <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
-                    if let Some(key) = key {
-                        <kbd aria-hidden="true">{ key }</kbd>
-                    }
-                    { label }
-                </button>
-            }
-        };
-        // The first button keeps its element, and so the keyboard focus, through all steps.
-        let (first, second) = match (moment, lesson) {
-            (Moment::Committed(..), _) => (
-                button("main", text::LOST.into(), Some("1"), Msg::IntroductionAnswer(true)),
-                button("main", text::NOT_LOST.into(), Some("2"), Msg::IntroductionAnswer(false)),
-            ),
-            (_, Some(lesson)) => (
-                button("main", lesson.clone(), None, Msg::IntroductionNext),
-                button("alternative", moment.next().into(), None, Msg::EndIntroduction),
-            ),
-            _ => (button("main", moment.next().into(), None, Msg::IntroductionNext), Html::default()),
-        };
-        html! {
-            <section class="introduction" aria-label={text::INTRODUCTION}>
-                <p class="hint">{ text::progress(moment.step(), Moment::STEPS) }</p>
-                <p class="says" aria-live="polite">
-                    if let Some(lost) = *guess {
-                        { if lost { text::WRONG } else { text::RIGHT } }{ " " }
-                    }
-                    { moment.says() }
-                </p>
-                <footer>
-                    <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
-                    { first }
-                    { second }
-                </footer>
-            </section>
         }
     }
 }

@@ -1,8 +1,9 @@
 //! Opens the page's run: takes its lock, reads it from the browser's storage, and replays it in slices.
 
 use super::lock::{self, Locked, TabLock, lock};
+use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
-use super::{random, rescue, task_runs, wait};
+use super::{rescue, task_runs, wait};
 use raftglass_node::store::{Storage as _, StorageError};
 use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
@@ -418,9 +419,4 @@ fn in_memory(setup: Setup, why: MemoryOnlyReason) -> Opened {
 
 pub(super) fn new_run_id() -> RunId {
     RunId::from_bits(random_bits())
-}
-
-/// Returns 64 random bits, or the current time if the browser has no source of randomness.
-pub(super) fn random_bits() -> u64 {
-    random::bits().unwrap_or_else(wait::now)
 }

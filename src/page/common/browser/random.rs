@@ -12,3 +12,8 @@ pub(super) fn bits() -> Option<u64> {
     getrandom::fill(&mut bytes).ok()?;
     Some(u64::from_le_bytes(bytes))
 }
+
+/// Returns 64 random bits, or the current time if the browser has no source of randomness.
+pub(super) fn random_bits() -> u64 {
+    bits().unwrap_or_else(super::wait::now)
+}

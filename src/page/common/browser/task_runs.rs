@@ -1,8 +1,8 @@
 //! Keeps the runs of tasks (lessons, challenges, exam questions, the rules) apart from the user's own runs.
 //! Only an own run is the last run, which a visit resumes.
 
-use super::page_session::random_bits;
 use super::preferences::preference;
+use super::random::random_bits;
 use super::run_metadata::{LAST_USED_KEY, run_note, set_run_note};
 use super::web_storage::WebStorage;
 use raftglass_run::{self as run, RunId};

@@ -1,27 +1,27 @@
 //! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
 
-use crate::page::app::open_run::introduction;
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
 use crate::page::common::message::panels::NetworkMsg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Dialog, Msg};
+use crate::page::learn::introduction;
 use raftglass_embed::{Panel, Theme};
 use raftglass_practice::QuestionFilter;
 use raftglass_sim::Action;
-use raftglass_text::embedding::EMBED;
+use raftglass_text::embedding::{EMBED, presenter};
 use raftglass_text::learn::introduction::AGAIN;
 use raftglass_text::learn::lessons::{LEARN, LESSONS};
 use raftglass_text::learn::{challenges, practice_ui};
 use raftglass_text::panels::events;
 use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
-use raftglass_text::search::{palette as text, synonyms};
+use raftglass_text::search::{palette, palette as text, synonyms};
 use raftglass_text::share::picture;
 use raftglass_text::stage::narration;
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
-use raftglass_text::{COMMAND_HINT, Label, Language};
+use raftglass_text::{COMMAND_HINT, Label, Language, stage};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::search::palette::CommandName;
@@ -59,8 +59,8 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         command(narration::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
-        command(text::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
-        command(narration::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
+        command(stage::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
+        command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
         command(names::UNDO, "Ctrl Z", TimelineMsg::Undo),
@@ -88,9 +88,9 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         command(challenges::TITLE, "", LearnMsg::ShowTab(LearnTab::Challenges)),
         command(practice_ui::TITLE, "", LearnMsg::Practise(QuestionFilter::default()))
             .synonyms(synonyms::PRACTICE),
-        command(AGAIN, "", introduction()).synonyms(synonyms::INTRODUCTION),
-        key(text::PRESENTER, "P", Command::Present),
-        command(text::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
+        command(AGAIN, "", introduction::restart_msg()).synonyms(synonyms::INTRODUCTION),
+        key(presenter::PRESENTER, "P", Command::Present),
+        command(presenter::FULL_SCREEN, "", PresenterMsg::Press(Press::FullScreen))
             .synonyms(synonyms::FULL_SCREEN),
         dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
     ];

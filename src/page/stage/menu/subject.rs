@@ -9,7 +9,7 @@ use crate::page::panels::details::link::{direction_buttons, link_buttons};
 use raftglass_node::kv;
 use raftglass_raft::{Index, Payload, ServerId};
 use raftglass_sim::{MessageId, World};
-use raftglass_text::search::palette;
+use raftglass_text::stage::menu;
 use raftglass_text::{self as text, ways};
 use raftglass_view::common::views::{LinkView, ServerView};
 use raftglass_view::panels::details::MessageDetail;
@@ -50,13 +50,13 @@ pub fn title_and_buttons(subject: Selection, world: &World) -> Option<(String, V
                 buttons(id, &all, &[actions::Group::DiskFault, actions::Group::DiskRepair]),
             ]
             .map(without_heading);
-            Some((palette::in_role(id, &text::role_in_term(view.role(), view.term)), groups.into()))
+            Some((menu::in_role(id, &text::role_in_term(view.role(), view.term)), groups.into()))
         }
         Selection::Message(id) => {
             let flight = world.in_flight().find(|flight| flight.id == id)?;
             let detail = MessageDetail::new(flight, world);
             let (from, to) = &detail.ends;
-            let title = palette::message(detail.title, from, to);
+            let title = menu::message(detail.title, from, to);
             Some((title, vec![without_heading(message_buttons(&detail))]))
         }
         Selection::Link(one, other) => {
@@ -80,15 +80,15 @@ fn entry_menu(world: &World, id: ServerId, index: Index) -> Option<(String, Vec<
     let server = world.server(id)?;
     let log = server.raft().map_or(server.disk().durable().log(), |raft| raft.log());
     let entry = log.get(index)?;
-    let mut buttons = vec![Button::new(palette::LOOK_INTO, Msg::Select(Selection::Server(id)))];
+    let mut buttons = vec![Button::new(menu::LOOK_INTO, Msg::Select(Selection::Server(id)))];
     if let Payload::Command(bytes) = &entry.payload {
         // Strip the client's name and serial number, or the command would be suppressed as a duplicate.
         let proposal = std::str::from_utf8(bytes).ok().and_then(|text| text.parse::<kv::Proposal>().ok());
         if let Some(proposal) = proposal {
-            buttons.push(Button::new(palette::PROPOSE_AGAIN, Msg::Propose(proposal.command.to_string())));
+            buttons.push(Button::new(menu::PROPOSE_AGAIN, Msg::Propose(proposal.command.to_string())));
         }
     }
-    Some((palette::entry_of(id, index.0, entry.term.0), vec![without_heading(buttons)]))
+    Some((menu::entry_of(id, index.0, entry.term.0), vec![without_heading(buttons)]))
 }
 
 fn without_heading(buttons: Vec<Button>) -> Group {

@@ -6,8 +6,7 @@ use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::why::comparison;
-use raftglass_text::stage::narration;
-use raftglass_text::{Label, traces as words};
+use raftglass_text::{Label, learn, traces as words};
 use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, TestOutcome, Trace, old_vote};
 use raftglass_view::traces::{comparisons, lesson};
 use yew::{Callback, Html, html};
@@ -85,7 +84,7 @@ fn view_fault(
                 { citation(section) }
                 if let Some(lesson) = lesson {
                     // Opens in a new tab, so that the trace stays open.
-                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ narration::lesson(&lesson.title) }</a>
+                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ learn::lesson_title(&lesson.title) }</a>
                 }
             </p>
             if !numbers.is_empty() {

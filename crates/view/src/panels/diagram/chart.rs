@@ -247,3 +247,6 @@ impl Chart {
         }
     }
 }
+
+/// An item's identity, ordered by time: its start time, whether it is a message, and its number.
+pub type Key = (Micros, bool, u64);

@@ -1,9 +1,9 @@
 //! One interface for both zoom levels of the diagram: the chart with each message, and the overview.
 
-use super::chart::{Chart, MarkKind, State};
+use super::chart::{Chart, Key, MarkKind, State};
 use super::draw::{self, state_class};
 use super::drawing_area::DrawingArea;
-use super::hit_test::{HitTargets, Item, Key, all};
+use super::hit_test::{HitTargets, Item, all};
 use super::overview::{Overview, OverviewMark};
 use super::visible_items::VisibleItems;
 use super::{draw_overview, tooltips};

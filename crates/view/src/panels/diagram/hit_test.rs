@@ -1,14 +1,11 @@
 //! Hit testing: the item under the pointer, and the order of items for the arrow keys.
 
-use super::chart::{Arrow, Chart, Mark};
+use super::chart::{Arrow, Chart, Key, Mark};
 use super::drawing_area::{DrawingArea, MessageLine};
 use super::overview::OverviewMark;
 use super::visible_items::VisibleItems;
 use crate::timeline::Window;
 use raftglass_sim::{MessageId, Micros};
-
-/// An item's identity, ordered by time: its start time, whether it is a message, and its number.
-pub type Key = (Micros, bool, u64);
 
 /// A selectable item of the zoomed-in diagram: a message's arrow or an event's icon.
 #[derive(Clone, Copy, Debug)]

@@ -1,9 +1,8 @@
 //! The zoomed-out overview, for time ranges that are too long for arrows: roles, message histograms and marks. Its cost
 //! depends on the drawing's width, not on the run's length.
 
-use super::chart::{MarkKind, State, Stretch};
+use super::chart::{Key, MarkKind, State, Stretch};
 use super::drawing_area::DrawingArea;
-use super::hit_test::Key;
 use crate::timeline::{Counts, Kind, Mark, MarkTarget, Track};
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;

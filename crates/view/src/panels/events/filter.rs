@@ -1,7 +1,7 @@
 //! The filter of the event list.
 
 use super::kinds::{Kinds, about};
-use super::window::{EventLine, Occurrence};
+use super::line::{EventLine, Occurrence};
 use raftglass_raft::ServerId;
 use raftglass_sim::HappeningKind;
 use raftglass_text::{self as text, Sentence};

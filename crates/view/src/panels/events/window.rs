@@ -3,45 +3,12 @@
 
 use super::filter::Filter;
 use super::kinds::{Kind, classified};
-use raftglass_sim::{Happening, HappeningKind, Journal, Micros, Violation};
-use raftglass_text::{self as text, Sentence};
+use super::line::{EventLine, Occurrence};
+use raftglass_sim::{Happening, Journal, Violation};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The subject of a line in the event list.
-#[derive(Clone, Debug)]
-pub enum Occurrence {
-    Happened(HappeningKind),
-    /// A safety property was violated.
-    Broken(Violation),
-}
-
-/// A line of the event list.
-#[derive(Clone, Debug)]
-pub struct EventLine {
-    /// Sequence number of the line's happening (simulator notification); for a safety violation, that of the
-    /// preceding line.
-    pub number: u64,
-    /// Number of events processed up to and including this line's event.
-    pub event: u64,
-    pub at: Micros,
-    pub kind: Kind,
-    pub occurrence: Occurrence,
-}
-
-impl PartialEq for EventLine {
-    /// Compares by key and virtual time, which identify a line within a branch.
-    fn eq(&self, other: &EventLine) -> bool {
-        self.key() == other.key() && self.at == other.at
-    }
-}
-
 impl EventLine {
-    fn new(kind: Kind, happening: &Happening) -> EventLine {
-        let Happening { number, event, at, ref what } = *happening;
-        EventLine { number, event, at, kind, occurrence: Occurrence::Happened(what.clone()) }
-    }
-
     /// Creates the line for a violation, or returns `None` if the violation is outside the window.
     #[must_use]
     pub fn broken(violation: &Violation, window: &EventWindow) -> Option<EventLine> {
@@ -57,40 +24,8 @@ impl EventLine {
         inside.then_some(EventLine { number, event, at, kind: Kind::Violations, occurrence })
     }
 
-    /// Returns a key that identifies the line within its branch.
-    #[must_use]
-    pub fn key(&self) -> u64 {
-        match &self.occurrence {
-            Occurrence::Happened(_) => self.number,
-            // A run has at most one violation for each property, server and term. The highest bit keeps these
-            // keys apart from sequence numbers.
-            Occurrence::Broken(Violation { invariant, server, term, .. }) => {
-                (1 << 63) | (term.0 << 16) | ((*invariant as u64) << 8) | u64::from(server.number())
-            }
-        }
-    }
-
-    /// Returns whether the line is in the future of a run that has had `happenings` happenings (simulator
-    /// notifications) and `events` events.
-    #[must_use]
-    pub fn is_ahead(&self, happenings: u64, events: u64) -> bool {
-        match self.occurrence {
-            Occurrence::Happened(_) => self.number > happenings,
-            // With a filter, the preceding line may belong to a much earlier event.
-            Occurrence::Broken(_) => self.number > happenings || self.event > events,
-        }
-    }
-
     fn position(&self) -> JournalPosition {
         JournalPosition { number: self.number, event: self.event }
-    }
-
-    #[must_use]
-    pub fn sentence(&self) -> Sentence {
-        match &self.occurrence {
-            Occurrence::Happened(kind) => text::happening(kind),
-            Occurrence::Broken(violation) => text::violation(violation),
-        }
     }
 }
 

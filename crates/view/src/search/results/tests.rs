@@ -3,7 +3,7 @@
 use super::*;
 use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::LESSONS;
-use raftglass_text::search::synonyms;
+use raftglass_text::search::{palette, synonyms};
 use raftglass_text::stage::narration;
 use raftglass_text::{self as text, Language};
 use std::fs;
@@ -18,7 +18,7 @@ fn names() -> Vec<CommandName> {
     let command =
         |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
-        command(narration::SETTINGS, synonyms::SETTINGS.say()),
+        command(palette::SETTINGS, synonyms::SETTINGS.say()),
         command(text::NEW_RUN, synonyms::NEW_RUN.say()),
         command(text::SHARE, synonyms::SHARE.say()),
         command(text::PANEL_LOGS, synonyms::LOGS.say()),

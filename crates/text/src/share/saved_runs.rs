@@ -1,0 +1,48 @@
+//! The dialog “New run”, with its list of saved runs.
+
+use crate::{Label, seconds};
+use raftglass_sim::Micros;
+
+pub const SAVED_RUNS: Label = label!("Saved in this browser");
+pub const SAVED_RUNS_ABOUT: Label =
+    label!("Unchanged runs and older runs of lessons and challenges are deleted, unless they have branches.");
+pub const OPEN: Label = label!("Open");
+pub const DELETE: Label = label!("Delete");
+/// Marks the run that is currently open, in the list of saved runs.
+pub const IS_OPEN: Label = label!("open");
+pub const SELECT_ALL: Label = label!("Select all");
+pub const DELETE_SELECTED: Label = label!("Delete selected");
+
+/// Formats a saved run's virtual time and its size in kB, counting each of `characters` as a byte.
+pub fn stored_run(at: Micros, characters: usize) -> String {
+    t!("{at}, {characters} kB", at = seconds(at.0), characters = characters.div_ceil(1000))
+}
+
+/// Describes a saved run that cannot be read, with its size in kB, counting each of `characters` as a byte.
+pub fn unreadable_run(characters: usize) -> String {
+    t!("cannot be read, {characters} kB", characters = characters.div_ceil(1000))
+}
+
+/// Appends the time of last use to a saved run's description.
+pub fn run_used(about: &str, when: &str) -> String {
+    t!("{about}, last used {when}", about, when)
+}
+
+/// Adds to a saved run's description that it has branches.
+pub fn run_with_branches(about: &str) -> String {
+    t!("{about}, with branches", about)
+}
+
+/// Returns the accessible name of a button that acts on a saved run.
+pub fn run_button(label: Label, run: &str) -> String {
+    t!("{label} the run: {run}", label, run)
+}
+
+pub const NEW_RUN_ABOUT: Label =
+    label!("A new run starts at time 0 with empty disks. The same seed gives the same run, event by event.");
+pub const SERVERS: Label = label!("Servers");
+pub const SEED: Label = label!("Seed");
+pub const PRE_VOTE: Label = label!("Pre-vote: hold an election only if it can be won");
+pub const CHECK_QUORUM: Label = label!("Check-quorum: a leader without a majority steps down");
+pub const BEGIN: Label = label!("Start");
+pub const CANCEL: Label = label!("Cancel");

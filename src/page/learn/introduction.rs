@@ -1,0 +1,73 @@
+//! The card of the introduction, which a first visit shows.
+
+use crate::page::common::message::Msg;
+use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
+use crate::page::common::opening;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use raftglass_text::learn::introduction::{self as text, Moment};
+use raftglass_view::learn::introduction::with_single_candidate;
+use std::rc::Rc;
+use yew::{AttrValue, Callback, Html, html};
+
+/// Returns the message that restarts the introduction in a new run.
+pub fn restart_msg() -> Msg {
+    let setup = with_single_candidate(opening::default_setup(opening::random_seed()));
+    let options = OpenOptions { starts_introduction: true, ..OpenOptions::default() };
+    OpenRequest { source: RunSource::New(Rc::new(setup)), options }.into()
+}
+
+/// The card with the introduction's current step and its buttons.
+#[derive(PartialEq)]
+pub struct IntroductionCard {
+    pub moment: Moment,
+    pub can_go_back: bool,
+    /// The reader's answer, at the last step.
+    pub guess: Option<bool>,
+    /// The label of the button that opens the first lesson, at the last step.
+    pub lesson: Option<AttrValue>,
+    pub on: Callback<Msg>,
+}
+
+impl Part for IntroductionCard {
+    fn view(&self) -> Html {
+        let IntroductionCard { moment, can_go_back, guess, lesson, on } = self;
+        let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
+            html! {
+                <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
+                    if let Some(key) = key {
+                        <kbd aria-hidden="true">{ key }</kbd>
+                    }
+                    { label }
+                </button>
+            }
+        };
+        // The first button keeps its element, and so the keyboard focus, through all steps.
+        let (first, second) = match (moment, lesson) {
+            (Moment::Committed(..), _) => (
+                button("main", text::LOST.into(), Some("1"), Msg::IntroductionAnswer(true)),
+                button("main", text::NOT_LOST.into(), Some("2"), Msg::IntroductionAnswer(false)),
+            ),
+            (_, Some(lesson)) => (
+                button("main", lesson.clone(), None, Msg::IntroductionNext),
+                button("alternative", moment.next().into(), None, Msg::EndIntroduction),
+            ),
+            _ => (button("main", moment.next().into(), None, Msg::IntroductionNext), Html::default()),
+        };
+        html! {
+            <section class="introduction" aria-label={text::INTRODUCTION}>
+                <p class="hint">{ text::progress(moment.step(), Moment::STEPS) }</p>
+                <p class="says" aria-live="polite">
+                    if let Some(lost) = *guess {
+                        { if lost { text::WRONG } else { text::RIGHT } }{ " " }
+                    }
+                    { moment.says() }
+                </p>
+                <footer>
+                    <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>
+                    { first }
+                    { second }
+                </footer>
+            </section>
+        }
+    }
+}
