@@ -20,8 +20,11 @@ impl Page {
         // Scrolling depends on the style sheets.
         let style = document().create_element("style").unwrap();
         style.set_text_content(Some(concat!(
-            include_str!("../www/base.css"),
-            include_str!("../www/cluster.css")
+            include_str!("../www/styles/common/tokens.css"),
+            include_str!("../www/styles/common/elements.css"),
+            include_str!("../www/styles/stage/ring.css"),
+            include_str!("../www/styles/stage/messages.css"),
+            include_str!("../www/styles/stage/logs.css")
         )));
         document().head().unwrap().append_child(&style).unwrap();
         document().body().unwrap().append_child(&root).unwrap();

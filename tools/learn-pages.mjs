@@ -51,10 +51,11 @@ async function texts(program, kept) {
 
 /** The page's colours, for those who prefer light and dark ones, and the style sheet of these pages. */
 async function style() {
-  const [base, own] = await Promise.all(["base.css", "learn/learn.css"].map((file) => fs.readFile(new URL(file, WWW), "utf8")));
+  const sheets = ["styles/common/tokens.css", "styles/learn/static-pages.css"];
+  const [base, own] = await Promise.all(sheets.map((file) => fs.readFile(new URL(file, WWW), "utf8")));
   const tokens = (/** @type {string} */ selector) => {
     const found = base.split(`${selector} {`)[1]?.split("}")[0];
-    if (!found) throw new Error(`www/base.css has no ${selector}`);
+    if (!found) throw new Error(`www/styles/common/tokens.css has no ${selector}`);
     return `:root {${found}}\n`;
   };
   return `${tokens("\n:root")}@media screen and (prefers-color-scheme: dark) {\n${tokens(':root[data-theme="dark"]')}}\n${own}`;

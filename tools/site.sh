@@ -18,19 +18,20 @@ place_examples() {
   cp node_modules/reveal.js/dist/reveal.mjs "$reveal/reveal.js"
 }
 
-# Puts the style sheets that www/page.css imports into it: one is fetched, not one after the other.
+# Concatenates the style sheets into the bundles that www/styles/bundles.txt lists.
 join_sheets() {
-  local sheet=$site/page.css imported
-  imported=$(sed -n 's/^@import url("\(.*\)");$/\1/p' "$sheet")
-  # shellcheck disable=SC2086 # names without spaces
-  (cd "$site" && cat $imported && rm $imported) >"$sheet.joined"
-  mv "$sheet.joined" "$sheet"
-}
-
-# Appends the other style sheets of the lazily loaded tools to later.css, in the order of the cascade.
-join_lazy_sheets() {
-  local sheets=({card,course,embedded,palette,views,diagram,rules,practice,exercise,stage-tools,lesson,media,figure}.css)
-  (cd "$site" && cat "${sheets[@]}" >>later.css && rm "${sheets[@]}")
+  local line bundle
+  while read -r line || [ -n "$line" ]; do
+    case $line in
+      '' | '#'*) ;;
+      '['*']')
+        bundle=$site/${line//[][]/}
+        mkdir -p "${bundle%/*}"
+        : >"$bundle"
+        ;;
+      *) cat "www/styles/$line" >>"$bundle" ;;
+    esac
+  done <www/styles/bundles.txt
 }
 
 # What makes it smaller, quicker to load and complete.
@@ -49,7 +50,6 @@ finish() {
 }
 
 join_sheets
-join_lazy_sheets
 cp -r www/questions "$site/"
 if [ "$TRUNK_PROFILE" = release ]; then
   [ -d node_modules/esbuild ] || {

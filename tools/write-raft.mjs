@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-const SOURCES = fileURLToPath(new URL("../www/write/", import.meta.url));
+const SOURCES = fileURLToPath(new URL("../www/write_raft/", import.meta.url));
 const SKELETON = fileURLToPath(new URL("../src/cli/lab/skeleton/", import.meta.url));
 const PACKAGE = /^(.*node_modules\/((?:@[^/]+\/)?[^/]+))\//;
 
@@ -37,7 +37,7 @@ const site = process.argv[2];
 const folder = join(site, "write");
 await fs.mkdir(folder, { recursive: true });
 const { metafile } = await build({
-  entryPoints: ["editor.js", "worker.js", "write.css"].map((file) => join(SOURCES, file)), outdir: folder,
+  entryPoints: ["editor.js", "worker.js"].map((file) => join(SOURCES, file)), outdir: folder,
   bundle: true, minify: true, format: "esm", legalComments: "none", logLevel: "warning", metafile: true,
   // What the oldest supported browsers understand.
   target: ["chrome110", "firefox115", "safari16.4"],

@@ -1,4 +1,4 @@
-// The colours of www/base.css, measured: contrast as WCAG 2.2 has it, and differences as they look to eyes without
+// The colours of www/styles/common/tokens.css, measured: contrast as WCAG 2.2 has it, and differences as they look to eyes without
 // one of the three kinds of cones (culori simulates them). docs/dev/design.md says what each colour is for.
 
 import assert from "node:assert/strict";
@@ -14,12 +14,12 @@ import {
   wcagContrast,
 } from "culori";
 
-const css = readFileSync(new URL("../../www/base.css", import.meta.url), "utf8");
+const css = readFileSync(new URL("../../www/styles/common/tokens.css", import.meta.url), "utf8");
 
 /** The colours that the rule beginning with `start` names. */
 function colours(start) {
   const from = css.indexOf(start);
-  assert.ok(from >= 0, `base.css has no rule ${start}`);
+  assert.ok(from >= 0, `tokens.css has no rule ${start}`);
   const rule = css.slice(from, css.indexOf("}", from));
   return Object.fromEntries([...rule.matchAll(/--([\w-]+): (#[0-9a-f]{6});/g)].map(([, name, value]) => [name, value]));
 }
@@ -99,10 +99,17 @@ for (const [theme, tokens] of Object.entries(themes)) {
   });
 }
 
+const folder = new URL("../../www/styles/", import.meta.url);
+const bundled = readFileSync(new URL("bundles.txt", folder), "utf8").match(/^\w.*/gm);
+
+test("every style sheet of the app is in exactly one bundle", () => {
+  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".css"));
+  assert.deepEqual([...bundled, "learn/static-pages.css"].sort(), files.sort());
+});
+
 test("a class has its rule in one style sheet, so that no part of the page changes another by its name", () => {
-  const folder = new URL("../../www/", import.meta.url);
   const sheets = new Map();
-  for (const file of readdirSync(folder).filter((name) => name.endsWith(".css"))) {
+  for (const file of bundled) {
     let depth = 0;
     for (const line of readFileSync(new URL(file, folder), "utf8").split("\n")) {
       const [, name] = (depth === 0 && line.match(/^\.([\w-]+)\s*[,{]/)) || [];
@@ -112,7 +119,7 @@ test("a class has its rule in one style sheet, so that no part of the page chang
   }
   assert.ok(sheets.size > 200, `${sheets.size} classes`);
   // What is on a first visit, and what it can do more later.
-  const extended = ["dock", "play", "server-button", "side"];
+  const extended = ["dock", "play", "server-button", "workbench"];
   const shared = [...sheets].filter(([name, files]) => files.size > 1 && !extended.includes(name));
   assert.deepEqual(shared.map(([name, files]) => `.${name} in ${[...files].join(" and ")}`), []);
 });

@@ -1,4 +1,4 @@
-// The interpreter that runs a student's program on the page (www/write/programs.js), by itself.
+// The interpreter that runs a student's program on the page (www/write_raft/programs.js), by itself.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { findHandler } from "../../www/write/handlers.js";
+import { findHandler } from "../../www/write_raft/handlers.js";
 import { violations } from "./harness/axe.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";

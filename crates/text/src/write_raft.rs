@@ -34,7 +34,7 @@ pub fn in_line(line: u32, why: &str) -> String {
 }
 
 /// Returns the labels of the code editor's find-and-replace controls, one per line, in the order of
-/// `www/write/editor.js`.
+/// `www/write_raft/editor.js`.
 pub fn editor_words() -> String {
     let words = [
         t!("Find"),

@@ -1,5 +1,5 @@
 //! Short animations of moving data: an entry lands in a server's row, memory drains at a crash, and a restart
-//! reads it back from the disk. This module only starts them; they are defined in `www/stage/stage-tools.css`.
+//! reads it back from the disk. This module only starts them; see `www/styles/stage/effects.css`.
 
 use crate::page::common::dom::query::find;
 use crate::page::common::run_state::RunState;

@@ -107,7 +107,7 @@ impl Painter {
             .filter_map(|(server, centre)| TimerArc::place(&self.root, *server, *centre, ring.radius))
             .collect();
         self.ring = ring.clone();
-        // media.css scales the layers on paper.
+        // print.css scales the layers on paper.
         if let Some(stage) = find(&self.root, ".stage") {
             set_style(&stage, "--ring-width", &format!("{}px", px(ring.width)));
             set_style(&stage, "--ring-height", &format!("{}px", px(ring.height)));

@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The program instances of one cluster, which have their own memory (`www/write/programs.js`).
+    /// The program instances of one cluster, which have their own memory (`www/write_raft/programs.js`).
     type Cluster;
 
     /// `cut_note` is the line that replaces prints beyond the limits.
@@ -33,7 +33,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = takePrinted)]
     fn take_printed(this: &Cluster, server: u8) -> Option<String>;
 
-    /// The exception that stopped a program (`www/write/errors.js`).
+    /// The exception that stopped a program (`www/write_raft/errors.js`).
     type Exception;
 
     #[wasm_bindgen(method, getter)]

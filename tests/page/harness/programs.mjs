@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { load } from "../../../www/write/programs.js";
+import { load } from "../../../www/write_raft/programs.js";
 
 const WASM = await readFile(createRequire(import.meta.url).resolve("@jitl/quickjs-wasmfile-release-sync/wasm"));
 

@@ -15,13 +15,15 @@ use wasm_bindgen::JsValue;
 use web_sys::Window;
 use yew::Callback;
 
-/// Minimum iframe width at which panels are beside the cluster, in CSS pixels. Must match `www/frame.css`.
+/// Minimum iframe width at which panels are beside the cluster, in CSS pixels. Must match
+/// `www/styles/embedding/layout.css`.
 const WIDE_LAYOUT_MIN_WIDTH: f64 = 720.0;
-/// Minimum iframe height at which panels are beside the cluster, in CSS pixels. Must match `www/frame.css`.
+/// Minimum iframe height at which panels are beside the cluster, in CSS pixels. Must match
+/// `www/styles/embedding/layout.css`.
 const WIDE_LAYOUT_MIN_HEIGHT: f64 = 520.0;
 
 /// Minimum height at which a narrow frame shows panels, if they are needed, in CSS pixels. Must match
-/// `www/embedded.css`.
+/// `www/styles/embedding/small-frame.css`.
 const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 
 /// Returns the height of a figure of this width, in CSS pixels. Must match `www/embedding/fit.js`.

@@ -25,7 +25,8 @@ const HEIGHTS: [(i32, &str); 6] = [
 /// The height of the rows beside a large ring, which no panel has, in pixels, with its CSS classes.
 const STAGE_HEIGHT: (i32, &str) = (50, "logs rows-50");
 
-/// Returns whether a window of this size in pixels has the layout of a phone. Must match `www/stage/stage.css`.
+/// Returns whether a window of this size in pixels has the layout of a phone. Must match
+/// `www/styles/stage/layout.css`.
 fn is_phone(width: i32, height: i32) -> bool {
     width < 560 || width < 720 && width <= height
 }
@@ -42,7 +43,7 @@ impl RowLayout {
         let root = web_sys::window().and_then(|window| window.document()?.document_element());
         let (width, height) = root.map_or((0, 0), |root| (root.client_width(), root.client_height()));
         let (wide, narrow) = match in_task {
-            // Must match the low window of `www/learn/lesson.css`.
+            // Must match the low window of `www/styles/learn/lesson.css`.
             true if width >= 832 && height < 520 => (50, 16),
             true => (32, 16),
             false => (50, 23),

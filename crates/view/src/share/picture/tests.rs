@@ -122,7 +122,7 @@ fn rules(sheet: &str) -> BTreeMap<String, BTreeMap<String, String>> {
 
 #[test]
 fn style_sheet_matches_the_page() {
-    let base = include_str!("../../../../../www/base.css");
+    let base = include_str!("../../../../../www/styles/common/tokens.css");
     let own = include_str!("picture.css");
     let block = |sheet: &str, start: &str| -> BTreeMap<String, String> {
         let inside = sheet.split(start).nth(1).and_then(|rest| rest.split('}').next()).unwrap_or_default();
@@ -137,9 +137,11 @@ fn style_sheet_matches_the_page() {
         }
     }
     let page = [
-        include_str!("../../../../../www/cluster.css"),
-        include_str!("../../../../../www/later.css"),
-        include_str!("../../../../../www/views.css"),
+        include_str!("../../../../../www/styles/stage/ring.css"),
+        include_str!("../../../../../www/styles/stage/messages.css"),
+        include_str!("../../../../../www/styles/stage/logs.css"),
+        include_str!("../../../../../www/styles/stage/faults.css"),
+        include_str!("../../../../../www/styles/stage/entries.css"),
     ];
     let page = rules(&page.concat());
     let copied = own.split("/* The picture's own */").next().unwrap_or_default();

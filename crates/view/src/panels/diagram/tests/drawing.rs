@@ -116,7 +116,7 @@ fn svg_size_is_bounded() {
 
 #[test]
 fn export_uses_the_light_theme_colours() {
-    let base = include_str!("../../../../../../www/base.css");
+    let base = include_str!("../../../../../../www/styles/common/tokens.css");
     let light =
         base.split(":root {").nth(1).and_then(|rest| rest.split('}').next()).expect("the light colours");
     let tokens: Vec<(&str, &str)> =
