@@ -1,5 +1,5 @@
 // A worker that holds the lab's tests with the student's program: it loads what runs that, and the page's program, which makes the
-// tests where there is no page. Its name says what to load, and after that what to do (src/browser/worker.rs).
+// tests where there is no page. Its name says what to load, and after that what to do (src/page/common/browser/worker.rs).
 
 import { load } from "./programs.js";
 
