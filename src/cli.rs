@@ -8,9 +8,13 @@
 //! code, and do their I/O through a [`Host`].
 
 mod arguments;
+mod check;
 mod definitions;
 mod error_formatting;
 mod exam;
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
+mod help_tests;
 mod host;
 mod http_settings;
 mod lab;
@@ -18,15 +22,11 @@ mod lesson_names;
 mod outcome;
 mod parser;
 mod picture;
-#[cfg(test)]
-#[cfg(not(target_arch = "wasm32"))]
-mod reference;
 mod result;
 mod run_script;
 #[cfg(any(feature = "npm_cli", feature = "serve"))]
 mod scorm;
 mod search;
-mod trace;
 mod usage_errors;
 mod verdict;
 
@@ -35,7 +35,7 @@ mod native_host;
 #[cfg(all(target_arch = "wasm32", feature = "npm_cli"))]
 mod npm;
 #[cfg(all(not(target_arch = "wasm32"), feature = "serve"))]
-mod server;
+mod serve;
 
 pub use host::{Host, MAX_SCRIPT_BYTES, ReadError};
 pub use http_settings::{file_of, headers, ports, trace_fragment, trace_headers};
@@ -58,7 +58,7 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         }
         Ok(Subcommand::Version) => host.say(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
         Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
-        Ok(Subcommand::Check(check)) => return trace::run(&check, host),
+        Ok(Subcommand::Check(check)) => return check::run(&check, host),
         Ok(Subcommand::Result(codes)) => return result::check(&codes, host),
         #[cfg(any(feature = "npm_cli", feature = "serve"))]
         Ok(Subcommand::Scorm(package)) => return scorm::run(&package, host),

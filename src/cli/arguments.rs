@@ -1,11 +1,11 @@
 //! Parses the command line into a subcommand and its arguments.
 
+use super::check::CheckArgs;
 use super::exam::ExamArgs;
 use super::lab::LabCommand;
 use super::parser::{self, Values};
 use super::run_script::RunArgs;
 use super::search::SearchArgs;
-use super::trace::CheckArgs;
 use super::{picture, usage_errors};
 use clap::{Arg, ArgMatches};
 use clap_complete::Shell;

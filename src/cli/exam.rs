@@ -1,11 +1,11 @@
 //! `raftglass exam`: generates printable exams with answer keys, and exports questions as JSON, Moodle XML or
 //! GIFT.
 
+use super::check::parse_trace;
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::parser::Values;
-use super::trace::parse_trace;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
 use raftglass_text::learn::{exam_solver, exams as labels};

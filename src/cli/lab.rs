@@ -25,15 +25,15 @@ mod program_lookup;
 #[cfg(unix)]
 mod reaper;
 #[cfg(not(target_arch = "wasm32"))]
-mod report;
-#[cfg(not(target_arch = "wasm32"))]
 mod results;
 #[cfg(not(target_arch = "wasm32"))]
-mod runs;
+mod runner;
 #[cfg(not(target_arch = "wasm32"))]
 mod safety;
 #[cfg(not(target_arch = "wasm32"))]
 mod scenarios;
+#[cfg(not(target_arch = "wasm32"))]
+mod seeds;
 mod selection;
 #[cfg(not(target_arch = "wasm32"))]
 mod shell;
@@ -207,7 +207,7 @@ impl LabCommand {
             #[cfg(not(target_arch = "wasm32"))]
             LabCommand::Test(args) if args.maelstrom => maelstrom::run(&args, host),
             #[cfg(not(target_arch = "wasm32"))]
-            LabCommand::Test(args) => report::run(&args, host),
+            LabCommand::Test(args) => runner::run(&args, host),
             #[cfg(target_arch = "wasm32")]
             LabCommand::Test(args) => report_error(&[words::NO_PROCESSES.to_string()], args.json, host),
         }

@@ -120,18 +120,18 @@ impl Host for Terminal {
 
     #[cfg(feature = "serve")]
     fn site(&mut self) -> Option<Vec<(String, Vec<u8>)>> {
-        Some(super::server::site())
+        Some(super::serve::site())
     }
 
     #[cfg(feature = "serve")]
     fn serve(&mut self, port: Option<u16>) -> Option<Outcome> {
-        Some(super::server::serve(port, None, self))
+        Some(super::serve::serve(port, None, self))
     }
 
     #[cfg(feature = "serve")]
     fn show(&mut self, file: &str, trace: Vec<u8>, grows: bool) -> Option<Outcome> {
         let (name, grows) = (file.to_owned(), grows.then(|| self.path(file)));
-        Some(super::server::serve(None, Some(super::server::ServedTrace { name, trace, grows }), self))
+        Some(super::serve::serve(None, Some(super::serve::ServedTrace { name, trace, grows }), self))
     }
 
     #[cfg(not(feature = "serve"))]

@@ -5,12 +5,12 @@ mod answer;
 mod conditions;
 mod fields;
 mod form;
+mod grammar;
 mod parse;
 mod pattern;
 mod query;
 mod situation;
 mod text_parser;
-mod wording;
 
 use super::{json, letter};
 use answer::{Answer, RightAnswer};
@@ -244,7 +244,7 @@ fn differing_answer(
     let short = reason_start.and_then(|at| text.get(..at)).unwrap_or(&text);
     let agrees = match right {
         RightAnswer::Servers(servers) => parsed.names.parse_set(short).map(|stated| stated == *servers),
-        RightAnswer::Number(number) => wording::read_number(short).map(|stated| stated == *number),
+        RightAnswer::Number(number) => grammar::read_number(short).map(|stated| stated == *number),
         RightAnswer::Truth(truth) => text_parser::yes_or_no(&text).map(|stated| stated == *truth),
         RightAnswer::Outcome(outcome) => answer::matches_outcome(short, outcome, parsed),
         RightAnswer::Entries(entries) => entries_agree(short, entries),

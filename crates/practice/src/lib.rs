@@ -25,7 +25,7 @@
 //!
 //! | topic | files |
 //! |---|---|
-//! | questions and their marking | `question.rs`, `likeness.rs`, `scene.rs`, `simulator_check.rs`, `misconception.rs` |
+//! | questions and their marking | `question.rs`, `duplicate_questions.rs`, `scene.rs`, `simulator_check.rs`, `misconception.rs` |
 //! | showing a question in the simulated cluster | `demonstration.rs`, `story_replay.rs` |
 //! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `question_filter.rs` |
 //! | driving a cluster into an interesting state | `scenario.rs`, `narrated_events.rs`, `instant_delivery_cluster.rs` |
@@ -52,11 +52,11 @@
 mod apply_count;
 mod committed_entries;
 mod demonstration;
+mod duplicate_questions;
 mod election_timing;
 mod election_winners;
 mod instant_delivery_cluster;
 mod learner;
-mod likeness;
 mod message_handling;
 mod misconception;
 mod narrated_events;

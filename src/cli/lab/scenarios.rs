@@ -5,7 +5,7 @@ use super::debugging::Debugging;
 use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::results::{Results, RunResult, TestResult};
-use super::runs;
+use super::seeds;
 use crate::cli::host::Host;
 use raftglass_lab::{ALL, Failure, Programs, Test};
 use raftglass_text::lab::{self as words, Findings, Status};
@@ -18,7 +18,7 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> Resul
     let mut results: Vec<TestResult> = tests.iter().map(empty_result).collect();
     let total = args.seeds.1.saturating_mul(tests.len() as u64);
     let keeps_trace = |index, seed| total == 1 || (args.open && (index, seed) == (0, args.seeds.0));
-    runs::run(
+    seeds::run(
         args,
         &mut results,
         |index, seed| run_once(args, tests[index], seed, keeps_trace(index, seed)),

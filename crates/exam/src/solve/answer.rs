@@ -3,7 +3,7 @@
 use super::conditions::{server_id, server_value};
 use super::parse::{AnswerOption, MAX_SERVERS, ParsedQuestion, parse_log};
 use super::query::{Assertion, EntryClaim, Query, parse_entry, parse_statement};
-use super::{text_parser, wording};
+use super::{grammar, text_parser};
 use crate::letter;
 use raftglass_practice::{
     Budget, Elected, EvaluatedStatement, Evidence, Existence, IncomingMessage, JudgeCache, Outcome, Possible,
@@ -413,7 +413,7 @@ pub(super) fn mark_options(parsed: &ParsedQuestion<'_>, right: &RightAnswer) -> 
         RightAnswer::Truth(truth) => read(&|text| {
             Some(text_parser::yes_or_no(text).filter(|_| text_parser::is_one_word(text))? == *truth)
         }),
-        RightAnswer::Number(number) => read(&|text| Some(wording::read_number(text)? == *number)),
+        RightAnswer::Number(number) => read(&|text| Some(grammar::read_number(text)? == *number)),
         RightAnswer::Entries(entries) => read(&|text| Some(entries.contains(&parse_entry(text, parsed)?))),
         RightAnswer::Outcome(outcome) => read(&|text| matches_outcome(text, outcome, parsed)),
         RightAnswer::Servers(servers) => {
@@ -440,7 +440,7 @@ pub(super) fn matches_outcome(text: &str, outcome: &Outcome, parsed: &ParsedQues
     if let Some(yes) = text_parser::yes_or_no(text).filter(|_| text_parser::is_one_word(text)) {
         return Some(yes == *success);
     }
-    let stated = wording::read_outcome(text, &parsed.names)?;
+    let stated = grammar::read_outcome(text, &parsed.names)?;
     let same = |name: &str, actual: u64| stated.number(name).is_none_or(|stated| stated == actual);
     // Every part is read, even after a mismatch, so that only unknown parts remain unused.
     let parts = match outcome {

@@ -1,9 +1,9 @@
 //! Builds the structured form that a refusal suggests.
 
+use super::grammar::{Ask, Claim, closest_ask};
 use super::one_line;
 use super::parse::ParsedQuestion;
 use super::situation::leader;
-use super::wording::{Ask, Claim, closest_ask};
 use raftglass_practice::Kind;
 use raftglass_text::learn::exam_solver::{self as messages, form};
 use raftglass_trace::quoted;

@@ -2,9 +2,9 @@
 
 use super::conditions::{Conditions, server_id, server_value};
 use super::fields::source;
+use super::grammar::{Ask, Claim, read_entry, read_question};
 use super::parse::{ParsedQuestion, field};
 use super::situation::leader;
-use super::wording::{Ask, Claim, read_entry, read_question};
 use raftglass_practice::{Kind, Scene, ServerInScene, Statement, Timing};
 use raftglass_raft::{Backtracking, Body, Entry, EntryId, Index, Message, ServerId, ServerSet, Term};
 use raftglass_text::learn::exam_solver as messages;

@@ -2,9 +2,9 @@
 
 use super::conditions::{Conditions, server_id, server_value};
 use super::fields::source;
+use super::grammar::{Ask, read_question};
 use super::parse::{ParsedQuestion, as_text, field, parse_log};
 use super::text_parser::{ServerNames, contains_any};
-use super::wording::{Ask, read_question};
 use raftglass_practice::{Scene, ServerInScene};
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_text::learn::exam_solver as messages;
