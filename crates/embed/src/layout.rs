@@ -11,39 +11,9 @@
 //! # Ok::<(), raftglass::embed::NotALayout>(())
 //! ```
 
-use super::panel::Panel;
+use super::panel::{Dock, Panel};
 use std::fmt;
 use std::str::FromStr;
-
-/// An area of the page that holds panels as tabs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Dock {
-    /// Beside the cluster.
-    Side,
-    /// Below the cluster.
-    Bottom,
-}
-
-impl Dock {
-    /// All docks: side, then bottom.
-    pub const ALL: [Dock; 2] = [Dock::Side, Dock::Bottom];
-
-    /// Returns the minimum size in CSS pixels: the width of the side dock, or the height of the bottom dock.
-    #[must_use]
-    pub const fn smallest(self) -> u16 {
-        match self {
-            Dock::Side => 276,
-            Dock::Bottom => 120,
-        }
-    }
-
-    /// Returns the maximum stored size in CSS pixels. The page may shrink the dock further to leave space for
-    /// the cluster.
-    #[must_use]
-    pub const fn largest(self) -> u16 {
-        2_000
-    }
-}
 
 /// The arrangement of panels: the dock of each panel, and the front panel and size of each dock. A non-empty
 /// dock always has a front panel.

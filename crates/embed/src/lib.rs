@@ -36,12 +36,12 @@ mod theme;
 pub mod view;
 
 pub use hidden_parts::{Hidden, NotParts, Part};
-pub use layout::{Dock, Layout, NotALayout};
+pub use layout::{Layout, NotALayout};
 pub use messages::{
     Call, CallError, InvalidCall, MAX_SEEK_TIME, MAX_TEXT_BYTES, Method, VERSION, Value, read_call,
 };
 pub use options::{MAX_AT, MAX_SEED, MAX_SERVERS, Options, PRACTICE, RULES, SCRIPT_END, ScriptSource, parse};
-pub use panel::Panel;
+pub use panel::{Dock, Panel};
 pub use persist::Persist;
 pub use problem::{Parameter, Problem, ValueError};
 pub use speed::Speed;

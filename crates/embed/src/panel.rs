@@ -1,7 +1,36 @@
 //! The table of the page's panels, with the name, title, description, default dock and icon of each.
 
-use super::layout::Dock;
 use raftglass_text::{self as text, Label};
+
+/// An area of the page that holds panels as tabs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dock {
+    /// Beside the cluster.
+    Side,
+    /// Below the cluster.
+    Bottom,
+}
+
+impl Dock {
+    /// All docks: side, then bottom.
+    pub const ALL: [Dock; 2] = [Dock::Side, Dock::Bottom];
+
+    /// Returns the minimum size in CSS pixels: the width of the side dock, or the height of the bottom dock.
+    #[must_use]
+    pub const fn smallest(self) -> u16 {
+        match self {
+            Dock::Side => 276,
+            Dock::Bottom => 120,
+        }
+    }
+
+    /// Returns the maximum stored size in CSS pixels. The page may shrink the dock further to leave space for
+    /// the cluster.
+    #[must_use]
+    pub const fn largest(self) -> u16 {
+        2_000
+    }
+}
 
 /// Defines [`Panel`] and its table from one row for each panel.
 macro_rules! panels {

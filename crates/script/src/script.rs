@@ -133,8 +133,7 @@ pub use condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerS
 pub use driven_cluster::Stage;
 pub use entries::{DiskState, LogEntry};
 pub use execution_transcript::trace;
-pub use failure::{Failure, WhyFailed};
-pub use failure_cause::Cause;
+pub use failure::{Cause, Failure, WhyFailed};
 pub use goal_blockers::Blocker;
 pub use lenient::unitless;
 pub use lenient_durations::time;

@@ -1,6 +1,6 @@
 //! Actions (commands and faults applied to the simulated cluster), their outcomes and their errors.
 
-use super::network::MessageId;
+use super::message_summary::MessageId;
 use super::request::RequestId;
 use super::setup::{DialValue, SetupError};
 use super::time::{Micros, Span};

@@ -1,7 +1,7 @@
 //! The append-only list of the actions applied in a run.
 
 use super::block_list::BlockList;
-use super::replay_record::Placed;
+use super::place::Placed;
 use std::iter;
 
 /// Append-only list of the actions of a run, in order. Cloning is cheap, because clones share their storage.

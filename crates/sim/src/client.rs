@@ -16,7 +16,7 @@ pub(super) use journey::Journeys;
 pub use journey::{Journey, JourneyEnd, Leg, LegOutcome};
 pub use settings::ClientSettings;
 
-use super::network::MessageId;
+use super::message_summary::MessageId;
 use super::queue::EventKey;
 use super::random::Generator;
 use super::time::Micros;

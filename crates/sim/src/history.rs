@@ -9,8 +9,9 @@ mod keyframes;
 
 pub use comparison::{Compared, Comparison};
 
+use super::place::{Place, Placed};
 use super::replay::{Replay, ReplayEnd, ReplayError};
-use super::replay_record::{Place, Placed, Record};
+use super::replay_record::Record;
 use super::world::World;
 use keyframes::Keyframes;
 use std::fmt;

@@ -1,6 +1,6 @@
 //! Classification of happenings (notifications about a run) by their importance to an observer.
 
-use super::happening::HappeningKind;
+use super::happening::{Happening, HappeningKind};
 use super::network::LossReason;
 use raftglass_raft::Decision;
 
@@ -16,6 +16,15 @@ pub enum Weight {
     News,
     /// A major change to the cluster, such as a new leader, a crash or a partition.
     Headline,
+}
+
+impl Happening {
+    /// Returns whether the notification is more than routine activity such as heartbeats
+    /// ([`Weight::Routine`]).
+    #[must_use]
+    pub fn is_notable(&self) -> bool {
+        weight(&self.what) > Weight::Routine
+    }
 }
 
 /// Returns the importance of a happening (a notification about a run) to an observer, from routine to major.

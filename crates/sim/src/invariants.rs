@@ -29,7 +29,8 @@ mod violation;
 
 pub use violation::{Invariant, Violation};
 
-use super::network::{MessageId, Network};
+use super::message_summary::MessageId;
+use super::network::Network;
 use super::server::Server;
 use super::time::Micros;
 use commitment::AgreedPrefix;

@@ -7,7 +7,7 @@
 
 use super::happening::Happening;
 use super::history::{BranchId, History};
-use super::replay_record::Placed;
+use super::place::Placed;
 use super::world::World;
 use std::collections::BTreeMap;
 

@@ -1,23 +1,12 @@
 //! The simulated network. Each message's latency, loss and duplication are drawn when it is sent.
 
-use super::happening::{Gist, MessageSummary};
 use super::links::Links;
+use super::message_summary::{Gist, MessageId, MessageSummary};
 use super::queue::EventKey;
 use super::random::Generator;
 use super::setup::{Dials, Setup};
 use super::time::Micros;
 use raftglass_raft::{Message, ServerId, ServerSet};
-use std::fmt;
-
-/// ID of a message, assigned in sending order and starting at 1 in each run.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-pub struct MessageId(pub u64);
-
-impl fmt::Display for MessageId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "m{}", self.0)
-    }
-}
 
 /// A Raft message in flight between two servers.
 #[derive(Clone, Debug)]

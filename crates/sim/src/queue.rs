@@ -1,6 +1,6 @@
 //! The queue of scheduled simulation events.
 
-use super::network::MessageId;
+use super::message_summary::MessageId;
 use super::time::Micros;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{ServerId, Timer};

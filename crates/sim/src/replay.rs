@@ -1,7 +1,8 @@
 //! Incremental replay of a record up to any position.
 
 use super::action::ActionError;
-use super::replay_record::{Place, Placed, Record};
+use super::place::{Place, Placed};
+use super::replay_record::Record;
 use super::setup::SetupError;
 use super::time::Micros;
 use super::world::World;

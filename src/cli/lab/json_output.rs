@@ -1,7 +1,6 @@
 //! Formats the results of the lab's tests as one line of JSON. `docs/lab.md` lists the keys.
 
-use super::results::{Results, RunResult, TestResult};
-use super::runner::TRACE_FILE;
+use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use raftglass_text::lab::{self as words, FaultyStep};
 use raftglass_trace::quoted;
 

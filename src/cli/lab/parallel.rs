@@ -1,7 +1,7 @@
-//! Runs numbered jobs on several threads.
+//! Runs numbered jobs on several threads, and locks the state that they share.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::mpsc;
+use std::sync::{Mutex, MutexGuard, PoisonError, mpsc};
 use std::thread;
 
 /// Calls `work` with each number below `jobs`, in order, on up to `threads` threads. A thread ends when `work`
@@ -25,4 +25,9 @@ pub(super) fn for_each<T: Send>(
         drop(sender);
         (1..).zip(receiver).for_each(|(done, result)| on_result(done, result));
     });
+}
+
+/// Locks `mutex`, even if a thread panicked while holding it.
+pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

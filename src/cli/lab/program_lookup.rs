@@ -1,6 +1,6 @@
 //! Finds the program under test on Windows, where `Command` looks only for `.exe` files and Python has other names.
 
-use super::watchdog::lock;
+use super::parallel::lock;
 use std::collections::BTreeMap;
 use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;

@@ -2,7 +2,7 @@
 //!
 //! A shell reads the current process groups from a pipe, which the system closes however the CLI ends.
 
-use super::watchdog::lock;
+use super::parallel::lock;
 use std::io::Write as _;
 use std::os::unix::process::CommandExt as _;
 use std::process::{Child, Command, Stdio};

@@ -5,6 +5,10 @@ use raftglass_lab::{Status, StepLog};
 use raftglass_sim::Micros;
 use raftglass_text::lab::Findings;
 
+/// Name of the file to which `raftglass lab` writes the trace of the first run with the worst result, or of
+/// the only run.
+pub(super) const TRACE_FILE: &str = "lab.trace";
+
 /// The results of all selected tests.
 #[derive(Default)]
 pub(super) struct Results {

@@ -2,16 +2,13 @@
 
 use super::processes::{Processes, stop_spares};
 use super::program_errors::program_failure_details;
+use super::results::TRACE_FILE;
 use super::{TestArgs, json_output, report_error, safety, scenarios, shell, start_error, text_output};
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::{Failure, ProgramFault, Programs};
 use raftglass_text::cli::{NO_PAGE, not_written};
 use raftglass_text::lab as words;
-
-/// Name of the file to which `raftglass lab` writes the trace of the first run with the worst result, or of
-/// the only run.
-pub(super) const TRACE_FILE: &str = "lab.trace";
 
 /// Runs the selected tests and prints the results.
 pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {

@@ -1,6 +1,6 @@
 //! Starts processes ahead of need, so that an idle processor loads a program while a test runs.
 
-use super::watchdog::lock;
+use super::parallel::lock;
 use std::collections::VecDeque;
 use std::ffi::OsString;
 use std::sync::Mutex;

@@ -1,7 +1,7 @@
 //! Explains why a program under test cannot be started.
 
 use super::open_files;
-use super::watchdog::lock;
+use super::parallel::lock;
 use raftglass_text::lab as words;
 use std::ffi::OsString;
 use std::io;

@@ -1,6 +1,6 @@
 //! Captures a child process's standard error: its debug output, and usually the reason why it exited.
 
-use super::watchdog::lock;
+use super::parallel::lock;
 use std::io::Read as _;
 use std::process::ChildStderr;
 use std::sync::{Arc, Mutex};

@@ -1,7 +1,6 @@
 //! Prints the results of the lab's tests as text.
 
-use super::results::{Results, RunResult, TestResult};
-use super::runner::TRACE_FILE;
+use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
 use crate::cli::verdict::say_verdict;

@@ -1,7 +1,7 @@
 //! Records what the servers of one run were given and what they printed to standard error, for debugging.
 
+use super::parallel::lock;
 use super::shell;
-use super::watchdog::lock;
 use crate::cli::host::Host;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;

@@ -1,12 +1,13 @@
 //! A watchdog that kills child processes that hang, use too much memory, or would outlive the CLI.
 
+use super::parallel::lock;
 use super::process_tree::{ProcessTable, ProcessTree};
 use super::{open_files, start_error};
 use std::ffi::OsString;
 use std::io;
 use std::process::{ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -219,8 +220,4 @@ fn update_reaper(running: &[Arc<WatchedProcess>]) {
     super::reaper::set_groups(running.iter().flat_map(|watched| {
         lock(&watched.tree).as_ref().map(|tree| tree.groups().clone()).unwrap_or_default()
     }));
-}
-
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,9 +1,9 @@
 //! Errors that stop a script while it runs.
 
 use super::condition::Condition;
-use super::failure_cause::Cause;
 use super::message::MessageName;
 use super::step::{Step, Wait};
+use raftglass_raft::ServerId;
 use raftglass_sim::{ActionError, Micros, Place, SetupError};
 use std::fmt;
 
@@ -18,6 +18,36 @@ pub struct Failure {
     pub why: WhyFailed,
     /// A likely underlying cause, if one was detected.
     pub cause: Option<Box<Cause>>,
+}
+
+/// A likely explanation of why a script line failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cause {
+    /// A line set an election timer, but a message restarted the timer before it fired.
+    TimerRestarted {
+        /// One-based number of the line that set the timer.
+        line: usize,
+        /// The server whose timer was restarted.
+        server: ServerId,
+        /// The sender of the message.
+        from: ServerId,
+    },
+    /// A line selected a heartbeat, although a later matching message carries entries and was probably
+    /// intended.
+    HeartbeatTaken {
+        /// One-based number of the line that selected the heartbeat.
+        line: usize,
+        /// The `nth=` value that would select the message with the entries.
+        nth: u32,
+    },
+    /// With [`pre_vote`](raftglass_raft::Options::pre_vote), a follower still refuses pre-votes although its
+    /// leader is silent, because its own election timer has not fired.
+    StillFollows {
+        /// The follower.
+        server: ServerId,
+        /// The leader that the server still follows.
+        leader: ServerId,
+    },
 }
 
 impl Failure {

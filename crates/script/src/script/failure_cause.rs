@@ -1,39 +1,9 @@
 //! Detection of likely causes of a script failure, such as a timer that was restarted unexpectedly.
 
-use super::failure::WhyFailed;
+use super::failure::{Cause, WhyFailed};
 use super::message::MessageName;
 use raftglass_raft::{Role, ServerId, Timer};
 use raftglass_sim::{Action, Armed, Happening, HappeningKind, Server, World};
-
-/// A likely explanation of why a script line failed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cause {
-    /// A line set an election timer, but a message restarted the timer before it fired.
-    TimerRestarted {
-        /// One-based number of the line that set the timer.
-        line: usize,
-        /// The server whose timer was restarted.
-        server: ServerId,
-        /// The sender of the message.
-        from: ServerId,
-    },
-    /// A line selected a heartbeat, although a later matching message carries entries and was probably
-    /// intended.
-    HeartbeatTaken {
-        /// One-based number of the line that selected the heartbeat.
-        line: usize,
-        /// The `nth=` value that would select the message with the entries.
-        nth: u32,
-    },
-    /// With [`pre_vote`](raftglass_raft::Options::pre_vote), a follower still refuses pre-votes although its
-    /// leader is silent, because its own election timer has not fired.
-    StillFollows {
-        /// The follower.
-        server: ServerId,
-        /// The leader that the server still follows.
-        leader: ServerId,
-    },
-}
 
 /// Tracks possible failure causes while a script runs.
 #[derive(Clone, Debug, Default)]

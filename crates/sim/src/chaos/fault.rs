@@ -2,7 +2,8 @@
 
 use super::{Chaos, pick};
 use crate::action::Action;
-use crate::network::{InFlight, MessageId};
+use crate::message_summary::MessageId;
+use crate::network::InFlight;
 use crate::server::Server;
 use crate::time::Span;
 use crate::world::World;

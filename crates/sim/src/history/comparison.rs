@@ -1,8 +1,9 @@
 //! Incremental search for the point at which two branches diverge.
 
 use super::{BranchId, Difference, History};
+use crate::place::Place;
 use crate::replay::{Replay, ReplayEnd, ReplayError};
-use crate::replay_record::{Place, Record};
+use crate::replay_record::Record;
 use crate::world::World;
 
 /// An incremental search for the point at which two branches diverge. Replays both up to their first

@@ -1,7 +1,7 @@
 //! Keyframes: periodic snapshots of the simulated cluster, from which replays start.
 
+use crate::place::Place;
 use crate::replay::ReplayEnd;
-use crate::replay_record::Place;
 use crate::world::World;
 use std::sync::Arc;
 

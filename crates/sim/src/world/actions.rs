@@ -5,7 +5,7 @@ use crate::action::{Action, ActionError, Outcome};
 use crate::digest::DigestInput;
 use crate::happening::HappeningKind;
 use crate::network::LossReason;
-use crate::replay_record::Placed;
+use crate::place::Placed;
 use crate::request::WhyUnknown;
 use crate::server::{Running, Server, StopReason};
 use crate::wasm_preallocation::reserve_memory;

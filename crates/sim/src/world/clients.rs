@@ -7,7 +7,7 @@ use crate::client::{
     PendingReply, WhyGaveUp,
 };
 use crate::happening::HappeningKind;
-use crate::network::MessageId;
+use crate::message_summary::MessageId;
 use crate::queue::Event;
 use crate::time::Micros;
 use raftglass_node::kv::{Answer, ClientId, RequestTag};

@@ -3,7 +3,7 @@
 
 use super::process_table::file_name;
 use super::{ProcessTable, Streams};
-use crate::cli::lab::watchdog::lock;
+use crate::cli::lab::parallel::lock;
 use rustix::process::{Pid, Signal, kill_process_group};
 use std::collections::BTreeSet;
 use std::io;

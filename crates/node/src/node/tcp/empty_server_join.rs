@@ -12,7 +12,7 @@ use super::event::Event;
 use super::failure::Failure;
 use super::frames::invalid_data;
 use super::identity::Identity;
-use super::member_file::format_servers;
+use super::member_file::{Admission, format_servers};
 use super::membership_reply::{MembershipReply, PanicRule, PeerState};
 use super::server_log::Level;
 use super::settings::Settings;
@@ -30,18 +30,6 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Time that a newcomer waits to join the cluster before it logs the reason.
 const WARNING_DELAY: Duration = Duration::from_secs(3);
-
-/// The conditions under which a newcomer joins the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Admission {
-    /// `None` for a new server. One that replaces a lost disk must not vote until its log has an entry of this
-    /// term.
-    pub(super) abstain_until: Option<Term>,
-    /// The [generation](Settings::generation) with which the log began, if it is known.
-    pub(super) generation: Option<u64>,
-    /// Whether a peer runs version 0.2, so that the log may hold panics which that version skipped.
-    pub(super) has_old_peer: bool,
-}
 
 /// The decision, derived from the peers' replies, whether a newcomer may join the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 //! Events that other threads send to a server's event loop.
 
-use super::empty_server_join::Admission;
 use super::failure::Failure;
+use super::member_file::Admission;
 use super::reply::Reply;
 use crate::node::Packet;
 use crate::store::StorageError;

@@ -11,7 +11,6 @@
 //! not met S3
 //! ```
 
-use super::empty_server_join::Admission;
 use super::failure::Failure;
 use super::identity::ClusterName;
 use super::reply::parse_server_id;
@@ -51,6 +50,18 @@ const GENERATION_PREFIX: &str = "generation ";
 
 /// Prefix of the member file's line with an [applied index](Settings::applied) that was beyond the log.
 const REFUSED_PREFIX: &str = "refused applied index ";
+
+/// The conditions under which a server with an empty data directory joins the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Admission {
+    /// `None` for a new server. One that replaces a lost disk must not vote until its log has an entry of this
+    /// term.
+    pub(super) abstain_until: Option<Term>,
+    /// The [generation](Settings::generation) with which the log began, if it is known.
+    pub(super) generation: Option<u64>,
+    /// Whether a peer runs version 0.2, so that the log may hold panics which that version skipped.
+    pub(super) has_old_peer: bool,
+}
 
 /// A server's persistent membership state: the contents of its `member` file after the first line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

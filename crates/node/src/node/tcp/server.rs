@@ -1,14 +1,14 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
 use super::disk::Disk;
-use super::empty_server_join::{Admission, Newcomer};
+use super::empty_server_join::Newcomer;
 use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
 use super::host::Host;
 use super::identity::Identity;
 use super::listener::{Acceptor, ListenerHandle};
-use super::member_file::{self, Member};
+use super::member_file::{self, Admission, Member};
 use super::old_panics::{OldPanics, last_entry_of_old_peers};
 use super::peer_link::{LastContact, Link};
 use super::reply::Reply;
