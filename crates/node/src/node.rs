@@ -22,6 +22,7 @@ mod host;
 mod manual_host;
 mod monotonic_clock;
 mod no_answer;
+mod output;
 mod packet;
 mod reads;
 mod request_tag;
@@ -38,6 +39,8 @@ pub use effects::{Effects, execute_output};
 pub use host::{Clock, Disk, Service, Transport, Written};
 pub use manual_host::ManualHost;
 pub use no_answer::NoAnswer;
+#[doc(hidden)]
+pub use output::merge_writes;
 pub use packet::{FollowerRead, FollowerReadBody, Packet};
 pub use request_tag::{BadTag, ClientId, RequestTag, TagPart};
 pub use sessions::{SessionTable, Sessions, Stale};
@@ -51,8 +54,8 @@ use crate::store::StorageError;
 use clients::Clients;
 use monotonic_clock::Elapsed;
 use raftglass_raft::{
-    Apply, Body, Command, Decision, Durable, EntryId, Gated, Index, Message, Options, Output, Passage, Raft,
-    ReadOutcome, Refusal, Rules, ServerId, ServerSet, Term, Timer, TimerChange, TimerReason, Write,
+    Body, Command, Decision, Durable, EntryId, Gated, Index, Message, Options, Output, Raft, Refusal, Rules,
+    ServerId, ServerSet, Term, Timer, TimerChange, TimerReason,
 };
 use std::collections::BTreeMap;
 use std::fmt;
@@ -133,15 +136,6 @@ impl<H, S: Service, C> fmt::Debug for Node<H, S, C> {
         let mut node = f.debug_struct("Node");
         node.field("id", &id).field("term", &term).field("leader", &leader).finish_non_exhaustive()
     }
-}
-
-/// Merges `writes` in place into one write with the final state and the lowest changed log index. This is
-/// safe because a held message waits for certain contents of the disk, not for an individual write.
-#[doc(hidden)]
-pub fn merge_writes(writes: &mut Vec<Write>) {
-    let Some(changed_from) = writes.iter().map(|write| write.changed_from).min() else { return };
-    writes.drain(..writes.len() - 1);
-    writes[0].changed_from = changed_from;
 }
 
 /// A request from another server, with its arrival time.
@@ -435,89 +429,6 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             _ => Reply::Redirect(self.raft.leader()),
         };
         self.clients.push_reply(client, reply);
-    }
-
-    /// Executes the algorithm's output, with at most one disk write. A write that completes synchronously may
-    /// produce more output, but a further write waits for the next iteration of the event loop.
-    fn execute_output(&mut self) -> Result<(), StorageError> {
-        loop {
-            merge_writes(&mut self.output.writes);
-            let mut output = mem::take(&mut self.output);
-            execute_output(&mut output, self)?;
-            self.output = output;
-            if !mem::take(&mut self.has_unreported_write) {
-                return Ok(());
-            }
-            self.raft.written(&self.durable, &mut self.output);
-            if !self.output.writes.is_empty() {
-                return Ok(());
-            }
-        }
-    }
-
-    /// Moves the algorithm's outgoing messages to `self.pending_messages`. `request`, the message just
-    /// received, is attached to the one that replies to it.
-    fn queue_messages(&mut self, mut request: Option<Request>) {
-        for gated in self.output.messages.drain(..) {
-            let message = gated.message();
-            let is_answered =
-                |request: &mut Request| request.message.from == message.to && !message.kind().is_request();
-            let request = request.take_if(is_answered);
-            self.pending_messages.push((gated, request));
-        }
-    }
-}
-
-impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
-    type Error = StorageError;
-
-    fn change_timer(&mut self, change: TimerChange) {
-        match change {
-            TimerChange::Armed { timer, .. } => {
-                let now = self.now();
-                if timer == Timer::Election {
-                    self.election_timer_started = now;
-                }
-                self.timers.insert(timer, now.saturating_add(self.host.timeout(timer)));
-            }
-            TimerChange::Stopped { timer } => {
-                self.timers.remove(&timer);
-            }
-        }
-    }
-
-    fn write(&mut self, write: Write) -> Result<(), StorageError> {
-        if self.host.write(&write)? == Written::Now {
-            self.durable.complete(&write);
-            self.has_unreported_write = true;
-        }
-        Ok(())
-    }
-
-    /// Sends each message whose state is durable, and holds the others: "Updated on stable storage before
-    /// responding to RPCs" (Figure 2).
-    fn send(&mut self, messages: impl Iterator<Item = Gated>) {
-        self.pending_messages.extend(messages.map(|gated| (gated, None)));
-        for (gated, request) in mem::take(&mut self.pending_messages) {
-            match (gated.release(&self.durable), request) {
-                (Ok(message), None) => self.host.send(Packet::Raft(message)),
-                (Ok(reply), Some(request)) => self.host.reply(reply, &request.message, request.received_at),
-                (Err((Passage::Never, _)), _) => {}
-                (Err((_, gated)), request) => self.pending_messages.push((gated, request)),
-            }
-        }
-    }
-
-    fn apply(&mut self, apply: Apply) {
-        if apply.index <= self.resumed {
-            return self.service.recall(&apply);
-        }
-        let answer = self.service.apply(&apply);
-        self.clients.on_applied(EntryId { index: apply.index, term: apply.entry.term }, answer);
-    }
-
-    fn answer_read(&mut self, read: ReadOutcome) {
-        self.on_read_outcome(&read);
     }
 }
 
