@@ -6,7 +6,6 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{act, expect, random_server, step, wait};
 use super::scene::Scene;
-use super::shuffle::shuffle;
 use raftglass_raft::{Options, Raft, Role, ServerId, ServerSet, Term};
 use raftglass_script::script::{
     self, Condition, Fact, Header, Line, Script, ServerSelector, ServerStatus, Step,
@@ -99,7 +98,7 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
             ));
         }
     }
-    shuffle(&mut running, rng);
+    rng.shuffle(&mut running);
     let first = 100 + 10 * rng.below(15);
     let timers: Vec<(ServerId, u64)> =
         running.iter().copied().zip([first, first + 1 + 2 * rng.below(12)]).collect();

@@ -68,7 +68,6 @@ mod safety_violation;
 mod scenario;
 mod scene;
 mod series;
-mod shuffle;
 mod simulator_check;
 mod solve;
 mod statement;

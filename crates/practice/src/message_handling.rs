@@ -7,7 +7,6 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{Scenario, act, expect, random_server, step};
 use super::scene::Scene;
-use super::shuffle::shuffle;
 use raftglass_raft::{
     AppendReply, Backtracking, Body, Index, Kind, Message, Options, Raft, Role, ServerId, Term,
 };
@@ -341,7 +340,7 @@ fn assemble_question(
         }
     }
     outcomes.truncate(4);
-    shuffle(&mut outcomes, rng);
+    rng.shuffle(&mut outcomes);
     let position_of = |outcome: &Outcome| outcomes.iter().position(|other| other == outcome);
     let mistakes = wrong_answers
         .iter()

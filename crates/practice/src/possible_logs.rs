@@ -6,7 +6,6 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{ELECTION_DURATION, Scenario, act, expect, step, wait};
 use super::scene::{Scene, ServerInScene, command_name};
-use super::shuffle::shuffle;
 use super::solve::{find_decreasing_term, find_log_mismatch};
 use raftglass_raft::{Durable, Index, ServerId, ServerSet, Term};
 use raftglass_script::script::{self, Condition, DiskState, Fact, Line, LogEntry, Script, Step};
@@ -257,7 +256,7 @@ fn coexisting_logs_question(name: Name, rng: &mut Generator) -> Option<Question>
         let broken = step(Step::Expect(Condition::Violated(Invariant::LogMatching, None)));
         options.push(Choice { claim: Claim::Log(log), right: false, shows: vec![set_log, broken] });
     }
-    shuffle(&mut options, rng);
+    rng.shuffle(&mut options);
     let logs = distinct_logs(options.iter().filter_map(|option| match &option.claim {
         Claim::Log(log) => Some(log.clone()),
         _ => None,

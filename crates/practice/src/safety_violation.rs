@@ -7,7 +7,6 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Kind, Level, Name};
 use super::scenario::{random_server, step};
 use super::scene::Scene;
-use super::shuffle::shuffle;
 use raftglass_raft::{Backtracking, CheckPrevLog, Options, Rules, ServerId, ServerSet, UpToDate};
 use raftglass_script::script::{self, Condition, Fact, Line, Script, ServerSelector, ServerStatus, Step};
 use raftglass_sim::{Generator, Invariant, Violation};
@@ -228,7 +227,7 @@ struct Roles(Vec<ServerId>);
 impl Roles {
     fn shuffled(story: &Story, rng: &mut Generator) -> Roles {
         let mut servers: Vec<ServerId> = story.scenario.cluster.members().iter().collect();
-        shuffle(&mut servers, rng);
+        rng.shuffle(&mut servers);
         Roles(servers)
     }
 
@@ -357,7 +356,7 @@ fn build_question(
     }
     let mut claims: Vec<Option<Invariant>> = PROPERTIES.into_iter().map(Some).chain([None]).collect();
     // In the order of Figure 3, some positions would be correct more often than others.
-    shuffle(&mut claims, &mut name.seed.rng("order", 0));
+    name.seed.rng("order", 0).shuffle(&mut claims);
     let condition = match (right, events.iter().rev().find_map(election_winner)) {
         (Some(invariant), _) => Condition::Violated(invariant, None),
         // Such a story still violates invariants that are not in Figure 3.

@@ -242,7 +242,7 @@ fn next_leader_question(name: Name, rng: &mut Generator) -> Option<Question> {
             choices.push(answer);
         }
     }
-    super::shuffle::shuffle(&mut choices, rng);
+    rng.shuffle(&mut choices);
     let position_of = |answer| choices.iter().position(|other| *other == answer);
     let mistakes = wrong_answers.into_iter().filter_map(|(misconception, answer)| {
         Some((misconception, Answer::Chosen(vec![position_of(answer)?])))

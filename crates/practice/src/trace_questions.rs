@@ -5,7 +5,6 @@ use super::message_handling::Outcome;
 use super::question::{Claim, Prompt, Question};
 use super::question_name::{Kind, Level, Name, Seed};
 use super::scene::{Scene, ServerInScene};
-use super::shuffle::shuffle;
 use super::{committed_entries, election_winners, message_handling};
 use raftglass_raft::{Body, Index, Message, ServerId, Term};
 use raftglass_sim::Generator;
@@ -69,12 +68,12 @@ impl Traced {
     ) -> Vec<Traced> {
         let mut rng = seed.rng("trace", 0);
         let mut tests: Vec<(usize, &Test)> = trace.tests.iter().enumerate().collect();
-        shuffle(&mut tests, &mut rng);
+        rng.shuffle(&mut tests);
         let tests = tests.into_iter().take(MAX_TESTS);
         let snapshots =
             tests.flat_map(|(position, test)| sample_snapshots((position, test), &servers(test), &mut rng));
         let mut snapshots: Vec<TraceSnapshot> = snapshots.collect();
-        shuffle(&mut snapshots, &mut rng);
+        rng.shuffle(&mut snapshots);
         snapshots.truncate(MAX_SNAPSHOTS);
         let forms = FORMS.map(|form| {
             let ask = |snapshot: &TraceSnapshot| {
@@ -180,7 +179,7 @@ fn sample_snapshots(
     let before = test.events.iter().enumerate().take(until).skip(first);
     let interesting = before.filter(|(_, event)| is_interesting(event, &mut seen_appends));
     let mut events: Vec<usize> = interesting.map(|(position, _)| position).collect();
-    shuffle(&mut events, rng);
+    rng.shuffle(&mut events);
     events.truncate(MAX_SNAPSHOTS);
     let states = test.states_before(events.iter().copied());
     let snapshot = |(event, states): (usize, Vec<ServerState>)| {

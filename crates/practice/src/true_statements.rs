@@ -9,7 +9,6 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{Scenario, act, campaign_lines, expect, timeouts};
 use super::scene::{Scene, ServerInScene};
-use super::shuffle::shuffle;
 use super::statement::{EvaluatedStatement, Evidence, Statement};
 use raftglass_raft::{Raft, ServerId, ServerSet};
 use raftglass_script::script::{Comparison, Fact, Line, Number, Operator};
@@ -58,7 +57,7 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
             (Level::Hard, _) => wins(Some(leader_state.leader)),
         });
     }
-    shuffle(&mut statements, rng);
+    rng.shuffle(&mut statements);
     if (1..statements.len()).any(|position| statements[..position].contains(&statements[position])) {
         return None;
     }
@@ -101,7 +100,7 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
 fn figure_8_state(rng: &mut Generator) -> Option<(Scenario, Scene, Committed)> {
     let mut scenario = Scenario::new(5);
     let mut roles: Vec<ServerId> = scenario.cluster.members().iter().collect();
-    shuffle(&mut roles, rng);
+    rng.shuffle(&mut roles);
     let &[first, second, _, _, last] = &roles[..] else { return None };
     let group = |servers: &[ServerId]| servers.iter().copied().collect::<ServerSet>();
     scenario.campaign(first);

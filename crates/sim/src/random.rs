@@ -47,6 +47,14 @@ impl Generator {
         self.below(1_000_000) < u64::from(parts_per_million)
     }
 
+    /// Shuffles `items` in place (Fisher–Yates). `rand` draws differently, which would change every seed's result.
+    #[doc(hidden)]
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
+        for last in (1..items.len()).rev() {
+            items.swap(last, self.below(last as u64 + 1) as usize);
+        }
+    }
+
     /// Returns the next output without advancing the generator, as a proxy for its state in digests.
     pub(super) fn fingerprint(&self) -> u64 {
         self.clone().0.next_u64()

@@ -52,7 +52,7 @@ impl Plan {
             return;
         }
         let mut attacks = ATTACKS;
-        shuffle(&mut attacks, &mut attacker.rng);
+        attacker.rng.shuffle(&mut attacks);
         for (position, attack) in attacks.iter().enumerate() {
             if position > 0 && attacker.chance(85) {
                 attacker.adversary.make(Move::Heal);
@@ -69,7 +69,7 @@ impl Plan {
         attacker.adversary.show_logs();
         attacker.connect_any();
         let mut disruptions = DISRUPTIONS;
-        shuffle(&mut disruptions, &mut attacker.rng);
+        attacker.rng.shuffle(&mut disruptions);
         for disruption in &disruptions[..DISRUPTIONS_PER_SCHEDULE] {
             attacker.connect(&attacker.servers.clone(), 100);
             attacker.assign_roles();
@@ -109,7 +109,7 @@ impl Attacker<'_> {
 
     /// Shuffles the roles. The current leader gets the last one, so that the first ones can start elections.
     fn assign_roles(&mut self) {
-        shuffle(&mut self.servers, &mut self.rng);
+        self.rng.shuffle(&mut self.servers);
         let leader = self.adversary.leader();
         if let Some(position) = self.servers.iter().position(|server| Some(*server) == leader) {
             self.servers[position..].rotate_left(1);
@@ -135,7 +135,7 @@ impl Attacker<'_> {
 
     /// Connects a random majority.
     pub(super) fn connect_any(&mut self) {
-        shuffle(&mut self.servers, &mut self.rng);
+        self.rng.shuffle(&mut self.servers);
         self.connect(&self.servers.clone(), 25);
     }
 
@@ -230,11 +230,5 @@ impl Attacker<'_> {
         if let Some(server) = records.rev().find(|record| record.saved).map(|record| record.server) {
             self.restart(8, server);
         }
-    }
-}
-
-fn shuffle<T>(items: &mut [T], rng: &mut Generator) {
-    for last in (1..items.len()).rev() {
-        items.swap(last, rng.below(last as u64 + 1) as usize);
     }
 }

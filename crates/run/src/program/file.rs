@@ -18,12 +18,12 @@ pub enum FileError {
 /// # Errors
 /// Returns a [`FileError`] if the file cannot be a program.
 pub fn decode_file(bytes: &[u8]) -> Result<String, FileError> {
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => decode_utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => decode_utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
+    // A guessed encoding could silently change the program's strings.
+    let is_certain = match bytes {
+        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => bytes.len().is_multiple_of(2),
+        _ => str::from_utf8(bytes).is_ok() && !bytes.contains(&0),
     };
-    let text = text.filter(|text| !text.contains('\0')).ok_or(FileError::NotText)?;
+    let text = raftglass_input::decode(bytes).ok().filter(|_| is_certain).ok_or(FileError::NotText)?;
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     if bytes.len().max(text.len()) > MAX_PROGRAM_BYTES {
         Err(FileError::TooLarge)
@@ -32,11 +32,6 @@ pub fn decode_file(bytes: &[u8]) -> Result<String, FileError> {
     } else {
         Ok(text)
     }
-}
-
-fn decode_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, []) = bytes.as_chunks() else { return None };
-    char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect()
 }
 
 #[cfg(test)]
