@@ -56,8 +56,8 @@ impl Conditions {
         self.accept(name, |values| values.iter().all(|stated| *stated == value));
     }
 
-    /// Marks the conditions named `name`, and returns whether there is one.
-    pub(super) fn flag(&self, name: &str) -> bool {
+    /// Marks the conditions named `name` as used, and returns whether there is one.
+    pub(super) fn mark_used(&self, name: &str) -> bool {
         self.accept(name, |_| true);
         self.has(name)
     }

@@ -124,11 +124,11 @@ pub(super) fn parse_query(
         return parse_timing(parsed, ask, conditions).map(Query::Timing);
     }
     if ask == Ask::Possible {
-        conditions.flag("new");
+        conditions.mark_used("new");
         if parsed.options.iter().all(|option| option.is_yes_or_no()) {
-            conditions.flag("log");
+            conditions.mark_used("log");
         }
-        return Ok(Query::Possible { each: conditions.flag("each"), size: conditions.number("size") });
+        return Ok(Query::Possible { each: conditions.mark_used("each"), size: conditions.number("size") });
     }
     if scene.servers.is_empty() {
         return Err(messages::no_field("servers"));
@@ -153,9 +153,10 @@ pub(super) fn parse_query(
         ids.filter(|id| named.is_empty() || named.contains(&server_value(*id))).collect()
     };
     let entries = |claim, negated| {
-        let of_leader = || leader(scene).filter(|_| conditions.flag("leaderLog") || conditions.has("its"));
+        let of_leader =
+            || leader(scene).filter(|_| conditions.mark_used("leaderLog") || conditions.has("its"));
         let owner = conditions.server("owner").or_else(of_leader);
-        Query::Entries { claim, negated, owner, counts: conditions.flag("count") }
+        Query::Entries { claim, negated, owner, counts: conditions.mark_used("count") }
     };
     Ok(match ask {
         Ask::Winners => {
@@ -165,7 +166,7 @@ pub(super) fn parse_query(
         }
         Ask::Voters => {
             let candidate = conditions.server("candidate").ok_or_else(|| messages::no_field("candidate"))?;
-            Query::Voters { candidate, among: among(), counts: conditions.flag("count") }
+            Query::Voters { candidate, among: among(), counts: conditions.mark_used("count") }
         }
         Ask::Majority => Query::Majority,
         Ask::ToleratedFailures => Query::ToleratedFailures,
@@ -196,7 +197,7 @@ fn parse_refusals(scene: &Scene, ask: Ask, conditions: &Conditions) -> Result<Qu
         conditions.server("follower").or_else(|| others().next().filter(|_| others().count() == 1));
     let follower = follower.filter(|id| *id != leader.id && running(*id).is_some());
     let follower = follower.ok_or_else(|| messages::no_field("follower"))?;
-    conditions.flag("new");
+    conditions.mark_used("new");
     conditions.accept_value("nextIndex", leader.last().index.next().0);
     let by_term = conditions.number("byTerm") == Some(1);
     let backtracking = if by_term { Backtracking::ByTerm } else { Backtracking::OneByOne };
@@ -247,8 +248,8 @@ fn parse_timing(parsed: &ParsedQuestion<'_>, ask: Ask, conditions: &Conditions) 
     if timers.is_empty() {
         return Err(messages::no_field("timers"));
     }
-    conditions.flag("timed");
-    conditions.flag("leaderDown");
+    conditions.mark_used("timed");
+    conditions.mark_used("leaderDown");
     conditions.accept_value("leader", server_value(crashed));
     conditions.accept_value("size", parsed.names.all().count() as u64);
     conditions
@@ -279,7 +280,7 @@ fn parse_message(scene: &Scene, conditions: &Conditions) -> Result<Message, Stri
         Body::RequestVote { last_log: entry("lastLogIndex", "lastLogTerm")? }
     };
     // The receiver cannot tell a late message from any other.
-    conditions.flag("late");
+    conditions.mark_used("late");
     // The sender matters only for votes. An unnamed sender gets an ID that no server in the question has.
     let from = conditions.server("from").or_else(|| ServerId::new(ServerId::MAX)).filter(|from| *from != to);
     Ok(Message { from: from.ok_or_else(|| messages::no_argument("from"))?, to, term, body })
@@ -290,7 +291,7 @@ pub(super) fn parse_statement(text: &str, parsed: &ParsedQuestion<'_>) -> Option
     let mut conditions = Conditions::default();
     let Ask::Whether(claim) = read_question(text, &parsed.names, &mut conditions).ok()?? else { return None };
     // Without “if”, a second clause would be a claim of its own.
-    let is_conditional = conditions.flag("if");
+    let is_conditional = conditions.mark_used("if");
     let without = (is_conditional && claim == Claim::Wins).then(|| conditions.server("down")).flatten();
     let assertion = parse_assertion(claim, &parsed.scene, &conditions, without)?;
     conditions.all_used().is_ok().then_some(assertion)
@@ -304,7 +305,7 @@ fn parse_assertion(
     conditions: &Conditions,
     without: Option<ServerId>,
 ) -> Option<Assertion> {
-    let negated = conditions.flag("not");
+    let negated = conditions.mark_used("not");
     let shown = |name: &str| conditions.server(name).filter(|id| scene.server(*id).is_some());
     let about_entry =
         |claim| Some(Assertion::Entry { claim, entry: find_entry(scene, conditions)?, negated });

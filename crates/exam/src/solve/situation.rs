@@ -112,7 +112,7 @@ pub(super) fn apply(parsed: &mut ParsedQuestion<'_>, conditions: &Conditions) {
         let old = leader.or(by_name).or(crashed.first().copied().filter(|_| crashed.len() == 1));
         if let Some(server) = scene.servers.iter_mut().find(|server| Some(server.id) == old) {
             server.up = false;
-            conditions.flag("leaderDown");
+            conditions.mark_used("leaderDown");
         }
     }
     if let Some(server) = scene.servers.iter_mut().find(|server| Some(server.id) == leader) {
@@ -128,9 +128,9 @@ pub(super) fn apply(parsed: &mut ParsedQuestion<'_>, conditions: &Conditions) {
             server.commit = Some(Index(before));
         }
     }
-    conditions.flag("if");
+    conditions.mark_used("if");
     conditions.accept("running", |_| down.is_empty() && scene.servers.iter().all(|server| server.up));
-    conditions.accept("cutOff", |_| conditions.flag("reconnected"));
+    conditions.accept("cutOff", |_| conditions.mark_used("reconnected"));
     conditions.accept_value("shown", scene.servers.len() as u64);
     conditions.accept("confirmed", |values| is_all_confirmed(scene, values));
 }
