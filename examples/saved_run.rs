@@ -14,7 +14,6 @@ use raftglass::sim::{Action, Micros, Setup};
 use raftglass::store::{KeyValues, Storage, StorageError};
 use std::cell::RefCell;
 use std::error::Error;
-use std::fmt::Write as _;
 use std::process::ExitCode;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -45,7 +44,8 @@ fn run() -> Result<(), Box<dyn Error>> {
         .map_err(|error| format!("{error:?}"))?;
     commit_commands(&mut session, argument.parse()?)?;
     session.save();
-    println!("{}", to_json(&storage));
+    let item = |key: &Arc<str>| (key.to_string(), storage.get(key).unwrap_or_default().to_string());
+    println!("{:#}", serde_json::Value::from_iter(storage.keys().iter().map(item)));
     Ok(())
 }
 
@@ -84,30 +84,6 @@ fn advance(session: &mut Session<SharedStorage>, time: Micros) {
     // At this speed, one millisecond of wall time is one millisecond of virtual time.
     session.advance(time.0 as f64 / 1000.0, 1_000_000);
     session.flush();
-}
-
-fn to_json(storage: &SharedStorage) -> String {
-    let members = storage.keys().into_iter().map(|key| {
-        let value = storage.get(&key).unwrap_or_default();
-        format!("{}: {}", json_string(&key), json_string(&value))
-    });
-    format!("{{\n{}\n}}", members.collect::<Vec<_>>().join(",\n"))
-}
-
-fn json_string(text: &str) -> String {
-    let mut quoted = String::from('"');
-    for character in text.chars() {
-        match character {
-            '"' | '\\' => quoted.extend(['\\', character]),
-            control if control < ' ' => {
-                // Writing to a String does not fail.
-                let _ = write!(quoted, "\\u{:04x}", u32::from(control));
-            }
-            other => quoted.push(other),
-        }
-    }
-    quoted.push('"');
-    quoted
 }
 
 /// In-memory storage that remains readable while a session owns a clone of it.

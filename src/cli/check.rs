@@ -1,5 +1,7 @@
 //! `raftglass check`: checks traces of other Raft implementations, and reports the first error in each test.
 
+mod json_output;
+
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, ReadError};
 use super::http_settings::TRACE;
@@ -8,8 +10,7 @@ use super::verdict::say_verdict;
 use raftglass_text::cli::NO_PAGE;
 use raftglass_text::{Sentence, traces as words};
 use raftglass_trace::{
-    Check, Coverage, Fault, File, Hang, Judgement, MAX_TRACE_BYTES, Skipped, Test, TestOutcome, Trace,
-    Unchecked, Unreadable, is_maelstrom_log, quoted,
+    File, Judgement, MAX_TRACE_BYTES, Test, TestOutcome, Trace, Unreadable, is_maelstrom_log,
 };
 
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
@@ -69,11 +70,7 @@ pub(super) fn parse_trace(bytes: &[u8]) -> Result<Trace, String> {
 fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome {
     let judged: Vec<(&Test, Judgement)> = trace.tests.iter().map(|test| (test, test.judge())).collect();
     if json {
-        let tests: Vec<String> =
-            judged.iter().map(|(test, judgement)| as_json(trace, test, judgement)).collect();
-        let truncated =
-            trace.truncated_at.map_or_else(String::new, |line| format!(",\"truncatedAt\":{line}"));
-        host.say(&format!("{{\"tests\":[{}]{truncated}{}}}", tests.join(","), skipped_as_json(trace)));
+        host.say(&json_output::format(trace, &judged).to_string());
     } else {
         report_damage(name, trace, host);
         let has_harmless = |(test, judgement): &&(&Test, Judgement)| {
@@ -89,20 +86,6 @@ fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome 
         _ if trace.truncated_at.is_some() => Outcome::Mistaken,
         _ => Outcome::Passed,
     }
-}
-
-/// Returns the JSON fields `torn`, `otherLines` and `skipped` with leading commas, if a trace line was skipped.
-fn skipped_as_json(trace: &Trace) -> String {
-    let Trace { torn, other_lines, skipped, .. } = trace;
-    if *torn == 0 && *skipped == Skipped::default() {
-        return String::new();
-    }
-    let Skipped { malformed, unknown_events, other_runs, outside_tests, steps, empty_tests } = skipped;
-    format!(
-        ",\"torn\":{torn},\"otherLines\":{other_lines},\"skipped\":{{\"malformed\":{malformed},\
-         \"unknownEvents\":{unknown_events},\"otherRuns\":{other_runs},\"outsideTests\":{outside_tests},\
-         \"steps\":{steps},\"emptyTests\":{empty_tests}}}"
-    )
 }
 
 /// Returns the exit status for a test. It depends on what the check found, not on the tester's own result.
@@ -179,59 +162,6 @@ fn report_test(
 
 fn line_of(test: &Test, event: usize) -> usize {
     test.events.get(event).map_or(0, |event| event.line)
-}
-
-fn as_json(trace: &Trace, test: &Test, judgement: &Judgement) -> String {
-    let fault = |(event, fault): (usize, &Fault)| {
-        let (line, kind, description) =
-            (line_of(test, event), fault.place().name(), words::fault(trace, fault));
-        let harmless = test.is_harmless(judgement, fault);
-        let (section, text) = (quoted(description.section), quoted(&description.sentence));
-        format!(
-            "{{\"line\":{line},\"kind\":\"{kind}\",\"section\":{section},\"text\":{text},\"harmless\":{harmless}}}"
-        )
-    };
-    let first = judgement.fault().map_or("null".to_owned(), fault);
-    let also = judgement.faults().filter(|(event, _)| Some(*event) != judgement.first).map(fault);
-    let also = also.collect::<Vec<_>>().join(",");
-    let hang = |(hang, lasting): (&Hang, bool)| {
-        let text = quoted(&words::judged_hang(trace, hang, lasting));
-        format!("{{\"line\":{},\"text\":{text},\"lasting\":{lasting}}}", hang.line)
-    };
-    let hangs = test.judged_hangs().map(hang).collect::<Vec<_>>().join(",");
-    let hangs = if hangs.is_empty() { hangs } else { format!(",\"hangs\":[{hangs}]") };
-    let cause = words::cause(trace, test, judgement).map_or_else(String::new, |(line, text)| {
-        let text = quoted(&text);
-        format!(",\"cause\":{{\"line\":{line},\"text\":{text}}}")
-    });
-    let why = words::not_judged(trace, test, judgement);
-    let why = why.map_or("null".to_owned(), |why| quoted(&why));
-    let (name, events) = (quoted(&test.name), test.events.len());
-    let (judged, unsure) = (judgement.judged, judgement.unsure);
-    let (outcome, unfinished) = (test.outcome(judgement).name(), test.unfinished);
-    let failed = test.failed.map_or("null".to_owned(), |failed| failed.to_string());
-    let hints =
-        words::hints(trace, test, judgement).iter().map(|hint| quoted(hint)).collect::<Vec<_>>().join(",");
-    format!(
-        "{{\"name\":{name},\"events\":{events},\"first\":{first},\"unsure\":{unsure},\"judged\":{judged},\"also\":[{also}],\
-         \"notJudged\":{why}{cause}{hangs},\"outcome\":\"{outcome}\",\"failed\":{failed},\"unfinished\":{unfinished},\
-         \"hints\":[{hints}],\"checks\":[{checks}]}}",
-        checks = checks_as_json(&judgement.coverage)
-    )
-}
-
-/// Returns the items of the list `checks`.
-fn checks_as_json(coverage: &Coverage) -> String {
-    let unchecked = |item: &Unchecked| {
-        let (reason, text) = (item.reason.name(), quoted(&words::skip_reason(item)));
-        let line = item.line.map_or("null".to_owned(), |line| line.to_string());
-        format!(r#"{{"reason":"{reason}","line":{line},"text":{text}}}"#)
-    };
-    let check = |check: &Check| {
-        let unchecked = coverage.unchecked_by(*check).map(unchecked).collect::<Vec<_>>().join(",");
-        format!(r#"{{"name":"{}","ran":{},"unchecked":[{unchecked}]}}"#, check.name(), coverage.ran(*check))
-    };
-    Check::ALL.iter().map(check).collect::<Vec<_>>().join(",")
 }
 
 /// Arguments of `raftglass check`.

@@ -55,9 +55,9 @@ use super::error_formatting::escape_control;
 use super::host::Host;
 use super::outcome::Outcome;
 use super::parser::Values;
+use raftglass_exam::JsonObject;
 use raftglass_lab::{ALL, schedules};
 use raftglass_text::lab as words;
-use raftglass_trace::quoted;
 use selection::select_tests;
 #[cfg(not(target_arch = "wasm32"))]
 use shell::shell_words;
@@ -254,7 +254,8 @@ impl TestArgs {
 fn report_error(lines: &[String], json: bool, host: &mut dyn Host) -> Outcome {
     lines.iter().for_each(|line| host.complain(&escape_control(line)));
     if json {
-        host.say(&format!("{{\"tests\":[],\"leftOut\":[],\"error\":{}}}", quoted(&lines.join("\n"))));
+        let empty = JsonObject::default().with("tests", [(); 0]).with("leftOut", [(); 0]);
+        host.say(&empty.with("error", lines.join("\n")).to_string());
     }
     Outcome::Mistaken
 }

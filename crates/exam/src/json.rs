@@ -1,128 +1,97 @@
 //! Exports a question as a JSON object.
 
-use super::points;
+use super::{JsonObject, points};
 use raftglass_practice::{
     Answers, Committed, Elected, EvaluatedStatement, Prompt, Question, Refusals, ServerInScene,
 };
-use raftglass_raft::{Backtracking, Body, EntryId, Message, ServerId, Term};
+use raftglass_raft::{Backtracking, Body, Message};
 use raftglass_text::learn::practice as words;
-use raftglass_trace::quoted;
 
 /// Serializes a question and its answers as a single-line JSON object, without a trailing newline.
 #[must_use]
 pub fn json(question: &Question) -> String {
-    let name = question.name;
-    let explanation = words::reason(question);
-    let mut fields = vec![
-        ("kind", quoted(name.kind.name())),
-        ("seed", name.seed.number().to_string()),
-        ("level", name.level.number().to_string()),
-        ("points", points(question).to_string()),
-        ("servers", list(question.scene.servers.iter().map(server))),
-    ];
-    if !question.story.is_empty() {
-        fields.push(("story", list(words::story(question).iter().map(|event| quoted(event)))));
-    }
-    fields.extend(prompt_fields(&question.asked));
-    fields.push(("assumptions", quoted(&words::assumed(question))));
-    fields.push(("question", quoted(&words::asked(question))));
-    match &question.answers {
-        Answers::Number { right, .. } => fields.push(("answer", right.to_string())),
+    let object = JsonObject::default()
+        .with("kind", question.name.kind.name())
+        .with("seed", question.name.seed.number())
+        .with("level", question.name.level.number())
+        .with("points", points(question))
+        .with_list("servers", question.scene.servers.iter().map(server))
+        .with_some("story", (!question.story.is_empty()).then(|| words::story(question)));
+    let object = with_prompt(object, &question.asked)
+        .with("assumptions", words::assumed(question))
+        .with("question", words::asked(question));
+    let object = match &question.answers {
+        Answers::Number { right, .. } => object.with("answer", right),
         Answers::One(options) | Answers::All(options) => {
-            let option = options.iter().map(|option| {
-                object(&[("text", quoted(&words::claim(&option.claim))), ("right", option.right.to_string())])
+            let options = options.iter().map(|option| {
+                JsonObject::default().with("text", words::claim(&option.claim)).with("right", option.right)
             });
-            fields.push(("options", list(option)));
-            fields.push(("several", matches!(question.answers, Answers::All(_)).to_string()));
+            object.with_list("options", options).with("several", matches!(question.answers, Answers::All(_)))
         }
-    }
-    fields.extend([("reason", quoted(&explanation.sentence)), ("section", quoted(explanation.section))]);
-    object(&fields)
+    };
+    let explanation = words::reason(question);
+    object.with("reason", explanation.sentence).with("section", explanation.section).to_string()
 }
 
-/// Returns the names and JSON values of a question's parameters that otherwise appear only in its text, such
-/// as the candidate or the message.
-fn prompt_fields(prompt: &Prompt) -> Vec<(&'static str, String)> {
-    let server = |server: &ServerId| quoted(&server.to_string());
+/// Adds the parameters that otherwise appear only in a question's text, such as the candidate or the message.
+fn with_prompt(object: JsonObject, prompt: &Prompt) -> JsonObject {
     match prompt {
-        Prompt::Elected(Elected { candidate: Some(candidate), .. }) => vec![("candidate", server(candidate))],
+        Prompt::Elected(Elected { candidate: Some(id), .. }) => object.with("candidate", id.to_string()),
         Prompt::Committed(Committed { known: Some(known), .. }) => {
-            vec![("asks", quoted("commitIndex")), ("commitIndexBefore", known.to_string())]
+            object.with("asks", "commitIndex").with("commitIndexBefore", known.0)
         }
-        Prompt::Committed(_) => vec![("asks", quoted("lost"))],
+        Prompt::Committed(_) => object.with("asks", "lost"),
         Prompt::Statements(statements) => {
             let known = statements.iter().find_map(EvaluatedStatement::commit_at_election);
-            known.map(|(_, known)| ("commitIndexBefore", known.to_string())).into_iter().collect()
+            object.with_some("commitIndexBefore", known.map(|(_, known)| known.0))
         }
-        Prompt::Message(incoming) => vec![("message", message(&incoming.message))],
-        Prompt::Refusals(Refusals { leader, follower, backtracking, .. }) => {
-            let strategy = if *backtracking == Backtracking::ByTerm { "term" } else { "entry" };
-            vec![
-                ("leader", server(leader)),
-                ("follower", server(follower)),
-                ("backtracking", quoted(strategy)),
-            ]
-        }
+        Prompt::Message(incoming) => object.with("message", message(&incoming.message)),
+        Prompt::Refusals(Refusals { leader, follower, backtracking, .. }) => object
+            .with("leader", leader.to_string())
+            .with("follower", follower.to_string())
+            .with("backtracking", if *backtracking == Backtracking::ByTerm { "term" } else { "entry" }),
         Prompt::Timing(timing) => {
-            let timer = |(id, after): &(ServerId, u64)| format!("{}:{after}", server(id));
-            let timers: Vec<String> = timing.timers.iter().map(timer).collect();
-            let delay = |(one, other, delay): &(ServerId, ServerId, u64)| {
-                format!("[{},{},{delay}]", server(one), server(other))
-            };
-            vec![
-                ("crashed", server(&timing.crashed)),
-                ("timers", format!("{{{}}}", timers.join(","))),
-                ("delays", list(timing.delays.iter().map(delay))),
-            ]
+            let (timers, delays) = (timing.timers.iter(), timing.delays.iter());
+            let timers = timers.fold(JsonObject::default(), |all, (id, ms)| all.with(&id.to_string(), ms));
+            let delays = delays.map(|(one, other, ms)| (one.to_string(), other.to_string(), ms));
+            object
+                .with("crashed", timing.crashed.to_string())
+                .with("timers", timers)
+                .with_list("delays", delays)
         }
-        _ => Vec::new(),
+        _ => object,
     }
 }
 
-fn message(message: &Message) -> String {
-    let entry = |entry: &EntryId| (entry.index.to_string(), entry.term.to_string());
-    let mut fields = vec![
-        ("from", quoted(&message.from.to_string())),
-        ("to", quoted(&message.to.to_string())),
-        ("term", message.term.to_string()),
-    ];
+fn message(message: &Message) -> JsonObject {
+    let header = |rpc: Option<&str>| {
+        JsonObject::default()
+            .with_some("type", rpc)
+            .with("from", message.from.to_string())
+            .with("to", message.to.to_string())
+            .with("term", message.term.0)
+    };
     match &message.body {
-        Body::RequestVote { last_log } => {
-            let (index, term) = entry(last_log);
-            fields.insert(0, ("type", quoted("RequestVote")));
-            fields.extend([("lastLogIndex", index), ("lastLogTerm", term)]);
-        }
-        Body::AppendEntries { prev_log, entries, leader_commit } => {
-            let (index, term) = entry(prev_log);
-            let entries = list(entries.iter().map(|entry| entry.term.to_string()));
-            fields.insert(0, ("type", quoted("AppendEntries")));
-            fields.extend([("prevLogIndex", index), ("prevLogTerm", term), ("entries", entries)]);
-            fields.push(("leaderCommit", leader_commit.to_string()));
-        }
+        Body::RequestVote { last_log } => header(Some("RequestVote"))
+            .with("lastLogIndex", last_log.index.0)
+            .with("lastLogTerm", last_log.term.0),
+        Body::AppendEntries { prev_log, entries, leader_commit } => header(Some("AppendEntries"))
+            .with("prevLogIndex", prev_log.index.0)
+            .with("prevLogTerm", prev_log.term.0)
+            .with_list("entries", entries.iter().map(|entry| entry.term.0))
+            .with("leaderCommit", leader_commit.0),
         // Questions are only about these two requests.
-        _ => {}
+        _ => header(None),
     }
-    object(&fields)
 }
 
-fn server(server: &ServerInScene) -> String {
-    let mut fields = vec![
-        ("id", quoted(&server.id.to_string())),
-        ("up", server.up.to_string()),
-        ("leader", server.leads.to_string()),
-        ("term", server.term.to_string()),
-        ("vote", server.vote.map_or_else(|| "null".to_owned(), |vote| quoted(&vote.to_string()))),
-        ("log", list(server.log.iter().map(Term::to_string))),
-    ];
-    fields.extend(server.commit.map(|commit| ("commit", commit.to_string())));
-    object(&fields)
-}
-
-fn object(fields: &[(&str, String)]) -> String {
-    let fields: Vec<String> = fields.iter().map(|(name, value)| format!("\"{name}\":{value}")).collect();
-    format!("{{{}}}", fields.join(","))
-}
-
-fn list(values: impl Iterator<Item = String>) -> String {
-    format!("[{}]", values.collect::<Vec<_>>().join(","))
+fn server(server: &ServerInScene) -> JsonObject {
+    JsonObject::default()
+        .with("id", server.id.to_string())
+        .with("up", server.up)
+        .with("leader", server.leads)
+        .with("term", server.term.0)
+        .with("vote", server.vote.map(|vote| vote.to_string()))
+        .with_list("log", server.log.iter().map(|term| term.0))
+        .with_some("commit", server.commit.map(|commit| commit.0))
 }

@@ -22,6 +22,7 @@ mod answer_table;
 mod bank;
 mod gift;
 mod json;
+mod json_object;
 mod moodle;
 mod print;
 mod question_subtype;
@@ -33,6 +34,8 @@ mod user_study;
 
 pub use gift::gift;
 pub use json::json;
+#[doc(hidden)]
+pub use json_object::JsonObject;
 pub use moodle::moodle;
 pub use print::{key, seed_of_key, sheet, sheets};
 pub use raftglass_text::common::html_escaping::escaped;

@@ -1,75 +1,46 @@
 //! Formats the results of the lab's tests as one line of JSON. `docs/lab.md` lists the keys.
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
+use raftglass_exam::JsonObject;
 use raftglass_text::lab::{self as words, FaultyStep};
-use raftglass_trace::quoted;
 
 /// Formats all results.
 pub(super) fn format(results: &Results) -> String {
-    object(&[
-        ("tests", list(results.tests.iter().map(|test| format_test(test, results)))),
-        ("leftOut", list(results.skipped.iter().map(|name| quoted(name)))),
-    ])
+    let tests = results.tests.iter().map(|test| format_test(test, results));
+    JsonObject::default().with_list("tests", tests).with("leftOut", &results.skipped).to_string()
 }
 
-fn format_test(test: &TestResult, results: &Results) -> String {
-    let mut fields = vec![
-        ("part", quoted(test.part)),
-        ("name", quoted(test.name)),
-        ("runs", test.runs.to_string()),
-        ("failed", test.failed.to_string()),
-        ("warned", test.warned.to_string()),
-        ("unjudged", test.unjudged.to_string()),
-    ];
-    let Some(run) = &test.reported else {
-        fields.push(("failure", quoted(&words::NEEDS_DISK)));
-        return object(&fields);
-    };
+fn format_test(test: &TestResult, results: &Results) -> JsonObject {
+    let mut object = JsonObject::default()
+        .with("part", test.part)
+        .with("name", test.name)
+        .with("runs", test.runs)
+        .with("failed", test.failed)
+        .with("warned", test.warned)
+        .with("unjudged", test.unjudged);
+    let Some(run) = &test.reported else { return object.with("failure", &*words::NEEDS_DISK) };
     if let Some(failure) = &run.findings.failure {
-        fields.push(("failure", quoted(failure)));
-        fields.extend(run_fields(run, results));
+        object = with_run(object.with("failure", failure), run, results);
     } else if !run.findings.steps.is_empty() {
         // Nested, because `seed` and `first` at the top level mean that the test failed.
-        fields.push(("warning", object(&run_fields(run, results))));
+        object = object.with("warning", with_run(JsonObject::default(), run, results));
     }
-    fields.extend(run.findings.note.as_ref().map(|note| ("note", quoted(note))));
-    fields.extend(run.findings.not_judged.as_ref().map(|reason| ("notJudged", quoted(reason))));
-    object(&fields)
+    object
+        .with_some("note", run.findings.note.as_ref())
+        .with_some("notJudged", run.findings.not_judged.as_ref())
 }
 
-/// Returns the fields that describe a run with a failure or a warning.
-fn run_fields(run: &RunResult, results: &Results) -> Vec<(&'static str, String)> {
-    let cause =
-        |(line, text): &(usize, String)| object(&[("line", line.to_string()), ("text", quoted(text))]);
-    vec![
-        ("seed", run.seed.to_string()),
-        ("time", run.time.0.to_string()),
-        ("first", or_null(run.findings.main_step().map(format_step))),
-        ("cause", or_null(run.findings.cause.as_ref().map(cause))),
-        ("hints", list(run.findings.hints.iter().map(|hint| quoted(hint)))),
-        ("story", list(run.findings.story.iter().skip(1).map(|line| quoted(line.trim_start())))),
-        ("trace", or_null(results.is_traced(run).then(|| quoted(TRACE_FILE)))),
-        ("repeat", quoted(&run.repeat)),
-    ]
-}
-
-fn format_step(step: &FaultyStep) -> String {
-    object(&[
-        ("line", step.line.to_string()),
-        ("section", or_null(step.section.map(quoted))),
-        ("text", quoted(&step.text)),
-    ])
-}
-
-fn object(fields: &[(&str, String)]) -> String {
-    let fields: Vec<String> = fields.iter().map(|(key, value)| format!("\"{key}\":{value}")).collect();
-    format!("{{{}}}", fields.join(","))
-}
-
-fn list(values: impl Iterator<Item = String>) -> String {
-    format!("[{}]", values.collect::<Vec<_>>().join(","))
-}
-
-fn or_null(value: Option<String>) -> String {
-    value.unwrap_or_else(|| "null".to_owned())
+/// Adds the fields that describe a run with a failure or a warning.
+fn with_run(object: JsonObject, run: &RunResult, results: &Results) -> JsonObject {
+    let at = |line: usize| JsonObject::default().with("line", line);
+    let step = |step: &FaultyStep| at(step.line).with("section", step.section).with("text", &step.text);
+    object
+        .with("seed", run.seed)
+        .with("time", run.time.0)
+        .with("first", run.findings.main_step().map(step))
+        .with("cause", run.findings.cause.as_ref().map(|(line, text)| at(*line).with("text", text)))
+        .with("hints", &run.findings.hints)
+        .with_list("story", run.findings.story.iter().skip(1).map(|line| line.trim_start()))
+        .with("trace", results.is_traced(run).then_some(TRACE_FILE))
+        .with("repeat", &run.repeat)
 }

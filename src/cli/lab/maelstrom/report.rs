@@ -7,10 +7,10 @@ use crate::cli::host::Host;
 use crate::cli::lab::TestArgs;
 use crate::cli::lab::program_errors::stderr_excerpt;
 use crate::cli::verdict::say_verdict;
+use raftglass_exam::JsonObject;
 use raftglass_lab::maelstrom::{NodeFailure, Outcome};
 use raftglass_text::Sentence;
 use raftglass_text::lab::{self as words, NodeReport};
-use raftglass_trace::quoted;
 
 /// A finished run with one seed.
 pub(super) struct Run<'a> {
@@ -79,29 +79,22 @@ impl Run<'_> {
 
     fn as_json(&self) -> String {
         let Run { seed, outcome, findings, .. } = self;
-        let optional = |text: Option<&str>| text.map_or("null".to_owned(), quoted);
-        let not_judged = findings.history_not_judged.iter().chain(&findings.trace_not_judged).cloned();
-        let fields = [
-            ("name", quoted("lin-kv")),
-            ("seed", seed.to_string()),
-            ("answered", outcome.answered.0.to_string()),
-            ("errors", outcome.errors.to_string()),
-            ("unanswered", outcome.unanswered.to_string()),
-            ("failure", optional(findings.failure.as_deref())),
-            ("steps", json_list(self.wrong_step())),
-            ("warnings", json_list(self.warnings())),
-            ("notJudged", json_list(not_judged)),
-            ("trace", optional(self.is_saved.then_some(TRACE_FILE))),
-            ("repeat", quoted(&self.repeat_command())),
-        ];
-        format!("{{{}}}", fields.map(|(name, value)| format!("\"{name}\":{value}")).join(","))
+        JsonObject::default()
+            .with("name", "lin-kv")
+            .with("seed", seed)
+            .with("answered", outcome.answered.0)
+            .with("errors", outcome.errors)
+            .with("unanswered", outcome.unanswered)
+            .with("failure", &findings.failure)
+            .with_list("steps", self.wrong_step())
+            .with_list("warnings", self.warnings())
+            .with_list("notJudged", findings.history_not_judged.iter().chain(&findings.trace_not_judged))
+            .with("trace", self.is_saved.then_some(TRACE_FILE))
+            .with("repeat", self.repeat_command())
+            .to_string()
     }
 }
 
 fn say_indented<'a>(lines: impl IntoIterator<Item = &'a String>, host: &mut dyn Host) {
     lines.into_iter().for_each(|line| host.say(&escape_control(&format!("  {line}"))));
-}
-
-fn json_list(texts: impl IntoIterator<Item = String>) -> String {
-    format!("[{}]", texts.into_iter().map(|text| quoted(&text)).collect::<Vec<_>>().join(","))
 }
