@@ -50,13 +50,13 @@ use run_script::RunArgs;
 /// Runs the CLI with the arguments that follow the program name.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
     match Subcommand::parse(arguments) {
-        Ok(Subcommand::Help(help)) => host.say(&help),
+        Ok(Subcommand::Help(help)) => host.print(&help),
         Ok(Subcommand::Completions(shell)) => {
             let mut script = Vec::new();
             clap_complete::generate(shell, &mut parser::command(), "raftglass", &mut script);
-            host.say(String::from_utf8_lossy(&script).trim_end());
+            host.print(String::from_utf8_lossy(&script).trim_end());
         }
-        Ok(Subcommand::Version) => host.say(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
+        Ok(Subcommand::Version) => host.print(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
         Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
         Ok(Subcommand::Check(check)) => return check::run(&check, host),
         Ok(Subcommand::Result(codes)) => return result::check(&codes, host),
@@ -64,8 +64,8 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         Ok(Subcommand::Scorm(package)) => return scorm::run(&package, host),
         #[cfg(not(any(feature = "npm_cli", feature = "serve")))]
         Ok(Subcommand::Scorm(_)) => {
-            host.complain(&text::NO_PAGE);
-            return Outcome::Mistaken;
+            host.print_error(&text::NO_PAGE);
+            return Outcome::INVALID_INPUT;
         }
         Ok(Subcommand::Exam(exam)) => return exam.run(host),
         Ok(Subcommand::Picture(picture)) => return picture.run(host),
@@ -73,13 +73,13 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         Ok(Subcommand::Lab(lab)) => return lab.run(host),
         Ok(Subcommand::Serve(port)) => {
             return host.serve(port).unwrap_or_else(|| {
-                host.complain(&text::NO_PAGE);
-                Outcome::Mistaken
+                host.print_error(&text::NO_PAGE);
+                Outcome::INVALID_INPUT
             });
         }
         Err(error) => {
-            host.complain(&error);
-            return Outcome::Mistaken;
+            host.print_error(&error);
+            return Outcome::INVALID_INPUT;
         }
     }
     Outcome::Passed
@@ -91,8 +91,8 @@ fn run_scripts(args: &RunArgs, host: &mut dyn Host) -> Outcome {
         args.files.iter().map(|file| run_script::run_file(file, args, host)).collect();
     if outcomes.len() > 1 {
         let count = |wanted| outcomes.iter().filter(|outcome| **outcome == wanted).count();
-        let counts = [Outcome::Passed, Outcome::Failed, Outcome::Mistaken].map(count);
-        host.say(&text::summary(outcomes.len(), counts));
+        let counts = [Outcome::Passed, Outcome::Failed, Outcome::INVALID_INPUT].map(count);
+        host.print(&text::summary(outcomes.len(), counts));
     }
     outcomes.into_iter().max().unwrap_or(Outcome::Passed)
 }

@@ -51,7 +51,7 @@ fn still_picture_matches_first_frame() {
         page_classes(moment),
         escaped(&NAME.to_string()),
         progress(moment.step(), Moment::STEPS),
-        escaped(&moment.says()),
+        escaped(&moment.text()),
         BACK,
         NEXT,
         escaped(&PITCH.to_string()),

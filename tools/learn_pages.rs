@@ -47,16 +47,16 @@ fn main() -> Fallible<()> {
     let sections = json!([
         section(
             "lessons",
-            lessons::LESSONS_TITLE.say(),
+            lessons::LESSONS_TITLE.as_str(),
             LESSONS.iter().map(|item| lesson_page(item, &folder))
         )?,
         section(
             "challenges",
-            challenges::TITLE.say(),
+            challenges::TITLE.as_str(),
             CHALLENGES.iter().map(|item| challenge_page(item, &folder))
         )?,
-        section("rules", rules::TITLE.say(), RULES.iter().map(|item| rule_page(item, &folder)))?,
-        section("answers", SHORT_ANSWERS.say(), QUESTIONS.iter().map(|item| Ok(answer_page(item))))?,
+        section("rules", rules::TITLE.as_str(), RULES.iter().map(|item| rule_page(item, &folder)))?,
+        section("answers", SHORT_ANSWERS.as_str(), QUESTIONS.iter().map(|item| Ok(answer_page(item))))?,
     ]);
     fs::write(folder.join("pages.json"), json!({ "course": chapters(), "sections": sections }).to_string())?;
     Ok(())
@@ -101,10 +101,10 @@ fn section(name: &str, title: &str, pages: impl Iterator<Item = Fallible<Value>>
 fn lesson_page(lesson: &Lesson, folder: &Path) -> Fallible<Value> {
     let script = read_script(&format!("www/{}", lessons::address_of(lesson.name)))?;
     Ok(json!({
-        "picture": draw(&script, lesson.title.say(), folder, &format!("lessons/{}", lesson.name))?,
+        "picture": draw(&script, lesson.title.as_str(), folder, &format!("lessons/{}", lesson.name))?,
         "name": lesson.name,
-        "title": lesson.title.say(),
-        "about": lesson.about.say(),
+        "title": lesson.title.as_str(),
+        "about": lesson.about.as_str(),
         "minutes": lesson.minutes,
         "parts": lesson_parts(lesson, &script, folder)?,
     }))
@@ -123,7 +123,7 @@ fn lesson_parts(lesson: &Lesson, script: &Script, folder: &Path) -> Fallible<Vec
         // A clip cannot be empty, but time may stand still between two questions.
         let period = from..now.max(from.plus(Micros(1)));
         let path = format!("lessons/{}-part-{}", lesson.name, parts.len() + 1);
-        let picture = draw_period(&so_far, period, lesson.title.say(), folder, &path)?;
+        let picture = draw_period(&so_far, period, lesson.title.as_str(), folder, &path)?;
         parts.push(json!({ "steps": steps, "picture": picture }));
         from = now;
     }
@@ -137,13 +137,13 @@ fn challenge_page(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
     let after = script.lines.iter().skip_while(|line| !matches!(line, Line::Goal { .. }));
     Ok(json!({
         "name": card.name,
-        "title": card.title.say(),
+        "title": card.title.as_str(),
         "about": challenge.task,
-        "picture": draw(&challenge.start(), card.title.say(), folder, &path)?,
-        "difficulty": card.difficulty().say(),
+        "picture": draw(&challenge.start(), card.title.as_str(), folder, &path)?,
+        "difficulty": card.difficulty().as_str(),
         "hints": challenge.hints,
         "solution": {
-            "picture": draw(&script, challenges::SOLUTION.say(), folder, &format!("{path}-solution"))?,
+            "picture": draw(&script, challenges::SOLUTION.as_str(), folder, &format!("{path}-solution"))?,
             "steps": steps(&Script { lines: after.cloned().collect() })?,
         },
     }))
@@ -157,11 +157,11 @@ fn rule_page(rule: &Rule, folder: &Path) -> Fallible<Value> {
     // The script's title names the violation after a colon.
     let (_, violation) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;
     let path = format!("rules/{}", rule.setting);
-    let picture = draw(&script, rule.sentence.say(), folder, &path)?;
+    let picture = draw(&script, rule.sentence.as_str(), folder, &path)?;
     fs::copy(source, folder.join(format!("{path}.raft")))?;
     Ok(json!({
         "name": rule.setting,
-        "title": rule.sentence.say().trim_end_matches('.'),
+        "title": rule.sentence.as_str().trim_end_matches('.'),
         "about": format!("Without this rule, {violation}."),
         "picture": picture,
         "paper": citations(rule.section()),
@@ -170,12 +170,12 @@ fn rule_page(rule: &Rule, folder: &Path) -> Fallible<Value> {
 }
 
 fn answer_page(question: &Question) -> Value {
-    let asked = question.asked.say();
+    let asked = question.asked.as_str();
     let words = asked.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     json!({
         "name": words.collect::<Vec<_>>().join("-").to_lowercase(),
         "title": asked,
-        "about": question.answer.say(),
+        "about": question.answer.as_str(),
         "paper": citations(question.section),
         "lesson": question.lesson,
     })

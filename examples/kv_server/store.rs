@@ -33,7 +33,7 @@ impl Service for Store {
 impl TextService for Store {
     /// Parses a request line. `get` is a read, which costs one round of messages. Any other command becomes a
     /// log entry.
-    fn asked(line: &str) -> Result<ClientRequest, String> {
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
         let lookup = line.strip_prefix(LOOKUP_PREFIX);
         let proposal: Proposal = lookup.unwrap_or(line).parse().map_err(|error| format!("{error}"))?;
         match proposal.command {
@@ -43,7 +43,7 @@ impl TextService for Store {
         }
     }
 
-    fn told(answer: Option<Answer>) -> Option<String> {
+    fn format_reply(answer: Option<Answer>) -> Option<String> {
         answer.map(|answer| answer.to_string())
     }
 

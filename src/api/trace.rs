@@ -2,7 +2,7 @@
 
 use raftglass_embed::view::{EntryView, number};
 use raftglass_raft::{Body, EntryId, Index, ServerId};
-use raftglass_text::{Sentence, traces as words};
+use raftglass_text::{Sentence, traces as text};
 use raftglass_trace::{
     Call, Check, Coverage, Event, EventKind, Fault, File, Judgement, Outcome, Request, Test, Trace,
     Unchecked, Verdict, is_maelstrom_log,
@@ -224,9 +224,9 @@ pub struct ReplyView {
 pub fn read(bytes: &[u8]) -> Result<TraceView, String> {
     let trace = match File::read(bytes) {
         Ok(File::Trace(trace)) => trace,
-        _ if is_maelstrom_log(bytes) => return Err(words::MAELSTROM_LOG.to_string()),
-        Ok(File::Notes(notes)) => return Err(words::no_messages(&notes)),
-        Err(error) => return Err(words::unreadable(error)),
+        _ if is_maelstrom_log(bytes) => return Err(text::MAELSTROM_LOG.to_string()),
+        Ok(File::Notes(notes)) => return Err(text::no_messages(&notes)),
+        Err(error) => return Err(text::unreadable(error)),
     };
     let tests = trace.tests.iter().map(|test| TestView::of(&trace, test, &test.judge())).collect();
     let raftglass_trace::Skipped { malformed, unknown_events, other_runs, outside_tests, steps, empty_tests } =
@@ -255,18 +255,18 @@ impl TestView {
             hangs: (test.judged_hangs())
                 .map(|(hang, lasting)| HangView {
                     line: hang.line,
-                    text: words::judged_hang(trace, hang, lasting),
+                    text: text::judged_hang(trace, hang, lasting),
                     lasting,
                 })
                 .collect(),
-            hints: words::hints(trace, test, judgement),
+            hints: text::hints(trace, test, judgement),
             events: events
                 .map(|(number, (event, verdict))| EventView::of(trace, number, event, verdict, has_suspect))
                 .collect(),
             first: judgement.fault().and_then(fault),
             unsure: judgement.unsure,
             judged: judgement.judged,
-            not_judged: words::not_judged(trace, test, judgement),
+            not_judged: text::not_judged(trace, test, judgement),
             missing: test.missing,
             checks: Check::ALL.iter().map(|check| CheckView::of(*check, &judgement.coverage)).collect(),
         }
@@ -278,7 +278,7 @@ impl CheckView {
         let view = |item: &Unchecked| UncheckedView {
             reason: item.reason.name(),
             line: item.line,
-            text: words::skip_reason(item),
+            text: text::skip_reason(item),
         };
         CheckView {
             name: check.name(),
@@ -291,7 +291,7 @@ impl CheckView {
 impl FaultView {
     /// `has_suspect` is whether the test has a [suspect reply](Test::suspect_reply).
     fn of(trace: &Trace, number: usize, event: &Event, fault: &Fault, has_suspect: bool) -> FaultView {
-        let Sentence { sentence, section } = words::fault(trace, fault);
+        let Sentence { sentence, section } = text::fault(trace, fault);
         FaultView {
             event: number,
             line: event.line,

@@ -6,9 +6,9 @@ use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, ReadError};
 use super::http_settings::TRACE;
 use super::outcome::Outcome;
-use super::verdict::say_verdict;
+use super::verdict::print_verdict;
 use raftglass_text::cli::NO_PAGE;
-use raftglass_text::{Sentence, traces as words};
+use raftglass_text::{Sentence, traces as text};
 use raftglass_trace::{
     File, Judgement, MAX_TRACE_BYTES, Test, TestOutcome, Trace, Unreadable, is_maelstrom_log,
 };
@@ -16,8 +16,8 @@ use raftglass_trace::{
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
 pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
     if args.open && !host.has_site() {
-        host.complain(&NO_PAGE);
-        return Outcome::Mistaken;
+        host.print_error(&NO_PAGE);
+        return Outcome::INVALID_INPUT;
     }
     let mut trace_bytes = Vec::new();
     let outcomes = args.files.iter().map(|file| {
@@ -30,13 +30,12 @@ pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
         if args.watch && (bytes == Err(ReadError::Missing) || bytes == Ok(Vec::new())) {
             return Outcome::Passed;
         }
-        let bytes =
-            bytes.map_err(|error| read_error_message(&error, words::unreadable(Unreadable::TooLarge)));
+        let bytes = bytes.map_err(|error| read_error_message(&error, text::unreadable(Unreadable::TooLarge)));
         match bytes.and_then(|bytes| parse_trace(&bytes)) {
             Ok(trace) => judge(name, &trace, args.json, host),
             Err(error) => {
-                host.complain(&escape_control(&format!("{name}: error: {error}")));
-                Outcome::Mistaken
+                host.print_error(&escape_control(&format!("{name}: error: {error}")));
+                Outcome::INVALID_INPUT
             }
         }
     });
@@ -46,8 +45,8 @@ pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
     };
     let (name, grows) = if file == "-" { (TRACE, false) } else { (file.as_str(), args.watch) };
     host.show(name, trace_bytes, grows).unwrap_or_else(|| {
-        host.complain(&NO_PAGE);
-        Outcome::Mistaken
+        host.print_error(&NO_PAGE);
+        Outcome::INVALID_INPUT
     })
 }
 
@@ -57,20 +56,20 @@ pub(super) fn parse_trace(bytes: &[u8]) -> Result<Trace, String> {
     const ARCHIVE_MAGIC: [&[u8]; 5] =
         [b"PK\x03\x04", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"7z\xbc\xaf\x27\x1c"];
     if ARCHIVE_MAGIC.iter().any(|magic| bytes.starts_with(magic)) {
-        return Err(words::PACKED.to_string());
+        return Err(text::PACKED.to_string());
     }
     match File::read(bytes) {
         Ok(File::Trace(trace)) => Ok(trace),
-        _ if is_maelstrom_log(bytes) => Err(words::MAELSTROM_LOG.to_string()),
-        Ok(File::Notes(notes)) => Err(words::no_messages(&notes)),
-        Err(error) => Err(words::unreadable(error)),
+        _ if is_maelstrom_log(bytes) => Err(text::MAELSTROM_LOG.to_string()),
+        Ok(File::Notes(notes)) => Err(text::no_messages(&notes)),
+        Err(error) => Err(text::unreadable(error)),
     }
 }
 
 fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome {
     let judged: Vec<(&Test, Judgement)> = trace.tests.iter().map(|test| (test, test.judge())).collect();
     if json {
-        host.say(&json_output::format(trace, &judged).to_string());
+        host.print(&json_output::format(trace, &judged).to_string());
     } else {
         report_damage(name, trace, host);
         let has_harmless = |(test, judgement): &&(&Test, Judgement)| {
@@ -83,7 +82,7 @@ fn judge(name: &str, trace: &Trace, json: bool, host: &mut dyn Host) -> Outcome 
     }
     match judged.iter().map(|(test, judgement)| exit_status(test, judgement)).max() {
         Some(outcome) if outcome != Outcome::Passed => outcome,
-        _ if trace.truncated_at.is_some() => Outcome::Mistaken,
+        _ if trace.truncated_at.is_some() => Outcome::INVALID_INPUT,
         _ => Outcome::Passed,
     }
 }
@@ -93,7 +92,7 @@ fn exit_status(test: &Test, judgement: &Judgement) -> Outcome {
     if judgement.first.is_some() || test.outcome(judgement) == TestOutcome::Hangs {
         Outcome::Failed
     } else if test.is_inconclusive(judgement) {
-        Outcome::Mistaken
+        Outcome::INVALID_INPUT
     } else {
         Outcome::Passed
     }
@@ -101,13 +100,13 @@ fn exit_status(test: &Test, judgement: &Judgement) -> Outcome {
 
 fn report_damage(name: &str, trace: &Trace, host: &mut dyn Host) {
     let missing: u64 = trace.tests.iter().map(|test| test.missing).sum();
-    let missing = (missing > 0).then(|| words::missing(missing));
-    let lacks_commands = trace.lacks_commands.then(|| words::LACKS_COMMANDS.to_string());
-    let servers = trace.has_too_many_servers.then(words::too_many_servers);
-    let truncated = trace.truncated_at.map(words::read_up_to);
+    let missing = (missing > 0).then(|| text::missing(missing));
+    let lacks_commands = trace.lacks_commands.then(|| text::LACKS_COMMANDS.to_string());
+    let servers = trace.has_too_many_servers.then(text::too_many_servers);
+    let truncated = trace.truncated_at.map(text::read_up_to);
     let limits = truncated.into_iter().chain(servers);
-    for damage in limits.chain(words::skipped(trace)).chain(missing).chain(lacks_commands) {
-        host.complain(&escape_control(&format!("{name}: note: {damage}")));
+    for damage in limits.chain(text::skipped(trace)).chain(missing).chain(lacks_commands) {
+        host.print_error(&escape_control(&format!("{name}: note: {damage}")));
     }
 }
 
@@ -122,41 +121,41 @@ fn report_test(
     host: &mut dyn Host,
 ) {
     let prefix = if test.name.is_empty() { String::new() } else { format!("{}: ", test.name) };
-    let mut say = |line: Option<usize>, label: &str, text: &str| {
+    let mut print = |line: Option<usize>, label: &str, text: &str| {
         let line = line.map_or_else(String::new, |line| format!(":{line}"));
-        say_verdict(Some(&format!("{name}{line}")), label, &format!("{prefix}{text}"), host);
+        print_verdict(Some(&format!("{name}{line}")), label, &format!("{prefix}{text}"), host);
     };
     let (lasting, passing): (Vec<_>, Vec<_>) = test.judged_hangs().partition(|(_, is_lasting)| *is_lasting);
     for (hang, _) in lasting {
-        say(Some(hang.line), "hangs", &words::judged_hang(trace, hang, true));
+        print(Some(hang.line), "hangs", &text::judged_hang(trace, hang, true));
     }
-    if let Some(ending) = words::ending(test, judgement) {
-        say(None, if test.unfinished { "unfinished" } else { "failed" }, &ending);
+    if let Some(ending) = text::ending(test, judgement) {
+        print(None, if test.unfinished { "unfinished" } else { "failed" }, &ending);
     }
     for (event, fault) in judgement.faults() {
-        let Sentence { sentence, section } = words::fault(trace, fault);
+        let Sentence { sentence, section } = text::fault(trace, fault);
         let (label, sentence) = if test.is_harmless(judgement, fault) {
             let Some(tests) = harmless_tests.take() else { continue };
-            ("harmless", words::harmless_in_tests(sentence, tests))
+            ("harmless", text::harmless_in_tests(sentence, tests))
         } else {
             ("wrong", sentence)
         };
-        say(Some(line_of(test, event)), label, &format!("{sentence} ({section})"));
+        print(Some(line_of(test, event)), label, &format!("{sentence} ({section})"));
     }
-    if let Some((line, cause)) = words::cause(trace, test, judgement) {
-        say(Some(line), "cause", &cause);
+    if let Some((line, cause)) = text::cause(trace, test, judgement) {
+        print(Some(line), "cause", &cause);
     }
-    if let Some(why) = words::not_judged(trace, test, judgement) {
-        say(None, "not judged", &why);
+    if let Some(why) = text::not_judged(trace, test, judgement) {
+        print(None, "not judged", &why);
     }
     if matches!(test.outcome(judgement), TestOutcome::Ok | TestOutcome::Harmless) {
-        say(None, "ok", &words::ok_verdict(test, judgement));
+        print(None, "ok", &text::ok_verdict(test, judgement));
     }
     for (hang, _) in passing {
-        say(Some(hang.line), "hint", &words::judged_hang(trace, hang, false));
+        print(Some(hang.line), "hint", &text::judged_hang(trace, hang, false));
     }
-    for hint in words::hints(trace, test, judgement) {
-        say(None, "hint", &hint);
+    for hint in text::hints(trace, test, judgement) {
+        print(None, "hint", &hint);
     }
 }
 

@@ -237,7 +237,7 @@ fn completions() -> Definition {
 }
 
 fn positional(name: &'static str, help: Label) -> Arg {
-    Arg::new(name).help(help.say()).help_heading(text::ARGUMENTS.say())
+    Arg::new(name).help(help.as_str()).help_heading(text::ARGUMENTS.as_str())
 }
 
 /// Creates a positional argument that can be repeated.
@@ -246,7 +246,11 @@ fn positionals(name: &'static str, help: Label) -> Arg {
 }
 
 pub(super) fn flag(name: &'static str, help: Label) -> Arg {
-    Arg::new(name).long(name).help(help.say()).help_heading(text::OPTIONS.say()).action(ArgAction::SetTrue)
+    Arg::new(name)
+        .long(name)
+        .help(help.as_str())
+        .help_heading(text::OPTIONS.as_str())
+        .action(ArgAction::SetTrue)
 }
 
 /// Creates an option whose value is the next argument, even if that starts with a hyphen.

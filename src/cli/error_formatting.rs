@@ -1,16 +1,16 @@
 //! Formats file errors and escapes control characters, for the output of several subcommands.
 
 use super::host::ReadError;
-use raftglass_text::cli as words;
+use raftglass_text::cli as text;
 
 /// Returns the message for a read error, which is `too_long` if the file exceeds the size limit.
 pub(super) fn read_error_message(error: &ReadError, too_long: String) -> String {
     match error {
-        ReadError::Missing => words::MISSING.to_string(),
-        ReadError::Folder => words::FOLDER.to_string(),
-        ReadError::Forbidden => words::FORBIDDEN.to_string(),
+        ReadError::Missing => text::MISSING.to_string(),
+        ReadError::Folder => text::FOLDER.to_string(),
+        ReadError::Forbidden => text::FORBIDDEN.to_string(),
         ReadError::TooLong => too_long,
-        ReadError::Refused(error) => words::refused(error),
+        ReadError::Refused(error) => text::refused(error),
     }
 }
 

@@ -9,7 +9,7 @@ use super::parser::Values;
 use raftglass_exam::{self as exam, Exam};
 use raftglass_practice::{Kind, Level, Seed, Traced};
 use raftglass_text::learn::{exam_solver, exams as labels};
-use raftglass_text::{cli as words, traces};
+use raftglass_text::{cli as text, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
 
 /// Default number of questions in an exam that is generated from a trace.
@@ -95,15 +95,15 @@ impl ExamArgs {
         }
         let random_seed = || host.random().and_then(|number| Seed::new(number % Seed::LIMIT));
         let Some(seed) = self.seed.or_else(random_seed) else {
-            host.complain(&labels::NO_SEED);
-            return Outcome::Mistaken;
+            host.print_error(&labels::NO_SEED);
+            return Outcome::INVALID_INPUT;
         };
         let exam = Exam { seed, ..self.exam };
         if let Some(file) = &self.trace {
             return write_trace_exam(file, &exam, output.unwrap_or("exam.html"), host);
         }
         if exam.repeats_questions() {
-            host.complain(&labels::REPEATS);
+            host.print_error(&labels::REPEATS);
         }
         let text = match self.format {
             Format::Paper => {
@@ -139,12 +139,12 @@ impl ExamArgs {
 /// Shell redirection is no substitute: Windows PowerShell would write UTF-16, which Moodle rejects.
 fn write_or_print(text: &str, output: Option<&str>, host: &mut dyn Host) -> Outcome {
     let Some(file) = output else {
-        host.say(text.trim_end());
+        host.print(text.trim_end());
         return Outcome::Passed;
     };
     let outcome = write(&[(file, text)], host);
     if outcome == Outcome::Passed {
-        host.say(&labels::saved(file));
+        host.print(&labels::saved(file));
     }
     outcome
 }
@@ -155,12 +155,12 @@ fn write(files: &[(&str, &str)], host: &mut dyn Host) -> Outcome {
     let checked = files.iter().try_for_each(|(file, text)| check_replaceable(file, text, host));
     let written = checked.and_then(|()| {
         files.iter().try_for_each(|(file, text)| {
-            host.write(file, text.as_bytes()).map_err(|error| words::not_written(file, &error))
+            host.write(file, text.as_bytes()).map_err(|error| text::not_written(file, &error))
         })
     });
     let Err(error) = written else { return Outcome::Passed };
-    host.complain(&error);
-    Outcome::Mistaken
+    host.print_error(&error);
+    Outcome::INVALID_INPUT
 }
 
 /// Returns an error if `file` is an answer key with a seed that `text` does not have. The key is the only record
@@ -174,7 +174,7 @@ fn check_replaceable(file: &str, text: &str, host: &mut dyn Host) -> Result<(), 
         Ok(bytes) => exam::seed_of_key(&String::from_utf8_lossy(&bytes)),
         Err(ReadError::Missing | ReadError::Folder) => None,
         Err(error) => {
-            let error = read_error_message(&error, words::too_long(MAX_KEY_BYTES));
+            let error = read_error_message(&error, text::too_long(MAX_KEY_BYTES));
             return Err(labels::unreadable_key(file, &error));
         }
     };
@@ -191,20 +191,20 @@ fn write_trace_exam(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) 
     let trace = match bytes.and_then(|bytes| parse_trace(&bytes)) {
         Ok(trace) => trace,
         Err(error) => {
-            host.complain(&escape_control(&format!("{file}: error: {error}")));
-            return Outcome::Mistaken;
+            host.print_error(&escape_control(&format!("{file}: error: {error}")));
+            return Outcome::INVALID_INPUT;
         }
     };
     if let Some(lines) = trace.truncated_at {
-        host.complain(&escape_control(&format!("{file}: note: {}", traces::read_up_to(lines))));
+        host.print_error(&escape_control(&format!("{file}: note: {}", traces::read_up_to(lines))));
     }
     let questions = Traced::draw(&trace, exam.seed, exam.questions, |test| test.members().iter().collect());
     if questions.is_empty() {
-        host.complain(&escape_control(&format!("{file}: error: {}", labels::NO_MOMENT)));
-        return Outcome::Mistaken;
+        host.print_error(&escape_control(&format!("{file}: error: {}", labels::NO_MOMENT)));
+        return Outcome::INVALID_INPUT;
     }
     if questions.len() < exam.questions {
-        host.complain(&escape_control(&format!("{file}: note: {}", labels::few_moments(questions.len()))));
+        host.print_error(&escape_control(&format!("{file}: note: {}", labels::few_moments(questions.len()))));
     }
     let sheet = exam::traced_sheet(&trace, &questions);
     write_exam(output, sheet, exam::traced_key(&trace, &questions, exam.seed), &[], labels::written, host)
@@ -212,12 +212,12 @@ fn write_trace_exam(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) 
 
 /// Solves the questions in `file`. Returns the formatted answers and the worst outcome.
 fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
-    let read = host.read(file).map_err(|error| read_error_message(&error, words::too_long(MAX_SCRIPT_BYTES)));
+    let read = host.read(file).map_err(|error| read_error_message(&error, text::too_long(MAX_SCRIPT_BYTES)));
     let solutions = match read.and_then(|bytes| exam::solve(&bytes)) {
         Ok(solutions) => solutions,
         Err(error) => {
-            host.complain(&escape_control(&format!("{file}: {error}")));
-            return (String::new(), Outcome::Mistaken);
+            host.print_error(&escape_control(&format!("{file}: {error}")));
+            return (String::new(), Outcome::INVALID_INPUT);
         }
     };
     let mut text = String::new();
@@ -236,14 +236,14 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
             if solved.wrong.is_some() { Outcome::Failed } else { Outcome::Passed }
         }
         Err(error) => {
-            host.complain(&escape_control(&format!(
+            host.print_error(&escape_control(&format!(
                 "{file}: {}: {error}",
                 exam_solver::question(number, "")
             )));
-            Outcome::Mistaken
+            Outcome::INVALID_INPUT
         }
     });
-    let outcome = outcomes.max().unwrap_or(Outcome::Mistaken);
+    let outcome = outcomes.max().unwrap_or(Outcome::INVALID_INPUT);
     (text, outcome)
 }
 
@@ -260,13 +260,13 @@ fn write_exam(
     let key = format!("{}{KEY_SUFFIX}", output.strip_suffix(".html").unwrap_or(output));
     let mut files = vec![(output, sheet.as_str()), (key.as_str(), answers.as_str())];
     files.extend(versions.iter().map(|(file, text)| (file.as_str(), text.as_str())));
-    if write(&files, host) == Outcome::Mistaken {
-        return Outcome::Mistaken;
+    if write(&files, host) == Outcome::INVALID_INPUT {
+        return Outcome::INVALID_INPUT;
     }
-    host.say(&success_message(output, &key));
+    host.print(&success_message(output, &key));
     let names: Vec<&str> = versions.iter().map(|(file, _)| file.as_str()).collect();
     if !names.is_empty() {
-        host.say(&labels::each_version(&names.join(", ")));
+        host.print(&labels::each_version(&names.join(", ")));
     }
     Outcome::Passed
 }

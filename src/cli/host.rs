@@ -34,10 +34,14 @@ pub trait Host {
     }
 
     /// Prints a line to standard output.
-    fn say(&mut self, line: &str);
+    fn print(&mut self, line: &str) {
+        self.say(line);
+    }
 
     /// Prints a line to standard error.
-    fn complain(&mut self, line: &str);
+    fn print_error(&mut self, line: &str) {
+        self.complain(line);
+    }
 
     /// Replaces the progress line, if the output is a terminal. An empty text clears it.
     fn progress(&mut self, _text: &str) {}
@@ -85,6 +89,17 @@ pub trait Host {
     ///
     /// Returns `None` if the program was built without the page.
     fn serve(&mut self, port: Option<u16>) -> Option<Outcome>;
+
+    // Names from earlier releases.
+    #[doc(hidden)]
+    fn say(&mut self, line: &str) {
+        println!("{line}");
+    }
+
+    #[doc(hidden)]
+    fn complain(&mut self, line: &str) {
+        eprintln!("{line}");
+    }
 }
 
 /// Error returned when a [`Host`] cannot read a file.

@@ -57,7 +57,7 @@ use super::outcome::Outcome;
 use super::parser::Values;
 use raftglass_exam::JsonObject;
 use raftglass_lab::{ALL, schedules};
-use raftglass_text::lab as words;
+use raftglass_text::lab as text;
 use selection::select_tests;
 #[cfg(not(target_arch = "wasm32"))]
 use shell::shell_words;
@@ -124,9 +124,9 @@ impl LabCommand {
         let is_unknown = |name: &&String| !selection::is_safety(name) && select_tests(name).is_empty();
         match values.strings("TEST").iter().find(is_unknown) {
             None => Ok(None),
-            Some(name) if selection::is_snapshot_test(name) => Err(words::NO_SNAPSHOTS.to_string()),
-            Some(name) if has_separator => Err(words::no_test(name)),
-            Some(name) => Err(words::no_separator(name)),
+            Some(name) if selection::is_snapshot_test(name) => Err(text::NO_SNAPSHOTS.to_string()),
+            Some(name) if has_separator => Err(text::no_test(name)),
+            Some(name) => Err(text::no_separator(name)),
         }
     }
 
@@ -142,7 +142,7 @@ impl LabCommand {
         let jobs = parse_count(values, "jobs")?.and_then(|jobs| usize::try_from(jobs).ok());
         let (nodes, maelstrom) = (values.number("nodes")?, values.has("maelstrom"));
         if replay.as_deref() == Some("--") {
-            return Err(words::NO_SCHEDULE.to_string());
+            return Err(text::NO_SCHEDULE.to_string());
         }
         beginning?;
         let mut safety = names.iter().any(|name| selection::is_safety(name));
@@ -150,13 +150,13 @@ impl LabCommand {
         let has_tests = safety || replay.is_some() || !tests.is_empty();
         let takes_nodes = maelstrom || safety && tests.is_empty() && replay.is_none();
         if maelstrom && (has_tests || jobs.is_some()) || !takes_nodes && nodes.is_some() {
-            return Err(words::OPTION_OF_OTHER_MODE.to_string());
+            return Err(text::OPTION_OF_OTHER_MODE.to_string());
         }
         if safety && nodes.is_some_and(|nodes| !(1..=u64::from(schedules::MAX_SERVERS)).contains(&nodes)) {
-            return Err(words::invalid_node_count(schedules::MAX_SERVERS));
+            return Err(text::invalid_node_count(schedules::MAX_SERVERS));
         }
         if program.is_empty() {
-            return Err(words::NO_PROGRAM.to_string());
+            return Err(text::NO_PROGRAM.to_string());
         }
         safety |= replay.is_some();
         let is_selection = safety || !tests.is_empty();
@@ -185,10 +185,10 @@ impl LabCommand {
         match self {
             LabCommand::List => {
                 for test in ALL {
-                    host.say(&format!("{} {:20} {}", test.part.label(), test.name, words::about(test.name)));
+                    host.print(&format!("{} {:20} {}", test.part.label(), test.name, text::about(test.name)));
                 }
-                host.say(&format!("{:23} {}", schedules::NAME, words::ABOUT_SAFETY));
-                host.say(&words::NO_SNAPSHOTS);
+                host.print(&format!("{:23} {}", schedules::NAME, text::ABOUT_SAFETY));
+                host.print(&text::NO_SNAPSHOTS);
                 Outcome::Passed
             }
             LabCommand::InvalidWithJson(error) => report_error(&[error], true, host),
@@ -196,7 +196,7 @@ impl LabCommand {
                 let outcome = skeleton.write(host);
                 // The message about the new file suggests a command that the npm package cannot run.
                 if cfg!(target_arch = "wasm32") && outcome == Outcome::Passed {
-                    host.complain(&words::NO_PROCESSES);
+                    host.print_error(&text::NO_PROCESSES);
                 }
                 outcome
             }
@@ -209,7 +209,7 @@ impl LabCommand {
             #[cfg(not(target_arch = "wasm32"))]
             LabCommand::Test(args) => runner::run(&args, host),
             #[cfg(target_arch = "wasm32")]
-            LabCommand::Test(args) => report_error(&[words::NO_PROCESSES.to_string()], args.json, host),
+            LabCommand::Test(args) => report_error(&[text::NO_PROCESSES.to_string()], args.json, host),
         }
     }
 }
@@ -252,18 +252,18 @@ impl TestArgs {
 /// Reports an error that prevents any test from running. If `json` is set, also prints a result without
 /// tests.
 fn report_error(lines: &[String], json: bool, host: &mut dyn Host) -> Outcome {
-    lines.iter().for_each(|line| host.complain(&escape_control(line)));
+    lines.iter().for_each(|line| host.print_error(&escape_control(line)));
     if json {
         let empty = JsonObject::default().with("tests", [(); 0]).with("leftOut", [(); 0]);
-        host.say(&empty.with("error", lines.join("\n")).to_string());
+        host.print(&empty.with("error", lines.join("\n")).to_string());
     }
-    Outcome::Mistaken
+    Outcome::INVALID_INPUT
 }
 
 /// Parses the value of an option that must be at least 1.
 fn parse_count(values: Values<'_>, id: &str) -> Result<Option<u64>, String> {
     match values.number(id)? {
-        Some(0) => Err(words::not_positive(&format!("--{id}"))),
+        Some(0) => Err(text::not_positive(&format!("--{id}"))),
         count => Ok(count),
     }
 }

@@ -2,7 +2,7 @@
 
 use super::error_formatting::read_error_message;
 use super::host::{MAX_SCRIPT_BYTES, ReadError};
-use raftglass_text::cli as words;
+use raftglass_text::cli as text;
 use raftglass_text::learn::{challenges, lessons};
 
 /// Strips the URL-style prefix from `lesson=figure-7` or `challenge=figure-7`. A bare name is returned
@@ -18,8 +18,8 @@ pub(super) fn not_found_message(target: &str, error: &ReadError) -> Vec<String> 
     if *error != ReadError::Missing || !is_name {
         return vec![format!(
             "{target}: error: {}",
-            read_error_message(error, words::too_long(MAX_SCRIPT_BYTES))
+            read_error_message(error, text::too_long(MAX_SCRIPT_BYTES))
         )];
     }
-    vec![format!("{target}: error: {}", words::NO_SUCH_NAME), lessons::names(), challenges::names()]
+    vec![format!("{target}: error: {}", text::NO_SUCH_NAME), lessons::names(), challenges::names()]
 }

@@ -20,8 +20,8 @@ pub fn main() -> ExitCode {
     let mut terminal = Terminal { arguments, has_colour, write_error: None };
     let outcome = super::run(&words, &mut terminal);
     let Some(error) = terminal.write_error.take() else { return ExitCode::from(outcome.status()) };
-    terminal.complain(&text::cli::output_lost(&error.to_string()));
-    ExitCode::from(Outcome::Mistaken.status())
+    terminal.print_error(&text::cli::output_lost(&error.to_string()));
+    ExitCode::from(Outcome::INVALID_INPUT.status())
 }
 
 /// Returns the language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set. For example,
@@ -80,7 +80,7 @@ impl Host for Terminal {
     }
 
     // Ignore a broken pipe, as when the output is piped to `head`.
-    fn say(&mut self, line: &str) {
+    fn print(&mut self, line: &str) {
         // Without colour, `anstream` would remove control characters from data such as CSV.
         let written = if self.has_colour {
             writeln!(anstream::stdout(), "{line}")
@@ -91,7 +91,7 @@ impl Host for Terminal {
         self.write_error = self.write_error.take().or(error);
     }
 
-    fn complain(&mut self, line: &str) {
+    fn print_error(&mut self, line: &str) {
         let _ = writeln!(io::stderr(), "{line}");
     }
 

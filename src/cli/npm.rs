@@ -78,11 +78,11 @@ impl Host for &NodeHost {
         Some((js_sys::Math::random() * RANGE) as u64)
     }
 
-    fn say(&mut self, line: &str) {
+    fn print(&mut self, line: &str) {
         NodeHost::say(self, line);
     }
 
-    fn complain(&mut self, line: &str) {
+    fn print_error(&mut self, line: &str) {
         NodeHost::complain(self, line);
     }
 
@@ -139,8 +139,8 @@ pub fn longest_file() -> usize {
 /// finally 0 (any free port).
 #[wasm_bindgen(js_name = portsFor)]
 #[must_use]
-pub fn ports_for(asked: Option<u16>) -> Vec<u16> {
-    http_settings::ports(asked)
+pub fn ports_for(port: Option<u16>) -> Vec<u16> {
+    http_settings::ports(port)
 }
 
 /// Returns the name of the page's file for an HTTP request target, such as `index.html` for `/`.

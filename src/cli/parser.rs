@@ -13,9 +13,9 @@ pub(super) const EXAMPLES: [&str; 3] = ["raftglass serve", "raftglass lab --list
 ///
 /// The built-in help and version options are replaced, because their texts are always English.
 pub(super) fn command() -> Command {
-    let help = Command::new("help").about(text::HELP_COMMAND.say());
+    let help = Command::new("help").about(text::HELP_COMMAND.as_str());
     Command::new("raftglass")
-        .about(HELP.say())
+        .about(HELP.as_str())
         .override_usage("raftglass <COMMAND> [OPTIONS]")
         .help_template(template())
         .after_help(format!(
@@ -23,7 +23,7 @@ pub(super) fn command() -> Command {
             section(&text::EXAMPLES, EXAMPLES),
             text::documentation("docs/cli.md")
         ))
-        .subcommand_help_heading(text::COMMANDS.say())
+        .subcommand_help_heading(text::COMMANDS.as_str())
         .disable_help_flag(true)
         .disable_help_subcommand(true)
         .args_override_self(true)
@@ -42,7 +42,7 @@ fn subcommand(definition: Definition) -> Command {
         text::documentation(&pages.join(", ")),
     ];
     Command::new(name)
-        .about(about.say())
+        .about(about.as_str())
         .override_usage(usage.join("\n  "))
         .help_template(template())
         .after_help(sections.join("\n\n"))

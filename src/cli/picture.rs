@@ -14,7 +14,7 @@ use raftglass_sim::{Micros, ReplayEnd, World};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::share::picture as labels;
-use raftglass_text::{self as text, Label, cli as words};
+use raftglass_text::{self as text, Label, cli};
 use raftglass_view::share::picture::{self, Clip, Picture};
 
 /// Extensions of image, video and document formats. Any other name is accepted for the output file.
@@ -75,20 +75,23 @@ impl PictureArgs {
         };
         let name = if self.file == "-" { "<stdin>" } else { &self.file };
         let end = match source {
-            None => return Outcome::Mistaken,
+            None => return Outcome::INVALID_INPUT,
             Some(FromFile::Script(script)) => match picture::play(&script, self.to, run_script::MAX_EVENTS) {
                 Ok(world) => world,
                 Err(failure) => {
                     let message = text::panels::scripts::failure(&failure);
-                    host.complain(&escape_control(&format!("{name}:{}: failed: {message}", failure.line)));
+                    host.print_error(&escape_control(&format!("{name}:{}: failed: {message}", failure.line)));
                     return Outcome::Failed;
                 }
             },
             Some(FromFile::Run(shared)) => match replay(*shared) {
                 Ok(world) => world,
                 Err(error) => {
-                    host.complain(&escape_control(&format!("{name}: error: {}", text::share_error(&error))));
-                    return Outcome::Mistaken;
+                    host.print_error(&escape_control(&format!(
+                        "{name}: error: {}",
+                        text::share_error(&error)
+                    )));
+                    return Outcome::INVALID_INPUT;
                 }
             },
         };
@@ -98,15 +101,15 @@ impl PictureArgs {
         match drawn.and_then(|picture| self.write(&picture, host)) {
             Ok(()) => Outcome::Passed,
             Err(message) => {
-                host.complain(&escape_control(&format!("{name}: error: {message}")));
-                Outcome::Mistaken
+                host.print_error(&escape_control(&format!("{name}: error: {message}")));
+                Outcome::INVALID_INPUT
             }
         }
     }
 
     fn draw_still(&self, end: World) -> Result<Picture, String> {
         let world = picture::seek(end, self.to, run_script::MAX_EVENTS);
-        let world = world.ok_or_else(|| words::endless(run_script::MAX_EVENTS))?;
+        let world = world.ok_or_else(|| cli::endless(run_script::MAX_EVENTS))?;
         Ok(picture::still(&world, self.title.clone()))
     }
 
@@ -122,7 +125,7 @@ impl PictureArgs {
         let reached_end = end.now() >= to
             || record.advance_world(&mut end, ReplayEnd::Time(to), run_script::MAX_EVENTS) == Ok(true);
         if !reached_end {
-            return Err(words::endless(run_script::MAX_EVENTS));
+            return Err(cli::endless(run_script::MAX_EVENTS));
         }
         let start = World::new(end.setup().clone()).map_err(|error| error.to_string())?;
         picture::picture(start, &record, &clip).map_err(|error| error.message())
@@ -131,18 +134,18 @@ impl PictureArgs {
     fn write(&self, picture: &Picture, host: &mut dyn Host) -> Result<(), String> {
         let file = match self.output.as_deref() {
             Some("-") => {
-                host.say(picture.svg.trim_end());
+                host.print(picture.svg.trim_end());
                 return Ok(());
             }
             Some(file) => file.to_owned(),
             None => format!("{}.svg", self.file_stem()),
         };
-        host.write(&file, picture.svg.as_bytes()).map_err(|message| words::not_written(&file, &message))?;
+        host.write(&file, picture.svg.as_bytes()).map_err(|message| cli::not_written(&file, &message))?;
         let size = match picture.millis {
             0 => format!("{} kB", picture.svg.len().div_ceil(1_000)),
             millis => labels::size(picture.svg.len(), millis),
         };
-        host.say(&escape_control(&labels::written(&file, &size, &picture.title)));
+        host.print(&escape_control(&labels::written(&file, &size, &picture.title)));
         Ok(())
     }
 

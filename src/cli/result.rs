@@ -8,10 +8,10 @@ use super::arguments::ResultArgs;
 use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
-use super::verdict::say_verdict;
+use super::verdict::print_verdict;
 use grading::Assignment;
 use raftglass_run::student_result::is_code;
-use raftglass_text::{self as text, cli as words};
+use raftglass_text::{self as text, cli};
 use std::path::Path;
 use table::{MAX_CELLS, Table};
 
@@ -23,26 +23,26 @@ pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
     let assignment = match Assignment::load(&args.target, host) {
         Ok(assignment) => assignment,
         Err(error) => {
-            error.iter().for_each(|line| host.complain(&escape_control(line)));
-            return Outcome::Mistaken;
+            error.iter().for_each(|line| host.print_error(&escape_control(line)));
+            return Outcome::INVALID_INPUT;
         }
     };
     let outcome = match args.codes.as_slice() {
         [file] if !is_code(file) => {
             let outcome = check_table(&assignment, file, args.output.as_deref(), host);
             outcome.unwrap_or_else(|error| {
-                host.complain(&escape_control(&format!("{file}: error: {error}")));
-                Outcome::Mistaken
+                host.print_error(&escape_control(&format!("{file}: error: {error}")));
+                Outcome::INVALID_INPUT
             })
         }
         codes => {
             let outcomes =
                 codes.iter().zip(1..).map(|(code, number)| check_one(&assignment, code, number, host));
-            outcomes.max().unwrap_or(Outcome::Mistaken)
+            outcomes.max().unwrap_or(Outcome::INVALID_INPUT)
         }
     };
     if matches!(assignment, Assignment::Practice(None)) {
-        host.complain(&format!("{}: note: {}", assignment.name(), words::QUESTIONS_UNCHECKED));
+        host.print_error(&format!("{}: note: {}", assignment.name(), cli::QUESTIONS_UNCHECKED));
     }
     outcome
 }
@@ -50,22 +50,22 @@ pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
 fn check_one(assignment: &Assignment, code: &str, number: usize, host: &mut dyn Host) -> Outcome {
     let location = format!("{}: code {number}", assignment.name());
     let checked = if !is_code(code) && host.read(code).is_ok() {
-        Err(words::one_file_at_a_time(code))
+        Err(cli::one_file_at_a_time(code))
     } else {
-        assignment.best([code]).unwrap_or_else(|| Err(words::DAMAGED_CODE.to_string()))
+        assignment.best([code]).unwrap_or_else(|| Err(cli::DAMAGED_CODE.to_string()))
     };
     match checked {
         Ok(grade) => {
             let verdict = if grade.is_full() { "ok" } else { "failed" };
-            say_verdict(Some(&location), verdict, &grade.summary, host);
+            print_verdict(Some(&location), verdict, &grade.summary, host);
             if grade.lacks_lesson_name {
-                host.complain(&escape_control(&format!("{location}: note: {}", words::LESSON_UNCHECKED)));
+                host.print_error(&escape_control(&format!("{location}: note: {}", cli::LESSON_UNCHECKED)));
             }
             grade.outcome()
         }
         Err(error) => {
-            host.complain(&escape_control(&format!("{location}: error: {error}")));
-            Outcome::Mistaken
+            host.print_error(&escape_control(&format!("{location}: error: {error}")));
+            Outcome::INVALID_INPUT
         }
     }
 }
@@ -79,29 +79,29 @@ fn check_table(
 ) -> Result<Outcome, String> {
     let extension = output.and_then(|output| Path::new(output).extension()).unwrap_or_default();
     if BINARY_SPREADSHEETS.iter().any(|binary| extension.eq_ignore_ascii_case(binary)) {
-        return Err(words::OUTPUT_IS_CSV.to_string());
+        return Err(cli::OUTPUT_IS_CSV.to_string());
     }
     let bytes = host.read(file).map_err(|error| match error {
-        ReadError::Missing => words::NEITHER_CODE_NOR_FILE.to_string(),
-        error => read_error_message(&error, words::too_long(MAX_SCRIPT_BYTES)),
+        ReadError::Missing => cli::NEITHER_CODE_NOR_FILE.to_string(),
+        error => read_error_message(&error, cli::too_long(MAX_SCRIPT_BYTES)),
     })?;
-    let mut table = Table::read(&bytes).ok_or_else(|| words::NO_TABLE.to_string())?;
+    let mut table = Table::read(&bytes).ok_or_else(|| cli::NO_TABLE.to_string())?;
     if table.is_too_large() {
-        return Err(words::too_many_cells(MAX_CELLS));
+        return Err(cli::too_many_cells(MAX_CELLS));
     }
     if output.is_none() && table.is_legacy() {
-        return Err(words::LEGACY_TABLE.to_string());
+        return Err(cli::LEGACY_TABLE.to_string());
     }
     if table.is_legacy() {
         // A legacy encoding cannot represent other languages, so use English.
         text::set_language(None);
     }
-    let tally = table.add_grades(assignment).ok_or_else(|| words::NO_CODES.to_string())?;
+    let tally = table.add_grades(assignment).ok_or_else(|| cli::NO_CODES.to_string())?;
     match output {
-        None => host.say(table.text().trim_end()),
+        None => host.print(table.text().trim_end()),
         Some(output) => {
-            host.write(output, &table.bytes()).map_err(|error| words::not_written(output, &error))?;
-            host.say(&escape_control(&words::marks_written(output, tally.graded, tally.students)));
+            host.write(output, &table.bytes()).map_err(|error| cli::not_written(output, &error))?;
+            host.print(&escape_control(&cli::marks_written(output, tally.graded, tally.students)));
         }
     }
     Ok(tally.worst)

@@ -5,7 +5,7 @@ use super::error_formatting::{escape_control, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::lesson_names::not_found_message;
 use super::outcome::Outcome;
-use super::verdict::say_verdict;
+use super::verdict::print_verdict;
 use raftglass_input as typed;
 use raftglass_raft::ServerId;
 use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
@@ -13,7 +13,7 @@ use raftglass_script::script::{
     self, Condition, Failure, Line, Runner, Script, ScriptError, ServerSelector, Step, Wait, WhyFailed,
 };
 use raftglass_sim::{ActionError, Invariant, World};
-use raftglass_text::{self as text, cli as words};
+use raftglass_text::{self as text, cli};
 use std::mem;
 
 /// Maximum number of parse errors or warnings reported per file.
@@ -31,8 +31,8 @@ pub(super) fn run_file(file: &str, args: &RunArgs, host: &mut dyn Host) -> Outco
         Err(error) => checker.report_read_error(&error),
     };
     // The errors went to standard error, but the list on standard output should still include every file.
-    if outcome == Outcome::Mistaken && args.files.len() > 1 {
-        checker.report(None, "error", &words::NOT_CHECKED);
+    if outcome == Outcome::INVALID_INPUT && args.files.len() > 1 {
+        checker.report(None, "error", &cli::NOT_CHECKED);
     }
     outcome
 }
@@ -44,7 +44,7 @@ pub(super) fn open(file: &str, host: &mut dyn Host) -> Option<FromFile> {
     match checker.host.read(file) {
         Ok(bytes) => from_file(&bytes).map_err(|error| checker.report_open_error(&bytes, &error)).ok(),
         Err(error) => {
-            not_found_message(name, &error).iter().for_each(|line| host.complain(&escape_control(line)));
+            not_found_message(name, &error).iter().for_each(|line| host.print_error(&escape_control(line)));
             None
         }
     }
@@ -61,7 +61,7 @@ struct Checker<'a> {
 
 impl Checker<'_> {
     fn report_read_error(&mut self, error: &ReadError) -> Outcome {
-        self.report_file_error(&read_error_message(error, words::too_long(MAX_SCRIPT_BYTES)))
+        self.report_file_error(&read_error_message(error, cli::too_long(MAX_SCRIPT_BYTES)))
     }
 
     fn check_bytes(&mut self, bytes: &[u8]) -> Outcome {
@@ -79,10 +79,10 @@ impl Checker<'_> {
         match error {
             ShareError::Line(error) => self.report_parse_errors(std::slice::from_ref(error)),
             ShareError::Script(_) if !self.name.ends_with(".raft") && is_foreign(bytes) => {
-                self.report_file_error(&words::FOREIGN)
+                self.report_file_error(&cli::FOREIGN)
             }
             ShareError::Script(errors) => self.report_parse_errors(errors),
-            ShareError::Empty | ShareError::OnlyComments => self.report_file_error(&words::EMPTY),
+            ShareError::Empty | ShareError::OnlyComments => self.report_file_error(&cli::EMPTY),
             error => self.report_file_error(&text::share_error(error)),
         }
     }
@@ -92,7 +92,7 @@ impl Checker<'_> {
         let Some(text) = typed::decode(bytes).ok().filter(|_| !self.only_failures) else { return };
         for length in script::unitless(&text).iter().take(MAX_ERRORS) {
             let location = format!("{}:{}:{}", self.name, length.line, length.error.column);
-            self.host.complain(&escape_control(&format!(
+            self.host.print_error(&escape_control(&format!(
                 "{location}: note: {}",
                 text::panels::scripts::unitless(length)
             )));
@@ -106,7 +106,7 @@ impl Checker<'_> {
             Ok(reopened) => reopened,
             Err(error) => return self.report_file_error(&text::share_error(&error)),
         };
-        let Some(branch) = reopened.branches.first() else { return Outcome::Mistaken };
+        let Some(branch) = reopened.branches.first() else { return Outcome::INVALID_INPUT };
         let invariants_hold = self.report_violations(&branch.world, None, false);
         let agreement = text::share_agreement(&branch.agreement);
         match branch.agreement {
@@ -124,7 +124,7 @@ impl Checker<'_> {
 
     fn check_script(&mut self, script: &Script) -> Outcome {
         if !script.lines.iter().any(|line| matches!(line, Line::Setup(_) | Line::Step { .. })) {
-            return self.report_file_error(&words::EMPTY);
+            return self.report_file_error(&cli::EMPTY);
         }
         let mut world = match script.world() {
             Ok(world) => world,
@@ -146,7 +146,7 @@ impl Checker<'_> {
             invariants_hold &= self.report_violations(&world, Some(done + 1), violation_expected);
             match next {
                 Ok(true) if world.events() > MAX_EVENTS => {
-                    self.report(Some(done + 1), "failed", &words::endless(MAX_EVENTS));
+                    self.report(Some(done + 1), "failed", &cli::endless(MAX_EVENTS));
                     return self.finish(invariants_hold, Some(done + 1), (met, expected));
                 }
                 Ok(true) => {}
@@ -206,7 +206,7 @@ impl Checker<'_> {
         self.report(
             None,
             if passed { "ok" } else { "failed" },
-            &words::verdict(invariants_hold, stopped, (met, total)),
+            &cli::verdict(invariants_hold, stopped, (met, total)),
         );
         if passed { Outcome::Passed } else { Outcome::Failed }
     }
@@ -220,13 +220,13 @@ impl Checker<'_> {
 
     fn report(&mut self, line: Option<usize>, verdict: &str, message: &str) {
         let location = line.map_or_else(|| self.name.to_owned(), |line| format!("{}:{line}", self.name));
-        say_verdict(Some(&location), verdict, message, self.host);
+        print_verdict(Some(&location), verdict, message, self.host);
     }
 
     /// Prints an error that concerns the whole file.
     fn report_file_error(&mut self, error: &str) -> Outcome {
-        self.host.complain(&escape_control(&format!("{}: error: {error}", self.name)));
-        Outcome::Mistaken
+        self.host.print_error(&escape_control(&format!("{}: error: {error}", self.name)));
+        Outcome::INVALID_INPUT
     }
 
     /// Prints the first `MAX_ERRORS` parse errors. A file that is not a script has one on every line.
@@ -240,12 +240,12 @@ impl Checker<'_> {
                 message = format!("{message} ({}: {alternatives})", text::panels::scripts::ALL_THAT_FITS);
             }
             let location = format!("{}:{}:{}", self.name, error.line, error.error.column);
-            self.host.complain(&escape_control(&format!("{location}: error: {message}")));
+            self.host.print_error(&escape_control(&format!("{location}: error: {message}")));
         }
         if errors.len() > MAX_ERRORS {
             self.report_file_error(&text::panels::scripts::mistakes(errors.len()));
         }
-        Outcome::Mistaken
+        Outcome::INVALID_INPUT
     }
 
     /// Prints the error for a line that parses, but has an invalid setup or names a server that does not
@@ -256,8 +256,8 @@ impl Checker<'_> {
             Some(server) => text::refused(&ActionError::NoSuchServer { server }),
             None => text::panels::scripts::failure(failure),
         };
-        self.host.complain(&escape_control(&format!("{}:{line}:1: error: {error}", self.name)));
-        Outcome::Mistaken
+        self.host.print_error(&escape_control(&format!("{}:{line}:1: error: {error}", self.name)));
+        Outcome::INVALID_INPUT
     }
 }
 

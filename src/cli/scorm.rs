@@ -15,7 +15,7 @@ use raftglass_text::embedding::scorm;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons::{Lesson, address_of, packed};
 use raftglass_text::learn::{exams, practice, practice_ui};
-use raftglass_text::{self as text, cli as words};
+use raftglass_text::{self as text, cli};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
 use std::io::Write as _;
@@ -44,8 +44,8 @@ const CHALLENGE: &str = "challenge";
 /// Builds the SCORM package of a lesson, challenge or practice questions, and writes it to a zip file.
 pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
     let Some(site) = host.site() else {
-        host.complain(&words::NO_PAGE);
-        return Outcome::Mistaken;
+        host.print_error(&cli::NO_PAGE);
+        return Outcome::INVALID_INPUT;
     };
     let result = Unit::load(&args.target, &site, host).and_then(|unit| {
         if args.first_result && unit.result_id.0 == CHALLENGE {
@@ -53,17 +53,17 @@ pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
         }
         let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
         let package = unit.package(site, args.first_result);
-        host.write(&file, &package).map_err(|error| vec![words::not_written(&file, &error)])?;
-        Ok(words::packed(&file, &unit.title))
+        host.write(&file, &package).map_err(|error| vec![cli::not_written(&file, &error)])?;
+        Ok(cli::packed(&file, &unit.title))
     });
     match result {
         Ok(message) => {
-            host.say(&escape_control(&message));
+            host.print(&escape_control(&message));
             Outcome::Passed
         }
         Err(messages) => {
-            messages.iter().for_each(|message| host.complain(&escape_control(message)));
-            Outcome::Mistaken
+            messages.iter().for_each(|message| host.print_error(&escape_control(message)));
+            Outcome::INVALID_INPUT
         }
     }
 }
@@ -120,8 +120,8 @@ impl Unit {
                 let (script, result_id) = (CUSTOM_SCRIPT_PATH.to_owned(), (kind, String::new()));
                 Ok(Unit { name, title, result_id, scripts: vec![(script.clone(), bytes)], script })
             }
-            Ok(FromFile::Script(_)) => Err(vec![format!("{target}: {}", words::NO_MARK)]),
-            _ => Err(vec![format!("{target}: {}", words::NOT_A_SCRIPT)]),
+            Ok(FromFile::Script(_)) => Err(vec![format!("{target}: {}", cli::NO_MARK)]),
+            _ => Err(vec![format!("{target}: {}", cli::NOT_A_SCRIPT)]),
         }
     }
 
@@ -163,9 +163,9 @@ impl Unit {
             .replace("{first}", &escaped(&scorm::FIRST_COUNTS.to_string()))
             .replace("{saved}", &escaped(&scorm::SAVED.to_string()))
             .replace("{restart}", &escaped(&challenges::START_AGAIN.to_string()))
-            .replace("{unreported}", &escaped(&words::UNREPORTED.to_string()))
-            .replace("{review}", &escaped(&words::REVIEWED.to_string()))
-            .replace("{unsaved}", &escaped(&words::UNSAVED.to_string()))
+            .replace("{unreported}", &escaped(&cli::UNREPORTED.to_string()))
+            .replace("{review}", &escaped(&cli::REVIEWED.to_string()))
+            .replace("{unsaved}", &escaped(&cli::UNSAVED.to_string()))
     }
 
     /// Returns the identifier by which platforms distinguish courses: an XML name that is unique to the

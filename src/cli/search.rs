@@ -9,7 +9,7 @@ use raftglass_script::script::{Line, Script, ScriptError};
 use raftglass_script::search::{self, Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest};
 use raftglass_sim::SetupError;
 use raftglass_text as text;
-use raftglass_text::panels::rules as words;
+use raftglass_text::panels::rules;
 use std::sync::mpsc;
 use std::thread;
 
@@ -33,10 +33,10 @@ impl SearchArgs {
         let mut settings = settings.collect::<Result<Vec<_>, _>>()?;
         let (runs, question, csv) = (values.number("runs")?, values.text("ask"), values.has("csv"));
         if runs == Some(0) {
-            return Err(words::NO_RUNS.to_string());
+            return Err(rules::NO_RUNS.to_string());
         }
         if csv && question.is_none() {
-            return Err(words::NO_ANSWERS.to_string());
+            return Err(rules::NO_ANSWERS.to_string());
         }
         if !settings.iter().any(|setting| setting.starts_with("servers=")) {
             // Three servers give the fastest search and the shortest runs.
@@ -62,17 +62,17 @@ impl SearchArgs {
             Goal::Breach(_) => find_violation(*self.request, host),
             Goal::Answers(_) => ask_all(&self.request, host).map(|samples| {
                 if self.csv {
-                    host.say(search::csv(&samples).trim_end());
+                    host.print(search::csv(&samples).trim_end());
                     // The CSV is usually redirected to a file, so print the summary to standard error.
-                    host.complain(&words::answered(&samples));
+                    host.print_error(&rules::answered(&samples));
                     return Outcome::Passed;
                 }
                 print_answers(&samples, host)
             }),
         };
         outcome.unwrap_or_else(|error| {
-            host.complain(&error.to_string());
-            Outcome::Mistaken
+            host.print_error(&error.to_string());
+            Outcome::INVALID_INPUT
         })
     }
 }
@@ -80,18 +80,18 @@ impl SearchArgs {
 fn find_violation(request: SearchRequest, host: &mut dyn Host) -> Result<Outcome, SetupError> {
     let mut outcome = Outcome::Passed;
     request.begin()?.finish(|progress| match progress {
-        SearchProgress::Searched(runs) => host.progress(&words::searched(runs)),
+        SearchProgress::Searched(runs) => host.progress(&rules::searched(runs)),
         SearchProgress::Found(runs, script) => {
             host.progress("");
-            let description = words::breach(Breach::expected_by(&script));
-            host.complain(&format!("{description} {}", words::found_after(runs)));
-            host.say(&Line::Comment(description).to_string());
-            host.say(script.to_string().trim_end());
+            let description = rules::breach(Breach::expected_by(&script));
+            host.print_error(&format!("{description} {}", rules::found_after(runs)));
+            host.print(&Line::Comment(description).to_string());
+            host.print(script.to_string().trim_end());
             outcome = Outcome::Failed;
         }
         SearchProgress::InVain(runs) => {
             host.progress("");
-            host.say(&words::in_vain(runs));
+            host.print(&rules::in_vain(runs));
         }
         SearchProgress::Asked(_) | SearchProgress::AskedAll(_) => {}
     });
@@ -107,7 +107,7 @@ fn ask_all(request: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, 
     let mut on_progress = |progress| {
         if let SearchProgress::Asked(more) | SearchProgress::AskedAll(more) = progress {
             samples.extend(more);
-            host.progress(&words::asked(samples.len(), request.runs));
+            host.progress(&rules::asked(samples.len(), request.runs));
         }
     };
     if workers == 1 {
@@ -131,10 +131,10 @@ fn ask_all(request: &SearchRequest, host: &mut dyn Host) -> Result<Vec<Sample>, 
 
 /// Prints the number of runs with each answer, and an example seed for each.
 fn print_answers(samples: &[Sample], host: &mut dyn Host) -> Outcome {
-    host.say(&words::answered(samples));
+    host.print(&rules::answered(samples));
     for (answer, _) in Answer::ALL {
         if let Some(sample) = samples.iter().find(|sample| sample.answer == answer) {
-            host.say(&words::example(sample));
+            host.print(&rules::example(sample));
         }
     }
     Outcome::Passed
@@ -148,6 +148,6 @@ fn first_error_message(errors: &[ScriptError]) -> String {
 /// the rule.
 fn rule_off(word: &str) -> Result<String, String> {
     let name = word.split('=').next().unwrap_or(word);
-    let rule = words::RULES.iter().find(|rule| rule.setting == name).ok_or_else(|| words::no_rule(word))?;
+    let rule = rules::RULES.iter().find(|rule| rule.setting == name).ok_or_else(|| rules::no_rule(word))?;
     Ok(if name == word { format!("{name}={}", rule.off) } else { word.to_owned() })
 }

@@ -59,18 +59,18 @@ pub(super) fn serve(port: Option<u16>, shown: Option<ServedTrace>, host: &mut dy
         Ok(listening) => listening,
         Err((port, error)) => {
             let taken = error.kind() == ErrorKind::AddrInUse;
-            host.complain(&text::not_served(port, taken, &error.to_string()));
-            return Outcome::Mistaken;
+            host.print_error(&text::not_served(port, taken, &error.to_string()));
+            return Outcome::INVALID_INPUT;
         }
     };
     let address = format!("http://127.0.0.1:{port}/");
     match &shown {
         Some(ServedTrace { name, grows, .. }) => {
             let address = address + &trace_fragment(name, grows.is_some());
-            host.say(&text::opened(name, &address));
+            host.print(&text::opened(name, &address));
             open_browser(address);
         }
-        None => host.say(&text::served(&address)),
+        None => host.print(&text::served(&address)),
     }
     let shown = shown.map(Arc::new);
     for connection in listener.incoming().flatten() {

@@ -181,7 +181,7 @@ impl Component for App {
             on,
         };
         if languages::preferred() != text::language() {
-            app.show_notice(text::LANGUAGE_NOT_FETCHED.say());
+            app.show_notice(text::LANGUAGE_NOT_FETCHED.as_str());
         }
         // A visit to *Write Raft* opens no run until the user goes to the cluster.
         if !app.write_page.shown {

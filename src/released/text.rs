@@ -2,14 +2,14 @@
 
 pub use self::{
     announcements as spoken, debug_dialog as debugging, display_width as letters, exam_solver as solving,
-    faq as questions, html_escaping as markup, practice_ui as practising, set_language as speak,
-    status_and_search_labels as finding, user_study_quiz as study,
+    faq as questions, html_escaping as markup, notification as happening, practice_ui as practising,
+    set_language as speak, status_and_search_labels as finding, user_study_quiz as study,
 };
 pub use self::{palette as hand, palette_synonyms as other_words};
 pub use raftglass_text::{
     common::html_escaping,
     embedding::scorm,
-    learn::practice::{log_markup, user_study_quiz},
+    learn::practice::log_markup,
     learn::{challenges, exam_solver, exams, introduction as first_minute, practice_ui},
     panels::{clients, diagram, events, rules, safety, scripts},
     search::faq,
@@ -36,6 +36,10 @@ pub mod status_and_search_labels {
     pub use raftglass_text::learn::{challenge_title as challenge, lesson_title as lesson};
     pub use raftglass_text::search::palette::SETTINGS;
     pub use raftglass_text::stage::narration::*;
+}
+
+pub mod user_study_quiz {
+    pub use raftglass_text::learn::practice::user_study_quiz::{prompt as asked, *};
 }
 
 pub mod tour {
@@ -72,7 +76,7 @@ pub fn deed_to(label: Label, server: ServerId) -> String {
 /// Returns the tooltip of the action with this label; see [`ActionText::tooltip`].
 #[must_use]
 pub fn deed_explained(label: Label) -> &'static str {
-    with_label(label).map_or("", |text| text.tooltip.say())
+    with_label(label).map_or("", |text| text.tooltip.as_str())
 }
 
 /// Alias of [`LATER_NOT_FETCHED`](raftglass_text::LATER_NOT_FETCHED).
@@ -126,7 +130,7 @@ pub mod palette_synonyms {
 }
 
 pub mod practice {
-    pub use raftglass_text::learn::practice::*;
+    pub use raftglass_text::learn::practice::{prompt as asked, *};
 
     use raftglass_practice::{Answer, Question};
 

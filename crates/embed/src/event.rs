@@ -12,7 +12,7 @@ pub use decision_facts::{Fact, Facts};
 pub use kind::{EventKind, EventMessage};
 
 use super::view::{ViolationView, millis};
-use raftglass_sim::{Happening, Micros, World};
+use raftglass_sim::{Micros, Notification, World};
 use raftglass_text as text;
 use serde::Serialize;
 
@@ -43,7 +43,7 @@ pub struct Event {
 /// is reported as [`EventKind::Missed`].
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// Sequence number of the last simulator event (`Happening`) that was returned or skipped.
+    /// Sequence number of the last simulator event (`Notification`) that was returned or skipped.
     last_seen: u64,
     /// Number of invariant violations that were returned or skipped.
     violations: u64,
@@ -79,7 +79,7 @@ impl Watch {
             self.last_seen += missed;
             events.push(self.missed_event(missed, world.now()));
         }
-        events.extend(world.since(self.last_seen).map(|happening| Event::of(happening, before)));
+        events.extend(world.since(self.last_seen).map(|notification| Event::of(notification, before)));
         self.last_seen = newest_number(world).max(self.last_seen);
         // A cluster keeps at most 64 violations.
         for violation in world.violations().iter().skip(usize::try_from(before).unwrap_or(usize::MAX)) {
@@ -106,13 +106,13 @@ impl Watch {
 impl Event {
     /// Converts a simulator event for host pages. Its sequence number is offset by the number of `violations`
     /// reported earlier.
-    fn of(happening: &Happening, violations: u64) -> Event {
-        let description = text::happening(&happening.what);
+    fn of(notification: &Notification, violations: u64) -> Event {
+        let description = text::notification(&notification.what);
         Event {
-            number: happening.number + violations,
-            at: millis(happening.at),
-            step: happening.event,
-            what: EventKind::of(&happening.what),
+            number: notification.number + violations,
+            at: millis(notification.at),
+            step: notification.event,
+            what: EventKind::of(&notification.what),
             text: description.sentence,
             section: description.section,
         }
@@ -121,12 +121,12 @@ impl Event {
 
 /// Returns the sequence number of the newest event that `world` retains, or 0 if there is none.
 fn newest_number(world: &World) -> u64 {
-    world.recent().back().map_or(0, |happening| happening.number)
+    world.recent().back().map_or(0, |notification| notification.number)
 }
 
 /// Returns the sequence number of the oldest event that `world` retains, or 0 if there is none.
 fn oldest_number(world: &World) -> u64 {
-    world.recent().front().map_or(0, |happening| happening.number)
+    world.recent().front().map_or(0, |notification| notification.number)
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use super::Exam;
 use raftglass_practice::Question;
-use raftglass_text::learn::{exams, practice as words};
+use raftglass_text::learn::{exams, practice as text};
 
 /// All versions of one question of an exam. They have the same kind and points, so a quiz can draw any of them.
 pub(super) struct Category {
@@ -22,7 +22,7 @@ pub(super) fn categories(exam: &Exam) -> Vec<Category> {
                 category.questions.push(question);
                 continue;
             }
-            let (number, kind) = (index + 1, words::kind(question.name.kind));
+            let (number, kind) = (index + 1, text::kind(question.name.kind));
             let path = format!("$course$/{}/{number:0digits$} {kind}", exams::TITLE);
             categories.push(Category { path, questions: vec![question] });
         }

@@ -5,7 +5,7 @@ use super::Exam;
 use super::bank::categories;
 use super::moodle::{feedback, fraction, html};
 use raftglass_practice::{Answers, Question};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 
 /// Exports all questions in Moodle's GIFT format, with one category for each question number. An empty line
 /// follows each category's name and each question.
@@ -20,7 +20,7 @@ pub fn gift(exam: &Exam) -> String {
 }
 
 fn format_question(question: &Question) -> String {
-    let explanation = words::reason(question);
+    let explanation = text::reason(question);
     let answers: String = match &question.answers {
         // The `=` is required: Moodle treats a 0 directly after `#` as a missing answer and then imports
         // nothing.
@@ -33,7 +33,7 @@ fn format_question(question: &Question) -> String {
                     true => "=".to_owned(),
                     false => "~".to_owned(),
                 };
-                format!("\n{prefix}{} #{}", escape(&words::claim(&option.claim)), escape(&option_feedback))
+                format!("\n{prefix}{} #{}", escape(&text::claim(&option.claim)), escape(&option_feedback))
             });
             option.collect()
         }

@@ -5,7 +5,7 @@ use raftglass_practice::{
     Answers, Committed, Elected, EvaluatedStatement, Prompt, Question, Refusals, ServerInScene,
 };
 use raftglass_raft::{Backtracking, Body, Message};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 
 /// Serializes a question and its answers as a single-line JSON object, without a trailing newline.
 #[must_use]
@@ -16,20 +16,20 @@ pub fn json(question: &Question) -> String {
         .with("level", question.name.level.number())
         .with("points", points(question))
         .with_list("servers", question.scene.servers.iter().map(server))
-        .with_some("story", (!question.story.is_empty()).then(|| words::story(question)));
+        .with_some("story", (!question.story.is_empty()).then(|| text::story(question)));
     let object = with_prompt(object, &question.asked)
-        .with("assumptions", words::assumed(question))
-        .with("question", words::asked(question));
+        .with("assumptions", text::assumed(question))
+        .with("question", text::prompt(question));
     let object = match &question.answers {
         Answers::Number { right, .. } => object.with("answer", right),
         Answers::One(options) | Answers::All(options) => {
             let options = options.iter().map(|option| {
-                JsonObject::default().with("text", words::claim(&option.claim)).with("right", option.right)
+                JsonObject::default().with("text", text::claim(&option.claim)).with("right", option.right)
             });
             object.with_list("options", options).with("several", matches!(question.answers, Answers::All(_)))
         }
     };
-    let explanation = words::reason(question);
+    let explanation = text::reason(question);
     object.with("reason", explanation.sentence).with("section", explanation.section).to_string()
 }
 

@@ -5,7 +5,7 @@ use super::table::state;
 use super::{Exam, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text::common::html_escaping::escaped;
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 
 /// Exports all questions as Moodle XML, with one category for each question number.
 #[must_use]
@@ -26,7 +26,7 @@ fn format_question(question: &Question) -> String {
         Answers::One(options) => ("multichoice", choices(question, options, true)),
         Answers::All(options) => ("multichoice", choices(question, options, false)),
     };
-    let explanation = words::reason(question);
+    let explanation = text::reason(question);
     format!(
         "  <question type=\"{kind}\">
     <name><text>{name}</text></name>
@@ -39,7 +39,7 @@ fn format_question(question: &Question) -> String {
 {answers}  </question>
 ",
         // The question's name distinguishes questions of the same kind in the question bank.
-        name = escaped(&format!("{} ({})", words::kind(question.name.kind), question.name)),
+        name = escaped(&format!("{} ({})", text::kind(question.name.kind), question.name)),
         text = escaped(&html(question)),
         reason = escaped(&escaped(&format!("{} ({})", explanation.sentence, explanation.section))),
         points = points(question),
@@ -49,7 +49,7 @@ fn format_question(question: &Question) -> String {
 
 /// Renders a question's assumptions, state and prompt as HTML.
 pub(super) fn html(question: &Question) -> String {
-    let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
+    let [assumed, asked] = [text::assumed(question), text::prompt(question)].map(|text| escaped(&text));
     // Moodle's default style has no table borders.
     let state = state(question).replace("<table>", "<table border=\"1\" cellpadding=\"6\">");
     format!("<p>{assumed}</p>{state}<p><b>{asked}</b></p>")
@@ -64,7 +64,7 @@ fn choices(question: &Question, options: &[Choice], single: bool) -> String {
         format!(
             "    <answer fraction=\"{}\" format=\"html\"><text>{}</text><feedback format=\"html\"><text>{}</text></feedback></answer>\n",
             fraction(options, option, single),
-            escaped(&escaped(&words::claim(&option.claim))),
+            escaped(&escaped(&text::claim(&option.claim))),
             escaped(&escaped(&option_feedback))
         )
     });
@@ -80,14 +80,14 @@ pub(super) fn feedback(question: &Question) -> impl Iterator<Item = String> {
     let single = matches!(question.answers, Answers::One(_));
     let feedback_for = move |(position, reason): (usize, String)| {
         let misconception = question.misconception(&Answer::Chosen(vec![position])).filter(|_| single);
-        words::sentences(
+        text::sentences(
             misconception
-                .map(|misconception| words::misconception(misconception).to_string())
+                .map(|misconception| text::misconception(misconception).to_string())
                 .into_iter()
                 .chain([reason]),
         )
     };
-    words::reasons(question).into_iter().enumerate().map(feedback_for)
+    text::reasons(question).into_iter().enumerate().map(feedback_for)
 }
 
 /// Returns an option's share of the grade, in percent. `single` marks a single-choice question, whose wrong

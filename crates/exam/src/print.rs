@@ -6,7 +6,7 @@ use super::{Exam, letter, points};
 use raftglass_practice::{Answer, Answers, Choice, Question};
 use raftglass_text as text;
 use raftglass_text::common::html_escaping::escaped;
-use raftglass_text::learn::{exams as labels, practice as words};
+use raftglass_text::learn::{exams as labels, practice};
 
 /// Style sheet for printed pages. It sets no paper size, so the printer's default applies.
 const STYLE: &str = "
@@ -89,19 +89,20 @@ pub(super) fn numbered(letter: Option<char>, questions: impl Iterator<Item = Str
 
 /// Renders a question as HTML, with its options or its answer field.
 pub(super) fn question_html(question: &Question) -> String {
-    let [assumed, asked] = [words::assumed(question), words::asked(question)].map(|text| escaped(&text));
+    let [assumed, asked] =
+        [practice::assumed(question), practice::prompt(question)].map(|text| escaped(&text));
     let (hint, answers) = match &question.answers {
         Answers::Number { .. } => {
             (format!("{} <span class=\"field\"></span>", escaped(&labels::NUMBER)), String::new())
         }
         Answers::One(options) | Answers::All(options) => {
             let single = matches!(question.answers, Answers::One(_));
-            let hint = escaped(if single { labels::ONE.say() } else { labels::ALL.say() });
+            let hint = escaped(if single { labels::ONE.as_str() } else { labels::ALL.as_str() });
             let option = options.iter().enumerate().map(|(position, option)| {
-                format!("<li>{}. {}</li>", letter(position), escaped(&words::claim(&option.claim)))
+                format!("<li>{}. {}</li>", letter(position), escaped(&practice::claim(&option.claim)))
             });
             // Short options are laid out side by side.
-            let is_short = |option: &Choice| words::claim(&option.claim).chars().count() <= 22;
+            let is_short = |option: &Choice| practice::claim(&option.claim).chars().count() <= 22;
             let class = if options.iter().all(is_short) { "options short" } else { "options" };
             (hint, format!("<ul class=\"{class}\">{}</ul>", option.collect::<String>()))
         }
@@ -147,14 +148,14 @@ pub(super) fn answer_html(question: &Question, source: &str, lettered: bool) -> 
         Answer::Number(number) => number.to_string(),
         Answer::Chosen(positions) => {
             let option = |position: &usize| {
-                let claim = question.options().get(*position).map(|option| words::claim(&option.claim));
+                let claim = question.options().get(*position).map(|option| practice::claim(&option.claim));
                 let claim = claim.unwrap_or_default();
                 if lettered { format!("{}. {claim}", letter(*position)) } else { claim }
             };
             positions.iter().map(option).collect::<Vec<_>>().join("; ").replace(".;", ".")
         }
     };
-    let explanation = words::reason(question);
+    let explanation = practice::reason(question);
     format!(
         "<span class=\"points\">{}</span><b>{}</b><br>{} ({})<br><small>{}</small>",
         escaped(&labels::points(points(question))),

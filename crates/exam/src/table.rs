@@ -5,13 +5,13 @@ use raftglass_practice::{Kind, Prompt, Question, ServerInScene, Timing};
 use raftglass_raft::{Body, ServerId};
 use raftglass_text as text;
 use raftglass_text::common::html_escaping::escaped;
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice;
 
 /// Renders the events that a question narrates and its table of servers as HTML.
 #[must_use]
 pub fn state(question: &Question) -> String {
     let story: String =
-        words::story(question).iter().map(|event| format!("<li>{}</li>", escaped(event))).collect();
+        practice::story(question).iter().map(|event| format!("<li>{}</li>", escaped(event))).collect();
     let story = if story.is_empty() { story } else { format!("<ol>{story}</ol>") };
     let Some(Table { heads, rows }) = Table::of(question) else { return story };
     let cells = |kind: &str, texts: &[String]| -> String {

@@ -15,7 +15,7 @@ use raftglass_trace::Trace;
 #[must_use]
 pub fn traced_sheet(trace: &Trace, questions: &[Traced]) -> String {
     let item = |traced: &Traced| {
-        let logs = if traced.question.name.kind == Kind::Message { "" } else { labels::JUST_BEFORE.say() };
+        let logs = if traced.question.name.kind == Kind::Message { "" } else { labels::JUST_BEFORE.as_str() };
         const ASSUMED: &str = "<p class=\"assumed\">";
         let about = format!("{ASSUMED}{} {} ", trace_location(trace, traced), escaped(logs));
         with_trace_names(trace, traced, &question_html(&traced.question)).replacen(ASSUMED, &about, 1)

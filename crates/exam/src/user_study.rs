@@ -7,7 +7,7 @@ use super::{letter, points};
 use raftglass_practice::{Choice, Prompt, Question, Study};
 use raftglass_text::common::html_escaping::escaped;
 use raftglass_text::learn::practice::user_study_quiz;
-use raftglass_text::learn::{exams as labels, practice as words};
+use raftglass_text::learn::{exams as labels, practice as text};
 
 /// Renders the question sheet of the Raft user study's quiz as an HTML document.
 #[must_use]
@@ -65,7 +65,7 @@ fn lists_options(question: &Question) -> bool {
 fn question_html(question: &Question) -> String {
     let task = question.name.study().and_then(user_study_quiz::written_task);
     let option = |(position, option): (usize, &Choice)| {
-        format!("<li>{}. {}</li>", letter(position), escaped(&words::claim(&option.claim)))
+        format!("<li>{}. {}</li>", letter(position), escaped(&text::claim(&option.claim)))
     };
     let answer_space = if lists_options(question) {
         let options: String = question.options().iter().enumerate().map(option).collect();
@@ -76,7 +76,7 @@ fn question_html(question: &Question) -> String {
     format!(
         "<span class=\"points\">{}</span><p><b>{}</b> {}</p>{}{answer_space}",
         escaped(&labels::points(points(question))),
-        escaped(&words::asked(question)),
+        escaped(&text::prompt(question)),
         escaped(task.unwrap_or_default()),
         state(question)
     )

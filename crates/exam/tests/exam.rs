@@ -5,7 +5,7 @@ use raftglass_exam::{Exam, gift, key, moodle, sheets};
 use raftglass_practice::{
     Answer, Answers, Claim, Kind, Level, Name, Prompt, Question, Seed, Statement, StoryEvent,
 };
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 use std::collections::BTreeMap;
 
 fn exam(number: u64) -> Exam {
@@ -105,7 +105,7 @@ fn assumptions_agree_with_the_scene() {
             }
             let servers = &question.scene.servers;
             let leader = servers.iter().find(|server| server.leads).expect("the scene has a leader");
-            let assumed = words::assumed(&question);
+            let assumed = text::assumed(&question);
             let cut_off =
                 assumed.split_once("could not reach ").and_then(|(_, rest)| rest.split_once(" for a while"));
             for server in servers {

@@ -244,7 +244,7 @@ pub enum Outcome {
         entry: EntryId,
     },
     /// The client sent the command. Its progress is reported as
-    /// [`HappeningKind::Client`](super::HappeningKind::Client).
+    /// [`NotificationKind::Client`](super::NotificationKind::Client).
     Asked {
         /// Client ID and serial number of the command.
         tag: RequestTag,

@@ -1,9 +1,9 @@
 //! Times and servers at which each log entry of a run was proposed and first committed.
 //!
-//! Recent happenings cover only a short period, and keyframes cannot locate a commit: commitIndex is volatile
-//! (Figure 2), so a restart between two keyframes hides it. Two timestamps per entry (16 bytes, against about
-//! 450 in logs and disks) are therefore stored, in blocks that all clones share. They affect neither the
-//! simulation nor its digests.
+//! Recent notifications cover only a short period, and keyframes cannot locate a commit: commitIndex is
+//! volatile (Figure 2), so a restart between two keyframes hides it. Two timestamps per entry (16 bytes,
+//! against about 450 in logs and disks) are therefore stored, in blocks that all clones share. They affect
+//! neither the simulation nor its digests.
 
 use super::block_list::BlockList;
 use super::time::Micros;

@@ -1,6 +1,6 @@
 //! Detection of denied votes, which the Raft core ignores but observers show.
 
-use super::happening::HappeningKind;
+use super::notification::NotificationKind;
 use raftglass_raft::{Body, Decision, Follower, Ignored, Raft, Role};
 
 /// Returns whether a message denies a vote or a pre-vote.
@@ -12,11 +12,11 @@ pub fn refuses_vote(body: &Body) -> bool {
     )
 }
 
-/// Converts a server's decision to ignore a denied vote or pre-vote into [`HappeningKind::VoteRefused`]. Call
-/// it only for a message that [`refuses_vote`] accepts. Returns `None` for any other decision, or if the
+/// Converts a server's decision to ignore a denied vote or pre-vote into [`NotificationKind::VoteRefused`].
+/// Call it only for a message that [`refuses_vote`] accepts. Returns `None` for any other decision, or if the
 /// server is not collecting votes.
 #[must_use]
-pub fn vote_refused(candidate: &Raft, decision: &Decision) -> Option<HappeningKind> {
+pub fn vote_refused(candidate: &Raft, decision: &Decision) -> Option<NotificationKind> {
     let Decision::Ignore { from: voter, because: Ignored::NothingNew } = *decision else { return None };
     let (votes, pre_vote) = match candidate.role() {
         Role::Candidate(candidate) => (candidate.votes(), false),
@@ -24,5 +24,5 @@ pub fn vote_refused(candidate: &Raft, decision: &Decision) -> Option<HappeningKi
         _ => return None,
     };
     let (candidate, majority) = (candidate.id(), candidate.members().majority());
-    Some(HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote })
+    Some(NotificationKind::VoteRefused { candidate, voter, votes, majority, pre_vote })
 }

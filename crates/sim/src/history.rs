@@ -209,11 +209,11 @@ impl History {
         Some(head.unwrap_or(keyframe))
     }
 
-    /// Returns the latest snapshot of `branch` that precedes the happening (notification for observers) with
-    /// this sequence number, or the first snapshot if none does. Returns `None` if the branch does not exist.
+    /// Returns the latest snapshot of `branch` that precedes the notification with this sequence number, or
+    /// the first snapshot if none does. Returns `None` if the branch does not exist.
     #[must_use]
-    pub fn snapshot_before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
-        Some(self.branch(branch)?.keyframes.before_happening(number))
+    pub fn snapshot_before_notification(&self, branch: BranchId, number: u64) -> Option<&World> {
+        Some(self.branch(branch)?.keyframes.before_notification(number))
     }
 
     /// Replays the actions of `branch` on `world` towards `until`, for at most `max_events` events; see
@@ -364,6 +364,11 @@ impl fmt::Display for BranchId {
 // Names from earlier releases.
 impl History {
     #[doc(hidden)]
+    pub fn snapshot_before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
+        self.snapshot_before_notification(branch, number)
+    }
+
+    #[doc(hidden)]
     pub fn pass_by(&mut self, branch: BranchId, world: &World) {
         self.note_replayed(branch, world)
     }
@@ -375,7 +380,7 @@ impl History {
 
     #[doc(hidden)]
     pub fn before_happening(&self, branch: BranchId, number: u64) -> Option<&World> {
-        self.snapshot_before_happening(branch, number)
+        self.snapshot_before_notification(branch, number)
     }
 
     #[doc(hidden)]

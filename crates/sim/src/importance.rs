@@ -1,10 +1,10 @@
-//! Classification of happenings (notifications about a run) by their importance to an observer.
+//! Classification of notifications by their importance to an observer.
 
-use super::happening::{Happening, HappeningKind};
 use super::network::LossReason;
+use super::notification::{Notification, NotificationKind};
 use raftglass_raft::Decision;
 
-/// Importance of a happening (a notification about a run) to an observer, in ascending order.
+/// Importance of a notification to an observer, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
     /// Constant background activity, such as heartbeats and message deliveries.
@@ -18,7 +18,7 @@ pub enum Weight {
     Headline,
 }
 
-impl Happening {
+impl Notification {
     /// Returns whether the notification is more than routine activity such as heartbeats
     /// ([`Weight::Routine`]).
     #[must_use]
@@ -27,26 +27,28 @@ impl Happening {
     }
 }
 
-/// Returns the importance of a happening (a notification about a run) to an observer, from routine to major.
+/// Returns the importance of a notification to an observer, from routine to major.
 #[must_use]
-pub fn weight(kind: &HappeningKind) -> Weight {
+pub fn weight(kind: &NotificationKind) -> Weight {
     match kind {
-        HappeningKind::Decided { decision, .. } => weight_of_decision(decision),
-        HappeningKind::Lost { why: LossReason::Dropped, .. } | HappeningKind::Proposed { .. } => Weight::News,
-        HappeningKind::Lost { why: LossReason::Chance, .. }
-        | HappeningKind::Withheld { .. }
-        | HappeningKind::Torn { .. }
-        | HappeningKind::DiskChanged { .. } => Weight::Step,
-        HappeningKind::Started { incarnation: 1, .. } => Weight::Routine,
-        HappeningKind::Crashed { .. }
-        | HappeningKind::DiskFull { .. }
-        | HappeningKind::DiskFailed { .. }
-        | HappeningKind::Done(_)
-        | HappeningKind::RefusedToStart { .. }
-        | HappeningKind::Started { .. }
-        | HappeningKind::Disconnected { .. }
-        | HappeningKind::Connected { .. }
-        | HappeningKind::Reloaded => Weight::Headline,
+        NotificationKind::Decided { decision, .. } => weight_of_decision(decision),
+        NotificationKind::Lost { why: LossReason::Dropped, .. } | NotificationKind::Proposed { .. } => {
+            Weight::News
+        }
+        NotificationKind::Lost { why: LossReason::Chance, .. }
+        | NotificationKind::Withheld { .. }
+        | NotificationKind::Torn { .. }
+        | NotificationKind::DiskChanged { .. } => Weight::Step,
+        NotificationKind::Started { incarnation: 1, .. } => Weight::Routine,
+        NotificationKind::Crashed { .. }
+        | NotificationKind::DiskFull { .. }
+        | NotificationKind::DiskFailed { .. }
+        | NotificationKind::Done(_)
+        | NotificationKind::RefusedToStart { .. }
+        | NotificationKind::Started { .. }
+        | NotificationKind::Disconnected { .. }
+        | NotificationKind::Connected { .. }
+        | NotificationKind::Reloaded => Weight::Headline,
         _ => Weight::Routine,
     }
 }

@@ -7,7 +7,7 @@
 //! [`World::running_digest`]).
 //!
 //! An *event* is one step of the simulation: a message arrives, a timer fires or a write completes. An
-//! *action* is an input from outside, such as a command or a fault. Both produce [`Happening`]s, the numbered
+//! *action* is an input from outside, such as a command or a fault. Both produce [`Notification`]s, the numbered
 //! notifications that describe a run to observers.
 //!
 //! This crate must never read a real clock, do I/O or use randomness that does not come from the seed. It is public
@@ -46,7 +46,6 @@ mod delta_debugging;
 mod denied_vote_notification;
 mod digest;
 mod disk;
-mod happening;
 mod history;
 mod importance;
 mod invariants;
@@ -54,6 +53,7 @@ mod journal;
 mod links;
 mod message_summary;
 mod network;
+mod notification;
 mod place;
 mod queue;
 mod random;
@@ -81,13 +81,13 @@ pub use delta_debugging::Removal;
 pub use denied_vote_notification::{refuses_vote, vote_refused};
 pub use digest::Digest;
 pub use disk::{Disk, DiskChange, PendingWrite};
-pub use happening::{Happening, HappeningKind};
 pub use history::{Branch, BranchId, Compared, Comparison, History};
 pub use importance::{Weight, weight};
 pub use invariants::{Invariant, Violation};
 pub use journal::{Journal, Progress, Source};
 pub use message_summary::{Gist, MessageId, MessageSummary};
 pub use network::{InFlight, LossReason, ScheduledLoss};
+pub use notification::{Notification, NotificationKind};
 pub use place::{Place, Placed};
 pub use random::Generator;
 pub use read::{ClientRead, ReadResult};
@@ -103,10 +103,11 @@ pub use world::World;
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::{
-    ClientMessageBody as Says, LegOutcome as Fate, MessageSummary as Trip, ScheduledLoss as Doom,
+    ClientMessageBody as Says, LegOutcome as Fate, MessageSummary as Trip, Notification as Happening,
+    NotificationKind as HappeningKind, ScheduledLoss as Doom,
 };
 #[doc(hidden)]
-pub use self::{HappeningKind as What, ReplayEnd as Until};
+pub use self::{NotificationKind as What, ReplayEnd as Until};
 #[doc(hidden)]
 #[deprecated = "does nothing; remove the call"]
 pub fn equip() {}

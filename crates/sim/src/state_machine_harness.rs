@@ -4,7 +4,7 @@
 use super::action::{Action, ActionError, Outcome};
 use super::chaos::{Dose, FaultInjector, healing_actions};
 use super::client::ClientStep;
-use super::happening::HappeningKind;
+use super::notification::NotificationKind;
 use super::read::ReadResult;
 use super::setup::{Setup, SetupError};
 use super::time::Micros;
@@ -73,8 +73,8 @@ pub struct Cluster<M: StateMachine> {
     /// Replies that clients have received and that `Cluster::answer` has not returned yet.
     replies: BTreeMap<ClientId, Result<M::Answer, NoAnswer>>,
     injector: Option<FaultInjector>,
-    /// Sequence number of the last simulator notification (`Happening`) that was processed.
-    last_happening: u64,
+    /// Sequence number of the last simulator notification that was processed.
+    last_notification: u64,
 }
 
 impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
@@ -105,9 +105,9 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
             latest_results: BTreeMap::new(),
             replies: BTreeMap::new(),
             injector: None,
-            last_happening: 0,
+            last_notification: 0,
         };
-        cluster.process_happenings();
+        cluster.process_notifications();
         Ok(cluster)
     }
 
@@ -138,7 +138,7 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
     /// Returns [`ActionError`] if the action is not possible in the current state.
     pub fn act(&mut self, action: Action) -> Result<Outcome, ActionError> {
         let outcome = self.world.act(action);
-        self.process_happenings();
+        self.process_notifications();
         outcome
     }
 
@@ -201,8 +201,8 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
     pub fn send(&mut self, client: ClientId, command: &str) -> Result<(), NoAnswer> {
         M::check(command.as_bytes()).map_err(NoAnswer::Refused)?;
         self.replies.remove(&client);
-        let asked = self.act(Action::Ask { client, command: command.into() });
-        asked.map(drop).map_err(|error| NoAnswer::Refused(error.to_string()))
+        let sent = self.act(Action::Ask { client, command: command.into() });
+        sent.map(drop).map_err(|error| NoAnswer::Refused(error.to_string()))
     }
 
     /// Advances virtual time until the command passed to [`send`](Cluster::send) completes, and returns its
@@ -264,31 +264,31 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
                     let _ = self.world.act(action);
                 }
             }
-            self.process_happenings();
+            self.process_notifications();
         }
     }
 
     /// Forwards the simulator's new notifications (starts, applied entries, replies) to the state machines
     /// and clients. Must be called after each event and action.
-    fn process_happenings(&mut self) {
-        let happenings: Vec<HappeningKind> =
-            self.world.since(self.last_happening).map(|happening| happening.what.clone()).collect();
-        self.last_happening = self.world.happening_count();
-        for kind in happenings {
+    fn process_notifications(&mut self) {
+        let notifications: Vec<NotificationKind> =
+            self.world.since(self.last_notification).map(|notification| notification.what.clone()).collect();
+        self.last_notification = self.world.notification_count();
+        for kind in notifications {
             match kind {
-                HappeningKind::Started { server, .. } => {
+                NotificationKind::Started { server, .. } => {
                     let (machine, applied) = (self.factory)(server);
                     self.services.insert(server, (Replicated::new(machine), applied));
                 }
-                HappeningKind::Applied { server, apply, .. } => self.apply(server, &apply),
-                HappeningKind::Client { tag, step: ClientStep::Answered { .. } } => {
+                NotificationKind::Applied { server, apply, .. } => self.apply(server, &apply),
+                NotificationKind::Client { tag, step: ClientStep::Answered { .. } } => {
                     let latest =
                         self.latest_results.get(&tag.client).filter(|(serial, _)| *serial == tag.serial);
                     let unknown = || NoAnswer::Refused(format!("unknown client {}", tag.client));
                     self.replies
                         .insert(tag.client, latest.map(|(_, answer)| answer.clone()).ok_or_else(unknown));
                 }
-                HappeningKind::Client { tag, step: ClientStep::GaveUp { .. } } => {
+                NotificationKind::Client { tag, step: ClientStep::GaveUp { .. } } => {
                     self.replies.insert(tag.client, Err(NoAnswer::Maybe));
                 }
                 _ => {}

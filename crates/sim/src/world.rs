@@ -14,9 +14,9 @@ use super::client::Clients;
 use super::commit_times::{Milestone, Milestones};
 use super::digest::{Digest, RunningDigest};
 use super::disk::{Disk, DiskChange};
-use super::happening::{Happening, HappeningBuffer};
 use super::invariants::{InvariantChecker, Violation};
 use super::network::{InFlight, Network};
+use super::notification::{Notification, NotificationBuffer};
 use super::queue::EventQueue;
 use super::read::{ClientRead, Reads};
 use super::replay_record::Record;
@@ -46,7 +46,7 @@ pub struct World {
     requests: Requests,
     clients: Clients,
     reads: Reads,
-    happenings: HappeningBuffer,
+    notifications: NotificationBuffer,
     milestones: Milestones,
     digest_state: RunningDigest,
     record: Record,
@@ -95,7 +95,7 @@ impl World {
             requests: Requests::default(),
             clients: Clients::default(),
             reads: Reads::default(),
-            happenings: HappeningBuffer::default(),
+            notifications: NotificationBuffer::default(),
             milestones: Milestones::default(),
             digest_state: RunningDigest::new(),
             invariants,
@@ -119,7 +119,7 @@ impl World {
         self.now = at;
         self.events += 1;
         self.version += 1;
-        self.happenings.begin(self.events, at);
+        self.notifications.begin(self.events, at);
         self.begin_check();
         self.digest_state.input().time(at);
         self.process(event);
@@ -268,24 +268,23 @@ impl World {
         self.reads.recent()
     }
 
-    /// Returns the recent happenings (notifications for observers), oldest first: all from the last event or
-    /// action, and about 256 before those.
+    /// Returns the recent notifications, oldest first: all from the last event or action, and about 256
+    /// before those.
     #[must_use]
-    pub fn recent(&self) -> &VecDeque<Happening> {
-        self.happenings.recent()
+    pub fn recent(&self) -> &VecDeque<Notification> {
+        self.notifications.recent()
     }
 
-    /// Returns the total number of happenings (notifications for observers) so far, which is also the
-    /// sequence number of the latest one.
+    /// Returns the total number of notifications so far, which is also the sequence number of the latest one.
     #[must_use]
-    pub fn happening_count(&self) -> u64 {
-        self.recent().back().map_or(0, |happening| happening.number)
+    pub fn notification_count(&self) -> u64 {
+        self.recent().back().map_or(0, |notification| notification.number)
     }
 
-    /// Returns the recent happenings (notifications for observers) that are not routine, oldest first. At
-    /// least the last 32 are retained, regardless of their age.
-    pub fn notable(&self) -> impl DoubleEndedIterator<Item = &Happening> {
-        self.happenings.notable()
+    /// Returns the recent notifications that are not routine, oldest first. At least the last 32 are
+    /// retained, regardless of their age.
+    pub fn notable(&self) -> impl DoubleEndedIterator<Item = &Notification> {
+        self.notifications.notable()
     }
 
     /// Returns when and by which leader an entry (a command or a no-op) was appended. Returns `None` if no
@@ -367,11 +366,11 @@ impl World {
         }
     }
 
-    /// Returns the happenings (notifications for observers) whose sequence number is above `number` and that
-    /// are still in [`World::recent`], oldest first.
-    pub fn since(&self, number: u64) -> impl ExactSizeIterator<Item = &Happening> {
+    /// Returns the notifications whose sequence number is above `number` and that are still in
+    /// [`World::recent`], oldest first.
+    pub fn since(&self, number: u64) -> impl ExactSizeIterator<Item = &Notification> {
         let recent = self.recent();
-        let first = recent.front().map_or(0, |happening| happening.number);
+        let first = recent.front().map_or(0, |notification| notification.number);
         // An offset that overflows `usize` is past the end of the buffer anyway.
         let skip = usize::try_from((number + 1).saturating_sub(first)).unwrap_or(usize::MAX);
         recent.range(skip.min(recent.len())..)
@@ -397,7 +396,12 @@ fn unstarted_server(id: ServerId) -> Server {
 // Names from earlier releases.
 impl World {
     #[doc(hidden)]
+    pub fn happening_count(&self) -> u64 {
+        self.notification_count()
+    }
+
+    #[doc(hidden)]
     pub fn happened(&self) -> u64 {
-        self.happening_count()
+        self.notification_count()
     }
 }

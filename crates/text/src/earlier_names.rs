@@ -1,6 +1,7 @@
-//! Texts that nothing shows any more. They remain because their paths are released.
+//! Released names that the project no longer uses: texts that nothing shows, and renamed methods.
 
 use crate::Label;
+use crate::learn::introduction::Moment;
 
 pub const TAGLINE: Label = label!("see inside Raft");
 pub const FEED: Label = label!("What happened");
@@ -28,3 +29,17 @@ pub const WATCH_CUT: Label = label!(
 pub const TRIED: Label = label!("done");
 pub const ALL_TRIED: Label =
     label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
+
+impl Label {
+    #[doc(hidden)]
+    pub fn say(self) -> &'static str {
+        self.as_str()
+    }
+}
+
+impl Moment {
+    #[doc(hidden)]
+    pub fn says(self) -> String {
+        self.text()
+    }
+}

@@ -90,7 +90,7 @@ pub use common::errors::refused;
 pub use common::messages::*;
 pub use common::numbering::Numbering;
 pub use common::servers::*;
-pub use common::sim_events::{happening, stored};
+pub use common::sim_events::{notification, stored};
 pub use common::units::*;
 pub use common::violations::*;
 pub use common::why::*;

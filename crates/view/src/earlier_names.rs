@@ -3,6 +3,7 @@
 pub mod onboarding;
 
 use crate::common::keys::Command;
+use crate::common::server_names::Names;
 use crate::common::views::LinkState;
 use crate::earlier_names::onboarding::Checklist;
 use crate::learn::lesson_bookmark::Bookmark;
@@ -30,7 +31,7 @@ use raftglass_practice::Learner;
 use raftglass_raft::{ServerId, Term};
 use raftglass_script::script::CompletionContext;
 use raftglass_script::search::SearchProgress;
-use raftglass_sim::{BranchId, Happening, Journal, Micros, Place, Source, Violation, World};
+use raftglass_sim::{BranchId, Journal, Micros, Notification, Place, Source, Violation, World};
 use raftglass_trace::Test;
 
 impl Progress {
@@ -266,7 +267,7 @@ impl TestTimeline {
 
 impl Narrator {
     #[doc(hidden)]
-    pub fn told(&self) -> Option<&Happening> {
+    pub fn told(&self) -> Option<&Notification> {
         self.current()
     }
 }
@@ -308,5 +309,12 @@ impl Tracks {
     #[doc(hidden)]
     pub fn look(&mut self, branch: BranchId, journal: &Journal, head: &World) -> bool {
         self.refresh(branch, journal, head)
+    }
+}
+
+impl Names {
+    #[doc(hidden)]
+    pub fn say(&self, sentence: String) -> String {
+        self.substitute(sentence)
     }
 }

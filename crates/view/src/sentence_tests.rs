@@ -7,7 +7,7 @@ use crate::stage::leadership::Leadership;
 use crate::stage::narration::{Narrator, RecentEvents};
 use raftglass_raft::{Decision, ServerId};
 use raftglass_script::script::{self, Script};
-use raftglass_sim::{Action, ActionError, HappeningKind, Micros, World};
+use raftglass_sim::{Action, ActionError, Micros, NotificationKind, World};
 use raftglass_text as text;
 
 fn run_script(lines: &str) -> World {
@@ -15,9 +15,9 @@ fn run_script(lines: &str) -> World {
     script::run(&script).expect("the script runs")
 }
 
-/// Returns the sentences that describe the cluster's recent happenings (simulator notifications).
+/// Returns the sentences that describe the cluster's recent notifications.
 fn sentences(world: &World) -> Vec<String> {
-    world.recent().iter().map(|happening| text::happening(&happening.what).sentence).collect()
+    world.recent().iter().map(|notification| text::notification(&notification.what).sentence).collect()
 }
 
 fn id(number: u8) -> ServerId {
@@ -44,7 +44,7 @@ fn describes_a_refused_vote() {
         let refusal = format!("S2 does not get {voter}'s vote: it still has 1 of the 2 votes it needs.");
         assert!(all.contains(&refusal), "{all:#?}");
     }
-    let cards = world.recent().iter().filter_map(|happening| Card::of(&happening.what));
+    let cards = world.recent().iter().filter_map(|notification| Card::of(&notification.what));
     let refused: Vec<Card> = cards.filter(|card| card.rule == text::why_no_vote()).collect();
     assert_eq!(refused.len(), all.iter().filter(|sentence| sentence.contains("does not get")).count());
     let counted = &refused[0].compared[0];
@@ -76,8 +76,8 @@ wait 50ms",
 #[test]
 fn won_election_shows_the_votes_needed() {
     let world = run_script(TWO_CANDIDATES);
-    let won = world.recent().iter().find_map(|happening| match &happening.what {
-        HappeningKind::Decided { server, decision: decision @ Decision::BecomeLeader { .. } } => {
+    let won = world.recent().iter().find_map(|notification| match &notification.what {
+        NotificationKind::Decided { server, decision: decision @ Decision::BecomeLeader { .. } } => {
             Some(Card::new(*server, decision))
         }
         _ => None,
@@ -100,8 +100,8 @@ restart S3
 wait until S3 commit 3",
     );
     let all = sentences(&world);
-    let follows = world.recent().iter().filter_map(|happening| match happening.what {
-        HappeningKind::Decided { server, decision: Decision::FollowCommit { to, leader_commit, .. } } => {
+    let follows = world.recent().iter().filter_map(|notification| match notification.what {
+        NotificationKind::Decided { server, decision: Decision::FollowCommit { to, leader_commit, .. } } => {
             Some((server, to, leader_commit))
         }
         _ => None,
@@ -130,13 +130,13 @@ fn narrates_the_last_notable_event_however_old() {
         run_script("raftglass servers=5 seed=5\nelect S1\nwait 500ms\ncrash S1\nelect S2\nwait 1s");
     for seconds in [2, 20, 60] {
         world.advance_to(Micros::from_millis(seconds * 1_000));
-        assert!(world.recent().iter().all(|happening| !happening.is_notable()), "heartbeats alone");
+        assert!(world.recent().iter().all(|notification| !notification.is_notable()), "heartbeats alone");
         let mut narrator = Narrator::default();
         narrator.listen(0.0, false, world.notable());
         let event =
-            narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+            narrator.current().map(|event| text::notification(&event.what).sentence).expect("an election");
         assert!(event.starts_with("S2 is leader of term 2"), "{event}");
-        let numbers: Vec<u64> = RecentEvents::of(&world).map(|happening| happening.number).collect();
+        let numbers: Vec<u64> = RecentEvents::of(&world).map(|notification| notification.number).collect();
         assert_eq!(numbers.len(), RecentEvents::LINES);
         assert!(numbers.is_sorted_by(|one, other| one > other));
     }
@@ -145,7 +145,7 @@ fn narrates_the_last_notable_event_however_old() {
     world.advance_to(Micros::from_millis(61_000));
     let mut narrator = Narrator::default();
     narrator.listen(0.0, false, world.notable());
-    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("a commit");
+    let event = narrator.current().map(|event| text::notification(&event.what).sentence).expect("a commit");
     assert!(event.starts_with("S2 commits entry 3"), "{event}");
 }
 
@@ -154,7 +154,8 @@ fn narrates_a_new_election_instead_of_the_old_leader() {
     let world = run_script("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
     let mut narrator = Narrator::default();
     narrator.listen(0.0, false, world.notable());
-    let event = narrator.current().map(|event| text::happening(&event.what).sentence).expect("an election");
+    let event =
+        narrator.current().map(|event| text::notification(&event.what).sentence).expect("an election");
     assert!(event.starts_with("S3's election timeout elapsed. It becomes a candidate in term 2"), "{event}");
 }
 
@@ -182,11 +183,11 @@ fn there_is_an_election_only_while_there_is_a_candidate() {
     while !election(&world) {
         world.step().expect("a timer runs out");
     }
-    let campaigns = |kind: &HappeningKind| {
-        matches!(kind, HappeningKind::Decided { decision: Decision::Campaign { .. }, .. })
+    let campaigns = |kind: &NotificationKind| {
+        matches!(kind, NotificationKind::Decided { decision: Decision::Campaign { .. }, .. })
     };
-    let now = world.recent().iter().filter(|happening| happening.event == world.events());
-    assert!(now.into_iter().any(|happening| campaigns(&happening.what)));
+    let now = world.recent().iter().filter(|notification| notification.event == world.events());
+    assert!(now.into_iter().any(|notification| campaigns(&notification.what)));
 }
 
 #[test]
@@ -230,7 +231,7 @@ fn two_leaders_of_one_term_are_a_violation() {
 #[test]
 fn only_a_crash_is_captioned_as_one() {
     let world = run_script("raftglass servers=3 seed=1\ncrash S1\ndisk S2 fill\ntimeout S2\nwait 20ms");
-    let roles: Vec<&str> = views(&world).iter().map(|view| view.role().say()).collect();
+    let roles: Vec<&str> = views(&world).iter().map(|view| view.role().as_str()).collect();
     assert_eq!(roles, ["crashed", "stopped", "follower"]);
 }
 

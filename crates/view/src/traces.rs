@@ -17,7 +17,7 @@ pub use timeline_svg::{MessageDiagram, TestTimeline};
 use crate::common::why::{Compared, decision_rows};
 use raftglass_raft::{Decision, VoteRefusal};
 use raftglass_text::learn::lessons::Lesson;
-use raftglass_text::{self as text, Numbering, traces as words};
+use raftglass_text::{self as text, Numbering, traces};
 use raftglass_trace::{DependentStep, Fault, Judgement, LossKind, Test, Trace, old_vote};
 
 /// A two-column table of compared values that explains a fault in the trace of another Raft.
@@ -53,7 +53,7 @@ pub fn comparisons(trace: &Trace, fault: &Fault) -> Vec<Comparison> {
 fn reply_comparison(fault: &Fault) -> Option<Comparison> {
     let Fault::Answer { server, vote, said: actual, right: expected, .. } = fault else { return None };
     let agreed = if *vote { "voteGranted" } else { "success" };
-    let sides = (words::said_by(*server), words::FIGURE_2_SAYS.to_string());
+    let sides = (traces::said_by(*server), traces::FIGURE_2_SAYS.to_string());
     let lines = vec![row("term", actual.term, expected.term), row(agreed, actual.agreed, expected.agreed)];
     Some(Comparison { sides, lines })
 }
@@ -188,7 +188,7 @@ mod tests {
         let trace = Trace::read(GAP_FROM_0.as_bytes()).expect("a trace");
         let judgement = trace.tests[0].judge();
         let (event, fault) = judgement.fault().expect("a fault");
-        let sentence = words::fault(&trace, fault).sentence;
+        let sentence = traces::fault(&trace, fault).sentence;
         assert!(sentence.ends_with("does not have entry 1 yet, its log ends at index 0."), "{sentence}");
         let table = comparisons(&trace, fault).pop().expect("a table");
         let row = |line: &Compared| format!("{} {} {} {}", line.name, line.one, line.sign, line.other);

@@ -158,7 +158,7 @@ fn random_calls_are_reproducible_and_lose_no_events() {
     assert!(failed > 100 && events > 20_000, "{failed} lines have failed, {events} events were reported");
 }
 
-/// Takes the new events, and asserts that their numbers continue from `last_happening` without a gap.
+/// Takes the new events, and asserts that their numbers continue from `last_notification` without a gap.
 fn check_events(run: &mut Run, last_event: &mut Option<u64>, events: &mut usize) {
     for event in run.take_events() {
         assert!(

@@ -2,7 +2,7 @@
 
 use super::line_of;
 use raftglass_exam::JsonObject;
-use raftglass_text::{Sentence, traces as words};
+use raftglass_text::{Sentence, traces as text};
 use raftglass_trace::{Check, Coverage, Fault, Hang, Judgement, Skipped, Test, Trace, Unchecked};
 
 /// Formats the results of all tests in a trace.
@@ -25,15 +25,15 @@ pub(super) fn format(trace: &Trace, judged: &[(&Test, Judgement)]) -> JsonObject
 fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject {
     let at = |line: usize| JsonObject::default().with("line", line);
     let fault = |(event, fault): (usize, &Fault)| {
-        let Sentence { sentence, section } = words::fault(trace, fault);
+        let Sentence { sentence, section } = text::fault(trace, fault);
         let object = at(line_of(test, event)).with("kind", fault.place().name()).with("section", section);
         object.with("text", sentence).with("harmless", test.is_harmless(judgement, fault))
     };
     let hang = |(hang, lasting): (&Hang, bool)| {
-        at(hang.line).with("text", words::judged_hang(trace, hang, lasting)).with("lasting", lasting)
+        at(hang.line).with("text", text::judged_hang(trace, hang, lasting)).with("lasting", lasting)
     };
     let hangs: Vec<_> = test.judged_hangs().map(hang).collect();
-    let cause = words::cause(trace, test, judgement).map(|(line, text)| at(line).with("text", text));
+    let cause = text::cause(trace, test, judgement).map(|(line, text)| at(line).with("text", text));
     JsonObject::default()
         .with("name", &test.name)
         .with("events", test.events.len())
@@ -41,20 +41,20 @@ fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject 
         .with("unsure", judgement.unsure)
         .with("judged", judgement.judged)
         .with_list("also", judgement.faults().filter(|(event, _)| Some(*event) != judgement.first).map(fault))
-        .with("notJudged", words::not_judged(trace, test, judgement))
+        .with("notJudged", text::not_judged(trace, test, judgement))
         .with_some("cause", cause)
         .with_some("hangs", (!hangs.is_empty()).then_some(hangs))
         .with("outcome", test.outcome(judgement).name())
         .with("failed", test.failed)
         .with("unfinished", test.unfinished)
-        .with("hints", words::hints(trace, test, judgement))
+        .with("hints", text::hints(trace, test, judgement))
         .with_list("checks", Check::ALL.iter().map(|check| format_check(*check, &judgement.coverage)))
 }
 
 fn format_check(check: Check, coverage: &Coverage) -> JsonObject {
     let unchecked = |item: &Unchecked| {
         let object = JsonObject::default().with("reason", item.reason.name());
-        object.with("line", item.line).with("text", words::skip_reason(item))
+        object.with("line", item.line).with("text", text::skip_reason(item))
     };
     let object = JsonObject::default().with("name", check.name()).with("ran", coverage.ran(check));
     object.with_list("unchecked", coverage.unchecked_by(check).map(unchecked))

@@ -6,7 +6,7 @@ use crate::cli::host::Host;
 use raftglass_lab::{Failure, Review};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
-use raftglass_text::lab as words;
+use raftglass_text::lab as text;
 
 /// Number of the accused server's printed lines that are shown.
 const PRINTED_LINES: usize = 5;
@@ -49,7 +49,7 @@ impl Debugging {
     pub(super) fn last_lines(&self) -> Vec<String> {
         let Some(server) = self.accused.filter(|_| !self.is_program_error) else { return Vec::new() };
         let lines = self.transcript.last_lines(server, self.time, PRINTED_LINES);
-        let heading = (!lines.is_empty()).then(|| words::last_printed_by(server));
+        let heading = (!lines.is_empty()).then(|| text::last_printed_by(server));
         heading.into_iter().chain(lines.iter().map(|line| format!("  {}", truncate(line)))).collect()
     }
 

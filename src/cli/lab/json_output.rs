@@ -2,7 +2,7 @@
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use raftglass_exam::JsonObject;
-use raftglass_text::lab::{self as words, FaultyStep};
+use raftglass_text::lab::{self as text, FaultyStep};
 
 /// Formats all results.
 pub(super) fn format(results: &Results) -> String {
@@ -18,7 +18,7 @@ fn format_test(test: &TestResult, results: &Results) -> JsonObject {
         .with("failed", test.failed)
         .with("warned", test.warned)
         .with("unjudged", test.unjudged);
-    let Some(run) = &test.reported else { return object.with("failure", &*words::NEEDS_DISK) };
+    let Some(run) = &test.reported else { return object.with("failure", &*text::NEEDS_DISK) };
     if let Some(failure) = &run.findings.failure {
         object = with_run(object.with("failure", failure), run, results);
     } else if !run.findings.steps.is_empty() {

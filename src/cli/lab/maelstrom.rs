@@ -10,7 +10,7 @@ use crate::cli::outcome::Outcome;
 use raftglass_lab::maelstrom::NodeFailure;
 use raftglass_raft::ServerId;
 use raftglass_text::cli::{NO_PAGE, not_written};
-use raftglass_text::lab::{self as words, NodeReport};
+use raftglass_text::lab::{self as text, NodeReport};
 use report::Run;
 
 /// Name of the file to which the trace of the failed or last run is written.
@@ -25,15 +25,15 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     let (first, runs) = args.seeds;
     let count = args.nodes.map_or(Some(DEFAULT_NODES), |count| u8::try_from(count).ok());
     let Some(count) = count.filter(|count| (1..=ServerId::MAX).contains(count)) else {
-        return report_error(&[words::invalid_node_count(ServerId::MAX)], args.json, host);
+        return report_error(&[text::invalid_node_count(ServerId::MAX)], args.json, host);
     };
     for number in 0..runs {
         let seed = first.wrapping_add(number);
         let (outcome, log) = match nodes::run(&args.command(), seed, count, host) {
             Ok(result) => result,
-            Err(error) => return report_error(&[words::not_started(&error.to_string())], args.json, host),
+            Err(error) => return report_error(&[text::not_started(&error.to_string())], args.json, host),
         };
-        host.progress(&words::CHECKING_MESSAGES);
+        host.progress(&text::CHECKING_MESSAGES);
         let findings = NodeReport::of(&outcome, args.strict);
         host.progress("");
         let is_last = findings.failure.is_some() || number + 1 == runs;
@@ -49,7 +49,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
 
 /// Writes a file, and returns whether that succeeded.
 fn save(file: &str, text: &str, host: &mut dyn Host) -> bool {
-    host.write(file, text.as_bytes()).inspect_err(|error| host.complain(&not_written(file, error))).is_ok()
+    host.write(file, text.as_bytes()).inspect_err(|error| host.print_error(&not_written(file, error))).is_ok()
 }
 
 /// Opens the last run in the page if that was requested, and returns the outcome of the command.
@@ -59,13 +59,13 @@ fn finish(run: Run<'_>, host: &mut dyn Host) -> Outcome {
         Some(NodeFailure::Ended(_) | NodeFailure::NotThere(_) | NodeFailure::Memory(..))
     );
     if is_silent && !run.outcome.has_started {
-        return Outcome::Mistaken;
+        return Outcome::INVALID_INPUT;
     }
     if !run.args.open {
         return if run.findings.failure.is_some() { Outcome::Failed } else { Outcome::Passed };
     }
     host.show(TRACE_FILE, run.outcome.trace.into_bytes(), false).unwrap_or_else(|| {
-        host.complain(&NO_PAGE);
-        Outcome::Mistaken
+        host.print_error(&NO_PAGE);
+        Outcome::INVALID_INPUT
     })
 }

@@ -2,7 +2,7 @@
 
 use crate::cli::error_formatting::escape_control;
 use raftglass_lab::{Failure, NoAnswer, ProgramFailure, ProgramFault};
-use raftglass_text::{lab as words, seconds};
+use raftglass_text::{lab as text, seconds};
 
 /// Maximum number of characters shown of a line sent to or received from the program.
 const MAX_LINE_CHARS: usize = 500;
@@ -14,12 +14,12 @@ pub(super) fn program_failure_details(failure: &Failure) -> Vec<String> {
     let answer = match fault {
         ProgramFault::Mistake(answer, _)
         | ProgramFault::Silence(NoAnswer::HalfALine(answer, _) | NoAnswer::Unasked(answer)) => {
-            Some(words::answer(&truncate(answer)))
+            Some(text::answer(&truncate(answer)))
         }
         ProgramFault::Silence(_) => None,
     };
     let given = (!matches!(fault, ProgramFault::Silence(NoAnswer::NotStarted(_))))
-        .then(|| words::given(&seconds(time.0), &truncate(given)));
+        .then(|| text::given(&seconds(time.0), &truncate(given)));
     let lines = given.into_iter().chain(answer);
     let mut lines: Vec<String> = lines.map(|line| format!("  {}", escape_control(&line))).collect();
     lines.extend(stderr_excerpt(stderr));
@@ -42,7 +42,7 @@ pub(super) fn stderr_excerpt(stderr: &str) -> Vec<String> {
     last.drain(..last.len().saturating_sub(8));
     let lines =
         last.iter().map(|line| format!("    {}", escape_control(&truncate(&line.replace('\t', "    ")))));
-    let heading = (!last.is_empty()).then(|| format!("  {}", words::PRINTED));
+    let heading = (!last.is_empty()).then(|| format!("  {}", text::PRINTED));
     heading.into_iter().chain(lines).collect()
 }
 

@@ -8,7 +8,7 @@ use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::{Failure, ProgramFault, Programs};
 use raftglass_text::cli::{NO_PAGE, not_written};
-use raftglass_text::lab as words;
+use raftglass_text::lab as text;
 
 /// Runs the selected tests and prints the results.
 pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
@@ -30,7 +30,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     }
     stop_spares();
     if let Some(error) = start_error::take() {
-        return report_error(&[words::not_started(&error)], args.json, host);
+        return report_error(&[text::not_started(&error)], args.json, host);
     }
     let debugging = results.traced().and_then(|run| run.debugging.as_ref());
     match debugging
@@ -38,15 +38,15 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         .transpose()
     {
         Ok(files) => results.files = files,
-        Err(message) => host.complain(&message),
+        Err(message) => host.print_error(&message),
     }
     let trace = results.traced().and_then(|run| run.trace.as_ref());
     let trace = trace.map(|(trace, steps)| steps.appended_to(trace));
     if let Some(Err(message)) = trace.as_ref().map(|text| host.write(TRACE_FILE, text.as_bytes())) {
-        host.complain(&not_written(TRACE_FILE, &message));
+        host.print_error(&not_written(TRACE_FILE, &message));
     }
     if args.json {
-        host.say(&json_output::format(&results));
+        host.print(&json_output::format(&results));
     } else {
         text_output::print(&results, host);
     }
@@ -54,8 +54,8 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         return if results.has_failed() { Outcome::Failed } else { Outcome::Passed };
     };
     host.show(TRACE_FILE, trace.into_bytes(), false).unwrap_or_else(|| {
-        host.complain(&NO_PAGE);
-        Outcome::Mistaken
+        host.print_error(&NO_PAGE);
+        Outcome::INVALID_INPUT
     })
 }
 
@@ -66,6 +66,6 @@ fn handshake(args: &TestArgs) -> Result<bool, Vec<String>> {
         Ok(has_disk) => Ok(has_disk),
         // An invalid answer is still a response, so the tests run and report it.
         Err(Failure::Program(failure)) if matches!(failure.fault, ProgramFault::Mistake(..)) => Ok(true),
-        Err(failure) => Err([vec![words::failure(&failure)], program_failure_details(&failure)].concat()),
+        Err(failure) => Err([vec![text::failure(&failure)], program_failure_details(&failure)].concat()),
     }
 }

@@ -13,7 +13,7 @@ use raftglass_lab::schedules::{
 };
 use raftglass_lab::{Assessment, Programs};
 use raftglass_text::cli::{not_written, too_long};
-use raftglass_text::lab::{self as words, Findings};
+use raftglass_text::lab::{self as text, Findings};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Name of the file to which the reported schedule is written.
@@ -27,28 +27,28 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
     for position in 0..seeds {
         let seed = first_seed.wrapping_add(position);
         let progress =
-            |done| words::progress(position * SCHEDULES + done, seeds.saturating_mul(SCHEDULES), test.failed);
+            |done| text::progress(position * SCHEDULES + done, seeds.saturating_mul(SCHEDULES), test.failed);
         let mut search = search(args, seed, has_disk, |done| host.progress(&progress(done)));
         if start_error::has_occurred() {
             break;
         }
-        let mut note = (!has_disk && search.failed().is_none()).then(|| words::NO_RESTARTS.to_string());
+        let mut note = (!has_disk && search.failed().is_none()).then(|| text::NO_RESTARTS.to_string());
         // Only one failure is reported. Shrinking is still needed to see if a duplicate is essential.
         if let Some(run) = search.finding().filter(|run| test.failed == 0 || run.has_duplicates()) {
-            host.progress(&words::SHRINKING);
+            host.progress(&text::SHRINKING);
             match record(args, |new_servers| schedules::shrink(run, new_servers)) {
                 Some(short) => search.reported = Some(short),
-                None => note = Some(words::NOT_SHRUNK.to_string()),
+                None => note = Some(text::NOT_SHRUNK.to_string()),
             }
         }
         let Some(reported) = &search.reported else { break };
         let assessment = search.assess();
         let mut result = describe(args, reported, &assessment);
         result.findings.add_note(note);
-        result.findings.hints.extend(assessment.needs_duplicate.then(|| words::NEEDS_DUPLICATE.to_string()));
+        result.findings.hints.extend(assessment.needs_duplicate.then(|| text::NEEDS_DUPLICATE.to_string()));
         result.schedule = search.finding().map(|run| run.schedule.to_string());
         if search.failed().is_none() {
-            result.extent = Some(words::schedules_run(SCHEDULES, search.steps));
+            result.extent = Some(text::schedules_run(SCHEDULES, search.steps));
             if assessment.steps.is_empty() {
                 (result.trace, result.debugging) = (None, None);
             }
@@ -63,14 +63,14 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
     host.progress("");
     let schedule = test.reported.as_ref().and_then(|run| run.schedule.as_ref());
     if let Some(Err(message)) = schedule.map(|text| host.write(SCHEDULE_FILE, text.as_bytes())) {
-        host.complain(&not_written(SCHEDULE_FILE, &message));
+        host.print_error(&not_written(SCHEDULE_FILE, &message));
     }
     test
 }
 
 /// Reads the file of a schedule, or returns an error message.
 pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule, String> {
-    let invalid = |line| words::invalid_schedule(file, line);
+    let invalid = |line| text::invalid_schedule(file, line);
     let unreadable = |error| format!("{file}: {}", read_error_message(&error, too_long(MAX_SCRIPT_BYTES)));
     let bytes = host.read(file).map_err(unreadable)?;
     let text = raftglass_input::decode(&bytes).map_err(|_| invalid(InvalidLine(1)))?;
@@ -88,9 +88,9 @@ pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> Te
     let recorded = short.or(continued).unwrap_or(recorded);
     let (mut result, run) = (describe(args, &recorded, &recorded.assess()), &recorded.run);
     let (steps, skipped) = (schedule.steps.len(), schedule.steps.len().saturating_sub(run.records.len()));
-    let note = if run.has_reached_limit { words::steps_beyond_limit } else { words::steps_skipped };
+    let note = if run.has_reached_limit { text::steps_beyond_limit } else { text::steps_skipped };
     result.findings.add_note((skipped > 0 && !run.has_failed()).then(|| note(skipped, steps)));
-    result.extent = Some(words::steps_run(run.records.len()));
+    result.extent = Some(text::steps_run(run.records.len()));
     result.repeat = args.command_with(&["--replay", args.replay.as_deref().unwrap_or_default()]);
     test.add(result);
     test

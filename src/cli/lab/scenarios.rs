@@ -8,7 +8,7 @@ use super::results::{Results, RunResult, TestResult};
 use super::seeds;
 use crate::cli::host::Host;
 use raftglass_lab::{ALL, Failure, Programs, Test};
-use raftglass_text::lab::{self as words, Findings, Status};
+use raftglass_text::lab::{self as text, Findings, Status};
 
 /// Runs the selected scenarios. Those with restarts are skipped unless `has_disk` is set.
 pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> Results {
@@ -22,7 +22,7 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> Resul
         args,
         &mut results,
         |index, seed| run_once(args, tests[index], seed, keeps_trace(index, seed)),
-        |done, failed| host.progress(&words::progress(done, total, failed)),
+        |done, failed| host.progress(&text::progress(done, total, failed)),
     );
     host.progress("");
     if args.strict || args.is_selection {

@@ -2,7 +2,7 @@
 
 use crate::cli::host::{Host, ReadError};
 use crate::cli::outcome::Outcome;
-use raftglass_text::{cli, lab as words};
+use raftglass_text::{cli, lab as text};
 
 /// A starter program for a user's own Raft, in one programming language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -56,9 +56,9 @@ impl Skeleton {
             ),
             // The npm package cannot run them, so they are left out of its download.
             #[cfg(target_arch = "wasm32")]
-            "go" | "rust" | "java" => return Err(words::skeleton_not_in_npm(language)),
-            other if other.is_empty() || other.starts_with('-') => return Err(words::NO_LANGUAGE.to_string()),
-            _ => return Err(words::no_skeleton(language)),
+            "go" | "rust" | "java" => return Err(text::skeleton_not_in_npm(language)),
+            other if other.is_empty() || other.starts_with('-') => return Err(text::NO_LANGUAGE.to_string()),
+            _ => return Err(text::no_skeleton(language)),
         };
         Ok(Skeleton { file, toolchain, text })
     }
@@ -66,20 +66,20 @@ impl Skeleton {
     /// Writes the starter program to the current directory. Reports an error if its file already exists.
     pub(super) fn write(self, host: &mut dyn Host) -> Outcome {
         if host.read(self.file) != Err(ReadError::Missing) {
-            host.complain(&words::exists(self.file));
-            return Outcome::Mistaken;
+            host.print_error(&text::exists(self.file));
+            return Outcome::INVALID_INPUT;
         }
         if let Err(error) = host.write(self.file, self.text.as_bytes()) {
-            host.complain(&cli::not_written(self.file, &error));
-            return Outcome::Mistaken;
+            host.print_error(&cli::not_written(self.file, &error));
+            return Outcome::INVALID_INPUT;
         }
-        host.say(&match self.toolchain {
-            Toolchain::Interpreter(interpreter) => words::begun(self.file, interpreter),
+        host.print(&match self.toolchain {
+            Toolchain::Interpreter(interpreter) => text::begun(self.file, interpreter),
             // Windows PowerShell has no `&&`.
             #[cfg(windows)]
-            Toolchain::Compiler { build, start } => words::begun_in_two_steps(self.file, build, start),
+            Toolchain::Compiler { build, start } => text::begun_in_two_steps(self.file, build, start),
             #[cfg(unix)]
-            Toolchain::Compiler { build, start } => words::begun_with_compiler(self.file, build, start),
+            Toolchain::Compiler { build, start } => text::begun_with_compiler(self.file, build, start),
         });
         Outcome::Passed
     }

@@ -2,7 +2,7 @@
 
 use super::open_files;
 use super::parallel::lock;
-use raftglass_text::lab as words;
+use raftglass_text::lab as text;
 use std::ffi::OsString;
 use std::io;
 use std::path::Path;
@@ -35,7 +35,7 @@ pub(super) fn take() -> Option<String> {
 pub(super) fn explain(command: &[OsString], error: &io::Error) -> io::Error {
     let program = command.first().map(|program| program.to_string_lossy()).unwrap_or_default();
     let advice = if open_files::is_limit_reached(error) {
-        Some(words::RAISE_FILE_LIMIT.to_string())
+        Some(text::RAISE_FILE_LIMIT.to_string())
     } else {
         advice(&program)
     };
@@ -46,14 +46,14 @@ pub(super) fn explain(command: &[OsString], error: &io::Error) -> io::Error {
 fn advice(program: &str) -> Option<String> {
     let path = Path::new(program);
     if program.contains(' ') {
-        return (!path.exists()).then(|| words::REMOVE_QUOTES.to_string());
+        return (!path.exists()).then(|| text::REMOVE_QUOTES.to_string());
     }
     let interpreter = INTERPRETERS.iter().find(|(extension, _)| path.extension() == Some(extension.as_ref()));
     match interpreter {
-        Some((_, interpreter)) => Some(words::start_with(&format!("{interpreter} {program}"))),
+        Some((_, interpreter)) => Some(text::start_with(&format!("{interpreter} {program}"))),
         // A name without a directory is only searched in `PATH`.
         None if is_in_current_directory(program) && path.components().count() == 1 => {
-            Some(words::start_with(&format!("./{program}")))
+            Some(text::start_with(&format!("./{program}")))
         }
         None => None,
     }

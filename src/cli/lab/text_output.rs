@@ -3,8 +3,8 @@
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
-use crate::cli::verdict::say_verdict;
-use raftglass_text::lab::{self as words, Status};
+use crate::cli::verdict::print_verdict;
+use raftglass_text::lab::{self as text, Status};
 use raftglass_text::seconds;
 use std::collections::BTreeSet;
 
@@ -19,40 +19,40 @@ pub(super) fn print(results: &Results, host: &mut dyn Host) {
         };
         match &test.reported {
             None => {
-                say_verdict(None, "failed", &format!("{}: {}", name.trim(), words::NEEDS_DISK), printer.host)
+                print_verdict(None, "failed", &format!("{}: {}", name.trim(), text::NEEDS_DISK), printer.host)
             }
             Some(run) => {
                 let verdict = if run.findings.status == Status::Failed { "failed" } else { "ok" };
-                say_verdict(None, verdict, &headline(name.trim(), test, run), printer.host);
+                print_verdict(None, verdict, &headline(name.trim(), test, run), printer.host);
                 printer.print_run(test, run, results.is_traced(run));
                 if let Some(files) = results.files.as_ref().filter(|_| results.is_traced(run)) {
-                    printer.say_indented(files);
+                    printer.print_indented(files);
                 }
             }
         }
     }
     let count = |has: fn(&TestResult) -> bool| results.passed().filter(|test| has(test)).count();
-    printer.say(&words::summary(
+    printer.print(&text::summary(
         (results.passed().count(), results.total()),
         count(|test| test.warned > 0),
         count(|test| test.unjudged > 0),
         results.skipped.len(),
     ));
     if !results.skipped.is_empty() {
-        printer.say(&words::left_out(results.skipped.len()));
+        printer.print(&text::left_out(results.skipped.len()));
     }
 }
 
 fn headline(name: &str, test: &TestResult, run: &RunResult) -> String {
-    let when = words::seed_and_time(run.seed, &seconds(run.time.0));
+    let when = text::seed_and_time(run.seed, &seconds(run.time.0));
     match (&run.findings.failure, test.runs) {
         (None, 1) => {
-            format!("{name}: {}", run.extent.clone().unwrap_or_else(|| words::took(run.time, run.requests)))
+            format!("{name}: {}", run.extent.clone().unwrap_or_else(|| text::took(run.time, run.requests)))
         }
-        (None, runs) => format!("{name}: {}", words::passed_runs(runs, test.warned, test.unjudged)),
+        (None, runs) => format!("{name}: {}", text::passed_runs(runs, test.warned, test.unjudged)),
         (Some(failure), 1) => format!("{name}: {when}: {failure}"),
         (Some(failure), runs) => {
-            format!("{name}: {}, {when}: {failure}", words::failed_runs(test.failed, runs))
+            format!("{name}: {}, {when}: {failure}", text::failed_runs(test.failed, runs))
         }
     }
 }
@@ -65,12 +65,12 @@ struct Printer<'a> {
 }
 
 impl Printer<'_> {
-    fn say(&mut self, line: &str) {
-        self.host.say(&escape_control(line));
+    fn print(&mut self, line: &str) {
+        self.host.print(&escape_control(line));
     }
 
-    fn say_indented(&mut self, line: &str) {
-        self.say(&format!("  {line}"));
+    fn print_indented(&mut self, line: &str) {
+        self.print(&format!("  {line}"));
     }
 
     fn is_new(&mut self, explanation: &str) -> bool {
@@ -81,43 +81,43 @@ impl Printer<'_> {
     fn print_run(&mut self, test: &TestResult, run: &RunResult, is_traced: bool) {
         let status = run.findings.status;
         let location = |line: usize| if is_traced { format!("{TRACE_FILE}:{line}: ") } else { String::new() };
-        run.findings.story.iter().for_each(|line| self.say_indented(line));
+        run.findings.story.iter().for_each(|line| self.print_indented(line));
         if self.is_new(&run.details.concat()) {
-            run.details.iter().for_each(|line| self.say(line));
+            run.details.iter().for_each(|line| self.print(line));
         }
         for (position, step) in run.findings.steps.iter().enumerate() {
             let step = location(step.line) + &step.with_section();
-            self.say_indented(&run.findings.step_line(position, &step));
+            self.print_indented(&run.findings.step_line(position, &step));
         }
         if let Some((line, cause)) = &run.findings.cause {
-            self.say_indented(&words::cause(&format!("{}{cause}", location(*line))));
+            self.print_indented(&text::cause(&format!("{}{cause}", location(*line))));
         }
         if let Some(reason) = &run.findings.not_judged {
             if self.is_new(reason) {
-                self.say_indented(&words::not_judged(reason));
+                self.print_indented(&text::not_judged(reason));
             } else if status != Status::Failed {
-                self.say_indented(&words::not_judged(&words::SAME_REASON));
+                self.print_indented(&text::not_judged(&text::SAME_REASON));
             }
         }
         for hint in &run.findings.hints {
             // A hint that was printed for a test that passed is repeated for the first one that fails.
             if self.is_new(&format!("{status:?}{hint}")) {
-                self.say_indented(&words::hint(hint));
+                self.print_indented(&text::hint(hint));
             }
         }
         if let Some(debugging) = run.debugging.as_ref().filter(|_| is_traced) {
-            debugging.last_lines().iter().for_each(|line| self.say_indented(line));
+            debugging.last_lines().iter().for_each(|line| self.print_indented(line));
         }
         if let Some(note) = &run.findings.note {
-            self.say_indented(&words::note(note));
+            self.print_indented(&text::note(note));
         }
         if status == Status::Failed
             || !run.findings.steps.is_empty()
             || status != Status::Passed && test.runs > 1
         {
-            self.say_indented(&words::repeat(&run.repeat));
+            self.print_indented(&text::repeat(&run.repeat));
         } else if status == Status::Passed && is_traced {
-            self.say_indented(&words::questions_about(TRACE_FILE));
+            self.print_indented(&text::questions_about(TRACE_FILE));
         }
     }
 }

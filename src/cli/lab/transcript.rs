@@ -6,7 +6,7 @@ use crate::cli::host::Host;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 use raftglass_text::cli::not_written;
-use raftglass_text::{lab as words, seconds};
+use raftglass_text::{lab as text, seconds};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, Mutex};
 
@@ -133,7 +133,7 @@ impl Transcript {
         let record = lock(&self.0);
         let mut files = vec![None; record.processes.len()];
         let mut message =
-            words::transcript_files(LOG_FILE, &shell::with_input(program, &input_file(server, 0)));
+            text::transcript_files(LOG_FILE, &shell::with_input(program, &input_file(server, 0)));
         for id in (1..=u8::MAX).map_while(ServerId::new) {
             let processes = record.processes.iter().zip(&mut files).rev();
             let mut processes =
@@ -142,7 +142,7 @@ impl Transcript {
                 if let Some((input, file)) = processes.next() {
                     write_file(host, &name, &input.lines)?;
                     if input.is_truncated {
-                        message = format!("{message}; {}", words::input_incomplete(&name));
+                        message = format!("{message}; {}", text::input_incomplete(&name));
                     }
                     *file = Some(name);
                 } else if host
@@ -162,7 +162,7 @@ impl Record {
     /// Formats the log. `files` has the name of each process's input file, if it has one.
     fn format_log(&self, files: &[Option<String>]) -> String {
         let mut log =
-            if self.is_log_truncated { format!("({})\n", words::OUTPUT_OMITTED) } else { String::new() };
+            if self.is_log_truncated { format!("({})\n", text::OUTPUT_OMITTED) } else { String::new() };
         for LogEntry { server, time, kind } in &self.log {
             let prefix = format!("{} {server}", seconds(time.0));
             match kind {
@@ -171,7 +171,7 @@ impl Record {
                 }
                 LogKind::Started(process) => {
                     let file = files.get(*process).and_then(Option::as_deref);
-                    let note = file.map_or_else(|| words::NEW_PROCESS.to_string(), words::input_is_in);
+                    let note = file.map_or_else(|| text::NEW_PROCESS.to_string(), text::input_is_in);
                     log.extend([&prefix, " (", &note, ")\n"]);
                 }
             }
@@ -209,9 +209,9 @@ mod tests {
             Ok(())
         }
 
-        fn say(&mut self, _: &str) {}
+        fn print(&mut self, _: &str) {}
 
-        fn complain(&mut self, _: &str) {}
+        fn print_error(&mut self, _: &str) {}
 
         fn serve(&mut self, _: Option<u16>) -> Option<Outcome> {
             None

@@ -11,7 +11,7 @@ use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
 use raftglass_text::learn::exams;
 use raftglass_text::learn::lessons::questions_right;
-use raftglass_text::{self as text, cli as words};
+use raftglass_text::{self as text, cli};
 
 /// Argument of `raftglass result` that selects practice questions instead of a lesson or file.
 const PRACTICE: &str = "practice";
@@ -75,7 +75,7 @@ impl Assignment {
                 let (file, script) = (target.to_owned(), Box::new(script));
                 return Ok(Assignment::Custom { file, script, key: Box::default() });
             }
-            Ok(FromFile::Run(_)) => words::NO_MARK.to_string(),
+            Ok(FromFile::Run(_)) => cli::NO_MARK.to_string(),
             Err(error) => text::share_error(&error),
         };
         Err(vec![format!("{target}: error: {error}")])
@@ -129,7 +129,7 @@ fn grade_practice(code: &str, filter: Option<QuestionFilter>) -> Result<Grade, S
 fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), String> {
     let count = series.given().count();
     if count != filter.length() {
-        return Err(words::other_question_count(count, filter.length()));
+        return Err(cli::other_question_count(count, filter.length()));
     }
     for (index, (name, _)) in series.given().enumerate() {
         // The study's quiz is asked only by name, and a seed selects only the first question.
@@ -137,7 +137,7 @@ fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), String
             && (name.kind == Kind::Study || filter.level.is_none_or(|level| level == name.level))
             && (index > 0 || filter.seed.is_none_or(|seed| seed == name.seed));
         if !fits {
-            return Err(words::other_question(&name.to_string()));
+            return Err(cli::other_question(&name.to_string()));
         }
     }
     Ok(())
@@ -149,8 +149,8 @@ impl From<Reached> for Grade {
             Reached::Answers(points, total) => {
                 return Grade::new(points, total, questions_right(points, total), String::new());
             }
-            Reached::Goals(points, total) => (points, total, words::goals_reached(points, total)),
-            Reached::Solved { goals, actions } => (goals, goals, words::solved_with(actions)),
+            Reached::Goals(points, total) => (points, total, cli::goals_reached(points, total)),
+            Reached::Solved { goals, actions } => (goals, goals, cli::solved_with(actions)),
         };
         Grade::new(points, total, summary.clone(), summary)
     }

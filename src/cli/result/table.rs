@@ -6,7 +6,7 @@ use csv::{ReaderBuilder, StringRecord};
 use raftglass_input as typed;
 use raftglass_practice::Series;
 use raftglass_run::student_result::{is_code, is_continuation};
-use raftglass_text::cli as words;
+use raftglass_text::cli as text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 
@@ -222,19 +222,19 @@ fn find_header(rows: &[Vec<String>], code_columns: &BTreeSet<usize>) -> Option<u
 
 /// Returns the headers of the added columns.
 fn grade_headers() -> [String; 3] {
-    [words::POINTS, words::OF, words::REMARK].map(|name| name.to_string())
+    [text::POINTS, text::OF, text::REMARK].map(|name| name.to_string())
 }
 
 /// Returns the points, total and remark to add for a student's grade, and its outcome.
 fn grade_cells(grade: Option<Result<Grade, String>>) -> ([String; 3], Outcome) {
     let remark = |remark| [String::new(), String::new(), remark];
     match grade {
-        None => (remark(words::WITHOUT_CODE.to_string()), Outcome::Failed),
-        Some(Err(error)) => (remark(error), Outcome::Mistaken),
+        None => (remark(text::WITHOUT_CODE.to_string()), Outcome::Failed),
+        Some(Err(error)) => (remark(error), Outcome::INVALID_INPUT),
         Some(Ok(grade)) => {
             let outcome = grade.outcome();
             let remark =
-                if grade.lacks_lesson_name { words::LESSON_UNCHECKED.to_string() } else { grade.remark };
+                if grade.lacks_lesson_name { text::LESSON_UNCHECKED.to_string() } else { grade.remark };
             ([grade.points.to_string(), grade.total.to_string(), remark], outcome)
         }
     }

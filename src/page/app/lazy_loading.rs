@@ -90,7 +90,7 @@ impl App {
             return self.report_fetch_failure(text::LATER_NOT_FETCHED);
         }
         self.retry_listener = None;
-        self.dismiss_notice(&text::LATER_NOT_FETCHED.say().into());
+        self.dismiss_notice(&text::LATER_NOT_FETCHED.as_str().into());
         let before = self.run.as_ref().map_or(Level::Nothing, |run| run.level);
         if let Some(run) = &mut self.run {
             run.extend_tools(None);

@@ -20,9 +20,9 @@ impl Part for Notices {
             html! {
                 <p class="notice" role="alert">
                     <span>{ message }</span>
-                    if *message == text::OUTDATED.say() {
+                    if *message == text::OUTDATED.as_str() {
                         { Button::new(text::RELOAD, Msg::Reload).view(&self.on) }
-                    } else if *message == text::LATER_NOT_FETCHED.say() {
+                    } else if *message == text::LATER_NOT_FETCHED.as_str() {
                         { Button::new(text::TRY_AGAIN, Msg::LoadViews).view(&self.on) }
                     }
                     { icon_button("quiet bare", text::DISMISS, icons::CLOSE, None, &self.on, Msg::DismissNotice(message.clone())) }

@@ -24,7 +24,7 @@ impl App {
     /// Shows `message` as a notice about a failed fetch. If the page is outdated, reports the newer version
     /// instead.
     pub(super) fn report_fetch_failure(&mut self, message: Label) {
-        self.show_notice(if self.outdated { text::OUTDATED } else { message }.say());
+        self.show_notice(if self.outdated { text::OUTDATED } else { message }.as_str());
     }
 
     /// Returns the notices that do not belong to the open run.

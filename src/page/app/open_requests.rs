@@ -241,7 +241,7 @@ impl App {
         }
         // A challenge that continues undoes the restart of the servers, which this notice describes.
         let is_continued = matches!(request.source, RunSource::Continue(..));
-        let applies = |notice: &String| !is_continued || notice != text::RESUMED.say();
+        let applies = |notice: &String| !is_continued || notice != text::RESUMED.as_str();
         self.run_notices = run.opening_notices().filter(applies).map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {
             self.show_notice(notice);

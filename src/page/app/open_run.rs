@@ -29,7 +29,7 @@ use raftglass_embed::Layout;
 use raftglass_raft::{Index, ServerId};
 use raftglass_run::{OpenResult, Persistence, RunId};
 use raftglass_script::script::Script;
-use raftglass_sim::{Happening, World};
+use raftglass_sim::{Notification, World};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
@@ -114,14 +114,14 @@ fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
 
 /// The decision whose rule is shown after *Why?* was pressed.
 struct ShownReason {
-    /// The number of the happening (the observer notification) that reported the decision.
+    /// The number of the notification that reported the decision.
     number: u64,
     /// Whether the run was playing before *Why?* paused it.
     was_playing: bool,
 }
 
 impl ShownReason {
-    fn is_about(&self, event: Option<&Happening>) -> bool {
+    fn is_about(&self, event: Option<&Notification>) -> bool {
         event.is_some_and(|event| event.number == self.number)
     }
 }

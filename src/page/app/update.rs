@@ -39,7 +39,7 @@ impl App {
             }
             Msg::RunsDeleted(all_deleted) => {
                 if !all_deleted {
-                    self.show_notice(text::NOT_DELETED.say());
+                    self.show_notice(text::NOT_DELETED.as_str());
                 }
                 self.refresh_saved_runs();
             }

@@ -2,7 +2,7 @@
 //! changed.
 
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{Digest, Happening, World};
+use raftglass_sim::{Digest, Notification, World};
 use raftglass_text::CommandState;
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::{self, KvView, LogView, ServerView};
@@ -38,7 +38,7 @@ impl Snapshot {
 
     /// Updates the view models, and returns whether one has changed. In most frames messages only move, and
     /// nothing is rendered.
-    pub fn refresh(&mut self, world: &World, event: Option<&Happening>) -> bool {
+    pub fn refresh(&mut self, world: &World, event: Option<&Notification>) -> bool {
         let narration_changed = self.narrate(event);
         let cache_key = Some((world.running_digest(), world.record().actions().len()));
         if self.cache_key == cache_key {
@@ -77,13 +77,13 @@ impl Snapshot {
         !up_to_date
     }
 
-    fn narrate(&mut self, event: Option<&Happening>) -> bool {
+    fn narrate(&mut self, event: Option<&Notification>) -> bool {
         let number = event.map_or(0, |event| event.number);
         if number == self.narration_number {
             return false;
         }
         self.narration_number = number;
-        self.narration = event.map(|event| Rc::new(text::happening(&event.what)));
+        self.narration = event.map(|event| Rc::new(text::notification(&event.what)));
         true
     }
 }

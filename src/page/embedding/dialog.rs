@@ -11,7 +11,7 @@ use crate::page::common::widgets::dialog::dialog_header;
 use fields::Fields;
 use preview::Preview;
 use raftglass_embed::{Layout, Options, ScriptSource};
-use raftglass_text::embedding as words;
+use raftglass_text::embedding as text;
 use raftglass_view::embedding::embed_code::{Embedding, Form, Site, Source};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -43,8 +43,8 @@ impl EmbeddingTool {
         let address = format!("{}?{}", site().page, settings.preview());
         html! {
             <section class="embedding" aria-labelledby="dialog-title">
-                { dialog_header(words::EMBED, on) }
-                <p class="hint">{ words::ABOUT }</p>
+                { dialog_header(text::EMBED, on) }
+                <p class="hint">{ text::ABOUT }</p>
                 <div class="embedding-choices">{ fields.view() }</div>
                 <Preview {address} width={settings.width} height={settings.height} language={raftglass_text::language()} />
                 { code_view(&fields) }
@@ -60,17 +60,17 @@ fn code_view(fields: &Fields) -> Html {
     let length = code.chars().count();
     let long = length > LONG_URL_CHARS && form != Form::Element;
     let hint = match form {
-        Form::Frame => words::FRAME_ABOUT,
-        Form::Element => words::ELEMENT_ABOUT,
-        Form::Link => words::LINK_ABOUT,
+        Form::Frame => text::FRAME_ABOUT,
+        Form::Element => text::ELEMENT_ABOUT,
+        Form::Link => text::LINK_ABOUT,
     };
-    let forms = [(Form::Frame, words::FRAME), (Form::Element, words::ELEMENT), (Form::Link, words::LINK)];
+    let forms = [(Form::Frame, text::FRAME), (Form::Element, text::ELEMENT), (Form::Link, text::LINK)];
     html! {
-        <section class="embedding-code" aria-label={words::COPY_AS}>
-            { fields.radio_group("embed-form", words::COPY_AS, &forms, form, |embedding, form| embedding.form = form) }
+        <section class="embedding-code" aria-label={text::COPY_AS}>
+            { fields.radio_group("embed-form", text::COPY_AS, &forms, form, |embedding, form| embedding.form = form) }
             <p class="hint">{ hint }</p>
-            <CopyField label={words::COPY_AS} text={code} rows=4 copy={words::COPY} class="main" copied={words::COPIED}>
-                <p class={if long { "hint long" } else { "hint" }}>{ words::length(length, long) }</p>
+            <CopyField label={text::COPY_AS} text={code} rows=4 copy={text::COPY} class="main" copied={text::COPIED}>
+                <p class={if long { "hint long" } else { "hint" }}>{ text::length(length, long) }</p>
             </CopyField>
         </section>
     }
@@ -96,6 +96,6 @@ fn site() -> Site {
     Site {
         page: format!("{origin}{path}"),
         element: format!("{origin}{folder}embed.js"),
-        title: words::TITLE.to_string(),
+        title: text::TITLE.to_string(),
     }
 }

@@ -17,7 +17,7 @@ use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_run::Pace;
 use raftglass_sim::Micros;
 use raftglass_text::embedding::presenter;
-use raftglass_text::timeline as words;
+use raftglass_text::timeline as text;
 use raftglass_view::embedding::presenter_keys::{Press, press};
 use raftglass_view::stage::narration::is_worth_telling;
 use std::cell::Cell;
@@ -49,7 +49,7 @@ struct PageKeys {
 
 struct Seeking {
     pace: Pace,
-    last_happening: u64,
+    last_notification: u64,
     end: Micros,
 }
 
@@ -136,10 +136,10 @@ impl Presenter {
 
     /// Starts playing up to the next notable event.
     fn seek(&mut self, run: &mut RunState) {
-        let last_happening = run.session.world().happening_count();
+        let last_notification = run.session.world().notification_count();
         run.session.ignore_past_violations();
         let end = run.session.now().plus(SEEK_LIMIT);
-        self.seeking = Some(Seeking { pace: Pace::default(), last_happening, end });
+        self.seeking = Some(Seeking { pace: Pace::default(), last_notification, end });
         run.playback.playing = true;
     }
 
@@ -152,9 +152,10 @@ impl Presenter {
         while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
             timeline.advance_one_event(run);
             let world = run.session.world();
-            let notable =
-                world.since(seeking.last_happening).any(|happening| is_worth_telling(&happening.what));
-            seeking.last_happening = world.happening_count();
+            let notable = world
+                .since(seeking.last_notification)
+                .any(|notification| is_worth_telling(&notification.what));
+            seeking.last_notification = world.notification_count();
             if notable || run.session.has_new_violations() {
                 self.stop(run);
                 return true;
@@ -193,7 +194,7 @@ impl Presenter {
                     { button(presenter::PRESENT_BACK, "PageUp", Press::Back) }
                     { Button { class: "main", tooltip: "PageDown", ..Button::new(next, PresenterMsg::Press(Press::Next).into()) }.view(on) }
                     <p>{ presenter::seed(self.seed) }</p>
-                    { Button::new(words::NOW, TimelineMsg::Now.into()).view(on) }
+                    { Button::new(text::NOW, TimelineMsg::Now.into()).view(on) }
                     { button(presenter::FULL_SCREEN, "F5", Press::FullScreen) }
                     { button(presenter::LEAVE_PRESENTER, "Esc", Press::Leave) }
                 </section>

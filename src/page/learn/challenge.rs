@@ -14,7 +14,7 @@ use crate::page::timeline::emit_deferred;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{Attempt, Blocker, Judgement};
 use raftglass_sim::{Action, Micros, ReplayEnd, World};
-use raftglass_text::learn::challenges as words;
+use raftglass_text::learn::challenges as text;
 use raftglass_text::stage::actions::{self, ActionText};
 use raftglass_text::timeline;
 use raftglass_view::common::views;
@@ -167,7 +167,7 @@ impl ChallengeView {
         let body = html! {
             <>
                 <p>{ &challenge.task }</p>
-                <ul class="goals" aria-label={words::GOALS}>
+                <ul class="goals" aria-label={text::GOALS}>
                     { for goals.map(|(index, item)| checklist_item((&item.text).into(), index < judgement.reached)) }
                 </ul>
                 <div>
@@ -191,21 +191,21 @@ impl ChallengeView {
     fn status(&self) -> Html {
         let ChallengeView { judgement, best_actions, blocker, idle, .. } = self;
         if judgement.begins_otherwise {
-            return html! { <p class="bad">{ words::BEGINS_OTHERWISE }</p> };
+            return html! { <p class="bad">{ text::BEGINS_OTHERWISE }</p> };
         }
         if let Some(action) = &judgement.forbidden {
-            return html! { <p class="bad">{ words::forbidden(action) }</p> };
+            return html! { <p class="bad">{ text::forbidden(action) }</p> };
         }
         let class = if judgement.solved.is_some() { "verdict good" } else { "verdict" };
         html! {
             <>
-                <p {class}>{ words::standing(judgement, *best_actions) }</p>
+                <p {class}>{ text::standing(judgement, *best_actions) }</p>
                 if let Some((blocker, _)) = blocker {
-                    <p class={if blocker.is_final() { "bad" } else { "" }}>{ words::hindrance(blocker) }</p>
+                    <p class={if blocker.is_final() { "bad" } else { "" }}>{ text::hindrance(blocker) }</p>
                 }
                 { match *idle {
-                    Some(IdlePeriod::Leader(leader, length)) => html! { <p>{ words::heartbeats_are_rare(leader, length) }</p> },
-                    Some(IdlePeriod::Timers(length)) => html! { <p>{ words::timers_are_long(length) }</p> },
+                    Some(IdlePeriod::Leader(leader, length)) => html! { <p>{ text::heartbeats_are_rare(leader, length) }</p> },
+                    Some(IdlePeriod::Timers(length)) => html! { <p>{ text::timers_are_long(length) }</p> },
                     None => Html::default(),
                 } }
             </>
@@ -223,7 +223,7 @@ impl ChallengeView {
             }
             (Some((_, before)), _) => {
                 let back = TimelineMsg::SeekPlace(*before).into();
-                Button::new(words::GO_BACK, back).primary().view(on)
+                Button::new(text::GO_BACK, back).primary().view(on)
             }
             (None, Some(IdlePeriod::Leader(server, _))) => {
                 button(actions::TIME_OUT, server, Action::Timeout { server })
@@ -238,7 +238,7 @@ impl ChallengeView {
         let next = next_button(FinishedTask::Challenge(self.loaded.card?))?;
         let is_solved = self.judgement.solved.is_some();
         let has_remedy = self.blocker.is_some() || self.judgement.forbidden.is_some();
-        if is_solved { Some(next) } else { (!has_remedy).then(|| Button::new(words::SKIP, next.msg)) }
+        if is_solved { Some(next) } else { (!has_remedy).then(|| Button::new(text::SKIP, next.msg)) }
     }
 
     fn buttons(&self, on: &Callback<Msg>) -> Html {
@@ -253,16 +253,16 @@ impl ChallengeView {
                 }
                 { self.remedy_button(on) }
                 if judgement.begins_otherwise || self.begun && !solved {
-                    { button(words::START_AGAIN.to_string(), TaskMsg::Restart) }
+                    { button(text::START_AGAIN.to_string(), TaskMsg::Restart) }
                 }
                 if !solved && *hints_shown < hint_count {
-                    { button(words::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
+                    { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
                 }
                 if solved || *hints_shown == hint_count {
-                    { button(words::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
+                    { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
                 }
                 if solved && shows_links() {
-                    { Button::new(words::ALL_CHALLENGES, LearnMsg::ShowTab(LearnTab::Challenges).into()).view(on) }
+                    { Button::new(text::ALL_CHALLENGES, LearnMsg::ShowTab(LearnTab::Challenges).into()).view(on) }
                 }
                 { for self.next_button().map(|next| next.view(on)) }
             </>

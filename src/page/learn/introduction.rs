@@ -60,7 +60,7 @@ impl Part for IntroductionCard {
                     if let Some(lost) = *guess {
                         { if lost { text::WRONG } else { text::RIGHT } }{ " " }
                     }
-                    { moment.says() }
+                    { moment.text() }
                 </p>
                 <footer>
                     <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>

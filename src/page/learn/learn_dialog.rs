@@ -17,7 +17,7 @@ use course_list::CourseList;
 use exam_printing::PrintableExam;
 use raftglass_practice::{Kind, Learner, QuestionFilter, Series, Skill};
 use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
-use raftglass_text::learn::lessons::{self as words, LESSONS, Lesson};
+use raftglass_text::learn::lessons::{self, LESSONS, Lesson};
 use raftglass_text::learn::practice::user_study_quiz;
 use raftglass_text::learn::{practice, practice_ui};
 use raftglass_text::search::faq::{QUESTIONS, Question, SHORT_ANSWERS};
@@ -156,8 +156,8 @@ impl LearnDialog {
         html! {
             <>
                 <header>
-                    <h2 id="dialog-title">{ words::LEARN }</h2>
-                    <div class="views" role="group" aria-label={words::LEARN}>
+                    <h2 id="dialog-title">{ lessons::LEARN }</h2>
+                    <div class="views" role="group" aria-label={lessons::LEARN}>
                         { self.tab_button(text::learn::course::TITLE, LearnTab::Lessons, on) }
                         { self.tab_button(challenges::TITLE, LearnTab::Challenges, on) }
                         { self.tab_button(practice_ui::TITLE, LearnTab::Practice, on) }
@@ -165,7 +165,7 @@ impl LearnDialog {
                     { close_button(on, Msg::Dialog(None)) }
                 </header>
                 if self.link_truncated {
-                    <p role="alert"><strong>{ words::LINK_IS_CUT }</strong></p>
+                    <p role="alert"><strong>{ lessons::LINK_IS_CUT }</strong></p>
                 }
                 { match self.tab {
                     LearnTab::Lessons => self.view_course(on),
@@ -174,9 +174,9 @@ impl LearnDialog {
                 } }
                 if self.status != CourseStatus::default() {
                     <details class="learn-along">
-                        <summary>{ words::TAKE_ALONG }</summary>
-                        <p>{ words::TAKE_ALONG_ABOUT }</p>
-                        <CopyField label={words::TAKE_ALONG} text={self.progress_link()} rows=2 copy={text::COPY_LINK}
+                        <summary>{ lessons::TAKE_ALONG }</summary>
+                        <p>{ lessons::TAKE_ALONG_ABOUT }</p>
+                        <CopyField label={lessons::TAKE_ALONG} text={self.progress_link()} rows=2 copy={text::COPY_LINK}
                             copied={text::LINK_IS_COPIED} />
                     </details>
                 }
@@ -207,7 +207,7 @@ impl LearnDialog {
                 if self.answer.is_some() { { short_answers(self.answer, on) } }
                 { course.view() }
                 <p class="course-more">
-                    { Button { tooltip: debug_dialog::DEBUG_IN_SHORT.say(), ..debug }.view(on) }
+                    { Button { tooltip: debug_dialog::DEBUG_IN_SHORT.as_str(), ..debug }.view(on) }
                     <span class="hint">{ text::learn::course::lessons_done(status.progress.done(), LESSONS.len()) }</span>
                 </p>
                 if self.answer.is_none() { { short_answers(None, on) } }
@@ -232,7 +232,7 @@ impl LearnDialog {
         html! {
             <>
                 <p>{ challenges::ABOUT }</p>
-                <p class="hint">{ words::done_of(self.status.progress.solved(), CHALLENGES.len()) }</p>
+                <p class="hint">{ lessons::done_of(self.status.progress.solved(), CHALLENGES.len()) }</p>
                 { for CHAPTERS.iter().map(section) }
             </>
         }
@@ -292,12 +292,12 @@ impl Entry {
 
 /// Renders the answers to frequently asked questions. The list is collapsed unless `asked` is given, which
 /// then comes first.
-fn short_answers(asked: Option<&Question>, on: &Callback<Msg>) -> Html {
-    let others = QUESTIONS.iter().filter(|question| Some(*question) != asked);
+fn short_answers(opened: Option<&Question>, on: &Callback<Msg>) -> Html {
+    let others = QUESTIONS.iter().filter(|question| Some(*question) != opened);
     html! {
-        <details class="answers" open={asked.is_some()}>
+        <details class="answers" open={opened.is_some()}>
             <summary>{ SHORT_ANSWERS }</summary>
-            <dl>{ for asked.into_iter().chain(others).map(|question| short_answer(question, on)) }</dl>
+            <dl>{ for opened.into_iter().chain(others).map(|question| short_answer(question, on)) }</dl>
         </details>
     }
 }
@@ -322,7 +322,7 @@ fn practice_list(learner: &Learner, on: &Callback<Msg>) -> Html {
             <p class="practice-start">{ any.primary().view(on) }</p>
             <ul class="lessons">
                 { for Kind::ALL.iter().map(|kind| practice_entry(*kind, learner).view(on)) }
-                { Entry::new(user_study_quiz::TITLE, user_study_quiz::ABOUT.say(), practice_msg(Kind::Study)).view(on) }
+                { Entry::new(user_study_quiz::TITLE, user_study_quiz::ABOUT.as_str(), practice_msg(Kind::Study)).view(on) }
             </ul>
         </>
     }

@@ -7,7 +7,7 @@ use crate::page::common::message::script_start::{Task, resume_point};
 use raftglass_script::script::{JudgedAnswer, Line, PlayerState, ScriptPlayer, Step};
 use raftglass_sim::World;
 use raftglass_text::learn::{challenges, lessons};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 use raftglass_view::common::why::Card as Why;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::prompt::PromptedAction;
@@ -115,7 +115,7 @@ impl LessonState {
         self.verdict = Some(Rc::new(Verdict {
             question: first.map(|answer| question_of(lines, answer)).unwrap_or_default(),
             chosen: chosen.map(|answer| (text_of(lines, answer.line), answer.right)),
-            right_answer: words.join(words::JOINED.say()),
+            right_answer: words.join(text::JOINED.as_str()),
             explanation: chosen.filter(|answer| !answer.right).map(explain),
             decision: decision.and_then(Why::of),
         }));
@@ -381,7 +381,7 @@ fn marked_answers(lines: &[Line], range: Range<usize>) -> String {
         Some(Line::Answer { right: true, text }) => Some(text.as_str()),
         _ => None,
     });
-    right.collect::<Vec<_>>().join(words::JOINED.say())
+    right.collect::<Vec<_>>().join(text::JOINED.as_str())
 }
 
 fn question_of(lines: &[Line], answer: usize) -> String {

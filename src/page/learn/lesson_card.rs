@@ -12,7 +12,7 @@ use raftglass_script::script::Failure;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_text::learn::{introduction, practice};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 use raftglass_view::common::why::Card as Why;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use std::rc::Rc;
@@ -128,7 +128,7 @@ impl StepView {
             <>
                 { self.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
                 if self.offers_replay && self.content == StepContent::Empty {
-                    <p>{ words::MADE_BY_A_SCRIPT }</p>
+                    <p>{ text::MADE_BY_A_SCRIPT }</p>
                 } else {
                     { self.content.view(self, on) }
                 }
@@ -147,7 +147,7 @@ impl StepView {
         let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
         let buttons = html! {
             <>
-                if self.offers_replay { { button(words::FROM_THE_BEGINNING, TaskMsg::Restart) } }
+                if self.offers_replay { { button(text::FROM_THE_BEGINNING, TaskMsg::Restart) } }
                 if self.diverged { { button(lessons::RETURN, TaskMsg::ReturnToScript) } }
                 if self.has_previous { { Button { class: "back", ..Button::new(lessons::BACK, TaskMsg::Back.into()) }.view(on) } }
                 { self.next_buttons(on) }
@@ -169,7 +169,7 @@ impl StepView {
 
     fn next_buttons(&self, on: &Callback<Msg>) -> Html {
         if self.can_continue() {
-            return Button::new(words::GO_ON, TaskMsg::Continue.into()).primary().view(on);
+            return Button::new(text::GO_ON, TaskMsg::Continue.into()).primary().view(on);
         }
         if !matches!(self.content, StepContent::End(_)) || !shows_links() {
             return Html::default();
@@ -180,7 +180,7 @@ impl StepView {
             <>
                 if let Some(lesson) = self.lesson {
                     { Button::new(lessons::ALL_LESSONS, LearnMsg::ShowTab(LearnTab::Lessons).into()).view(on) }
-                    { Button { tooltip: practice::kind(lesson.questions).say(),
+                    { Button { tooltip: practice::kind(lesson.questions).as_str(),
                         ..Button::new(lessons::EXAM_QUESTIONS, practice_msg(lesson.questions)) }.view(on) }
                 }
                 { for next.map(|next| next.view(on)) }
@@ -210,13 +210,13 @@ impl Prompt {
 
 impl Verdict {
     fn view(&self) -> Html {
-        let right_answer = words::right_answer(&self.right_answer);
+        let right_answer = text::right_answer(&self.right_answer);
         let wrong_answer = self.chosen.as_ref().filter(|(_, correct)| !correct);
         let verdict = match &self.chosen {
-            Some((_, true)) => html! { <><b class="good">{ words::RIGHT }</b>{" "}{ &self.right_answer }</> },
+            Some((_, true)) => html! { <><b class="good">{ text::RIGHT }</b>{" "}{ &self.right_answer }</> },
             Some((_, false)) => html! {
                 <>
-                    <b class="bad">{ words::WRONG }</b>
+                    <b class="bad">{ text::WRONG }</b>
                     if !self.right_answer.is_empty() {
                         {" "}{ right_answer }
                     }
@@ -272,7 +272,7 @@ impl StepContent {
                     }
                     <p class="question">{ question }</p>
                     if !answers.is_empty() {
-                        <ul class="choices" aria-label={words::ANSWERS}>
+                        <ul class="choices" aria-label={text::ANSWERS}>
                             { for answers.iter().enumerate().map(|answer| answer_button(answer, step.revisited, on)) }
                         </ul>
                     }
@@ -293,11 +293,11 @@ impl StepContent {
             },
             StepContent::Failed(failure) => html! {
                 <div role="alert">
-                    <h2 class="bad">{ words::failed_at(failure) }</h2>
-                    <p>{ words::failure(failure) }</p>
+                    <h2 class="bad">{ text::failed_at(failure) }</h2>
+                    <p>{ text::failure(failure) }</p>
                 </div>
             },
-            StepContent::Stopped => html! { <p>{ words::SCRIPT_LEFT }</p> },
+            StepContent::Stopped => html! { <p>{ text::SCRIPT_LEFT }</p> },
         }
     }
 }

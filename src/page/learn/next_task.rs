@@ -6,7 +6,7 @@ use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use raftglass_practice::{Answer, Question, QuestionFilter};
 use raftglass_text::learn::challenges::{self, ChallengeCard};
-use raftglass_text::learn::course as words;
+use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_view::learn::course::{CourseStatus, Step};
 use raftglass_view::learn::progress::Progress;
@@ -42,7 +42,7 @@ impl FinishedTask {
 pub fn next_button(finished: FinishedTask) -> Option<Button> {
     match finished {
         _ if !shows_links() => None,
-        FinishedTask::Introduction => Some(Button::new(words::START, LearnMsg::StartCourse.into()).primary()),
+        FinishedTask::Introduction => Some(Button::new(text::START, LearnMsg::StartCourse.into()).primary()),
         _ => stored_status().after(finished.step()).map(step_button),
     }
 }
@@ -91,12 +91,12 @@ pub fn stored_status() -> CourseStatus {
 /// Returns the primary button that announces `step` as the next one and opens it.
 pub fn step_button(step: Step) -> Button {
     let label = match (step, step.place()) {
-        _ if step.index() == Some(0) => words::START.to_string(),
-        (_, Some((chapter, 0))) => words::next_chapter(chapter.title),
+        _ if step.index() == Some(0) => text::START.to_string(),
+        (_, Some((chapter, 0))) => text::next_chapter(chapter.title),
         (Step::Lesson(lesson), _) => lessons::next_lesson(lesson),
         (Step::Challenge(card), _) => challenges::next_challenge(card),
-        (Step::Questions(chapter), _) => words::next_questions(chapter.questions().length()),
-        _ => words::next(&step.title()),
+        (Step::Questions(chapter), _) => text::next_questions(chapter.questions().length()),
+        _ => text::next(&step.title()),
     };
     Button::new(label, LearnMsg::ContinueWith(step).into()).primary()
 }

@@ -5,7 +5,7 @@ use raftglass_practice::Series;
 use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
 use raftglass_script::script::Judgement;
 use raftglass_sim::World;
-use raftglass_text::learn::lessons as words;
+use raftglass_text::learn::lessons as text;
 use serde::Serialize;
 use web_sys::{FocusEvent, HtmlInputElement};
 use yew::{Html, TargetCast as _, html};
@@ -46,7 +46,7 @@ impl Score {
     }
 
     pub fn view_points(&self) -> Html {
-        html! { <p>{ words::questions_right(self.points, self.of) }</p> }
+        html! { <p>{ text::questions_right(self.points, self.of) }</p> }
     }
 
     pub fn view(&self) -> Html {
@@ -56,9 +56,9 @@ impl Score {
             <>
             if self.actions.is_none() { { self.view_points() } }
             <details class="result-code">
-                <summary>{ words::RESULT_CODE }</summary>
-                <p>{ words::RESULT_CODE_ABOUT }</p>
-                <input readonly=true value={self.code.clone()} aria-label={words::RESULT_CODE} onfocus={select_all} />
+                <summary>{ text::RESULT_CODE }</summary>
+                <p>{ text::RESULT_CODE_ABOUT }</p>
+                <input readonly=true value={self.code.clone()} aria-label={text::RESULT_CODE} onfocus={select_all} />
             </details>
             </>
         }

@@ -16,7 +16,7 @@ use raftglass_sim::Invariant;
 use raftglass_text as text;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons::{self, Lesson};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::panels::rules::watch_start::shortly_before_failure;
 use std::pin::Pin;
@@ -124,7 +124,7 @@ pub fn check_length(challenge: &Challenge) -> Result<(), Problems> {
 }
 
 fn too_large() -> Problems {
-    vec![problem(words::script_too_long(MAX_SCRIPT_BYTES))]
+    vec![problem(scripts::script_too_long(MAX_SCRIPT_BYTES))]
 }
 
 fn problem(text: String) -> ScriptProblem {
@@ -132,7 +132,7 @@ fn problem(text: String) -> ScriptProblem {
 }
 
 fn fetch_errors(url: &str, reason: &str) -> Problems {
-    let mut problems = vec![problem(words::script_not_fetched(url, reason))];
+    let mut problems = vec![problem(scripts::script_not_fetched(url, reason))];
     problems.extend(known_names(url).map(problem));
     problems
 }
@@ -140,9 +140,10 @@ fn fetch_errors(url: &str, reason: &str) -> Problems {
 fn syntax_errors(errors: &[ScriptError]) -> Problems {
     let located = |error: &ScriptError| ScriptProblem {
         position: Some((error.line, error.error.column)),
-        message: format!("{}: {}", words::mistake_at(error), words::mistake(error)),
+        message: format!("{}: {}", scripts::mistake_at(error), scripts::mistake(error)),
     };
-    let total = (errors.len() > Script::MAX_REPORTED_ERRORS).then(|| problem(words::mistakes(errors.len())));
+    let total =
+        (errors.len() > Script::MAX_REPORTED_ERRORS).then(|| problem(scripts::mistakes(errors.len())));
     errors.iter().take(Script::MAX_REPORTED_ERRORS).map(located).chain(total).collect()
 }
 
@@ -181,7 +182,7 @@ pub fn parse_script(text: &str) -> Result<Script, Problems> {
     }
     let script = Script::parse(text).map_err(|errors| syntax_errors(&errors))?;
     script.world().map_err(|failure| {
-        vec![ScriptProblem { position: Some((script.setup_line(), 1)), message: words::failure(&failure) }]
+        vec![ScriptProblem { position: Some((script.setup_line(), 1)), message: scripts::failure(&failure) }]
     })?;
     Ok(script)
 }
@@ -192,7 +193,7 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     let location = window.location();
     let url = Url::new_with_base(path, &location.href().unwrap_or_default()).map_err(failed)?;
     if location.origin() != Ok(url.origin()) {
-        return Err(vec![problem(words::script_elsewhere(path))]);
+        return Err(vec![problem(scripts::script_elsewhere(path))]);
     }
     let response = JsFuture::from(window.fetch_with_str(&url.href())).await;
     let response: Response = response.and_then(|response| response.dyn_into()).map_err(failed)?;
@@ -201,7 +202,7 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     }
     // A redirect may have led to another origin.
     if Url::new(&response.url()).map(|url| url.origin()) != Ok(url.origin()) {
-        return Err(vec![problem(words::script_elsewhere(&response.url()))]);
+        return Err(vec![problem(scripts::script_elsewhere(&response.url()))]);
     }
     // Decoding can shrink a file, such as one in UTF-16, so `parse_script` checks the exact limit.
     let announced = response.headers().get("content-length").ok().flatten();

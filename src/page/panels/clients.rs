@@ -9,7 +9,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use raftglass_raft::ServerId;
 use raftglass_sim::World;
 use raftglass_text::panels::clients as text;
-use raftglass_text::{self as words, Label};
+use raftglass_text::{self, Label};
 use raftglass_view::panels::clients::{ClientRequest, Clients, Column, KeyRow};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
@@ -78,7 +78,8 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
     }
     let name = |column: &Column| html! { <th scope="col">{ server_button(column.id, on) }</th> };
     let applied = |column: &Column| {
-        let applied = column.applied.map_or_else(|| words::STOPPED.to_string(), |index| index.to_string());
+        let applied =
+            column.applied.map_or_else(|| raftglass_text::STOPPED.to_string(), |index| index.to_string());
         html! { <td>{ applied }</td> }
     };
     let differs_label = if clients.all_applied_equally() { text::DIFFERS_FOR_GOOD } else { text::DIFFERS };
@@ -93,7 +94,7 @@ fn key_value_table(clients: &Clients, on: &Callback<Msg>) -> Html {
                 <p class="hint">{ differs_label }</p>
             }
             if clients.more_pairs > 0 {
-                <p class="hint">{ words::more_pairs(clients.more_pairs) }</p>
+                <p class="hint">{ raftglass_text::more_pairs(clients.more_pairs) }</p>
             }
         </div>
     }
@@ -103,7 +104,7 @@ fn key_row(pair: &KeyRow, differs_label: Label) -> Html {
     // A long value is truncated here; its server's inspector shows all of it.
     let value = |value: &Option<String>| html! { <td title={value.clone()}>{ value.clone().unwrap_or_else(|| "—".to_string()) }</td> };
     html! {
-        <tr class={classes!(pair.differs.then_some("differs"))} title={pair.differs.then(|| differs_label.say())}>
+        <tr class={classes!(pair.differs.then_some("differs"))} title={pair.differs.then(|| differs_label.as_str())}>
             <th scope="row">
                 { &pair.key }
                 if pair.differs {
@@ -126,7 +127,7 @@ impl Part for RequestRow {
         let RequestRow { request, on } = self;
         html! {
             <li class={command_row::state_class(request.state)}>
-                <time>{ words::seconds(request.at) }</time>
+                <time>{ raftglass_text::seconds(request.at) }</time>
                 <span>{ &request.sentence }</span>
                 { command_row::entry_badge(request.entry, on) }
             </li>

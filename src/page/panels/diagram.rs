@@ -41,8 +41,8 @@ pub struct DiagramPanel {
     tooltip: Option<Tooltip>,
     screen_reader_lines: Rc<[AttrValue]>,
     labels: Rc<[LaneLabel]>,
-    /// The branch and the number of its last happening (observer notification) that the zoomed-out overview
-    /// was drawn for. A change triggers a redraw.
+    /// The branch and the number of its last notification that the zoomed-out overview was drawn for. A
+    /// change triggers a redraw.
     overview_version: Option<(BranchId, u64)>,
     /// Virtual time that the viewport last followed.
     followed_time: Option<Micros>,

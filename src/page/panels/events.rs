@@ -20,7 +20,7 @@ use card::WhyCard;
 use list::EventList;
 use raftglass_embed::Panel;
 use raftglass_raft::ServerId;
-use raftglass_sim::{BranchId, HappeningKind, Journal, World};
+use raftglass_sim::{BranchId, Journal, NotificationKind, World};
 use raftglass_text::language;
 use raftglass_view::common::keys::Command;
 use raftglass_view::panels::events::why::Card;
@@ -29,8 +29,8 @@ use rows::EventRows;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
-/// Maximum number of happenings (observer notifications) by which the loaded range of rows may lag behind the
-/// run. Beyond that it restarts at the current time instead of catching up.
+/// Maximum number of notifications by which the loaded range of rows may lag behind the run. Beyond that it
+/// restarts at the current time instead of catching up.
 const MAX_LAG: u64 = 4_000;
 
 pub struct EventsPanel {
@@ -66,7 +66,7 @@ impl EventsPanel {
             let mut filter = self.list.filter().clone();
             change(&mut filter);
             let journal = timeline.past(run.session).journal;
-            self.list = EventWindow::at(journal, run.session.world().happening_count(), filter);
+            self.list = EventWindow::at(journal, run.session.world().notification_count(), filter);
             self.model.generation += 1;
         };
         let mut seek = None;
@@ -118,7 +118,7 @@ impl EventsPanel {
     fn select_row(&mut self, run: &mut RunState, key: u64) -> Option<TimelineMsg> {
         let line = self.model.rows.get(self.model.index_of(key)?)?;
         *run.selection = match &line.occurrence {
-            Occurrence::Happened(HappeningKind::Sent(trip)) => Selection::Message(trip.id),
+            Occurrence::Happened(NotificationKind::Sent(trip)) => Selection::Message(trip.id),
             Occurrence::Happened(kind) => about(kind).0.map_or(*run.selection, Selection::Server),
             Occurrence::Broken(violation) => Selection::Server(violation.server),
         };
@@ -160,7 +160,7 @@ impl EventsPanel {
     fn shown_decision(&self, world: &World) -> Option<&Rc<EventLine>> {
         let is_current = |line: &&Rc<EventLine>| line.event == world.events();
         self.selected_decision.as_ref().filter(is_current).or_else(|| {
-            let now = world.happening_count();
+            let now = world.notification_count();
             let lines = self.decisions.lines();
             lines.get(lines.partition_point(|line| line.number <= now).checked_sub(1)?)
         })
@@ -169,7 +169,7 @@ impl EventsPanel {
     fn refresh(&mut self, run: &mut RunState, timeline: &mut Timeline) {
         timeline.update_journal(run.session);
         let past = timeline.past(run.session);
-        let now = run.session.world().happening_count();
+        let now = run.session.world().notification_count();
         let decider = run.selection.server();
         if !self.visible || self.decider != decider {
             self.decider = decider;
@@ -197,7 +197,7 @@ impl EventsPanel {
     fn sync_windows(&mut self, session: &PageSession, past: Past<'_>) {
         let other_branch = self.branch != past.branch;
         self.branch = past.branch;
-        let now = session.world().happening_count();
+        let now = session.world().notification_count();
         let mut restarted = false;
         for (list, load) in
             [(&mut self.list, &mut self.load_list), (&mut self.decisions, &mut self.load_decisions)]

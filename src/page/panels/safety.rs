@@ -14,7 +14,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
 use raftglass_text as text;
-use raftglass_text::panels::safety as words;
+use raftglass_text::panels::safety;
 use raftglass_view::panels::safety::{Highlight, SafetyStatus, ViolatedProperty};
 use yew::{AttrValue, Callback, Html, html};
 
@@ -70,7 +70,7 @@ impl PanelState for SafetyPanel {
 
 /// Returns a warning that names the rules that are switched off, or `None` if the setup follows the paper.
 fn modified_rules_warning(setup: &Setup) -> Option<AttrValue> {
-    setup.rules.modified().then(|| words::not_raft(setup).into())
+    setup.rules.modified().then(|| safety::not_raft(setup).into())
 }
 
 /// Renders the banner at the top of the page while a violation stops the run.
@@ -89,13 +89,13 @@ impl Part for Banner {
         let Banner { violation, on } = self;
         let explanation = text::violation(violation);
         html! {
-            <section class="run-stopped" role="alert" aria-label={words::STOPPED}>
-                <h2>{ words::stopped_by(violation) }</h2>
+            <section class="run-stopped" role="alert" aria-label={safety::STOPPED}>
+                <h2>{ safety::stopped_by(violation) }</h2>
                 <p>{ explanation.sentence }{" "}{ citation(explanation.section) }</p>
                 <div class="bar">
-                    { Button::new(words::WHY, Msg::ShowPanel(Panel::Promises)).view(on) }
-                    { Button::new(words::SHARE_IT, Msg::Dialog(Some(Dialog::Share))).view(on) }
-                    { Button::new(words::GO_ON_ANYWAY, InvariantsMsg::Continue.into()).view(on) }
+                    { Button::new(safety::WHY, Msg::ShowPanel(Panel::Promises)).view(on) }
+                    { Button::new(safety::SHARE_IT, Msg::Dialog(Some(Dialog::Share))).view(on) }
+                    { Button::new(safety::GO_ON_ANYWAY, InvariantsMsg::Continue.into()).view(on) }
                 </div>
             </section>
         }
@@ -114,32 +114,32 @@ impl Part for PropertyList {
     fn view(&self) -> Html {
         let (violated_count, total) = (self.status.broken.len(), Invariant::ALL.len());
         html! {
-            <section class="panel promises" aria-label={words::PROMISES_TITLE}>
-                <h2>{ words::PROMISES_TITLE }</h2>
+            <section class="panel promises" aria-label={safety::PROMISES_TITLE}>
+                <h2>{ safety::PROMISES_TITLE }</h2>
                 if self.checks_enabled {
                     <p class={if violated_count == 0 { "sum good" } else { "sum bad" }} role="status">
-                        { words::properties_hold(violated_count, total) }
+                        { safety::properties_hold(violated_count, total) }
                     </p>
                 } else {
-                    <p class="sum">{ words::UNCHECKED }</p>
+                    <p class="sum">{ safety::UNCHECKED }</p>
                 }
-                <p class="hint">{ words::PROMISES_ABOUT }</p>
-                { Button::new(words::TO_THE_RULES, Msg::ShowPanel(Panel::Rules)).view(&self.on) }
+                <p class="hint">{ safety::PROMISES_ABOUT }</p>
+                { Button::new(safety::TO_THE_RULES, Msg::ShowPanel(Panel::Rules)).view(&self.on) }
                 if let Some(rules_warning) = &self.rules_warning {
                     <p class="not-raft">{ rules_warning }</p>
                 }
                 if violated_count > 0 {
-                    <h3>{ words::BROKEN }</h3>
+                    <h3>{ safety::BROKEN }</h3>
                     <ul>{ for self.status.broken.iter().map(|violated| violation_row(violated, &self.on)) }</ul>
                 }
-                { for words::FAMILIES.iter().map(|family| self.family(family)) }
+                { for safety::FAMILIES.iter().map(|family| self.family(family)) }
             </section>
         }
     }
 }
 
 impl PropertyList {
-    fn family(&self, family: &words::Family) -> Html {
+    fn family(&self, family: &safety::Family) -> Html {
         html! {
             <>
                 <h3>{ family.title }</h3>
@@ -150,13 +150,13 @@ impl PropertyList {
 }
 
 fn property_row(invariant: Invariant, violated: Option<&ViolatedProperty>, checks_enabled: bool) -> Html {
-    let (sentence, section) = words::promise(invariant);
+    let (sentence, section) = safety::promise(invariant);
     let (class, symbol, state) = match violated {
         Some(ViolatedProperty { first, times }) => {
-            ("broken", "✕", html! { <span class="state">{ words::broken_at(first, *times) }</span> })
+            ("broken", "✕", html! { <span class="state">{ safety::broken_at(first, *times) }</span> })
         }
         // Only screen readers need the word.
-        None if checks_enabled => ("holds", "✓", html! { <span class="unseen">{ words::HOLDS }</span> }),
+        None if checks_enabled => ("holds", "✓", html! { <span class="unseen">{ safety::HOLDS }</span> }),
         None => ("unchecked", "–", Html::default()),
     };
     html! {
@@ -176,8 +176,8 @@ fn violation_row(violated: &ViolatedProperty, on: &Callback<Msg>) -> Html {
         <li class="broken">
             <span class="sign" aria-hidden="true">{ "✕" }</span>
             <p>{ explanation.sentence }{" "}{ citation(explanation.section) }</p>
-            <p class="state">{ words::broken_at(&violated.first, violated.times) }</p>
-            { Button::new(words::TO_THE_EVENT, seek.into()).view(on) }
+            <p class="state">{ safety::broken_at(&violated.first, violated.times) }</p>
+            { Button::new(safety::TO_THE_EVENT, seek.into()).view(on) }
         </li>
     }
 }

@@ -19,7 +19,7 @@ use editor::Editor;
 use listing::{Listing, Source};
 use raftglass_script::script::{PlayerState, Script};
 use raftglass_sim::{Actions, Micros, Setup, World};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 use raftglass_text::{Label, language};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -109,9 +109,9 @@ impl PanelState for ScriptPanel {
         };
         html! {
             <section class="panel script">
-                <div class="views" role="group" aria-label={words::SCRIPT_VIEWS}>
-                    { tab(words::RECORD, ScriptTab::Record) }
-                    { tab(words::SCRIPT, ScriptTab::Script) }
+                <div class="views" role="group" aria-label={text::SCRIPT_VIEWS}>
+                    { tab(text::RECORD, ScriptTab::Record) }
+                    { tab(text::SCRIPT, ScriptTab::Script) }
                 </div>
                 { content }
             </section>
@@ -121,15 +121,15 @@ impl PanelState for ScriptPanel {
 
 fn record_view(panel: &ScriptPanel, on: &Callback<Msg>) -> Html {
     let Some((setup, actions)) = &panel.record else { return Html::default() };
-    let lines = words::lines(actions.len() + 1);
+    let lines = text::lines(actions.len() + 1);
     html! {
         <>
             <div class="bar">
                 <p class="hint">{ lines }</p>
-                { with_tooltip(words::EDIT_RECORD, words::EDIT_RECORD_EXPLAINED, ScriptMsg::EditRecord.into()).view(on) }
+                { with_tooltip(text::EDIT_RECORD, text::EDIT_RECORD_EXPLAINED, ScriptMsg::EditRecord.into()).view(on) }
             </div>
-            <p class="hint">{ words::RECORD_ABOUT }</p>
-            <Listing source={Source::Record(setup.clone(), actions.clone())} label={words::RECORD_LINES.say()} />
+            <p class="hint">{ text::RECORD_ABOUT }</p>
+            <Listing source={Source::Record(setup.clone(), actions.clone())} label={text::RECORD_LINES.as_str()} />
         </>
     }
 }
@@ -145,39 +145,39 @@ fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
         <>
             <div class="bar">
                 if finished {
-                    { with_tooltip(words::EDIT, words::EDIT_EXPLAINED, ScriptMsg::Edit.into()).view(on) }
+                    { with_tooltip(text::EDIT, text::EDIT_EXPLAINED, ScriptMsg::Edit.into()).view(on) }
                 } else {
-                    { Button::new(words::NEXT_LINE, TaskMsg::NextLine.into()).view(on) }
-                    { with_tooltip(words::STOP, words::STOP_EXPLAINED, TaskMsg::Stop.into()).view(on) }
+                    { Button::new(text::NEXT_LINE, TaskMsg::NextLine.into()).view(on) }
+                    { with_tooltip(text::STOP, text::STOP_EXPLAINED, TaskMsg::Stop.into()).view(on) }
                 }
                 if played.has_previous_run {
-                    { with_tooltip(words::RUN_BEFORE, words::RUN_BEFORE_EXPLAINED, TaskMsg::OpenPreviousRun.into()).view(on) }
+                    { with_tooltip(text::RUN_BEFORE, text::RUN_BEFORE_EXPLAINED, TaskMsg::OpenPreviousRun.into()).view(on) }
                 }
             </div>
             <progress max={lines.len().to_string()} value={done.to_string()}
-                aria-label={words::PROGRESS} />
+                aria-label={text::PROGRESS} />
             <p class="hint standing">
-                <span>{ words::script_progress(*line, lines.len()) }</span>
-                <span>{ words::met(*met) }</span>
+                <span>{ text::script_progress(*line, lines.len()) }</span>
+                <span>{ text::met(*met) }</span>
             </p>
             <div class="card-place" aria-live="polite">{ result_card(played) }</div>
-            <Listing source={Source::Script(lines.clone(), shown)} label={words::SCRIPT_LINES.say()} {current} {failed} />
+            <Listing source={Source::Script(lines.clone(), shown)} label={text::SCRIPT_LINES.as_str()} {current} {failed} />
         </>
     }
 }
 
 fn with_tooltip(label: Label, tooltip: Label, msg: Msg) -> Button {
-    Button { tooltip: tooltip.say(), ..Button::new(label, msg) }
+    Button { tooltip: tooltip.as_str(), ..Button::new(label, msg) }
 }
 
 /// Renders the script's result, unless the card above the cluster shows it.
 fn result_card(played: &PlayerView) -> Html {
     match played.state {
         PlayerState::Broken if !played.stopped => {
-            html! { <p class="card bad">{ words::SCRIPT_BROKEN }</p> }
+            html! { <p class="card bad">{ text::SCRIPT_BROKEN }</p> }
         }
         PlayerState::Done => {
-            html! { <p class="card good">{ words::script_done(played.expectations, played.end) }</p> }
+            html! { <p class="card good">{ text::script_done(played.expectations, played.end) }</p> }
         }
         _ => Html::default(),
     }

@@ -12,7 +12,7 @@ use crate::page::timeline::Timeline;
 use commands::PageCommand;
 use line_runner::{LineRunner, LineState};
 use raftglass_script::script::{CompletionContext, Line, Script};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts;
 use raftglass_text::search::palette as text;
 use raftglass_view::search::palette::CommandName;
 use std::rc::Rc;
@@ -95,9 +95,9 @@ impl PaletteTool {
         let mut runner = LineRunner::new(script, run);
         match runner.start(run, timeline) {
             LineState::Failed(failure) if self.completion_context.is_none() => {
-                run.notice(text::line_failed(line, &words::failure(&failure)));
+                run.notice(text::line_failed(line, &scripts::failure(&failure)));
             }
-            LineState::Failed(failure) => self.set_result(words::failure(&failure), true),
+            LineState::Failed(failure) => self.set_result(scripts::failure(&failure), true),
             // A line that only checks a condition keeps the palette open to show the result.
             LineState::Done if actions(run) == before => self.set_result(text::LINE_HOLDS.to_string(), false),
             LineState::Done => run.on.emit(Msg::Dialog(None)),
@@ -131,7 +131,7 @@ impl PaletteTool {
         match runner.advance(run, timeline, elapsed_ms) {
             Some(LineState::Running) => return true,
             Some(LineState::Failed(failure)) => {
-                run.notice(text::line_failed(line, &words::failure(&failure)));
+                run.notice(text::line_failed(line, &scripts::failure(&failure)));
             }
             Some(LineState::Done) => {}
             // Something else has moved the run.

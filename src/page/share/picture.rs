@@ -12,7 +12,7 @@ use crate::page::timeline::Timeline;
 use js_sys::encode_uri_component;
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayEnd, World};
-use raftglass_text::share::picture as words;
+use raftglass_text::share::picture as text;
 use raftglass_view::share::picture::{Clip, Picture, picture};
 use raftglass_view::timeline::Kind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -76,16 +76,16 @@ impl SvgExportTool {
         let Some(options) = &self.options else { return Html::default() };
         html! {
             <div class="share moving">
-                { dialog_header(words::MOVING, on) }
-                <p class="hint">{ words::ABOUT }</p>
+                { dialog_header(text::MOVING, on) }
+                <p class="hint">{ text::ABOUT }</p>
                 <div class="share-file">{ options.fields(on) }</div>
                 { match &options.preview {
                     Ok(Preview { picture, data_url }) => html! {
                         <>
                             <img src={data_url} alt={picture.title.clone()} />
                             <div class="share-file">
-                                { Button { class: "main", ..Button::new(words::SAVE, SvgExportMsg::Save.into()) }.view(on) }
-                                <p class="hint" role="status">{ words::size(picture.svg.len(), picture.millis) }</p>
+                                { Button { class: "main", ..Button::new(text::SAVE, SvgExportMsg::Save.into()) }.view(on) }
+                                <p class="hint" role="status">{ text::size(picture.svg.len(), picture.millis) }</p>
                             </div>
                         </>
                     },
@@ -120,14 +120,14 @@ impl SvgExportOptions {
         let is_selected = |seconds| self.range == (start_of(cursor, seconds, speed), cursor);
         html! {
             <>
-                <select aria-label={words::PART} onchange={on_length}>
-                    <option value="" disabled=true selected={!LENGTHS_SECS.into_iter().any(is_selected)}>{ words::PART }</option>
+                <select aria-label={text::PART} onchange={on_length}>
+                    <option value="" disabled=true selected={!LENGTHS_SECS.into_iter().any(is_selected)}>{ text::PART }</option>
                     { for LENGTHS_SECS.iter().map(|seconds| html! {
-                        <option value={seconds.to_string()} selected={is_selected(*seconds)}>{ words::last(virtual_millis(*seconds, speed)) }</option>
+                        <option value={seconds.to_string()} selected={is_selected(*seconds)}>{ text::last(virtual_millis(*seconds, speed)) }</option>
                     }) }
                 </select>
-                { field(words::FROM, from, true) }
-                { field(words::TO, to, false) }
+                { field(text::FROM, from, true) }
+                { field(text::TO, to, false) }
             </>
         }
     }

@@ -23,10 +23,10 @@ impl LiveRegion {
 
     /// Announces new events. With `omits_staging`, skips the actions that stage a lesson.
     pub fn refresh(&mut self, run: &RunState, journal: &Journal, omits_staging: bool) {
-        match self.speaker.speak(run.playback.playing, journal, run.session.world().happening_count()) {
-            Some(Utterance::One(happening)) if omits_staging && is_staging(&happening) => {}
-            Some(Utterance::One(happening)) => {
-                self.announcement = text::happening(&happening.what).sentence.into()
+        match self.speaker.speak(run.playback.playing, journal, run.session.world().notification_count()) {
+            Some(Utterance::One(notification)) if omits_staging && is_staging(&notification) => {}
+            Some(Utterance::One(notification)) => {
+                self.announcement = text::notification(&notification.what).sentence.into()
             }
             Some(Utterance::Several(mut events)) => {
                 events.done.take_if(|done| omits_staging && is_staging(done));
@@ -54,7 +54,7 @@ fn summarize(events: &EventSummary) -> String {
         if_any(events.cut, announcements::cut),
         if_any(events.connected, announcements::connected),
         events.committed.map(announcements::committed),
-        events.done.as_ref().map(|done| text::happening(&done.what).sentence),
+        events.done.as_ref().map(|done| text::notification(&done.what).sentence),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

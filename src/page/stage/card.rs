@@ -46,16 +46,16 @@ impl SelectionCard {
             Target::Message(message) => self.selection == Selection::Message(message),
             Target::Group(_) | Target::Button => false,
         });
-        let asked =
-            prompted.map(|asked| Button::new(asked.label.clone(), Msg::Act(asked.action.clone())).primary());
+        let prompt = prompted
+            .map(|prompt| Button::new(prompt.label.clone(), Msg::Act(prompt.action.clone())).primary());
         let forbidden = scene.and_then(|scene| scene.forbidden.as_deref());
         let content = match &self.content {
             InspectorContent::Nothing => return Html::default(),
             InspectorContent::Server(detail, changes) => html! {
                 <>
                     { server::header(&detail.view, on) }
-                    { match (asked, forbidden) {
-                        (Some(asked), _) => button_row("action-row", vec![asked], on),
+                    { match (prompt, forbidden) {
+                        (Some(prompt), _) => button_row("action-row", vec![prompt], on),
                         (None, Some(forbidden)) => challenge_actions(detail, forbidden, on),
                         (None, None) => main_actions(detail, on),
                     } }
@@ -63,7 +63,7 @@ impl SelectionCard {
                 </>
             },
             InspectorContent::Message(detail) => {
-                let buttons = asked.map_or_else(|| message_buttons(detail), |asked| vec![asked]);
+                let buttons = prompt.map_or_else(|| message_buttons(detail), |prompt| vec![prompt]);
                 message_summary(detail, allowed(buttons, forbidden.unwrap_or_default()), on)
             }
             InspectorContent::Entry(detail) => entry::view(detail, on),

@@ -74,7 +74,7 @@ fn propose_callback(field: &NodeRef, on: &Callback<Msg>) -> Callback<()> {
         let Some(field) = field.cast::<HtmlInputElement>() else { return };
         // An empty field proposes its placeholder.
         let text = field.value();
-        let command = if text.trim().is_empty() { text::COMMAND_HINT.say() } else { text.trim() };
+        let command = if text.trim().is_empty() { text::COMMAND_HINT.as_str() } else { text.trim() };
         on.emit(Msg::Propose(command.into()));
     })
 }

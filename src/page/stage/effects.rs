@@ -6,7 +6,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::stage::logs::entry_element_id;
 use gloo_timers::callback::Timeout;
 use raftglass_raft::{Decision, Index, ServerId};
-use raftglass_sim::{HappeningKind, Micros, World};
+use raftglass_sim::{Micros, NotificationKind, World};
 use raftglass_view::common::views::term_colour;
 use wasm_bindgen::JsCast as _;
 use web_sys::HtmlElement;
@@ -29,7 +29,7 @@ const MAX_PER_FRAME: usize = 9;
 
 #[derive(Default)]
 pub struct Effects {
-    /// The number of happenings that have been handled.
+    /// The number of notifications that have been handled.
     seen: u64,
 }
 
@@ -39,30 +39,30 @@ impl Effects {
         let world = run.session.world();
         let seen = self.seen;
         // The servers are rendered once the stage has been measured.
-        if seen == world.happening_count() || seen == 0 && find("[data-server]").is_none() {
+        if seen == world.notification_count() || seen == 0 && find("[data-server]").is_none() {
             return;
         }
-        self.seen = world.happening_count();
+        self.seen = world.notification_count();
         if !wanted || run.playback.playing && run.playback.speed.millionths() > MAX_SPEED {
             return;
         }
-        let fresh = world.notable().rev().take_while(|happening| happening.number > seen);
-        for happening in fresh.take(MAX_PER_FRAME) {
-            let age = world.now().since(happening.at);
-            match happening.what {
+        let fresh = world.notable().rev().take_while(|notification| notification.number > seen);
+        for notification in fresh.take(MAX_PER_FRAME) {
+            let age = world.now().since(notification.at);
+            match notification.what {
                 _ if age > MAX_AGE => break,
-                HappeningKind::Crashed { server }
-                | HappeningKind::Started { server, incarnation: 2.., .. } => {
+                NotificationKind::Crashed { server }
+                | NotificationKind::Started { server, incarnation: 2.., .. } => {
                     animate_memory(world, server);
                 }
-                HappeningKind::Reloaded => world.members().iter().for_each(|server| {
+                NotificationKind::Reloaded => world.members().iter().for_each(|server| {
                     animate_memory(world, server);
                 }),
                 _ if age > MAX_ENTRY_AGE => {}
-                HappeningKind::Proposed { server, entry, .. } => {
+                NotificationKind::Proposed { server, entry, .. } => {
                     land(world, server, entry.index);
                 }
-                HappeningKind::Decided { server, decision: Decision::AcceptEntries { matched, .. } } => {
+                NotificationKind::Decided { server, decision: Decision::AcceptEntries { matched, .. } } => {
                     land(world, server, matched);
                 }
                 _ => {}

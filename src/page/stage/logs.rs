@@ -232,7 +232,7 @@ impl Component for Logs {
                 </div>
                 <div class="log-states">
                     <div class="log-head">
-                        <span>{ applied.then_some(text::DATA.say()) }</span>
+                        <span>{ applied.then_some(text::DATA.as_str()) }</span>
                     </div>
                     { for states.iter().zip(servers.iter()).map(|(state, server)| html! {
                         // The inspector shows this in full.
@@ -381,9 +381,9 @@ fn row_name(view: &ServerView, selected: bool, names: &Names, on: &Callback<Msg>
     let selected = if selected { " selected" } else { "" };
     let class = format!("log-name {} term-{}{selected}", view.class(), term_colour(view.term));
     html! {
-        <button {class} type="button" tabindex="-1" aria-label={names.say(text::inspect(view.id))}
+        <button {class} type="button" tabindex="-1" aria-label={names.substitute(text::inspect(view.id))}
             onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}>
-            <span class="log-dot" aria-hidden="true"></span>{ names.say(view.id.to_string()) }
+            <span class="log-dot" aria-hidden="true"></span>{ names.substitute(view.id.to_string()) }
         </button>
     }
 }

@@ -34,7 +34,8 @@ impl Part for ServerNode {
         let class = format!("{}{voter}{}", shape.class(), if *selected { " selected" } else { "" });
         let (name, status) =
             (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());
-        let label = names.say(if status.is_empty() { name } else { text::server_name_and(&name, &status) });
+        let label =
+            names.substitute(if status.is_empty() { name } else { text::server_name_and(&name, &status) });
         let transform = format!("translate({x} {y})");
         html! {
             <div {class}>

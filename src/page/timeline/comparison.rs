@@ -8,7 +8,7 @@ use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_run::travel::Difference;
 use raftglass_script::script::print_action;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
-use raftglass_text::{self as words, Label, timeline as text};
+use raftglass_text::{self, Label, timeline as text};
 use raftglass_view::common::views::term_colour;
 use raftglass_view::timeline::{Column, Row, rows};
 use web_sys::HtmlSelectElement;
@@ -167,7 +167,7 @@ fn differences_view(differences: &Differences, offset: Micros, on: &Callback<Msg
             <table class="tl-compare">
                 <thead><tr>
                     <th scope="col">{ text::SERVER }</th>
-                    { for differences.at.iter().map(|at| html! { <th scope="col">{ words::seconds(at.0) }</th> }) }
+                    { for differences.at.iter().map(|at| html! { <th scope="col">{ raftglass_text::seconds(at.0) }</th> }) }
                 </tr></thead>
                 <tbody>{ for differences.rows.iter().map(row) }</tbody>
             </table>
@@ -201,7 +201,7 @@ fn column(column: &Column, differs: &[Difference]) -> Html {
         html! { <span class={format!("tl-entry term-{}{committed}", term_colour(entry.term))}>{ text::entry(*entry) }</span> }
     };
     let log = if column.tail.is_empty() {
-        html! { <span class="hint">{ words::EMPTY }</span> }
+        html! { <span class="hint">{ raftglass_text::EMPTY }</span> }
     } else {
         html! { <span class="tl-log">{ for column.tail.iter().map(entry) }</span> }
     };

@@ -12,7 +12,7 @@ use crate::page::common::widgets::buttons::{Button, close_button};
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_sim::{Branch, BranchId, Micros, Place};
-use raftglass_text::{self as words, Label, timeline as text};
+use raftglass_text::{self, Label, timeline as text};
 use raftglass_view::timeline::{BranchNode, Kind, TreeLine, beside, tree};
 use web_sys::HtmlInputElement;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, TargetCast as _, html};
@@ -169,7 +169,7 @@ fn jump_row((kind, count, before, after): &(Kind, usize, bool, bool), on: &Callb
         <li key={*kind as usize}>
             { legend_icon(*kind) }
             <span>{ text::mark_kinds(*kind) }</span>
-            <span class="hint">{ words::grouped(*count as u64) }</span>
+            <span class="hint">{ raftglass_text::grouped(*count as u64) }</span>
             { button(false, text::MARK_BEFORE, *before) }
             { button(true, text::MARK_AFTER, *after) }
         </li>
@@ -231,7 +231,7 @@ fn name_field(line: &BranchRow, dialog: &BranchesDialog, on: &Callback<Msg>) -> 
         <div key="name" class="tl-actions">
             <input type="text" maxlength="40" ref={dialog.field.clone()} ~defaultValue={line.name.to_string()} aria-label={text::BRANCH_NAME} onkeydown={on_key} />
             <button type="button" class="main" onclick={on_save}>{ text::SAVE_NAME }</button>
-            <button type="button" onclick={on_click(on, TimelineMsg::Rename(None).into())}>{ words::CANCEL }</button>
+            <button type="button" onclick={on_click(on, TimelineMsg::Rename(None).into())}>{ raftglass_text::CANCEL }</button>
         </div>
     }
 }

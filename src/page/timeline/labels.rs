@@ -4,7 +4,7 @@ use raftglass_raft::{Index, ServerId, Term};
 use raftglass_run::travel::{Difference, RoleKind, Travel};
 use raftglass_script::script;
 use raftglass_sim::{BranchId, Record};
-use raftglass_text as words;
+use raftglass_text;
 use raftglass_text::{Label, timeline as text};
 use raftglass_view::timeline::{Kind, Mark, MarkTarget, Row};
 
@@ -65,12 +65,12 @@ fn describe_difference(server: ServerId, differs: &Difference) -> String {
 
 fn title(title: RoleKind) -> Label {
     match title {
-        RoleKind::Follower => words::FOLLOWER,
-        RoleKind::Candidate => words::CANDIDATE,
-        RoleKind::Leader => words::LEADER,
+        RoleKind::Follower => raftglass_text::FOLLOWER,
+        RoleKind::Candidate => raftglass_text::CANDIDATE,
+        RoleKind::Leader => raftglass_text::LEADER,
     }
 }
 
 fn vote(vote: Option<ServerId>) -> String {
-    vote.map_or_else(|| words::NOT_STORED.to_string(), |server| server.to_string())
+    vote.map_or_else(|| raftglass_text::NOT_STORED.to_string(), |server| server.to_string())
 }

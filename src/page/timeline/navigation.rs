@@ -5,7 +5,7 @@ use crate::page::common::browser::PageSession;
 use crate::page::common::run_state::RunState;
 use raftglass_run::travel::Stride;
 use raftglass_script::script::Stage;
-use raftglass_sim::{Happening, Micros, Place, ReplayEnd};
+use raftglass_sim::{Micros, Notification, Place, ReplayEnd};
 use raftglass_text::timeline as text;
 use raftglass_view::stage::narration::is_worth_telling;
 use raftglass_view::timeline::{Glyph, Kind, Mark, Window, beside};
@@ -147,10 +147,11 @@ impl Timeline {
     pub(super) fn step_back(&mut self, run: &mut RunState) {
         self.update_journal(run.session);
         let world = run.session.world();
-        let (position, now) = (world.events(), world.happening_count() + 1);
-        let notable =
-            |happening: &&Happening| happening.event < position && is_worth_telling(&happening.what);
-        let previous = self.journal.before(now).find(notable).map(|happening| happening.event);
+        let (position, now) = (world.events(), world.notification_count() + 1);
+        let notable = |notification: &&Notification| {
+            notification.event < position && is_worth_telling(&notification.what)
+        };
+        let previous = self.journal.before(now).find(notable).map(|notification| notification.event);
         let Some(events) = previous else { return self.step_by(run, false, Stride::Event) };
         run.playback.playing = false;
         self.seek(run, ReplayEnd::Steps { events, actions: usize::MAX });

@@ -38,8 +38,8 @@ impl Timeline {
         read(&mut self.journal, source)
     }
 
-    /// Adds the newest happenings (observer notifications) to the journal that caches them, and in the past
-    /// those around the playhead.
+    /// Adds the newest notifications to the journal that caches them, and in the past those around the
+    /// playhead.
     pub fn update_journal(&mut self, session: &PageSession) {
         self.with_journal(session, |journal, source| {
             journal.follow(source);
@@ -49,8 +49,8 @@ impl Timeline {
         });
     }
 
-    /// Replays for one time slice to load the happening (observer notification) with this number, and those
-    /// after it, into the journal. Does nothing until the history is ready.
+    /// Replays for one time slice to load the notification with this number, and those after it, into the
+    /// journal. Does nothing until the history is ready.
     pub fn load_journal_slice(&mut self, session: &PageSession, number: u64) {
         if self.access.travel().is_some() {
             self.with_journal(session, |journal, source| {

@@ -8,22 +8,22 @@ use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::share::import::file_picker;
 use raftglass_text::embedding as code;
-use raftglass_text::traces::debug_dialog as words;
+use raftglass_text::traces::debug_dialog as text;
 use yew::{Callback, Html, html};
 
 pub fn view(on: &Callback<Msg>) -> Html {
     html! {
         <section class="debugging" aria-labelledby="dialog-title">
-            { dialog_header(words::DEBUG, on) }
-            <p>{ words::DEBUG_ABOUT }</p>
+            { dialog_header(text::DEBUG, on) }
+            <p>{ text::DEBUG_ABOUT }</p>
             <div class="share-file">
-                { Button::new(words::OPEN_EXAMPLE, ImportMsg::OpenExample.into()).primary().view(on) }
-                { file_picker(words::OPEN_TRACE, on) }
+                { Button::new(text::OPEN_EXAMPLE, ImportMsg::OpenExample.into()).primary().view(on) }
+                { file_picker(text::OPEN_TRACE, on) }
             </div>
-            <h3>{ words::RECORD }</h3>
-            <p class="hint">{ words::RECORD_ABOUT }</p>
-            <CopyField label={words::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
-            <p class="hint">{ words::THEN_OPEN }</p>
+            <h3>{ text::RECORD }</h3>
+            <p class="hint">{ text::RECORD_ABOUT }</p>
+            <CopyField label={text::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
+            <p class="hint">{ text::THEN_OPEN }</p>
         </section>
     }
 }

@@ -6,7 +6,7 @@ use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::take_once::TakeOnce;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Array, Uint8Array};
-use raftglass_text::traces as words;
+use raftglass_text::traces as text;
 use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -64,7 +64,7 @@ async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
             }
             Some((UNCHANGED, _)) if known_bytes == 0 && !notified => {
                 notified = true;
-                on.emit(Msg::Notice(words::not_written_yet(&name)));
+                on.emit(Msg::Notice(text::not_written_yet(&name)));
             }
             Some((UNCHANGED, _)) => {}
             _ => return,

@@ -1,6 +1,6 @@
 //! The parts that the timeline and the message diagram of a trace have in common.
 
-use raftglass_text::traces as words;
+use raftglass_text::traces as text;
 use raftglass_trace::Trace;
 use raftglass_view::traces::TestTimeline;
 use yew::{Html, html};
@@ -23,7 +23,7 @@ pub fn lane_names(trace: &Trace, timeline: &TestTimeline, tester: bool) -> Html 
         <ol class="lane-names">
             { for timeline.members.iter().map(|server| html! { <li>{ trace.name_of(*server) }</li> }) }
             if tester {
-                <li>{ words::TESTER }</li>
+                <li>{ text::TESTER }</li>
             }
         </ol>
     }

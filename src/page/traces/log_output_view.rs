@@ -6,7 +6,7 @@ use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::on_close;
 use raftglass_raft::ServerId;
-use raftglass_text::{self as text, traces as words};
+use raftglass_text::{self as text, traces};
 use raftglass_trace::{Note, Notes, Source};
 use yew::{Callback, Html, html};
 
@@ -73,20 +73,20 @@ impl TraceViewer for NotesView {
                 onclose={on_close(on, || ImportMsg::CloseTrace.into())}>
                 <header>
                     <h2 id="trace-title">{ self.file.clone() }</h2>
-                    <p>{ words::found(&self.notes) }</p>
-                    { Button::new(words::BACK, ImportMsg::CloseTrace.into()).primary().view(on) }
+                    <p>{ traces::found(&self.notes) }</p>
+                    { Button::new(traces::BACK, ImportMsg::CloseTrace.into()).primary().view(on) }
                 </header>
                 <section class="finding">
                     { notices }
-                    <p>{ words::RECORD_MESSAGES }</p>
+                    <p>{ traces::RECORD_MESSAGES }</p>
                     { Button::new(text::traces::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
                     if self.notes.source == Source::TesterPage {
-                        <p class="hint">{ words::LAY_UNDER }</p>
+                        <p class="hint">{ traces::LAY_UNDER }</p>
                     }
                     <div class="around-steps">
-                        { page_button(words::EARLIER, previous_page).view(on) }
-                        { page_button(words::LATER, (end < total).then_some(end)).view(on) }
-                        <span>{ words::notes_in_sight(self.from + 1, end, total) }</span>
+                        { page_button(traces::EARLIER, previous_page).view(on) }
+                        { page_button(traces::LATER, (end < total).then_some(end)).view(on) }
+                        <span>{ traces::notes_in_sight(self.from + 1, end, total) }</span>
                     </div>
                     <table>
                         if !self.notes.servers.is_empty() {

@@ -14,7 +14,7 @@ use crate::page::stage::motion::Painter;
 use crate::page::stage::ring::Stage;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
-use raftglass_text::traces::player as words;
+use raftglass_text::traces::player;
 use raftglass_text::{self as text, Numbering, traces};
 use raftglass_trace::{Judgement, Note, Trace};
 use raftglass_view::stage::geometry::TIMER_GAP;
@@ -273,7 +273,7 @@ impl Component for RunPlayer {
         };
         let millis = run.playback.time(run.position) / 1_000;
         html! {
-            <section class="player" aria-label={words::PLAYER} tabindex="-1" ref={self.root.clone()}
+            <section class="player" aria-label={player::PLAYER} tabindex="-1" ref={self.root.clone()}
                 onkeydown={controls::on_key(&self.on, (run.playback.beginning(frame.test), run.playback.end()))}>
                 <div class="player-layout scene">
                     <p class={classes!("player-caption", caption.is_wrong.then_some("is-wrong"))}
@@ -358,7 +358,7 @@ fn server_mark(run: &Run) -> Option<Html> {
         [centre.x, centre.y, run.ring.radius + TIMER_GAP + 4.0].map(|length| px(length).to_string());
     Some(html! {
         <svg class="highlights" aria-hidden="true">
-            <circle class="highlight" data-highlight={run.names.say(server.to_string())} {cx} {cy} {r} />
+            <circle class="highlight" data-highlight={run.names.substitute(server.to_string())} {cx} {cy} {r} />
         </svg>
     })
 }

@@ -15,7 +15,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::on_close;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
-use raftglass_text::{Numbering, traces as words};
+use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace};
 use raftglass_view::traces::{ReplayScript, first_renamed, names_on_page};
 use std::rc::Rc;
@@ -141,7 +141,7 @@ impl TraceViewer for TraceView {
                     { self.event_view.view_events(renaming, test, judgement, on) }
                 </>
             };
-            let fault = judgement.fault().map(|(_, fault)| words::fault(renaming, fault).sentence);
+            let fault = judgement.fault().map(|(_, fault)| text::fault(renaming, fault).sentence);
             return side_by_side::view(
                 self.test_name(self.test),
                 fault,
@@ -155,11 +155,11 @@ impl TraceViewer for TraceView {
             <dialog class="trace" aria-labelledby="trace-title" onclose={on_close(on, || ImportMsg::CloseTrace.into())} onkeydown={arrow_keys(on)}>
                 <header>
                     <h2 id="trace-title">{ self.file.clone() }</h2>
-                    <p>{ words::overview(&self.outcomes) }</p>
-                    { Button::new(words::BACK, ImportMsg::CloseTrace.into()).primary().view(on) }
+                    <p>{ text::overview(&self.outcomes) }</p>
+                    { Button::new(text::BACK, ImportMsg::CloseTrace.into()).primary().view(on) }
                 </header>
                 if self.trace.tests.len() > 1 {
-                    <nav class="trace-tests" aria-label={words::TESTS}>
+                    <nav class="trace-tests" aria-label={text::TESTS}>
                         <ol>{ for (0..self.trace.tests.len()).map(|index| self.test_row(index, on)) }</ol>
                     </nav>
                 }
@@ -228,7 +228,7 @@ impl TraceView {
     fn test_name(&self, index: usize) -> AttrValue {
         match self.trace.tests.get(index) {
             Some(test) if !test.name.is_empty() => test.name.clone().into(),
-            _ => words::unnamed(index + 1).into(),
+            _ => text::unnamed(index + 1).into(),
         }
     }
 
@@ -240,10 +240,10 @@ impl TraceView {
             TestOutcome::Ok => "",
             _ => "is-open",
         };
-        let verdict = words::outcome_label(outcome);
+        let verdict = text::outcome_label(outcome);
         let is_result = matches!(outcome, TestOutcome::Failed | TestOutcome::Unfinished);
         let result = test.filter(|test| !is_result && (test.failed.is_some() || test.unfinished));
-        let result = result.map(|test| words::result(test.failed));
+        let result = result.map(|test| text::result(test.failed));
         html! {
             <li>
                 <button type="button" class={class} aria-current={(index == self.test).then_some("true")}
@@ -271,7 +271,7 @@ impl TraceView {
                             { self.test_name(self.test) }
                             // Otherwise the list of tests shows the result.
                             if self.trace.tests.len() == 1 && (test.failed.is_some() || test.unfinished) {
-                                { " · " }{ words::result(test.failed) }
+                                { " · " }{ text::result(test.failed) }
                             }
                         </h3>
                         { finding::verdict(&self.trace, test, judgement) }
@@ -294,17 +294,17 @@ impl TraceView {
                     { quiz::buttons(&self.trace, self.quiz_started, on) }
                 </p>
                 if judgement.first.is_some() && judgement.unsure > 0 {
-                    <p class="hint">{ words::unsure(judgement.unsure) }</p>
+                    <p class="hint">{ text::unsure(judgement.unsure) }</p>
                 }
                 if let Some(lines) = self.trace.truncated_at {
-                    <p class="hint">{ words::read_up_to(lines) }</p>
+                    <p class="hint">{ text::read_up_to(lines) }</p>
                 }
-                { for words::skipped(&self.trace).into_iter().map(|note| html! { <p class="hint">{ note }</p> }) }
+                { for text::skipped(&self.trace).into_iter().map(|note| html! { <p class="hint">{ note }</p> }) }
                 if test.missing > 0 {
-                    <p class="hint">{ words::missing(test.missing) }</p>
+                    <p class="hint">{ text::missing(test.missing) }</p>
                 }
                 if self.trace.lacks_commands {
-                    <p class="hint">{ words::LACKS_COMMANDS }</p>
+                    <p class="hint">{ text::LACKS_COMMANDS }</p>
                 }
             </div>
         }

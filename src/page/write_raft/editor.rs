@@ -1,7 +1,7 @@
 //! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
 
 use crate::page::common::dom::fetch;
-use raftglass_text::{self as text, Language, write_raft as words};
+use raftglass_text::{self as text, Language, write_raft};
 use web_sys::window;
 use yew::{Callback, Html, InputEvent, NodeRef, html};
 
@@ -44,12 +44,12 @@ pub enum Mark {
 pub fn view(field: &NodeRef, mark: Option<&Mark>, on_input: Callback<InputEvent>) -> Html {
     let (line, handler) = match mark {
         Some(Mark::Error(line, message)) => (Some(format!("{line} {message}")), None),
-        Some(Mark::Handler(event)) => (None, Some(format!("{event} {}", words::WRONG_HANDLER))),
+        Some(Mark::Handler(event)) => (None, Some(format!("{event} {}", write_raft::WRONG_HANDLER))),
         None => (None, None),
     };
     html! {
-        <code-editor {line} {handler} words={words::editor_words()} label={words::PROGRAM} leads-to={ESCAPE_TARGETS}>
-            <textarea ref={field.clone()} aria-label={words::PROGRAM} spellcheck="false" autocapitalize="off" oninput={on_input} />
+        <code-editor {line} {handler} words={write_raft::editor_words()} label={write_raft::PROGRAM} leads-to={ESCAPE_TARGETS}>
+            <textarea ref={field.clone()} aria-label={write_raft::PROGRAM} spellcheck="false" autocapitalize="off" oninput={on_input} />
         </code-editor>
     }
 }

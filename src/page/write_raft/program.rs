@@ -3,7 +3,7 @@
 use js_sys::{Reflect, global};
 use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
-use raftglass_text::write_raft::{self as words, program as mistakes};
+use raftglass_text::write_raft::{self as text, program as mistakes};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -85,8 +85,8 @@ impl InterpretedProgram {
         let (detail, handler) = (exception.message(), exception.handler());
         let handler = handler.as_deref();
         let message = match &*exception.kind() {
-            "loop" => words::ENDLESS.to_string(),
-            "memory" => words::MEMORY_FULL.to_string(),
+            "loop" => text::ENDLESS.to_string(),
+            "memory" => text::MEMORY_FULL.to_string(),
             "clock" => mistakes::no_clock(&detail),
             "random" => mistakes::NO_RANDOMNESS.to_string(),
             "module" => mistakes::no_module(&detail),
@@ -94,7 +94,7 @@ impl InterpretedProgram {
             "nothing" => mistakes::returned_nothing(handler),
             "promise" => mistakes::returned_promise(handler),
             "value" => mistakes::returned_value(handler, &detail),
-            "silent" => words::NO_ANSWER.to_string(),
+            "silent" => text::NO_ANSWER.to_string(),
             "lines" => mistakes::SEVERAL_LINES.to_string(),
             "text" => mistakes::not_an_object(&detail),
             _ => detail,

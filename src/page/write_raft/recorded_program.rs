@@ -4,7 +4,7 @@ use super::program::{InterpretedProgram, ProgramError};
 use raftglass_lab::{Lines, NoAnswer, Programs};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Micros;
-use raftglass_text::{seconds, write_raft as words};
+use raftglass_text::{seconds, write_raft as text};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -83,8 +83,8 @@ impl RecordedProgram {
 /// Marks an endless loop and a full memory as such, so that the lab does not repeat them while shrinking.
 fn classify(reason: NoAnswer) -> NoAnswer {
     match reason {
-        NoAnswer::Ended(message) if message == *words::ENDLESS => NoAnswer::Stuck(1),
-        NoAnswer::Ended(message) if message == *words::MEMORY_FULL => NoAnswer::Memory(128),
+        NoAnswer::Ended(message) if message == *text::ENDLESS => NoAnswer::Stuck(1),
+        NoAnswer::Ended(message) if message == *text::MEMORY_FULL => NoAnswer::Memory(128),
         reason => reason,
     }
 }

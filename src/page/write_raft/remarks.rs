@@ -5,7 +5,7 @@ use super::recorded_program::Interpreter;
 use raftglass_lab::{Assessment, Failure, ProgramFault, Review};
 use raftglass_text::lab::{self, Findings, Status};
 use raftglass_text::write_raft::in_line;
-use raftglass_text::write_raft::results::{self as words, capitalized, sentence};
+use raftglass_text::write_raft::results::{self as text, capitalized, sentence};
 use raftglass_text::{seconds, traces, truncated};
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult};
 
@@ -68,10 +68,10 @@ pub fn describe(
         }
     }
     if review.is_some_and(Review::is_only_truncated) {
-        findings.note = Some(words::PARTLY_CHECKED.to_string());
+        findings.note = Some(text::PARTLY_CHECKED.to_string());
     }
     let not_judged = findings.not_judged.map(|reason| {
-        let reason = review.and_then(words::not_judged).unwrap_or(reason);
+        let reason = review.and_then(text::not_judged).unwrap_or(reason);
         if has_failed { reason } else { lab::not_judged(&reason) }
     });
     for text in

@@ -4,7 +4,7 @@ use super::tests_panel::{Recording, TestsMsg, TestsPanel};
 use crate::page::traces::player::RunPlayer;
 use raftglass_lab::schedules::SCHEDULES;
 use raftglass_text::learn::lessons::Lesson;
-use raftglass_text::write_raft::results as words;
+use raftglass_text::write_raft::results;
 use raftglass_text::{self as text, Label, lab, learn};
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::traces::rule_lesson;
@@ -52,17 +52,17 @@ fn run_button(label: Label, tests: Range<usize>, link: &Link) -> Html {
 fn toolbar(panel: &TestsPanel, link: &Link) -> Html {
     let is_running = panel.batch.is_some();
     let label = match panel.results.goal(panel.program) {
-        _ if is_running => words::STOP.to_string(),
-        Some(0) => words::RUN_FIRST.to_string(),
-        Some(test) => words::run_up_to(name_of(test)),
-        None => words::RUN_AGAIN.to_string(),
+        _ if is_running => results::STOP.to_string(),
+        Some(0) => results::RUN_FIRST.to_string(),
+        Some(test) => results::run_up_to(name_of(test)),
+        None => results::RUN_AGAIN.to_string(),
     };
     let (progress, summary) = match (&panel.batch, panel.schedules) {
         (None, _) => (None, panel.results.summary(panel.program)),
-        (_, Some(SCHEDULES)) => (Some(words::capitalized(&lab::SHRINKING)), None),
-        (_, Some(done)) => (Some(words::running_schedule(done + 1, SCHEDULES)), None),
+        (_, Some(SCHEDULES)) => (Some(results::capitalized(&lab::SHRINKING)), None),
+        (_, Some(done)) => (Some(results::running_schedule(done + 1, SCHEDULES)), None),
         (Some(batch), None) => {
-            (Some(words::running(batch.tests.len() - batch.pending.len(), batch.tests.len())), None)
+            (Some(results::running(batch.tests.len() - batch.pending.len(), batch.tests.len())), None)
         }
     };
     let shown = panel.results.shown;
@@ -70,7 +70,7 @@ fn toolbar(panel: &TestsPanel, link: &Link) -> Html {
     html! {
         <div class="tests-bar">
             <button type="button" class="main" title={(!is_running).then_some("Ctrl+Enter")} {onclick}>{ label }</button>
-            { run_button(words::RUN_ALL, 0..SAFETY, link) }
+            { run_button(results::RUN_ALL, 0..SAFETY, link) }
             <p>
                 { for progress }
                 // Screen readers get the result of a run, but not each step of its progress.
@@ -88,10 +88,10 @@ fn toolbar(panel: &TestsPanel, link: &Link) -> Html {
 /// Returns the title of a part, and the sentence for finishing it.
 fn part_texts(part: LabPart) -> (Label, Label) {
     match part {
-        LabPart::Elections => (words::ELECTIONS, words::ELECTIONS_FINISHED),
-        LabPart::Agreement => (words::AGREEMENT, words::AGREEMENT_FINISHED),
-        LabPart::Persistence => (words::PERSISTENCE, words::PERSISTENCE_FINISHED),
-        LabPart::Safety => (words::SAFETY, words::SAFETY_FINISHED),
+        LabPart::Elections => (results::ELECTIONS, results::ELECTIONS_FINISHED),
+        LabPart::Agreement => (results::AGREEMENT, results::AGREEMENT_FINISHED),
+        LabPart::Persistence => (results::PERSISTENCE, results::PERSISTENCE_FINISHED),
+        LabPart::Safety => (results::SAFETY, results::SAFETY_FINISHED),
     }
 }
 
@@ -99,9 +99,9 @@ fn finished(panel: &TestsPanel, part: LabPart, link: &Link) -> Html {
     let (title, achievement) = part_texts(part);
     html! {
         <div class="tests-finished">
-            <p><b>{ words::part_finished(title) }</b>{ " " }{ achievement }</p>
+            <p><b>{ results::part_finished(title) }</b>{ " " }{ achievement }</p>
             if let Some(next) = panel.results.first_open(0..SAFETY + 1) {
-                <button type="button" onclick={on_show(link, next)}>{ words::next_test(name_of(next)) }</button>
+                <button type="button" onclick={on_show(link, next)}>{ results::next_test(name_of(next)) }</button>
             }
         </div>
     }
@@ -110,16 +110,16 @@ fn finished(panel: &TestsPanel, part: LabPart, link: &Link) -> Html {
 /// Returns the CSS classes and the description of a test's state.
 fn state(panel: &TestsPanel, test: usize) -> (String, String) {
     let (class, label) = match panel.results.outcome(test) {
-        _ if panel.is_pending(test) => return ("running".to_owned(), words::RUNNING.to_string()),
-        None => ("untested", words::NOT_RUN_YET),
-        Some(Outcome::Passed) => ("passed", words::PASSED),
-        Some(Outcome::Warning) => ("warned", words::WARNING),
-        Some(Outcome::NotJudged) => ("warned", words::NOT_JUDGED),
-        Some(Outcome::Skipped) => ("skipped", words::SKIPPED),
-        Some(Outcome::Failed | Outcome::ProgramError) => ("failed", words::FAILED),
+        _ if panel.is_pending(test) => return ("running".to_owned(), results::RUNNING.to_string()),
+        None => ("untested", results::NOT_RUN_YET),
+        Some(Outcome::Passed) => ("passed", results::PASSED),
+        Some(Outcome::Warning) => ("warned", results::WARNING),
+        Some(Outcome::NotJudged) => ("warned", results::NOT_JUDGED),
+        Some(Outcome::Skipped) => ("skipped", results::SKIPPED),
+        Some(Outcome::Failed | Outcome::ProgramError) => ("failed", results::FAILED),
     };
     match panel.results.is_outdated(test, panel.program) {
-        true => (format!("{class} outdated"), format!("{label} · {}", words::OUTDATED)),
+        true => (format!("{class} outdated"), format!("{label} · {}", results::OUTDATED)),
         false => (class.to_owned(), label.to_string()),
     }
 }
@@ -128,7 +128,7 @@ fn part_button(panel: &TestsPanel, part: LabPart, link: &Link) -> Html {
     let tests = tests_of(part);
     let passed = tests.clone().filter(|test| panel.results.has_passed(*test)).count();
     let count = match part {
-        LabPart::Safety => words::EXTRA.to_string(),
+        LabPart::Safety => results::EXTRA.to_string(),
         _ => format!("{passed}/{}", tests.len()),
     };
     let onclick = on_show(link, panel.results.first_open(tests.clone()).unwrap_or(tests.start));
@@ -158,9 +158,9 @@ fn shown_test(panel: &TestsPanel, link: &Link) -> Html {
             <header>
                 <h2 class={classes!("tests-sign", class)}>{ name }{ " " }<small>{ state }</small></h2>
                 if test != SAFETY {
-                    { run_button(words::RUN_TEST, test..test + 1, link) }
+                    { run_button(results::RUN_TEST, test..test + 1, link) }
                 }
-                { run_button(words::RUN_PART, tests_of(part_of(test)), link) }
+                { run_button(results::RUN_PART, tests_of(part_of(test)), link) }
             </header>
             <div class="tests-details" tabindex="0" role="group" aria-label={name} key={test}>
                 { for panel.results.get(test).map(findings) }
@@ -182,7 +182,7 @@ fn requirement(panel: &TestsPanel) -> Option<Html> {
         (Some(Outcome::Failed | Outcome::Warning), Recording::Loading | Recording::Missing) => false,
         _ => true,
     };
-    let (requirement, lesson) = words::requirement(name_of(test)).filter(|_| applies)?;
+    let (requirement, lesson) = results::requirement(name_of(test)).filter(|_| applies)?;
     Some(
         html! { <p class="tests-needs">{ requirement }{ " " }{ for Lesson::named(lesson).map(lesson_link) }</p> },
     )
@@ -199,7 +199,7 @@ fn wrong_rule(panel: &TestsPanel) -> Option<Html> {
 fn lesson_link(lesson: &Lesson) -> Html {
     let href = format!("?lesson={}&lang={}", lesson.name, text::language().tag());
     html! {
-        <a {href} target="_blank" rel="noopener" title={words::OPENS_TAB}>
+        <a {href} target="_blank" rel="noopener" title={results::OPENS_TAB}>
             { learn::lesson_title(&lesson.title) }
         </a>
     }
@@ -222,8 +222,8 @@ fn prints(panel: &TestsPanel, result: &TestResult) -> Option<Html> {
     let open = result.outcome == Outcome::ProgramError || matches!(panel.recording, Recording::Empty);
     Some(html! {
         <details {open}>
-            <summary>{ words::PRINTED }</summary>
-            <pre tabindex="0" role="group" aria-label={words::PRINTED}>{ printed }</pre>
+            <summary>{ results::PRINTED }</summary>
+            <pre tabindex="0" role="group" aria-label={results::PRINTED}>{ printed }</pre>
         </details>
     })
 }
@@ -239,11 +239,11 @@ fn recording(panel: &TestsPanel, link: &Link) -> Html {
                 </div>
             };
         }
-        Recording::Loading => words::LOADING_RUN,
-        _ if panel.is_pending(shown) => words::LOADING_RUN,
-        Recording::Empty => words::NOTHING_TO_WATCH,
-        Recording::Missing if panel.results.get(0).is_none() => words::ABOUT,
-        Recording::Missing => words::RUN_TO_WATCH,
+        Recording::Loading => results::LOADING_RUN,
+        _ if panel.is_pending(shown) => results::LOADING_RUN,
+        Recording::Empty => results::NOTHING_TO_WATCH,
+        Recording::Missing if panel.results.get(0).is_none() => results::ABOUT,
+        Recording::Missing => results::RUN_TO_WATCH,
     };
     html! { <div class="tests-run tests-empty"><p>{ placeholder }</p></div> }
 }

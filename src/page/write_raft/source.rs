@@ -11,7 +11,7 @@ use raftglass_node::store::{Storage, StorageError};
 use raftglass_run::program::{
     FileError, MAX_PROGRAM_BYTES, Program, Reason, SaveError, decode_file, is_large_deletion,
 };
-use raftglass_text::write_raft::workbench as words;
+use raftglass_text::write_raft::workbench;
 use raftglass_text::{self as text, Label};
 use std::sync::Arc;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -64,8 +64,10 @@ impl Source {
         let mut notice = None;
         if program.text().trim().is_empty() {
             fetch_starter(on, false);
-            notice =
-                program.versions().first().map(|last| Notice::Replaced(words::WAS_EMPTY, last.text.clone()));
+            notice = program
+                .versions()
+                .first()
+                .map(|last| Notice::Replaced(workbench::WAS_EMPTY, last.text.clone()));
         }
         let (field, field_text, replacement) = Default::default();
         Source {
@@ -101,19 +103,19 @@ impl Source {
             }
             SourceMsg::StartOver => fetch_starter(on, true),
             SourceMsg::Starter(Some(text), true) => {
-                self.replace(&text, Reason::StartOver, words::STARTED_OVER)
+                self.replace(&text, Reason::StartOver, workbench::STARTED_OVER)
             }
             SourceMsg::Starter(Some(text), false) => self.program.set_placeholder(&text),
-            SourceMsg::Starter(None, _) => self.notice = Some(Notice::Problem(words::NO_STARTER)),
+            SourceMsg::Starter(None, _) => self.notice = Some(Notice::Problem(workbench::NO_STARTER)),
             SourceMsg::Open(file) => {
                 let on = on.clone();
                 spawn_local(async move { on.emit(SourceMsg::Opened(read_file(file).await)) });
             }
-            SourceMsg::Opened(Some(Ok(text))) => self.replace(&text, Reason::OpenFile, words::OPENED),
+            SourceMsg::Opened(Some(Ok(text))) => self.replace(&text, Reason::OpenFile, workbench::OPENED),
             SourceMsg::Opened(Some(Err(error))) => {
-                self.notice = Some(Notice::Problem(words::file_error(error)))
+                self.notice = Some(Notice::Problem(workbench::file_error(error)))
             }
-            SourceMsg::Opened(None) => self.notice = Some(Notice::Problem(words::FILE_NOT_READ)),
+            SourceMsg::Opened(None) => self.notice = Some(Notice::Problem(workbench::FILE_NOT_READ)),
             SourceMsg::Restore(text) => {
                 self.program.replace(&text, Reason::Restore, now());
                 (self.notice, self.previewed) = (None, None);
@@ -170,7 +172,7 @@ impl Source {
     fn report_followed_deletion(&mut self, before: &Arc<str>) {
         let is_kept = || self.program.versions().iter().any(|version| version.text == *before);
         if is_large_deletion(before, self.program.text()) && is_kept() {
-            self.notice = Some(Notice::Replaced(words::CHANGED_ELSEWHERE, before.clone()));
+            self.notice = Some(Notice::Replaced(workbench::CHANGED_ELSEWHERE, before.clone()));
         }
     }
 

@@ -3,7 +3,7 @@
 use super::source::{Notice, Source};
 use super::source_events::SourceMsg;
 use crate::page::common::widgets::icons::{self, icon};
-use raftglass_text::write_raft::{self as words, workbench as labels};
+use raftglass_text::write_raft::{self, workbench as labels};
 use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast as _, html};
@@ -20,16 +20,16 @@ pub fn toolbar(source: &Source, on: &Callback<SourceMsg>) -> Html {
     html! {
         <div class="workbench-toolbar">
             <label class="button">
-                { words::OPEN }<input type="file" accept=".js,.mjs,.cjs,.txt,text/javascript" onchange={open} />
+                { write_raft::OPEN }<input type="file" accept=".js,.mjs,.cjs,.txt,text/javascript" onchange={open} />
             </label>
-            { button(words::SAVE, SourceMsg::Download, on) }
-            <button type="button" title={words::START_OVER_ABOUT} onclick={on.reform(|_| SourceMsg::StartOver)}>
-                { words::START_OVER }
+            { button(write_raft::SAVE, SourceMsg::Download, on) }
+            <button type="button" title={write_raft::START_OVER_ABOUT} onclick={on.reform(|_| SourceMsg::StartOver)}>
+                { write_raft::START_OVER }
             </button>
             if source.error().is_some() {
                 <span class="save-status unsaved">{ labels::NOT_SAVED }</span>
             } else if source.program.is_saved() {
-                <span class="save-status" title={words::KEPT}>{ labels::SAVED }</span>
+                <span class="save-status" title={write_raft::KEPT}>{ labels::SAVED }</span>
             }
         </div>
     }
@@ -40,7 +40,7 @@ pub fn notices(source: &Source, on: &Callback<SourceMsg>) -> Html {
     html! {
         <>
             if let Some(error) = source.error() {
-                { notice("bad", &labels::save_error(error), Some((words::SAVE, SourceMsg::Download)), None, on) }
+                { notice("bad", &labels::save_error(error), Some((write_raft::SAVE, SourceMsg::Download)), None, on) }
             } else if program.has_unstored_versions() {
                 { notice("", &labels::VERSIONS_NOT_SAVED, None, None, on) }
             }

@@ -10,7 +10,7 @@ use js_sys::{Array, Uint8Array, global};
 use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
 use raftglass_lab::{ALL, Policy, Test};
 use raftglass_text::lab::{self, Findings};
-use raftglass_text::{Language, write_raft::results as words};
+use raftglass_text::{Language, write_raft::results as text};
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
 use std::fmt;
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -109,7 +109,7 @@ impl Job {
         match test {
             Some(test) if has_disk => self.run_scenario(test).await,
             Some(_) => {
-                let remarks = vec![(RemarkKind::Sentence, words::NO_DISK.to_string())];
+                let remarks = vec![(RemarkKind::Sentence, text::NO_DISK.to_string())];
                 Some(Report::Done(TestResult { remarks, ..self.result(Outcome::Skipped) }, Vec::new()))
             }
             None => self.run_schedules(has_disk).await,
@@ -165,9 +165,9 @@ impl Job {
         let mut result = self.result(Outcome::Passed);
         remarks::describe(&mut result, findings, &assessment, recording);
         if assessment.needs_duplicate {
-            result.remarks.push((RemarkKind::Sentence, words::NEEDS_DUPLICATE.to_string()));
+            result.remarks.push((RemarkKind::Sentence, text::NEEDS_DUPLICATE.to_string()));
         } else if assessment.failure.is_none() && assessment.steps.is_empty() {
-            result.remarks.push((RemarkKind::Sentence, words::first_schedule(SCHEDULES)));
+            result.remarks.push((RemarkKind::Sentence, text::first_schedule(SCHEDULES)));
         }
         Some(self.done(result, &|| run.trace_with_steps()))
     }

@@ -10,7 +10,7 @@ use crate::page::learn::progress_storage;
 use crate::page::traces::reader::parse_and_judge;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use raftglass_lab::Review;
-use raftglass_text::{Label, Language, write_raft::results as words};
+use raftglass_text::{Label, Language, write_raft::results as text};
 use raftglass_trace::{File, Judgement, Trace, Verdict};
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::write_raft::test_result::{Outcome, TestResult, fingerprint};
@@ -141,7 +141,7 @@ impl Component for TestsPanel {
                 (Some(_), Report::NotLoaded) => {
                     self.cancel();
                     self.end_batch(props);
-                    self.error = Some(words::NOT_LOADED);
+                    self.error = Some(text::NOT_LOADED);
                 }
                 _ => {}
             },
@@ -187,7 +187,7 @@ impl TestsPanel {
     }
 
     fn start_workers(&mut self) {
-        self.error = (!self.pool.start_workers()).then_some(words::NO_WORKER);
+        self.error = (!self.pool.start_workers()).then_some(text::NO_WORKER);
     }
 
     fn cancel(&mut self) {

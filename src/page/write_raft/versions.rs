@@ -6,7 +6,7 @@ use super::source_controls::{button, on_click};
 use super::source_events::SourceMsg;
 use crate::page::common::browser::format_date_time;
 use raftglass_run::program::Version;
-use raftglass_text::{self as text, write_raft::workbench as words};
+use raftglass_text::{self as text, write_raft::workbench};
 use raftglass_view::write_raft::test_result::fingerprint;
 use yew::{Callback, Html, html};
 
@@ -15,8 +15,8 @@ pub fn view(source: &Source, on: &Callback<SourceMsg>) -> Html {
     let results = result_storage::load();
     let item = |version: &Version| {
         let description = match results.passed_by(fingerprint(&version.text)) {
-            Some(passed) => words::with_passed(&words::version(version), passed),
-            None => words::version(version),
+            Some(passed) => workbench::with_passed(&workbench::version(version), passed),
+            None => workbench::version(version),
         };
         let expanded = source.previewed.as_ref() == Some(&version.key);
         html! {
@@ -26,7 +26,7 @@ pub fn view(source: &Source, on: &Callback<SourceMsg>) -> Html {
                     <b>{ format_date_time(version.time as f64, text::language().tag()) }</b>
                     <span>{ description }</span>
                 </button>
-                { button(words::RESTORE, SourceMsg::Restore(version.text.clone()), on) }
+                { button(workbench::RESTORE, SourceMsg::Restore(version.text.clone()), on) }
                 if expanded {
                     <pre tabindex="0">{ &*version.text }</pre>
                 }
@@ -35,9 +35,9 @@ pub fn view(source: &Source, on: &Callback<SourceMsg>) -> Html {
     };
     html! {
         <>
-            <p>{ if versions.is_empty() { words::NO_VERSIONS } else { words::RESTORE_ABOUT } }</p>
+            <p>{ if versions.is_empty() { workbench::NO_VERSIONS } else { workbench::RESTORE_ABOUT } }</p>
             <ul class="versions">{ for versions.iter().map(item) }</ul>
-            <p class="hint">{ words::VERSIONS_ABOUT }</p>
+            <p class="hint">{ workbench::VERSIONS_ABOUT }</p>
         </>
     }
 }

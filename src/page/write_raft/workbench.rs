@@ -12,7 +12,7 @@ use crate::page::common::widgets::buttons::icon_button;
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::part;
 use gloo_events::EventListener;
-use raftglass_text::write_raft::{self as words, workbench as labels};
+use raftglass_text::write_raft::{self, workbench as labels};
 use raftglass_text::{self as text, Label};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -129,8 +129,11 @@ impl Component for Workbench {
                 root.focus().ok();
             }
         }
-        let title =
-            if shown { format!("{} – {}", words::WRITE_RAFT, text::NAME) } else { text::NAME.to_string() };
+        let title = if shown {
+            format!("{} – {}", write_raft::WRITE_RAFT, text::NAME)
+        } else {
+            text::NAME.to_string()
+        };
         if let Some(document) =
             window().and_then(|window| window.document()).filter(|page| page.title() != title)
         {
@@ -153,7 +156,7 @@ impl Component for Workbench {
                     if !standalone {
                         { back_button(on) }
                     }
-                    <h1 id="workbench-title">{ words::WRITE_RAFT }</h1>
+                    <h1 id="workbench-title">{ write_raft::WRITE_RAFT }</h1>
                     if !standalone {
                         { icon_button("quiet bare", text::learn::lessons::LEARN, icons::LEARN, None, on, Msg::Dialog(Some(Dialog::Learn))) }
                     }
@@ -164,7 +167,7 @@ impl Component for Workbench {
                     { source_controls::notices(&source, &self.on_source) }
                     { notices.clone() }
                 </div>
-                <nav class="tabs" aria-label={words::WRITE_RAFT}>{ for Tab::ALL.map(|tab| self.tab_button(ctx, tab)) }</nav>
+                <nav class="tabs" aria-label={write_raft::WRITE_RAFT}>{ for Tab::ALL.map(|tab| self.tab_button(ctx, tab)) }</nav>
                 <div class="workbench-program">
                     { source_controls::toolbar(&source, &self.on_source) }
                     { editor::view(&source.field, self.mark.as_ref(), self.on_input.clone()) }

@@ -44,3 +44,11 @@ mod coverage { use raftglass::trace::{Check, Coverage, DependentStep, SavedState
 // Replies with an outdated term in a test that did not pass.
 fn suspect_replies() { let _ = (trace::Test::suspect_reply, trace::Test::is_harmless, trace::Hint::stale_line); }
 mod skipped_lines { use raftglass::trace::Skipped; }
+// Usual names, beside the released ones.
+mod notifications { use raftglass::sim::{Notification, NotificationKind}; }
+fn renamed_methods<H: raftglass::cli::Host, S: node::tcp::TextService>() {
+    use raftglass::{cli::Outcome::{self, Mistaken}, text::Label};
+    let _ = (H::print, H::say, H::print_error, H::complain, S::parse_request, S::asked, S::format_reply, S::told);
+    let _ = (sim::World::notification_count, sim::World::happening_count, Label::as_str, Label::say, Outcome::INVALID_INPUT, Mistaken);
+    let _ = (sim::History::snapshot_before_notification, sim::History::snapshot_before_happening);
+}

@@ -5,7 +5,7 @@ use crate::view::{ViolationView, WhyStopped, command_of, loss_reason_name, numbe
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{Decision, DurableId, Ignored, ServerId, Timer};
 use raftglass_script::script;
-use raftglass_sim::{Action, Gist, HappeningKind, MessageSummary};
+use raftglass_sim::{Action, Gist, MessageSummary, NotificationKind};
 use serde::Serialize;
 
 /// The kind of an event and its fields. The variant name is serialized as the `kind` property.
@@ -99,56 +99,56 @@ pub struct EventMessage {
 impl EventKind {
     /// Converts a simulator event to the form that is reported to host pages.
     #[must_use]
-    pub fn of(kind: &HappeningKind) -> EventKind {
+    pub fn of(kind: &NotificationKind) -> EventKind {
         match kind {
-            HappeningKind::Decided { server, decision } => {
+            NotificationKind::Decided { server, decision } => {
                 EventKind::from_decision(server.to_string(), decision)
             }
-            HappeningKind::Sent(trip) => EventKind::Sent { message: trip.into() },
-            HappeningKind::Delivered(trip) => EventKind::Delivered { message: trip.into() },
-            HappeningKind::Lost { trip, why } => {
+            NotificationKind::Sent(trip) => EventKind::Sent { message: trip.into() },
+            NotificationKind::Delivered(trip) => EventKind::Delivered { message: trip.into() },
+            NotificationKind::Lost { trip, why } => {
                 EventKind::Lost { message: trip.into(), why: loss_reason_name(*why) }
             }
-            HappeningKind::Withheld { kind, from, to } => {
+            NotificationKind::Withheld { kind, from, to } => {
                 EventKind::Withheld { message_kind: kind.name(), from: from.to_string(), to: to.to_string() }
             }
-            HappeningKind::Fired { server, timer } => {
+            NotificationKind::Fired { server, timer } => {
                 EventKind::Timeout { server: server.to_string(), timer: timer_name(*timer) }
             }
-            HappeningKind::Durable { server, name } => EventKind::durable(server.to_string(), name),
-            HappeningKind::Applied { server, apply, answer } => EventKind::Applied {
+            NotificationKind::Durable { server, name } => EventKind::durable(server.to_string(), name),
+            NotificationKind::Applied { server, apply, answer } => EventKind::Applied {
                 server: server.to_string(),
                 index: number(apply.index.0),
                 term: number(apply.entry.term.0),
                 command: command_of(&apply.entry.payload),
                 answer: answer.as_ref().map(ToString::to_string),
             },
-            HappeningKind::Proposed { server, entry, .. } => EventKind::Proposed {
+            NotificationKind::Proposed { server, entry, .. } => EventKind::Proposed {
                 server: server.to_string(),
                 index: number(entry.index.0),
                 term: number(entry.term.0),
             },
-            HappeningKind::Client { tag: RequestTag { client, serial }, .. } => {
+            NotificationKind::Client { tag: RequestTag { client, serial }, .. } => {
                 EventKind::Client { client: client.to_string(), serial: number(*serial) }
             }
-            HappeningKind::Crashed { server } => EventKind::crash(*server, WhyStopped::Crashed),
-            HappeningKind::DiskFull { server } => EventKind::crash(*server, WhyStopped::DiskFull),
-            HappeningKind::DiskFailed { server } => EventKind::crash(*server, WhyStopped::DiskFailed),
-            HappeningKind::Torn { server, .. } => EventKind::Torn { server: server.to_string() },
-            HappeningKind::RefusedToStart { server } => EventKind::Refused { server: server.to_string() },
-            HappeningKind::Started { server, incarnation, .. } => {
+            NotificationKind::Crashed { server } => EventKind::crash(*server, WhyStopped::Crashed),
+            NotificationKind::DiskFull { server } => EventKind::crash(*server, WhyStopped::DiskFull),
+            NotificationKind::DiskFailed { server } => EventKind::crash(*server, WhyStopped::DiskFailed),
+            NotificationKind::Torn { server, .. } => EventKind::Torn { server: server.to_string() },
+            NotificationKind::RefusedToStart { server } => EventKind::Refused { server: server.to_string() },
+            NotificationKind::Started { server, incarnation, .. } => {
                 EventKind::started(server.to_string(), *incarnation)
             }
-            HappeningKind::Disconnected { server } => EventKind::Disconnect { server: server.to_string() },
-            HappeningKind::Connected { server } => EventKind::Connect { server: server.to_string() },
-            HappeningKind::DiskChanged { server } => EventKind::Disk { server: server.to_string() },
-            HappeningKind::Done(action) => EventKind::Action { line: api_action_line(action) },
+            NotificationKind::Disconnected { server } => EventKind::Disconnect { server: server.to_string() },
+            NotificationKind::Connected { server } => EventKind::Connect { server: server.to_string() },
+            NotificationKind::DiskChanged { server } => EventKind::Disk { server: server.to_string() },
+            NotificationKind::Done(action) => EventKind::Action { line: api_action_line(action) },
             // For compatibility, reported as the `ignore` decision that it was in earlier releases.
-            HappeningKind::VoteRefused { candidate, voter, .. } => EventKind::from_decision(
+            NotificationKind::VoteRefused { candidate, voter, .. } => EventKind::from_decision(
                 candidate.to_string(),
                 &Decision::Ignore { from: *voter, because: Ignored::NothingNew },
             ),
-            HappeningKind::Reloaded => EventKind::Reload {},
+            NotificationKind::Reloaded => EventKind::Reload {},
         }
     }
 

@@ -163,7 +163,7 @@ impl ServerNames {
             let is_word = !before.ends_with(|c: char| c.is_ascii_alphanumeric());
             // The highest ID stands for the unnamed sender of a message.
             let named =
-                |server| if Some(server) == last { messages::SENDER.say() } else { self.name_of(server) };
+                |server| if Some(server) == last { messages::SENDER.as_str() } else { self.name_of(server) };
             output.push_str(
                 server.filter(|_| is_word).map(named).filter(|name| !name.is_empty()).unwrap_or(word),
             );

@@ -3,16 +3,16 @@
 use raftglass_lab::linearizability::Operation;
 use raftglass_node::kv::{Answer, Command, RequestTag};
 use raftglass_raft::{EntryId, ServerId};
-use raftglass_sim::{ClientStep, HappeningKind, World};
+use raftglass_sim::{ClientStep, NotificationKind, World};
 
 /// The operations of all clients, both those that retry and those that propose once.
 #[derive(Default)]
 pub struct History {
-    /// Operations in invocation order. Times are the sequence numbers of happenings.
+    /// Operations in invocation order. Times are the sequence numbers of notifications.
     pub operations: Vec<Operation>,
     /// Unanswered requests, each with the index of its operation.
     pending: Vec<(PendingKey, usize)>,
-    last_happening: u64,
+    last_notification: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,17 +22,17 @@ enum PendingKey {
 }
 
 impl History {
-    /// Processes the happenings since the last call. Must be called after each event and action.
+    /// Processes the notifications since the last call. Must be called after each event and action.
     pub fn watch(&mut self, world: &World) {
-        for happening in world.since(self.last_happening) {
-            self.last_happening = happening.number;
-            match &happening.what {
-                HappeningKind::Client { tag, step } => self.step(*tag, step),
-                HappeningKind::Proposed { request, server, entry } => {
+        for notification in world.since(self.last_notification) {
+            self.last_notification = notification.number;
+            match &notification.what {
+                NotificationKind::Client { tag, step } => self.step(*tag, step),
+                NotificationKind::Proposed { request, server, entry } => {
                     let newest = world.requests().iter().rfind(|kept| kept.id == *request).unwrap();
                     self.begin(PendingKey::Proposed(*server, *entry), 0, &newest.command);
                 }
-                HappeningKind::Applied { server, apply, answer: Some(answer) } => {
+                NotificationKind::Applied { server, apply, answer: Some(answer) } => {
                     let entry = EntryId { term: apply.entry.term, index: apply.index };
                     self.end(PendingKey::Proposed(*server, entry), answer);
                 }
@@ -52,14 +52,14 @@ impl History {
     fn begin(&mut self, key: PendingKey, client: u64, command: &str) {
         let command: Command = command.parse().expect("clients send valid commands");
         self.pending.push((key, self.operations.len()));
-        self.operations.push(Operation { client, command, invoked: self.last_happening, answered: None });
+        self.operations.push(Operation { client, command, invoked: self.last_notification, answered: None });
     }
 
     /// Records a response. Only the first counts, because a restarted server applies its log again.
     fn end(&mut self, key: PendingKey, answer: &Answer) {
         if let Some(index) = self.pending.iter().position(|(other, _)| *other == key) {
             let (_, number) = self.pending.swap_remove(index);
-            self.operations[number].answered = Some((self.last_happening, answer.clone()));
+            self.operations[number].answered = Some((self.last_notification, answer.clone()));
         }
     }
 }

@@ -77,11 +77,11 @@ impl Service for Database {
 }
 
 impl TextService for Database {
-    fn asked(line: &str) -> Result<ClientRequest, String> {
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
         Ok(ClientRequest::Command(line.into()))
     }
 
-    fn told((): ()) -> Option<String> {
+    fn format_reply((): ()) -> Option<String> {
         Some("ok".into())
     }
 

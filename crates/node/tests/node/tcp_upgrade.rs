@@ -32,11 +32,11 @@ impl Service for Sum {
 }
 
 impl TextService for Sum {
-    fn asked(line: &str) -> Result<ClientRequest, String> {
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
         Ok(if line == "sum" { ClientRequest::Read } else { ClientRequest::Command(line.into()) })
     }
 
-    fn told(total: u64) -> Option<String> {
+    fn format_reply(total: u64) -> Option<String> {
         Some(total.to_string())
     }
 
@@ -57,12 +57,12 @@ impl Service for Decided {
 }
 
 impl TextService for Decided {
-    fn asked(line: &str) -> Result<ClientRequest, String> {
-        Sum::asked(line)
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
+        Sum::parse_request(line)
     }
 
-    fn told(total: u64) -> Option<String> {
-        Sum::told(total)
+    fn format_reply(total: u64) -> Option<String> {
+        Sum::format_reply(total)
     }
 
     fn read(&self, line: &str) -> String {

@@ -10,7 +10,7 @@ mod recording;
 use super::questions::questions;
 use claims::{CLAIMS, Values};
 use raftglass_practice::{Answer, Kind, Level, Name, Prompt, Question, Seed};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 use recording::Run;
 use std::collections::BTreeMap;
 use std::slice;
@@ -67,12 +67,11 @@ fn question_faults(question: &Question) -> Vec<(String, String)> {
     let runs: Vec<Run> = answers.iter().map(|answer| Run::record(question, answer)).collect();
     let own_runs = || runs.iter().map(slice::from_ref);
 
-    let mut texts = vec![(words::reason(question).sentence, &runs[..])];
-    texts
-        .extend(question.mistakes.iter().map(|(why, _)| (words::misconception(*why).to_string(), &runs[..])));
-    texts.extend(words::reasons(question).into_iter().zip(own_runs()));
+    let mut texts = vec![(text::reason(question).sentence, &runs[..])];
+    texts.extend(question.mistakes.iter().map(|(why, _)| (text::misconception(*why).to_string(), &runs[..])));
+    texts.extend(text::reasons(question).into_iter().zip(own_runs()));
     texts.extend(
-        answers.iter().map(|answer| words::shown(question, answer).unwrap_or_default()).zip(own_runs()),
+        answers.iter().map(|answer| text::shown(question, answer).unwrap_or_default()).zip(own_runs()),
     );
     texts
         .iter()
@@ -97,8 +96,8 @@ fn a_server_that_votes_before_its_timeout_is_no_candidate() {
     let has_one_candidate = |question: &Question| matches!(&question.asked, Prompt::Timing(timing) if timing.votes[1].1.is_empty());
     let question = (0..50).filter_map(Seed::new).map(easy).find(has_one_candidate).expect("such a question");
     let rule = "resets its timer, so it never starts an election.";
-    assert!(words::reason(&question).sentence.contains(rule));
-    for (option, reason) in question.options().iter().zip(words::reasons(&question)) {
+    assert!(text::reason(&question).sentence.contains(rule));
+    for (option, reason) in question.options().iter().zip(text::reasons(&question)) {
         assert_eq!(reason.contains(rule), !option.right, "{reason}");
     }
 }

@@ -10,7 +10,7 @@ use raftglass_practice::{
 use raftglass_raft::{Durable, Index, Raft, Role};
 use raftglass_script::script::{self, LogEntry, Runner, Script};
 use raftglass_sim::{Server, World};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 use std::collections::BTreeMap;
 use std::env;
 
@@ -80,7 +80,7 @@ fn check(question: &Question) {
     assert_eq!(Script::parse(&script.to_string()), Ok(script), "{name}");
     // The cluster size must be visible in the table or stated in the text.
     let servers = world.servers().count();
-    let is_counted = words::assumed(question).contains(&format!("There are {servers} servers."));
+    let is_counted = text::assumed(question).contains(&format!("There are {servers} servers."));
     let must_state_size =
         matches!(question.name.kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Timing);
     assert!(
@@ -89,8 +89,8 @@ fn check(question: &Question) {
         "{name}"
     );
     check_reasons(question);
-    let reason = words::reason(question);
-    for text in [words::asked(question), words::assumed(question), reason.sentence, reason.section.to_owned()]
+    let reason = text::reason(question);
+    for text in [text::prompt(question), text::assumed(question), reason.sentence, reason.section.to_owned()]
     {
         assert!(!text.is_empty() && !text.contains(['{', '}']), "{name}: {text}");
     }
@@ -99,7 +99,7 @@ fn check(question: &Question) {
 /// Checks that each option has a reason and a demonstration that runs.
 fn check_reasons(question: &Question) {
     let (name, options) = (question.name, question.options());
-    let reasons = words::reasons(question);
+    let reasons = text::reasons(question);
     assert_eq!(reasons.len(), options.len(), "{name}");
     for (option, reason) in options.iter().zip(&reasons) {
         assert!(!reason.is_empty() && !reason.contains(['{', '}']), "{name}, {:?}: {reason}", option.claim);
@@ -171,7 +171,7 @@ fn check_options(question: &Question) {
         Answers::All(_) => assert!(right > 0, "{name}"),
     }
     assert!((3..=9).contains(&options.len()), "{name}");
-    let mut claims: Vec<String> = options.iter().map(|option| words::claim(&option.claim)).collect();
+    let mut claims: Vec<String> = options.iter().map(|option| text::claim(&option.claim)).collect();
     claims.sort();
     claims.dedup();
     assert_eq!(claims.len(), options.len(), "{name}: two options are equal");
@@ -327,7 +327,7 @@ fn statements_questions_are_valid() {
 fn each_misconception_has_a_name_and_an_explanation() {
     for misconception in Misconception::all() {
         assert_eq!(Misconception::named(misconception.name()), Some(misconception));
-        assert!(!words::misconception(misconception).is_empty());
+        assert!(!text::misconception(misconception).is_empty());
     }
 }
 

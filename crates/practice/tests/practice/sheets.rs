@@ -6,7 +6,7 @@ use raftglass_practice::{
     AfterStory, Answer, Committed, Evidence, Kind, Level, Name, Prompt, Question, Scene, Seed, ServerInScene,
 };
 use raftglass_raft::{Body, Index, ServerId, Term};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 use std::env;
 
 /// Checks the questions of one sheet. `source` identifies the sheet in failure messages.
@@ -24,7 +24,7 @@ pub fn check_sheet(questions: &[Question], source: &str) {
 
 /// Solves a question from its table and text alone, and compares the result with the key.
 fn check_answer_follows_from_text(question: &Question, source: &str) {
-    let text = format!("{} {}", words::assumed(question), words::asked(question));
+    let text = format!("{} {}", text::assumed(question), text::prompt(question));
     for fact in facts(&question.asked) {
         assert!(text.contains(&fact), "{source} lacks “{fact}”: {text}");
     }
@@ -60,7 +60,7 @@ fn facts(prompt: &Prompt) -> Vec<String> {
                 }
                 Body::AppendEntries { prev_log, entries, leader_commit } => {
                     let terms: Vec<Term> = entries.iter().map(|entry| entry.term).collect();
-                    let terms = if terms.is_empty() { "none".to_owned() } else { words::terms(&terms) };
+                    let terms = if terms.is_empty() { "none".to_owned() } else { text::terms(&terms) };
                     format!(
                         "prevLogIndex {}, prevLogTerm {}, terms of the entries: {terms}, leaderCommit {leader_commit}.",
                         prev_log.index, prev_log.term
@@ -128,9 +128,9 @@ fn scene_in_table(question: &Question) -> Scene {
 fn text_without_names(question: &Question) -> Vec<String> {
     let rows = Table::of(question).into_iter().flat_map(|table| table.rows).map(|row| format!("{row:?}"));
     let options =
-        question.options().iter().map(|option| format!("{} {}", words::claim(&option.claim), option.right));
+        question.options().iter().map(|option| format!("{} {}", text::claim(&option.claim), option.right));
     let number = question.options().is_empty().then(|| format!("{:?}", question.right()));
-    let texts = [words::assumed(question), words::story(question).concat(), words::asked(question)];
+    let texts = [text::assumed(question), text::story(question).concat(), text::prompt(question)];
     let anonymize =
         |text: String| (1..=9).fold(text, |text, number| text.replace(&format!("S{number}"), "S"));
     let mut parts: Vec<String> =
@@ -162,7 +162,7 @@ fn exams_can_be_answered_and_do_not_repeat_questions() {
             assert_eq!(questions.len(), exam.questions);
             check_sheet(&questions, &format!("seed {seed}, {level:?}, version {version}"));
             let loses_vote =
-                |question: &&Question| words::story(question).concat().contains("votedFor is lost");
+                |question: &&Question| text::story(question).concat().contains("votedFor is lost");
             assert!(questions.iter().filter(loses_vote).count() <= 1, "seed {seed}, version {version}");
         }
     }

@@ -3,7 +3,7 @@
 use raftglass_exam::{points, study_key, study_sheet};
 use raftglass_practice::{Answer, Kind, Prompt, QuestionFilter, Series, Study};
 use raftglass_script::script::{self, Script};
-use raftglass_text::learn::practice as words;
+use raftglass_text::learn::practice as text;
 use raftglass_text::learn::practice::user_study_quiz;
 
 /// Correct answers from appendix A.1 of the dissertation, as zero-based option positions.
@@ -20,9 +20,9 @@ fn runs_agree_with_the_authors() {
                 !question.has_demonstration(&answer) || script::run(&run).is_ok(),
                 "{position} {question:#?}"
             );
-            assert!(!words::claim(&question.options()[position].claim).is_empty());
+            assert!(!text::claim(&question.options()[position].claim).is_empty());
         }
-        assert!(!words::reason(&question).sentence.is_empty() && !words::asked(&question).is_empty());
+        assert!(!text::reason(&question).sentence.is_empty() && !text::prompt(&question).is_empty());
         script::run(&Script { lines: question.shown() }).expect("the script for the question's state runs");
     }
 }
@@ -52,7 +52,7 @@ fn the_sheet_can_be_compared_with_the_study() {
     for (question, number) in Study::questions().zip(1..) {
         assert_eq!(question.name.study(), Some(number));
         // Only questions about possible logs list their options.
-        let option = format!(">A. {}<", words::claim(&question.options()[0].claim));
+        let option = format!(">A. {}<", text::claim(&question.options()[0].claim));
         assert_eq!(sheet.contains(&option), matches!(question.asked, Prompt::Possible(_)), "{option}");
         let rules = raftglass_exam::escaped(user_study_quiz::marking(number));
         assert!(key.contains(&rules) && !sheet.contains(&rules));

@@ -123,9 +123,10 @@ fn comparison_finds_first_divergence() {
     let describe_event = |branch: BranchId, events: u64| -> Vec<String> {
         let until = ReplayEnd::Steps { events, actions: usize::MAX };
         let world = travel.world_at(branch, until).expect("a branch");
-        let descriptions = world.recent().iter().filter(|happening| happening.event == events);
-        let mut descriptions: Vec<String> =
-            descriptions.map(|happening| format!("{:?}{:?}", happening.at, happening.what)).collect();
+        let descriptions = world.recent().iter().filter(|notification| notification.event == events);
+        let mut descriptions: Vec<String> = descriptions
+            .map(|notification| format!("{:?}{:?}", notification.at, notification.what))
+            .collect();
         descriptions.retain(|descriptions| !descriptions.contains("Acted"));
         descriptions
     };

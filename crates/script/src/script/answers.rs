@@ -4,7 +4,7 @@ use super::condition::{Condition, Fact, Number, ServerSelector, ServerStatus};
 use super::condition_eval::RunStats;
 use super::failure::WhyFailed;
 use raftglass_raft::{Decision, Index, Raft, Role, ServerSet};
-use raftglass_sim::{HappeningKind, Micros, Server, World};
+use raftglass_sim::{Micros, NotificationKind, Server, World};
 
 /// The result of evaluating an `answer … when …` line against the run.
 #[derive(Clone, Debug)]
@@ -23,7 +23,7 @@ pub struct JudgedAnswer {
     pub obstacle: Option<Obstacle>,
     /// The most recent server decision since the question, such as granting a vote, that is relevant to the
     /// answer's condition, if any.
-    pub settled_by: Option<HappeningKind>,
+    pub settled_by: Option<NotificationKind>,
 }
 
 /// The reason why a server has not reached the state that a quiz answer predicts.
@@ -61,10 +61,10 @@ impl JudgedAnswer {
     /// Returns the server decision that made the answer wrong, or `None` if the last relevant decision does
     /// not concern a server that contradicts the answer.
     #[must_use]
-    pub fn refuted_by(&self) -> Option<&HappeningKind> {
+    pub fn refuted_by(&self) -> Option<&NotificationKind> {
         let decided = self.settled_by.as_ref()?;
-        let (HappeningKind::Decided { server, .. } | HappeningKind::VoteRefused { candidate: server, .. }) =
-            decided
+        let (NotificationKind::Decided { server, .. }
+        | NotificationKind::VoteRefused { candidate: server, .. }) = decided
         else {
             return None;
         };
@@ -100,7 +100,7 @@ impl AnswerTracker {
     }
 
     /// Records `event` for each pending answer to whose condition it is relevant.
-    pub(super) fn observe(&mut self, event: &HappeningKind) {
+    pub(super) fn observe(&mut self, event: &NotificationKind) {
         for answer in &mut self.pending {
             let before = answer.settled_by.as_ref();
             if answer.when.is_settled_by(event)
@@ -140,20 +140,20 @@ fn is_leader(raft: &Raft) -> bool {
     matches!(raft.role(), Role::Leader(_))
 }
 
-fn is_election_win(event: &HappeningKind) -> bool {
-    matches!(event, HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
+fn is_election_win(event: &NotificationKind) -> bool {
+    matches!(event, NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
 }
 
 /// Returns whether `earlier` explains the outcome better than `later`, which is only its consequence.
-fn is_more_informative(earlier: &HappeningKind, later: &HappeningKind) -> bool {
+fn is_more_informative(earlier: &NotificationKind, later: &NotificationKind) -> bool {
     match (earlier, later) {
         (
-            HappeningKind::Decided { server, decision: Decision::Truncate { .. } },
-            HappeningKind::Decided { server: same, decision: Decision::AcceptEntries { .. } },
+            NotificationKind::Decided { server, decision: Decision::Truncate { .. } },
+            NotificationKind::Decided { server: same, decision: Decision::AcceptEntries { .. } },
         ) => server == same,
         (
             earlier,
-            HappeningKind::Decided {
+            NotificationKind::Decided {
                 decision: Decision::AcceptLeader { .. } | Decision::AdoptTerm { .. },
                 ..
             },
@@ -194,21 +194,21 @@ impl Condition {
     }
 
     /// Returns whether `event` is a decision that affects the state that this condition tests.
-    fn is_settled_by(&self, event: &HappeningKind) -> bool {
+    fn is_settled_by(&self, event: &NotificationKind) -> bool {
         match (self, event) {
-            (Condition::Servers(selector, fact), HappeningKind::Decided { server, decision }) => {
+            (Condition::Servers(selector, fact), NotificationKind::Decided { server, decision }) => {
                 selector.includes(*server) && fact.is_settled_by(decision)
                     || fact.is_about_commitment() && is_leader_commit_decision(decision)
             }
-            (Condition::Servers(selector, Fact::Is(_)), HappeningKind::VoteRefused { candidate, .. }) => {
+            (Condition::Servers(selector, Fact::Is(_)), NotificationKind::VoteRefused { candidate, .. }) => {
                 selector.includes(*candidate)
             }
-            (Condition::Leader(_), HappeningKind::VoteRefused { .. }) => true,
-            (Condition::Leader(_), HappeningKind::Decided { decision, .. }) => {
+            (Condition::Leader(_), NotificationKind::VoteRefused { .. }) => true,
+            (Condition::Leader(_), NotificationKind::Decided { decision, .. }) => {
                 Fact::Is(ServerStatus::Leader).is_settled_by(decision)
             }
             (Condition::And(all), event) => all.iter().any(|condition| condition.is_settled_by(event)),
-            (Condition::Asked(..), HappeningKind::Decided { decision, .. }) => {
+            (Condition::Asked(..), NotificationKind::Decided { decision, .. }) => {
                 is_leader_commit_decision(decision)
             }
             _ => false,

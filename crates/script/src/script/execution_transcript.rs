@@ -9,7 +9,7 @@ use super::runner::Runner;
 use super::trace_format::{LostMessage, SentMessage, ServerLine, Status};
 use raftglass_node::kv::Answer;
 use raftglass_raft::{AppendReply, Body, EntryId, Index, Message, Payload, Role, ServerId, Term};
-use raftglass_sim::{ClientStep, HappeningKind, MessageId, Server, World};
+use raftglass_sim::{ClientStep, MessageId, NotificationKind, Server, World};
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 use std::mem;
@@ -54,8 +54,7 @@ pub fn trace(script: &Script) -> (String, Result<World, Failure>) {
 #[derive(Default)]
 struct TraceWriter {
     text: String,
-    /// Sequence number of the last observed `Happening` (a notification from the cluster, such as a sent
-    /// message).
+    /// Sequence number of the last observed `Notification`.
     last_seen: u64,
     /// Highest message ID observed so far.
     last_message_id: MessageId,
@@ -122,9 +121,9 @@ impl TraceWriter {
             world.in_flight().map(|flight| flight.id).max().unwrap_or_default().max(self.last_message_id);
         let servers: Vec<ServerSummary> = world.servers().map(ServerSummary::of).collect();
         let changed = servers != self.servers;
-        for happening in world.since(self.last_seen) {
-            self.last_seen = happening.number;
-            self.write_event(&happening.what, changed);
+        for notification in world.since(self.last_seen) {
+            self.last_seen = notification.number;
+            self.write_event(&notification.what, changed);
         }
         for (before, now) in mem::replace(&mut self.servers, servers.clone()).iter().zip(&servers) {
             if before != now {
@@ -133,23 +132,23 @@ impl TraceWriter {
         }
     }
 
-    fn write_event(&mut self, kind: &HappeningKind, changed: bool) {
+    fn write_event(&mut self, kind: &NotificationKind, changed: bool) {
         match kind {
-            HappeningKind::Delivered(summary) => {
+            NotificationKind::Delivered(summary) => {
                 if let Some(message) = self.in_flight.remove(&summary.id)
                     && (changed || !is_routine(&message))
                 {
                     self.write_effect(&SentMessage(&message));
                 }
             }
-            HappeningKind::Lost { trip: summary, why } => {
+            NotificationKind::Lost { trip: summary, why } => {
                 if let Some(message) = self.in_flight.remove(&summary.id)
                     && !is_routine(&message)
                 {
                     self.write_effect(&LostMessage(&message, *why));
                 }
             }
-            HappeningKind::Applied { server, apply, answer } => {
+            NotificationKind::Applied { server, apply, answer } => {
                 let id = EntryId { index: apply.index, term: apply.entry.term };
                 let command = match &apply.entry.payload {
                     Payload::Noop => "no-op".into(),
@@ -163,7 +162,7 @@ impl TraceWriter {
                     _ => self.write_effect(&format_args!("{server} applies {id} {command}")),
                 }
             }
-            HappeningKind::Client { tag, step } => match step {
+            NotificationKind::Client { tag, step } => match step {
                 ClientStep::Began { .. } => {}
                 ClientStep::Asks { server, .. } => self.write_effect(&format_args!("{tag} asks {server}")),
                 ClientStep::Taken { server, entry } => {
@@ -174,7 +173,7 @@ impl TraceWriter {
                 }
                 ClientStep::GaveUp { .. } => self.write_effect(&format_args!("{tag} is given up")),
             },
-            HappeningKind::Torn { server, .. } => {
+            NotificationKind::Torn { server, .. } => {
                 self.write_effect(&format_args!("{server} stops in the middle of a write"))
             }
             _ => {}

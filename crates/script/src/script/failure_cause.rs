@@ -3,7 +3,7 @@
 use super::failure::{Cause, WhyFailed};
 use super::message::MessageName;
 use raftglass_raft::{Role, ServerId, Timer};
-use raftglass_sim::{Action, Armed, Happening, HappeningKind, Server, World};
+use raftglass_sim::{Action, Armed, Notification, NotificationKind, Server, World};
 
 /// Tracks possible failure causes while a script runs.
 #[derive(Clone, Debug, Default)]
@@ -36,19 +36,20 @@ impl CauseTracker {
 
     /// Updates the tracked election timers for an event, such as a delivered message. `world` must be the
     /// state directly after the event.
-    pub(super) fn observe(&mut self, happening: &Happening, world: &World) {
-        match happening.what {
-            HappeningKind::Delivered(message) => {
+    pub(super) fn observe(&mut self, notification: &Notification, world: &World) {
+        match notification.what {
+            NotificationKind::Delivered(message) => {
                 let Some(timer) = world.server(message.to).and_then(Server::election_timer) else { return };
                 let restarted = |(_, server, set): &(usize, ServerId, Armed)| {
-                    *server == message.to && *set != timer && timer.since == happening.at
+                    *server == message.to && *set != timer && timer.since == notification.at
                 };
                 if let Some(at) = self.timers.iter().position(restarted) {
                     let (line, server, _) = self.timers.remove(at);
                     self.latest = Some(Cause::TimerRestarted { line, server, from: message.from });
                 }
             }
-            HappeningKind::Fired { server, timer: Timer::Election } | HappeningKind::Crashed { server } => {
+            NotificationKind::Fired { server, timer: Timer::Election }
+            | NotificationKind::Crashed { server } => {
                 self.timers.retain(|(_, other, _)| *other != server);
             }
             _ => {}

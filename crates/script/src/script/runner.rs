@@ -12,7 +12,7 @@ use super::goals::Goals;
 use super::lines::{Line, Script};
 use super::message::MessageName;
 use super::step::{Event, Step, Wait};
-use raftglass_sim::{Action, ActionError, HappeningKind, Micros, Place, World};
+use raftglass_sim::{Action, ActionError, Micros, NotificationKind, Place, World};
 use std::collections::VecDeque;
 use std::mem;
 use std::sync::Arc;
@@ -52,8 +52,7 @@ pub struct Runner {
     actions: VecDeque<Action>,
     /// Whether the event that the current `wait for` line awaits has occurred.
     event_occurred: bool,
-    /// Sequence number of the last observed `Happening` (a notification from the cluster, such as a sent
-    /// message).
+    /// Sequence number of the last observed `Notification`.
     last_seen: u64,
     /// Message counts and client outcomes for evaluating conditions.
     stats: RunStats,
@@ -120,7 +119,7 @@ impl Runner {
     /// Creates a runner with an empty script for a run in progress. Earlier events are not counted.
     #[must_use]
     pub fn joining(world: &World) -> Runner {
-        let last_seen = world.recent().back().map_or(0, |happening| happening.number);
+        let last_seen = world.recent().back().map_or(0, |notification| notification.number);
         Runner { last_seen, ..Runner::new(&Script::default()) }
     }
 
@@ -295,19 +294,19 @@ impl Runner {
             (Some(_), Some(Line::Step { step: Step::Wait(Wait::For { event, .. }), .. })) => Some(*event),
             _ => None,
         };
-        for happening in world.since(self.last_seen) {
-            self.last_seen = happening.number;
-            self.causes.observe(happening, world);
-            match &happening.what {
-                HappeningKind::Done(action) if self.is_current_action(action) => {
+        for notification in world.since(self.last_seen) {
+            self.last_seen = notification.number;
+            self.causes.observe(notification, world);
+            match &notification.what {
+                NotificationKind::Done(action) if self.is_current_action(action) => {
                     self.causes.on_action(self.line + 1, action, world)
                 }
-                HappeningKind::Sent(message) => self.stats.record_sent(*message),
-                HappeningKind::Client { tag, step } => self.stats.record_client_step(tag.client, step),
+                NotificationKind::Sent(message) => self.stats.record_sent(*message),
+                NotificationKind::Client { tag, step } => self.stats.record_client_step(tag.client, step),
                 _ => {}
             }
-            self.answers.observe(&happening.what);
-            self.event_occurred |= awaited.is_some_and(|event| event.matches(&happening.what));
+            self.answers.observe(&notification.what);
+            self.event_occurred |= awaited.is_some_and(|event| event.matches(&notification.what));
         }
         self.goals.update(world, &self.stats);
     }
@@ -422,14 +421,14 @@ fn find_message(name: &MessageName, world: &World) -> Result<raftglass_sim::Mess
 
 impl Event {
     /// Returns whether `kind` is the awaited event.
-    fn matches(self, kind: &HappeningKind) -> bool {
+    fn matches(self, kind: &NotificationKind) -> bool {
         match (self, kind) {
-            (Event::Sent(pattern), HappeningKind::Sent(message))
-            | (Event::Delivered(pattern), HappeningKind::Delivered(message))
-            | (Event::Lost(pattern), HappeningKind::Lost { trip: message, .. }) => pattern.fits(message),
-            (Event::Timeout(wanted), HappeningKind::Fired { server, .. })
-            | (Event::Durable(wanted), HappeningKind::Durable { server, .. })
-            | (Event::Applied(wanted), HappeningKind::Applied { server, .. }) => wanted == *server,
+            (Event::Sent(pattern), NotificationKind::Sent(message))
+            | (Event::Delivered(pattern), NotificationKind::Delivered(message))
+            | (Event::Lost(pattern), NotificationKind::Lost { trip: message, .. }) => pattern.fits(message),
+            (Event::Timeout(wanted), NotificationKind::Fired { server, .. })
+            | (Event::Durable(wanted), NotificationKind::Durable { server, .. })
+            | (Event::Applied(wanted), NotificationKind::Applied { server, .. }) => wanted == *server,
             _ => false,
         }
     }

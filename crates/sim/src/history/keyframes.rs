@@ -60,10 +60,10 @@ impl Keyframes {
         &self.worlds[after.saturating_sub(1)]
     }
 
-    /// Returns the last snapshot that precedes the happening (notification for observers) with this sequence
-    /// number, or the first if none does.
-    pub(super) fn before_happening(&self, number: u64) -> &World {
-        let after = self.worlds.partition_point(|world| world.happening_count() < number);
+    /// Returns the last snapshot that precedes the notification with this sequence number, or the first if
+    /// none does.
+    pub(super) fn before_notification(&self, number: u64) -> &World {
+        let after = self.worlds.partition_point(|world| world.notification_count() < number);
         // `worlds` is never empty, and `after` is at most its length.
         &self.worlds[after.saturating_sub(1)]
     }

@@ -2,12 +2,12 @@ use super::*;
 use crate::{Action, Generator, Micros, ReplayEnd, Setup};
 use raftglass_raft::ServerId;
 
-/// Returns all happenings of the record of `head`, from one uninterrupted replay.
+/// Returns all notifications of the record of `head`, from one uninterrupted replay.
 fn replay_all(head: &World) -> Vec<String> {
     let mut world = World::new(head.setup().clone()).expect("a world");
     let mut all: Vec<String> = world.recent().iter().map(describe).collect();
     loop {
-        let before = world.happening_count();
+        let before = world.notification_count();
         match step(&mut world, head) {
             Progress::NotYet => all.extend(world.since(before).map(describe)),
             progress => {
@@ -18,8 +18,8 @@ fn replay_all(head: &World) -> Vec<String> {
     }
 }
 
-fn describe(happening: &Happening) -> String {
-    format!("{happening:?}")
+fn describe(notification: &Notification) -> String {
+    format!("{notification:?}")
 }
 
 /// Simulated user who randomly advances a run, seeks, forks and undoes actions.
@@ -115,7 +115,7 @@ fn journal_matches_full_replay_after_seeks_forks_and_undos() {
         let mut journal = Journal::default();
         for _ in 0..30 {
             run.random_step();
-            let (steps, number) = (1 + run.below(3_000), 1 + run.below(run.world.happening_count()));
+            let (steps, number) = (1 + run.below(3_000), 1 + run.below(run.world.notification_count()));
             let source =
                 Source { history: Some(&run.history), branch: run.history.active(), head: &run.world };
             journal.follow(source);
@@ -123,8 +123,8 @@ fn journal_matches_full_replay_after_seeks_forks_and_undos() {
             journal.read(source, number, steps);
             let all = replay_all(&run.world);
             assert_eq!(journal.last(), all.len() as u64);
-            for (number, happening) in &journal.cache {
-                assert_eq!(describe(happening), all[*number as usize - 1], "seed {seed}");
+            for (number, notification) in &journal.cache {
+                assert_eq!(describe(notification), all[*number as usize - 1], "seed {seed}");
             }
             while journal.read(source, number, steps) == Progress::NotYet {}
             let after: Vec<String> = journal.since(number - 1).map(describe).collect();

@@ -3,8 +3,8 @@
 use super::World;
 use crate::action::{Action, ActionError, Outcome};
 use crate::digest::DigestInput;
-use crate::happening::HappeningKind;
 use crate::network::LossReason;
+use crate::notification::NotificationKind;
 use crate::place::Placed;
 use crate::request::WhyUnknown;
 use crate::server::{Running, Server, StopReason};
@@ -53,7 +53,7 @@ impl World {
     /// Returns [`ActionError`] if the action is not possible in the current state. The cluster and its record
     /// are then unchanged.
     pub fn act(&mut self, action: Action) -> Result<Outcome, ActionError> {
-        self.happenings.begin(self.events, self.now);
+        self.notifications.begin(self.events, self.now);
         self.begin_check();
         let outcome = self.execute_action(&action)?;
         self.digest_state.finish_step();
@@ -90,7 +90,7 @@ impl World {
             Action::Ask { client, command } => return self.ask(*client, command),
             Action::Transfer { server, to } => return self.transfer(*server, *to).map(done),
             Action::Read { server, key } => return self.read(*server, key),
-            // The remaining actions are reported as `HappeningKind::Done`.
+            // The remaining actions are reported as `NotificationKind::Done`.
             Action::Cut { from, to } => self.cut_link((*from, *to)),
             Action::Heal { from, to } => self.heal_link((*from, *to)),
             Action::HealAll => self.heal_all(),
@@ -110,7 +110,7 @@ impl World {
             Action::SlowDisk { server, extra } => self.slow_disk(*server, *extra),
             Action::Turn { dial } => self.set_dial(*dial),
         }?;
-        self.happenings.add(HappeningKind::Done(Arc::new(action.clone())));
+        self.notifications.add(NotificationKind::Done(Arc::new(action.clone())));
         Ok(Outcome::Done)
     }
 
@@ -125,7 +125,7 @@ impl World {
             .map_err(|refusal| refusal_to_error(id, refusal))?;
         let request = self.requests.add(id, command.to_owned(), self.now, entry);
         self.digest_state.input().tag(DigestTag::Proposed as u8).server(id).bytes(command.as_bytes());
-        self.happenings.add(HappeningKind::Proposed { request, server: id, entry });
+        self.notifications.add(NotificationKind::Proposed { request, server: id, entry });
         Ok(Outcome::Proposed { request, entry })
     }
 
@@ -162,7 +162,7 @@ impl World {
 
     fn crash(&mut self, id: ServerId) -> Result<(), ActionError> {
         self.require_running(id)?;
-        self.happenings.add(HappeningKind::Crashed { server: id });
+        self.notifications.add(NotificationKind::Crashed { server: id });
         self.stop(id, StopReason::Crashed);
         Ok(())
     }
@@ -182,7 +182,7 @@ impl World {
         }
         self.digest_state.input().tag(DigestTag::Torn as u8).server(id).durable_id(name);
         if let Some(name) = torn {
-            self.happenings.add(HappeningKind::Torn { server: id, name });
+            self.notifications.add(NotificationKind::Torn { server: id, name });
         }
     }
 
@@ -192,7 +192,7 @@ impl World {
     }
 
     fn reload_all(&mut self) {
-        self.happenings.add(HappeningKind::Reloaded);
+        self.notifications.add(NotificationKind::Reloaded);
         self.digest_state.input().tag(DigestTag::Reloaded as u8);
         self.reload_clients();
         for message in self.network.ids() {
@@ -218,9 +218,9 @@ impl World {
         }
     }
 
-    pub(super) fn record_change(&mut self, id: ServerId, tag: DigestTag, kind: HappeningKind) {
+    pub(super) fn record_change(&mut self, id: ServerId, tag: DigestTag, kind: NotificationKind) {
         self.digest_server_action(id, tag);
-        self.happenings.add(kind);
+        self.notifications.add(kind);
     }
 
     /// Increments a server's change counter, and adds the action `tag` on that server to the incremental hash

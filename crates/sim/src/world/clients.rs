@@ -6,8 +6,8 @@ use crate::client::{
     Call, Client, ClientMessage, ClientMessageBody, ClientStep, Journey, JourneyEnd, LegOutcome,
     PendingReply, WhyGaveUp,
 };
-use crate::happening::HappeningKind;
 use crate::message_summary::MessageId;
+use crate::notification::NotificationKind;
 use crate::queue::Event;
 use crate::time::Micros;
 use raftglass_node::kv::{Answer, ClientId, RequestTag};
@@ -324,7 +324,7 @@ impl World {
     }
 
     fn report_client_step(&mut self, tag: RequestTag, step: ClientStep) {
-        self.happenings.add(HappeningKind::Client { tag, step });
+        self.notifications.add(NotificationKind::Client { tag, step });
     }
 }
 

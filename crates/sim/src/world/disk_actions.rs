@@ -3,7 +3,7 @@
 use super::World;
 use super::actions::DigestTag;
 use crate::action::ActionError;
-use crate::happening::HappeningKind;
+use crate::notification::NotificationKind;
 use crate::server::Server;
 use crate::setup::{Dial, check_range};
 use crate::time::{Micros, Span};
@@ -50,7 +50,7 @@ impl World {
         if let Some(invariants) = &mut self.invariants {
             invariants.on_disk_change(id, Index::ZERO);
         }
-        self.record_change(id, DigestTag::Cells, HappeningKind::DiskChanged { server: id });
+        self.record_change(id, DigestTag::Cells, NotificationKind::DiskChanged { server: id });
         for change in changes {
             self.digest_state.input().change(change);
         }
@@ -58,14 +58,14 @@ impl World {
 
     pub(super) fn fill_disk(&mut self, id: ServerId) -> Result<(), ActionError> {
         self.modify_server(id, DigestTag::Filled, |server| server.disk.fill())?;
-        self.happenings.add(HappeningKind::DiskChanged { server: id });
+        self.notifications.add(NotificationKind::DiskChanged { server: id });
         self.fail_write(id);
         Ok(())
     }
 
     pub(super) fn free_disk(&mut self, id: ServerId) -> Result<(), ActionError> {
         self.modify_server(id, DigestTag::Freed, |server| server.disk.free())?;
-        self.happenings.add(HappeningKind::DiskChanged { server: id });
+        self.notifications.add(NotificationKind::DiskChanged { server: id });
         Ok(())
     }
 

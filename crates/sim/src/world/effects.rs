@@ -3,8 +3,8 @@
 use super::World;
 use crate::action::Outcome;
 use crate::disk::PendingWrite;
-use crate::happening::HappeningKind;
 use crate::network::InFlight;
+use crate::notification::NotificationKind;
 use crate::queue::{Event, EventKey};
 use crate::random::Generator;
 use crate::read::ReadResult;
@@ -40,7 +40,7 @@ impl World {
         if let Err(corruption) = server.disk.load() {
             server.state = State::Stopped(StopReason::Corrupt(corruption));
             self.digest_state.input().tag(DigestTag::Refused as u8).server(id);
-            self.happenings.add(HappeningKind::RefusedToStart { server: id });
+            self.notifications.add(NotificationKind::RefusedToStart { server: id });
             return Outcome::RefusedToStart;
         }
         self.start(id);
@@ -74,7 +74,7 @@ impl World {
             invariants.on_start(id);
         }
         self.digest_state.input().tag(DigestTag::Started as u8).server(id).number(u64::from(incarnation));
-        self.happenings.add(HappeningKind::Started { server: id, incarnation, term });
+        self.notifications.add(NotificationKind::Started { server: id, incarnation, term });
         self.execute_output(id, output);
     }
 
@@ -126,7 +126,7 @@ impl World {
 
     fn execute_output(&mut self, id: ServerId, mut output: Output) {
         for decision in output.decisions.iter_mut().flat_map(|decisions| decisions.drain(..)) {
-            self.happenings.add(HappeningKind::Decided { server: id, decision });
+            self.notifications.add(NotificationKind::Decided { server: id, decision });
         }
         let Ok(()) = execute_output(&mut output, &mut ServerHost { world: self, server: id });
         self.output = output;
@@ -182,7 +182,7 @@ impl World {
                 Err((Passage::Never, gated)) => {
                     let message = gated.message();
                     let (kind, from, to) = (message.kind(), message.from, message.to);
-                    self.happenings.add(HappeningKind::Withheld { kind, from, to });
+                    self.notifications.add(NotificationKind::Withheld { kind, from, to });
                 }
                 Err((_, gated)) => {
                     if let Some(running) = server.running_mut() {
@@ -226,7 +226,7 @@ impl World {
         let bytes = input.message(message).len() - before;
         flight.bytes = u32::try_from(bytes).unwrap_or(u32::MAX);
         flight.key = self.queue.schedule(flight.ends(), Event::Message(id));
-        self.happenings.add(HappeningKind::Sent(flight.trip()));
+        self.notifications.add(NotificationKind::Sent(flight.trip()));
         self.network.insert(flight);
         delivery.duplicated
     }
@@ -260,7 +260,7 @@ impl World {
         let answer = answer.unwrap_or_default();
         self.requests.on_apply(id, entry, answer.as_ref(), self.now);
         self.reply_to_clients(id, entry, answer.as_ref());
-        self.happenings.add(HappeningKind::Applied { server: id, apply, answer });
+        self.notifications.add(NotificationKind::Applied { server: id, apply, answer });
     }
 }
 

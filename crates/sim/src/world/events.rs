@@ -3,9 +3,9 @@
 use super::World;
 use crate::denied_vote_notification::{refuses_vote, vote_refused};
 use crate::disk::WriteError;
-use crate::happening::HappeningKind;
 use crate::message_summary::MessageId;
 use crate::network::{InFlight, LossReason};
+use crate::notification::NotificationKind;
 use crate::queue::Event;
 use crate::server::StopReason;
 use raftglass_raft::{ServerId, Timer};
@@ -54,7 +54,7 @@ impl World {
             return self.report_loss(&flight, LossReason::ReceiverStopped);
         }
         self.digest_state.input().tag(DigestTag::Delivered as u8).number(flight.id.0);
-        self.happenings.add(HappeningKind::Delivered(flight.trip()));
+        self.notifications.add(NotificationKind::Delivered(flight.trip()));
         if let Some(invariants) = &mut self.invariants {
             invariants.on_receive(&flight.message);
         }
@@ -65,24 +65,24 @@ impl World {
         }
     }
 
-    /// Replaces the latest notification for observers with `HappeningKind::VoteRefused`, if it is the
-    /// candidate's decision to ignore a denied vote.
+    /// Replaces the latest notification with `NotificationKind::VoteRefused`, if it is the candidate's
+    /// decision to ignore a denied vote.
     fn report_vote_refusal(&mut self, candidate: ServerId) {
-        let refusal = self.happenings.recent().back().and_then(|last| match &last.what {
-            HappeningKind::Decided { decision, .. } => {
+        let refusal = self.notifications.recent().back().and_then(|last| match &last.what {
+            NotificationKind::Decided { decision, .. } => {
                 vote_refused(self.server(candidate)?.raft()?, decision)
             }
             _ => None,
         });
         if let Some(kind) = refusal {
-            self.happenings.replace_last(kind);
+            self.notifications.replace_last(kind);
         }
     }
 
     /// Records the loss of a message that was already removed from the network.
     pub(super) fn report_loss(&mut self, flight: &InFlight, why: LossReason) {
         self.digest_state.input().tag(DigestTag::Lost as u8).number(flight.id.0);
-        self.happenings.add(HappeningKind::Lost { trip: flight.trip(), why });
+        self.notifications.add(NotificationKind::Lost { trip: flight.trip(), why });
     }
 
     pub(super) fn fire(&mut self, server: ServerId, timer: Timer) {
@@ -93,7 +93,7 @@ impl World {
             self.queue.cancel(armed.key);
         }
         self.digest_state.input().tag(DigestTag::Fired as u8).server(server).tag(timer as u8);
-        self.happenings.add(HappeningKind::Fired { server, timer });
+        self.notifications.add(NotificationKind::Fired { server, timer });
         self.step_server(server, |raft, output| raft.timeout(timer, output));
     }
 
@@ -108,17 +108,17 @@ impl World {
                     invariants.on_disk_change(id, changed_from.unwrap_or_default());
                 }
                 self.digest_state.input().tag(DigestTag::Written as u8).server(id).durable_id(name);
-                self.happenings.add(HappeningKind::Durable { server: id, name });
+                self.notifications.add(NotificationKind::Durable { server: id, name });
                 self.after_write(id);
             }
             Some(Err(WriteError::Failed)) => {
                 self.digest_state.input().tag(DigestTag::DiskFailed as u8).server(id);
-                self.happenings.add(HappeningKind::DiskFailed { server: id });
+                self.notifications.add(NotificationKind::DiskFailed { server: id });
                 self.stop(id, StopReason::DiskFailed);
             }
             Some(Err(WriteError::Full)) => {
                 self.digest_state.input().tag(DigestTag::DiskFull as u8).server(id);
-                self.happenings.add(HappeningKind::DiskFull { server: id });
+                self.notifications.add(NotificationKind::DiskFull { server: id });
                 self.stop(id, StopReason::DiskFull);
             }
         }

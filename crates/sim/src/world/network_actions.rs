@@ -3,10 +3,10 @@
 use super::World;
 use super::actions::DigestTag;
 use crate::action::ActionError;
-use crate::happening::HappeningKind;
 use crate::links::Direction;
 use crate::message_summary::MessageId;
 use crate::network::{InFlight, LossReason};
+use crate::notification::NotificationKind;
 use crate::queue::Event;
 use crate::setup::{Dial, check_range};
 use crate::time::{Micros, Span};
@@ -135,7 +135,7 @@ impl World {
         if !self.network.disconnect(id) {
             return Err(ActionError::NothingToDo { server: id });
         }
-        self.record_change(id, DigestTag::Disconnected, HappeningKind::Disconnected { server: id });
+        self.record_change(id, DigestTag::Disconnected, NotificationKind::Disconnected { server: id });
         for message in self.network.of_server(id) {
             self.remove_message(message, LossReason::Disconnected);
         }
@@ -147,7 +147,7 @@ impl World {
         if !self.network.connect(id) {
             return Err(ActionError::NothingToDo { server: id });
         }
-        self.record_change(id, DigestTag::Connected, HappeningKind::Connected { server: id });
+        self.record_change(id, DigestTag::Connected, NotificationKind::Connected { server: id });
         Ok(())
     }
 

@@ -6,7 +6,7 @@ use raftglass_raft::{Index, Payload, ServerId};
 use raftglass_script::script;
 use raftglass_sim::chaos::run_until;
 use raftglass_sim::{
-    Action, ActionError, ClientMessageBody, ClientSettings, ClientStep, Dials, HappeningKind, Micros,
+    Action, ActionError, ClientMessageBody, ClientSettings, ClientStep, Dials, Micros, NotificationKind,
     Outcome, Place, Setup, SetupError, Span, WhyGaveUp, World,
 };
 
@@ -23,9 +23,9 @@ fn ask(world: &mut World, client: ClientId, command: &str) -> RequestTag {
 fn collect_steps(world: &mut World, millis: u64) -> Vec<(RequestTag, ClientStep)> {
     let (mut seen, mut steps) = (0, Vec::new());
     let mut watch = |world: &World| {
-        for happening in world.since(seen).filter(|happening| happening.event >= world.events()) {
-            seen = happening.number;
-            if let HappeningKind::Client { tag, step } = &happening.what {
+        for notification in world.since(seen).filter(|notification| notification.event >= world.events()) {
+            seen = notification.number;
+            if let NotificationKind::Client { tag, step } = &notification.what {
                 steps.push((*tag, step.clone()));
             }
         }
@@ -169,7 +169,7 @@ fn a_client_asks_another_server_when_the_leader_crashes() {
 fn restart_discards_pending_replies() {
     let (mut world, only) = cluster_with_leader(1, 1);
     ask(&mut world, CLIENT, "incr x");
-    let taken = |world: &World| world.recent().iter().any(|happening| is_taken(&happening.what));
+    let taken = |world: &World| world.recent().iter().any(|notification| is_taken(&notification.what));
     while !taken(&world) {
         world.step();
     }
@@ -184,8 +184,8 @@ fn restart_discards_pending_replies() {
     assert_eq!(contacted(&client_steps)[0].1, 2);
 }
 
-fn is_taken(kind: &HappeningKind) -> bool {
-    matches!(kind, HappeningKind::Client { step: ClientStep::Taken { .. }, .. })
+fn is_taken(kind: &NotificationKind) -> bool {
+    matches!(kind, NotificationKind::Client { step: ClientStep::Taken { .. }, .. })
 }
 
 #[test]

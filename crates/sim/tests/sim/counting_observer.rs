@@ -1,18 +1,19 @@
-//! A test observer that counts happenings, and checks that each disk's cells match its cached durable state.
+//! A test observer that counts notifications, and checks that each disk's cells match its cached durable
+//! state.
 
 use raftglass_node::store;
 use raftglass_raft::{Decision, ServerId};
-use raftglass_sim::{HappeningKind, World};
+use raftglass_sim::{NotificationKind, World};
 
 #[derive(Default)]
 pub struct Observer {
     /// Seed of the run, for failure messages.
     seed: u64,
-    last_happening: u64,
+    last_notification: u64,
     pub count: Counts,
 }
 
-/// Numbers of happenings by kind, so that a test can verify that its faults occurred.
+/// Numbers of notifications by kind, so that a test can verify that its faults occurred.
 #[derive(Clone, Copy, Default, Debug)]
 pub struct Counts {
     pub elections: u64,
@@ -31,35 +32,37 @@ impl Observer {
     }
 
     pub fn observe(&mut self, world: &World) {
-        for happening in world.since(self.last_happening) {
+        for notification in world.since(self.last_notification) {
             assert_eq!(
-                happening.number,
-                self.last_happening + 1,
-                "seed {}: a happening was skipped",
+                notification.number,
+                self.last_notification + 1,
+                "seed {}: a notification was skipped",
                 self.seed
             );
-            self.last_happening = happening.number;
-            self.handle(world, &happening.what);
+            self.last_notification = notification.number;
+            self.handle(world, &notification.what);
         }
         assert_eq!(world.violations(), [], "seed {}", self.seed);
     }
 
-    fn handle(&mut self, world: &World, kind: &HappeningKind) {
+    fn handle(&mut self, world: &World, kind: &NotificationKind) {
         match kind {
-            HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. } => {
+            NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. } => {
                 self.count.elections += 1
             }
-            HappeningKind::Decided { decision: Decision::Truncate { .. }, .. } => self.count.truncations += 1,
-            HappeningKind::Started { server, .. } => self.assert_disk_consistent(world, *server),
-            HappeningKind::Applied { .. } => self.count.applied += 1,
-            HappeningKind::Durable { server, .. } => self.assert_disk_consistent(world, *server),
-            HappeningKind::Torn { server, .. } => {
+            NotificationKind::Decided { decision: Decision::Truncate { .. }, .. } => {
+                self.count.truncations += 1
+            }
+            NotificationKind::Started { server, .. } => self.assert_disk_consistent(world, *server),
+            NotificationKind::Applied { .. } => self.count.applied += 1,
+            NotificationKind::Durable { server, .. } => self.assert_disk_consistent(world, *server),
+            NotificationKind::Torn { server, .. } => {
                 self.count.torn += 1;
                 self.assert_disk_consistent(world, *server);
             }
-            HappeningKind::DiskFull { .. } => self.count.full += 1,
-            HappeningKind::Crashed { .. } => self.count.crashes += 1,
-            HappeningKind::Lost { .. } => self.count.lost += 1,
+            NotificationKind::DiskFull { .. } => self.count.full += 1,
+            NotificationKind::Crashed { .. } => self.count.crashes += 1,
+            NotificationKind::Lost { .. } => self.count.lost += 1,
             _ => {}
         }
     }

@@ -5,13 +5,13 @@ use super::helpers::{advance_ms, leader, outcome, propose};
 use raftglass_raft::{DurableId, Rules, ServerId};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{
-    Action, HappeningKind, Invariant, MessageId, Micros, RequestOutcome, Setup, Violation, World,
+    Action, Invariant, MessageId, Micros, NotificationKind, RequestOutcome, Setup, Violation, World,
 };
 
 /// Observer that tries crashes on clones of a run after each event.
 #[derive(Default)]
 struct Sweep {
-    last_happening: u64,
+    last_notification: u64,
     /// Last pending write on each disk.
     last_writes: Vec<(ServerId, Option<(Micros, DurableId)>)>,
     /// Numbers of crash points by kind: requested writes, completed writes and sent messages.
@@ -58,15 +58,15 @@ impl Sweep {
     /// Returns the servers that requested or completed a write or sent a message since the last call.
     fn crash_point(&mut self, world: &World) -> CrashPoint {
         let mut point = CrashPoint::default();
-        for happening in world.since(self.last_happening) {
-            self.last_happening = happening.number;
-            match happening.what {
-                HappeningKind::Sent(trip) => {
+        for notification in world.since(self.last_notification) {
+            self.last_notification = notification.number;
+            match notification.what {
+                NotificationKind::Sent(trip) => {
                     self.sent += 1;
                     point.servers.push(trip.from);
                     point.sent.push(trip.id);
                 }
-                HappeningKind::Durable { server, .. } => {
+                NotificationKind::Durable { server, .. } => {
                     self.durable += 1;
                     point.servers.push(server);
                 }
@@ -103,8 +103,8 @@ impl Sweep {
             // The server may already be stopped.
             self.crashes += u64::from(world.act(Action::Crash { server: *server }).is_ok());
         }
-        let torn = |kind: &HappeningKind| matches!(kind, HappeningKind::Torn { .. });
-        self.torn += world.since(before).filter(|happening| torn(&happening.what)).count() as u64;
+        let torn = |kind: &NotificationKind| matches!(kind, NotificationKind::Torn { .. });
+        self.torn += world.since(before).filter(|notification| torn(&notification.what)).count() as u64;
         // Alternate between restarting immediately and after 400 ms.
         advance_ms(&mut world, if self.crashes.is_multiple_of(2) { 0 } else { 400 });
         chaos::heal(&mut world);
@@ -134,7 +134,7 @@ fn serves_a_command(world: &mut World) -> bool {
 /// entry, is replaced, and reconnects.
 fn sweep_leader_change(setup: Setup, sweep: &mut Sweep) {
     let mut world = World::new(setup).unwrap();
-    (sweep.last_happening, sweep.last_writes) = (0, Vec::new());
+    (sweep.last_notification, sweep.last_writes) = (0, Vec::new());
     let mut advance = |world: &mut World, millis| {
         let end = world.now().plus(Micros::from_millis(millis));
         sweep.observe(world);

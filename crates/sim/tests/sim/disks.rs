@@ -4,7 +4,7 @@ use super::helpers::{advance_ms, cluster_with_leader, follower, outcome, persist
 use raftglass_node::store::{self, Storage};
 use raftglass_raft::{Index, Payload};
 use raftglass_sim::{
-    Action, ActionError, HappeningKind, Micros, Outcome, RequestOutcome, Setup, Span, State, StopReason,
+    Action, ActionError, Micros, NotificationKind, Outcome, RequestOutcome, Setup, Span, State, StopReason,
     World,
 };
 use std::collections::BTreeSet;
@@ -82,8 +82,8 @@ fn term_is_durable_before_a_message_is_sent() {
     let mut checked = 0;
     while world.now() < Micros::from_millis(5000) {
         world.step();
-        for happening in world.since(0).filter(|happening| happening.event == world.events()) {
-            if let HappeningKind::Sent(trip) = happening.what {
+        for notification in world.since(0).filter(|notification| notification.event == world.events()) {
+            if let NotificationKind::Sent(trip) = notification.what {
                 let flight = world.in_flight().find(|flight| flight.id == trip.id).unwrap();
                 let durable = world.server(trip.from).unwrap().disk().durable();
                 assert!(durable.term() >= flight.message.term, "{flight:?}");

@@ -10,7 +10,7 @@ mod transfers_and_reads;
 use super::helpers::cluster_with_leader;
 use raftglass_raft::ServerId;
 use raftglass_script::script;
-use raftglass_sim::{Action, ActionError, HappeningKind, Micros, Place, World};
+use raftglass_sim::{Action, ActionError, Micros, NotificationKind, Place, World};
 
 /// Applies an action, and asserts that its line in the record round-trips through text.
 #[track_caller]
@@ -44,10 +44,10 @@ fn count_delivered(world: &mut World, from: ServerId, to: ServerId, millis: u64)
     let mut count = 0;
     raftglass_sim::chaos::run_until(world, end, |world| {
         let is_current = |event: u64| event == world.events();
-        let is_match = |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if (trip.from, trip.to) == (from, to));
+        let is_match = |kind: &NotificationKind| matches!(kind, NotificationKind::Delivered(trip) if (trip.from, trip.to) == (from, to));
         count += world
             .since(0)
-            .filter(|happening| is_current(happening.event) && is_match(&happening.what))
+            .filter(|notification| is_current(notification.event) && is_match(&notification.what))
             .count();
     });
     count

@@ -1,7 +1,7 @@
 //! Tests of the network: message latency, loss and disconnection.
 
 use super::helpers::{advance_ms, cluster_with_leader, follower, leader, outcome, propose};
-use raftglass_sim::{Action, HappeningKind, LossReason, MessageId, Micros, RequestOutcome, Setup, World};
+use raftglass_sim::{Action, LossReason, MessageId, Micros, NotificationKind, RequestOutcome, Setup, World};
 use std::collections::BTreeMap;
 
 #[test]
@@ -14,14 +14,14 @@ fn messages_arrive_or_are_lost_as_scheduled() {
     let (mut delivered, mut lost) = (0, 0);
     while world.now() < Micros::from_millis(60_000) {
         world.step();
-        for happening in world.since(0).filter(|happening| happening.event == world.events()) {
-            match happening.what {
-                HappeningKind::Delivered(trip) => {
-                    assert_eq!(scheduled.remove(&trip.id), Some((happening.at, false)));
+        for notification in world.since(0).filter(|notification| notification.event == world.events()) {
+            match notification.what {
+                NotificationKind::Delivered(trip) => {
+                    assert_eq!(scheduled.remove(&trip.id), Some((notification.at, false)));
                     delivered += 1;
                 }
-                HappeningKind::Lost { trip, why: LossReason::Chance } => {
-                    assert_eq!(scheduled.remove(&trip.id), Some((happening.at, true)));
+                NotificationKind::Lost { trip, why: LossReason::Chance } => {
+                    assert_eq!(scheduled.remove(&trip.id), Some((notification.at, true)));
                     lost += 1;
                 }
                 _ => {}
@@ -55,12 +55,12 @@ fn a_dropped_message_does_not_arrive() {
     assert!(world.in_flight().all(|flight| flight.id != message));
     let seen = world.recent().back().unwrap().number;
     assert!(
-        matches!(world.recent().back().unwrap().what, HappeningKind::Lost { trip, why: LossReason::Dropped } if trip.id == message)
+        matches!(world.recent().back().unwrap().what, NotificationKind::Lost { trip, why: LossReason::Dropped } if trip.id == message)
     );
-    let arrived = |id: MessageId| move |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if trip.id == id);
+    let arrived = |id: MessageId| move |kind: &NotificationKind| matches!(kind, NotificationKind::Delivered(trip) if trip.id == id);
     for _ in 0..50 {
         world.step();
-        assert!(!world.since(seen).any(|happening| arrived(message)(&happening.what)));
+        assert!(!world.since(seen).any(|notification| arrived(message)(&notification.what)));
     }
 }
 
@@ -93,10 +93,10 @@ fn messages_to_a_stopped_server_are_lost() {
     for _ in 0..200 {
         world.step();
         let now = world.events();
-        for happening in world.since(0).filter(|happening| happening.event == now) {
-            match happening.what {
-                HappeningKind::Delivered(trip) => assert_ne!(trip.to, stopped),
-                HappeningKind::Lost { trip, why } => {
+        for notification in world.since(0).filter(|notification| notification.event == now) {
+            match notification.what {
+                NotificationKind::Delivered(trip) => assert_ne!(trip.to, stopped),
+                NotificationKind::Lost { trip, why } => {
                     assert_eq!((trip.to, why), (stopped, LossReason::ReceiverStopped));
                     lost += 1;
                 }

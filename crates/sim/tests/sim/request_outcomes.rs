@@ -3,7 +3,7 @@
 use super::helpers::{advance_ms, cluster_with_leader, follower, leader, outcome, propose, server};
 use raftglass_node::kv::Answer;
 use raftglass_raft::{Index, Payload};
-use raftglass_sim::{Action, HappeningKind, RequestOutcome, Setup, WhyLost, WhyUnknown, World};
+use raftglass_sim::{Action, NotificationKind, RequestOutcome, Setup, WhyLost, WhyUnknown, World};
 
 #[test]
 fn request_is_answered_when_the_leader_applies_it() {
@@ -141,9 +141,9 @@ fn every_server_applies_every_command_once() {
     }
     for _ in 0..2000 {
         world.step();
-        for happening in world.since(seen) {
-            seen = happening.number;
-            if let HappeningKind::Applied { server, apply, .. } = &happening.what
+        for notification in world.since(seen) {
+            seen = notification.number;
+            if let NotificationKind::Applied { server, apply, .. } = &notification.what
                 && matches!(apply.entry.payload, Payload::Command(_))
             {
                 assert!(apply.index > Index(1));

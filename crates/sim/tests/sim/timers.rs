@@ -1,8 +1,8 @@
-//! Tests of timers, version counters and the numbering of happenings.
+//! Tests of timers, version counters and the numbering of notifications.
 
 use super::helpers::{advance_ms, cluster_with_leader, leader, server};
 use raftglass_raft::{Role, TimerReason};
-use raftglass_sim::{Action, HappeningKind, Micros, Setup, World};
+use raftglass_sim::{Action, Micros, NotificationKind, Setup, World};
 use std::collections::BTreeSet;
 
 #[test]
@@ -90,16 +90,20 @@ fn a_cluster_of_one_elects_itself_and_a_stopped_world_has_nothing_to_do() {
 }
 
 #[test]
-fn happenings_are_numbered_without_gaps_and_bounded() {
+fn notifications_are_numbered_without_gaps_and_bounded() {
     let (mut world, _) = cluster_with_leader(1, 9);
     let mut last = world.recent().back().unwrap().number;
     for _ in 0..3000 {
         let events = world.events();
         world.step();
-        let new: Vec<u64> = world.since(last).map(|happening| happening.number).collect();
+        let new: Vec<u64> = world.since(last).map(|notification| notification.number).collect();
         assert_eq!(new, (last + 1..=last + new.len() as u64).collect::<Vec<_>>());
-        assert!(world.since(last).all(|happening| happening.event == events + 1));
-        assert!(world.since(last).any(|happening| !matches!(happening.what, HappeningKind::Decided { .. })));
+        assert!(world.since(last).all(|notification| notification.event == events + 1));
+        assert!(
+            world
+                .since(last)
+                .any(|notification| !matches!(notification.what, NotificationKind::Decided { .. }))
+        );
         last += new.len() as u64;
         assert!(world.recent().len() <= 256 + new.len());
     }

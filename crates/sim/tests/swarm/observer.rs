@@ -5,7 +5,7 @@ use super::history::History;
 use super::report::Counts;
 use raftglass_lab::linearizability;
 use raftglass_raft::{Entry, Role, ServerId};
-use raftglass_sim::{HappeningKind, World};
+use raftglass_sim::{NotificationKind, World};
 
 /// Observer of one swarm run.
 #[derive(Default)]
@@ -15,7 +15,7 @@ pub struct Observer {
     /// Whether two servers applied different entries at the same index.
     pub disagreement: bool,
     history: History,
-    last_happening: u64,
+    last_notification: u64,
     leaders: Vec<(ServerId, u64)>,
     pub counts: Counts,
 }
@@ -23,10 +23,10 @@ pub struct Observer {
 impl Observer {
     pub fn observe(&mut self, world: &World) {
         self.history.watch(world);
-        for happening in world.since(self.last_happening) {
-            self.last_happening = happening.number;
-            match &happening.what {
-                HappeningKind::Applied { apply, .. } => {
+        for notification in world.since(self.last_notification) {
+            self.last_notification = notification.number;
+            match &notification.what {
+                NotificationKind::Applied { apply, .. } => {
                     // Log indexes start at 1, and fit in `usize` because the log is in memory.
                     let position = apply.index.0 as usize - 1;
                     match self.applied.get(position) {
@@ -34,9 +34,9 @@ impl Observer {
                         None => self.applied.push(apply.entry.clone()),
                     }
                 }
-                HappeningKind::Crashed { .. } => self.counts.crashes += 1,
-                HappeningKind::Torn { .. } => self.counts.torn += 1,
-                HappeningKind::Lost { .. } => self.counts.lost += 1,
+                NotificationKind::Crashed { .. } => self.counts.crashes += 1,
+                NotificationKind::Torn { .. } => self.counts.torn += 1,
+                NotificationKind::Lost { .. } => self.counts.lost += 1,
                 _ => {}
             }
         }

@@ -14,7 +14,7 @@ pub fn unknown_parameter(name: &str, known: &[&str]) -> String {
     t!(
         "Unknown URL parameter “{name}”. Known parameters: {known}.",
         name = truncated(name, MAX_QUOTED_CHARS),
-        known = known.join(LIST_SEPARATOR.say())
+        known = known.join(LIST_SEPARATOR.as_str())
     )
 }
 
@@ -70,7 +70,7 @@ pub fn fits_at(max: Micros) -> String {
 pub fn fits_hide(known: &[&str]) -> String {
     t!(
         "it must be a comma-separated list of parts of the page: {known}",
-        known = known.join(LIST_SEPARATOR.say())
+        known = known.join(LIST_SEPARATOR.as_str())
     )
 }
 
@@ -97,7 +97,7 @@ pub fn fits_panels(known: &[&str]) -> String {
     t!(
         "it must list the side panels, a semicolon, then the bottom panels, with * after each open one, such \
          as details,events*;logs. The panels are {known}",
-        known = known.join(LIST_SEPARATOR.say())
+        known = known.join(LIST_SEPARATOR.as_str())
     )
 }
 
@@ -118,7 +118,7 @@ pub fn resumed_changed(cells: &[(ServerId, String)]) -> String {
     t!(
         "The disks in this browser’s storage have changed since your last visit ({named}{more}). Every \
          running server restarted from what is there now.",
-        named = named.join(LIST_SEPARATOR.say()),
+        named = named.join(LIST_SEPARATOR.as_str()),
         more
     )
 }

@@ -80,7 +80,7 @@ mod tests {
         ] {
             assert_eq!(short(command), shown);
         }
-        assert_eq!(command_in_short(&Payload::Noop, 5), NOOP.say());
+        assert_eq!(command_in_short(&Payload::Noop, 5), NOOP.as_str());
         assert_eq!(command_in_short(&Payload::Noop, 1), "", "a lone ellipsis is omitted");
     }
 }

@@ -27,7 +27,7 @@ fn found_text(found: &FoundText) -> String {
 
 pub(crate) fn expected_text(expected: Expected) -> String {
     let fixed = match expected {
-        Expected::OneOf(words) => return words.join(super::servers::LIST_SEPARATOR.say()),
+        Expected::OneOf(words) => return words.join(super::servers::LIST_SEPARATOR.as_str()),
         Expected::Word(word) => return word.to_owned(),
         Expected::Number { before: "", min, max } => return t!("a number from {min} to {max}", min, max),
         Expected::Number { before, min, max } => {

@@ -21,7 +21,9 @@ pub fn server_list(servers: ServerSet) -> String {
     match names.split_last() {
         None => t!("nobody").to_string(),
         Some((only, [])) => only.clone(),
-        Some((last, others)) => t!("{others} and {last}", others = others.join(LIST_SEPARATOR.say()), last),
+        Some((last, others)) => {
+            t!("{others} and {last}", others = others.join(LIST_SEPARATOR.as_str()), last)
+        }
     }
 }
 

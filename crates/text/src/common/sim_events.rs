@@ -5,13 +5,13 @@ use super::servers::entry_id;
 use crate::panels::clients::client_step;
 use crate::stage::actions::done;
 use raftglass_raft::{DurableId, Kind, Payload, ServerId, Timer};
-use raftglass_sim::{HappeningKind, LossReason, MessageSummary};
+use raftglass_sim::{LossReason, MessageSummary, NotificationKind};
 
 /// Describes a simulator event in one sentence, with its section of the paper.
-pub fn happening(event: &HappeningKind) -> Sentence {
+pub fn notification(event: &NotificationKind) -> Sentence {
     match event {
-        HappeningKind::Decided { server, decision: decided } => decision(*server, decided),
-        HappeningKind::Sent(trip) => Sentence::new(
+        NotificationKind::Decided { server, decision: decided } => decision(*server, decided),
+        NotificationKind::Sent(trip) => Sentence::new(
             "",
             t!(
                 "{from} sends {kind} to {to}.",
@@ -20,12 +20,12 @@ pub fn happening(event: &HappeningKind) -> Sentence {
                 to = trip.to
             ),
         ),
-        HappeningKind::Delivered(trip) => Sentence::new(
+        NotificationKind::Delivered(trip) => Sentence::new(
             "",
             t!("{to} receives {from}'s {kind}.", to = trip.to, from = trip.from, kind = trip.kind.name()),
         ),
-        HappeningKind::Lost { trip, why } => Sentence::new("", loss_sentence(trip, *why)),
-        HappeningKind::Withheld { kind, from, to } => Sentence::new(
+        NotificationKind::Lost { trip, why } => Sentence::new("", loss_sentence(trip, *why)),
+        NotificationKind::Withheld { kind, from, to } => Sentence::new(
             t!("Figure 2"),
             t!(
                 "{from} does not send its {kind} to {to}: it became stale during the disk write.",
@@ -34,18 +34,18 @@ pub fn happening(event: &HappeningKind) -> Sentence {
                 to
             ),
         ),
-        HappeningKind::Fired { server, timer } => Sentence::new(
+        NotificationKind::Fired { server, timer } => Sentence::new(
             "§5.2",
             match timer {
                 Timer::Election => t!("{server}'s election timeout elapses.", server),
                 Timer::Heartbeat => t!("{server}'s heartbeat timer runs out.", server),
             },
         ),
-        HappeningKind::Durable { server, name } => Sentence::new(
+        NotificationKind::Durable { server, name } => Sentence::new(
             t!("Figure 2"),
             t!("{server}'s disk now holds: {stored}.", server, stored = stored(name)),
         ),
-        HappeningKind::Applied { server, apply, .. } => Sentence::new(
+        NotificationKind::Applied { server, apply, .. } => Sentence::new(
             "§5.3",
             match &apply.entry.payload {
                 Payload::Noop => t!("{server} applies entry {index}, a no-op.", server, index = apply.index),
@@ -59,7 +59,7 @@ pub fn happening(event: &HappeningKind) -> Sentence {
                 }
             },
         ),
-        HappeningKind::Proposed { server, entry, .. } => Sentence::new(
+        NotificationKind::Proposed { server, entry, .. } => Sentence::new(
             "§5.3",
             t!(
                 "{server} appends a client's command to its log at {entry}.",
@@ -67,36 +67,36 @@ pub fn happening(event: &HappeningKind) -> Sentence {
                 entry = entry_id(*entry)
             ),
         ),
-        HappeningKind::Started { server, incarnation: 1, .. } => {
+        NotificationKind::Started { server, incarnation: 1, .. } => {
             Sentence::new(t!("Figure 2"), t!("{server} starts as a follower with an empty disk.", server))
         }
-        HappeningKind::Client { tag, step } => Sentence::new("§8", client_step(*tag, step)),
-        HappeningKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => {
+        NotificationKind::Client { tag, step } => Sentence::new("§8", client_step(*tag, step)),
+        NotificationKind::VoteRefused { candidate, voter, votes, majority, pre_vote } => {
             vote_refused(*candidate, *voter, votes.len(), *majority, *pre_vote)
         }
-        HappeningKind::Crashed { server } => {
+        NotificationKind::Crashed { server } => {
             Sentence::new("", t!("{server} crashes. It loses its memory but keeps its disk.", server))
         }
-        HappeningKind::DiskFull { server } => Sentence::new(
+        NotificationKind::DiskFull { server } => Sentence::new(
             "",
             t!(
                 "{server} stops: its disk is full. No message that depended on the failed write was sent.",
                 server
             ),
         ),
-        HappeningKind::DiskFailed { server } => Sentence::new(
+        NotificationKind::DiskFailed { server } => Sentence::new(
             "",
             t!(
                 "{server} stops: its disk failed. No message that depended on the failed write was sent.",
                 server
             ),
         ),
-        HappeningKind::Done(action) => Sentence::new("", done(action)),
-        HappeningKind::Torn { server, name } => Sentence::new(
+        NotificationKind::Done(action) => Sentence::new("", done(action)),
+        NotificationKind::Torn { server, name } => Sentence::new(
             "",
             t!("{server}'s crash interrupted a write: {stored}.", server, stored = stored(name)),
         ),
-        HappeningKind::Started { server, .. } => Sentence::new(
+        NotificationKind::Started { server, .. } => Sentence::new(
             t!("Figure 2"),
             t!(
                 "{server} restarts from its disk, as a follower. Its commitIndex was only in memory and \
@@ -104,17 +104,19 @@ pub fn happening(event: &HappeningKind) -> Sentence {
                 server
             ),
         ),
-        HappeningKind::RefusedToStart { server } => {
+        NotificationKind::RefusedToStart { server } => {
             Sentence::new("", t!("{server} refuses to start: its disk is corrupted.", server))
         }
-        HappeningKind::Disconnected { server } => {
+        NotificationKind::Disconnected { server } => {
             Sentence::new("", t!("{server} is disconnected from all other servers.", server))
         }
-        HappeningKind::Connected { server } => Sentence::new("", t!("{server} is connected again.", server)),
-        HappeningKind::DiskChanged { server } => {
+        NotificationKind::Connected { server } => {
+            Sentence::new("", t!("{server} is connected again.", server))
+        }
+        NotificationKind::DiskChanged { server } => {
             Sentence::new("", t!("{server}'s disk was modified externally.", server))
         }
-        HappeningKind::Reloaded => Sentence::new(
+        NotificationKind::Reloaded => Sentence::new(
             "",
             t!("The page was reloaded, so every running server restarts from its disk. commitIndex was \
                  only in memory and starts at 0 again.")

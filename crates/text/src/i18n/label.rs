@@ -20,14 +20,14 @@ impl Label {
     }
 
     /// Returns the text in the current language.
-    pub fn say(self) -> &'static str {
+    pub fn as_str(self) -> &'static str {
         translated(self.index).unwrap_or(self.english)
     }
 
     /// Fills the placeholders. `values` must be in order of first appearance in the English text; `t!` checks
     /// this.
     pub(crate) fn fill(&self, values: &[&dyn fmt::Display]) -> String {
-        fill(self.english, self.say(), values)
+        fill(self.english, self.as_str(), values)
     }
 }
 
@@ -35,13 +35,13 @@ impl Deref for Label {
     type Target = str;
 
     fn deref(&self) -> &str {
-        self.say()
+        self.as_str()
     }
 }
 
 impl fmt::Display for Label {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.say())
+        f.write_str(self.as_str())
     }
 }
 
@@ -59,7 +59,7 @@ macro_rules! label {
 macro_rules! t {
     ($english:literal) => {{
         static SENTENCE: $crate::Label = label!($english);
-        SENTENCE.say()
+        SENTENCE.as_str()
     }};
     ($english:literal, $($name:ident $(= $value:expr)?),+ $(,)?) => {{
         static SENTENCE: $crate::Label = label!($english);

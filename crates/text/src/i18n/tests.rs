@@ -3,7 +3,7 @@
 
 use super::catalogue::ENGLISH;
 use crate::chinese::catalogue;
-use crate::{Language, happening, language, set_language};
+use crate::{Language, language, notification, set_language};
 use raftglass_raft::ServerId;
 use raftglass_run::{Header, HeaderError, HeaderLine, Unreadable};
 use raftglass_sim::{Action, ActionError, Setup, SetupError, World};
@@ -31,10 +31,11 @@ fn is_chinese(text: &str) -> bool {
 
 #[test]
 fn label_uses_the_current_language() {
-    assert_eq!((language(), crate::CLUSTER.say()), (Language::English, "Cluster"));
-    let (formatted, shown) = in_chinese(|| (crate::CLUSTER.to_string(), (language(), crate::CLUSTER.say())));
+    assert_eq!((language(), crate::CLUSTER.as_str()), (Language::English, "Cluster"));
+    let (formatted, shown) =
+        in_chinese(|| (crate::CLUSTER.to_string(), (language(), crate::CLUSTER.as_str())));
     assert_eq!((&*formatted, shown), ("集群", (Language::Chinese, "集群")));
-    assert_eq!(crate::CLUSTER.say(), "Cluster");
+    assert_eq!(crate::CLUSTER.as_str(), "Cluster");
 }
 
 #[test]
@@ -50,8 +51,8 @@ fn events_of_a_busy_run_are_translated() {
         }
         world.step();
         for event in world.recent() {
-            let english = happening(&event.what).sentence;
-            let chinese = in_chinese(|| happening(&event.what).sentence);
+            let english = notification(&event.what).sentence;
+            let chinese = in_chinese(|| notification(&event.what).sentence);
             assert!(is_chinese(&chinese) && !is_english(&chinese), "{english}: {chinese}");
             assert!(!chinese.contains(['{', '}']) && !english.contains(['{', '}']), "{english}: {chinese}");
             count += 1;

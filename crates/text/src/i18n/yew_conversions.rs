@@ -7,7 +7,7 @@ use yew::{AttrValue, Html};
 
 impl From<Label> for AttrValue {
     fn from(label: Label) -> AttrValue {
-        AttrValue::Static(label.say())
+        AttrValue::Static(label.as_str())
     }
 }
 
@@ -25,6 +25,6 @@ impl IntoPropValue<Option<AttrValue>> for Label {
 
 impl IntoPropValue<Html> for Label {
     fn into_prop_value(self) -> Html {
-        VText::new(self.say()).into()
+        VText::new(self.as_str()).into()
     }
 }

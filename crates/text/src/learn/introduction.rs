@@ -43,7 +43,7 @@ impl Moment {
     }
 
     /// Returns the narration for this step of the first-visit introduction.
-    pub fn says(self) -> String {
+    pub fn text(self) -> String {
         match self {
             Moment::NoLeader => t!(
                 "Five servers, and no leader yet. The arc around each server is its timer. Which one runs out first?"

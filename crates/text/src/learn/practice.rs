@@ -52,9 +52,9 @@ pub fn level(level: Level) -> Label {
 }
 
 /// Returns the text that an exam question asks.
-pub fn asked(question: &Question) -> String {
+pub fn prompt(question: &Question) -> String {
     if let Some(number) = question.name.study() {
-        return user_study_quiz::asked(number).to_owned();
+        return user_study_quiz::prompt(number).to_owned();
     }
     match &question.asked {
         Prompt::Elected(Elected { candidate: Some(candidate), .. }) => t!(

@@ -14,7 +14,7 @@ use raftglass_script::script::{
     ClientOutcome, Condition, Fact, JudgedAnswer, LogEntry, Number, Obstacle, Pattern, PeerNumber,
     ServerSelector, ServerStatus,
 };
-use raftglass_sim::HappeningKind;
+use raftglass_sim::NotificationKind;
 
 /// Explains why an answer in a lesson is wrong.
 pub fn why_wrong(answer: &JudgedAnswer) -> String {
@@ -26,10 +26,10 @@ pub fn why_wrong(answer: &JudgedAnswer) -> String {
 
 /// Explains the server's decision that refuted a wrong answer, or returns `None` if the resulting state
 /// explains more.
-fn reason(event: &HappeningKind) -> Option<String> {
+fn reason(event: &NotificationKind) -> Option<String> {
     let (server, decision) = match event {
-        HappeningKind::Decided { server, decision } => (*server, decision),
-        HappeningKind::VoteRefused { candidate, votes, majority, .. } => {
+        NotificationKind::Decided { server, decision } => (*server, decision),
+        NotificationKind::VoteRefused { candidate, votes, majority, .. } => {
             return Some(t!(
                 "{candidate} needs {majority} votes and has only {votes}.",
                 candidate,
@@ -225,7 +225,7 @@ fn describe_number(servers: &str, number: Number, found: u64) -> String {
 }
 
 fn entry(entry: &LogEntry) -> String {
-    let command = entry.command.as_deref().unwrap_or(NOOP.say());
+    let command = entry.command.as_deref().unwrap_or(NOOP.as_str());
     t!("{command} from term {term}", command, term = entry.term)
 }
 

@@ -2,11 +2,11 @@
 
 use crate::Label;
 use crate::common::decisions::Sentence;
-use crate::common::sim_events::happening;
+use crate::common::sim_events::notification;
 use crate::common::units::{grouped, milliseconds, seconds};
 use crate::common::violations::violation;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{Gist, HappeningKind, LossReason, MessageSummary, Micros, Violation};
+use raftglass_sim::{Gist, LossReason, MessageSummary, Micros, NotificationKind, Violation};
 
 pub use crate::timeline::term;
 
@@ -200,8 +200,8 @@ fn loss_reason(why: LossReason) -> &'static str {
 }
 
 /// Returns the tooltip of an event's symbol in the space-time diagram: its time and description.
-pub fn mark(event: &HappeningKind, at: Micros) -> Sentence {
-    let Sentence { section, sentence } = happening(event);
+pub fn mark(event: &NotificationKind, at: Micros) -> Sentence {
+    let Sentence { section, sentence } = notification(event);
     Sentence::new(section, format!("{}: {sentence}", seconds(at.0)))
 }
 

@@ -194,7 +194,7 @@ const NARROW_RANGE_MS: u64 = 30;
 /// for any other question.
 pub fn in_words(text: &str) -> &str {
     let index = Question::EXAMPLES.iter().position(|example| *example == text);
-    index.map_or(text, |index| EXAMPLES_ASK[index].say())
+    index.map_or(text, |index| EXAMPLES_ASK[index].as_str())
 }
 
 /// Describes the previous yes-or-no question about random runs, with its settings and result, for comparison
@@ -214,7 +214,7 @@ pub fn changed(settings: &[String]) -> String {
         let (name, value) = setting.split_once('=')?;
         let rule = RULES.iter().find(|rule| rule.setting == name)?;
         let line = rule.wrong.iter().find(|wrong| wrong.value == value)?;
-        Some(line.sentence.say())
+        Some(line.sentence.as_str())
     };
     let lines: Vec<&str> = settings.iter().filter_map(sentence).collect();
     if lines.len() == 1 {

@@ -233,7 +233,7 @@ pub fn rules_off(setup: &Setup) -> Vec<String> {
 pub fn not_raft(setup: &Setup) -> String {
     t!(
         "This cluster is not Raft. Changed rules: {rules}.",
-        rules = rules_off(setup).join(LIST_SEPARATOR.say())
+        rules = rules_off(setup).join(LIST_SEPARATOR.as_str())
     )
 }
 

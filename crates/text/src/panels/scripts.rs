@@ -206,7 +206,7 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
         None => String::new(),
     };
     if matches!(why, WhyFailed::TooLate { step: Step::Elect { .. }, .. }) {
-        return ELECT_HINT.say().to_owned() + &cause;
+        return ELECT_HINT.as_str().to_owned() + &cause;
     }
     cause
 }
@@ -262,8 +262,8 @@ fn join_limited(items: &[impl Display], max: usize) -> String {
     let shown: Vec<String> = items.iter().take(max).map(ToString::to_string).collect();
     match (shown.is_empty(), items.len() - shown.len()) {
         (true, _) => t!("nothing").to_owned(),
-        (false, 0) => shown.join(JOINED.say()),
-        (false, left) => t!("{shown}; and {left} more", shown = shown.join(JOINED.say()), left),
+        (false, 0) => shown.join(JOINED.as_str()),
+        (false, left) => t!("{shown}; and {left} more", shown = shown.join(JOINED.as_str()), left),
     }
 }
 

@@ -104,7 +104,7 @@ pub fn setting_explained(name: &str) -> &'static str {
         "client-patience" => t!("how long a client waits for a reply"),
         "client-attempts" => t!("attempts per command"),
         "duplicate-table" => t!("run a repeated command only once (§8)"),
-        _ => RULE.say(),
+        _ => RULE.as_str(),
     }
 }
 
@@ -227,7 +227,7 @@ mod tests {
     fn non_rule_settings_have_descriptions() {
         let explained = suggestion_kinds("raftglass ").into_iter().filter(|sort| {
             let OfferKind::Setting(name) = sort else { panic!("{sort:?}") };
-            setting_explained(name) != RULE.say()
+            setting_explained(name) != RULE.as_str()
         });
         assert_eq!(explained.count(), 22);
     }

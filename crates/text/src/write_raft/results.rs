@@ -107,7 +107,7 @@ pub fn not_judged(review: &Review) -> Option<String> {
         Some(Unread::NoAnswer | Unread::TermZero) => return None,
         Some(Unread::Rpc { fields, .. }) if !fields.is_empty() => return None,
         Some(Unread::MixedNames) => t!("candidateId and leaderId must be the id of the sender"),
-        _ if test.calls().next().is_none() => lab::NO_MESSAGES.say(),
+        _ if test.calls().next().is_none() => lab::NO_MESSAGES.as_str(),
         _ => t!("the messages need the names and fields of Figure 2"),
     };
     Some(reason.to_owned())

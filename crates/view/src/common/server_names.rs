@@ -26,7 +26,7 @@ impl Names {
 
     /// Replaces `S1`, `S2` and so on in a sentence with the servers' display names.
     #[must_use]
-    pub fn say(&self, sentence: String) -> String {
+    pub fn substitute(&self, sentence: String) -> String {
         match &self.0 {
             Some(replace) => replace(&sentence),
             None => sentence,

@@ -2,7 +2,7 @@
 //! was decisive.
 
 use raftglass_raft::{Decision, EntryId, Index, Matched, ServerId, ServerSet, Term, VoteRefusal};
-use raftglass_sim::HappeningKind;
+use raftglass_sim::NotificationKind;
 use raftglass_text::{self as text, Label, Numbering, Rule, why_name as name};
 
 /// A row of the *Why?* card: one comparison that a server made.
@@ -36,15 +36,15 @@ impl Card {
     /// Returns the card that explains a server's decision or a refused vote, or `None` for other kinds of
     /// events.
     #[must_use]
-    pub fn of(kind: &HappeningKind) -> Option<Card> {
+    pub fn of(kind: &NotificationKind) -> Option<Card> {
         match kind {
-            HappeningKind::Decided { server, decision } => Some(Card::new(*server, decision)),
-            HappeningKind::VoteRefused { candidate, votes, majority, .. } => Some(Card {
+            NotificationKind::Decided { server, decision } => Some(Card::new(*server, decision)),
+            NotificationKind::VoteRefused { candidate, votes, majority, .. } => Some(Card {
                 server: *candidate,
                 rule: text::why_no_vote(),
                 sides: text::why_sides_of_a_count(),
                 compared: majority_rows(name::VOTES, *votes, *majority),
-                outcome: text::happening(kind).sentence,
+                outcome: text::notification(kind).sentence,
             }),
             _ => None,
         }

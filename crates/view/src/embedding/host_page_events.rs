@@ -3,21 +3,22 @@
 //! Events that are replayed in the past are not reported again. For a new branch, only the events after its
 //! fork are reported.
 
-use raftglass_sim::{BranchId, Happening, History, Journal, Progress, ReplayEnd, Source, Violation, World};
+use raftglass_sim::{
+    BranchId, History, Journal, Notification, Progress, ReplayEnd, Source, Violation, World,
+};
 use std::collections::BTreeMap;
 
-/// A happening (simulator notification) or a safety violation, as reported to the host page that embeds
-/// Raftglass.
+/// A notification or a safety violation, as reported to the host page that embeds Raftglass.
 #[derive(Clone, Copy, Debug)]
 pub enum FollowedEvent<'a> {
-    Happened(&'a Happening),
+    Happened(&'a Notification),
     Broken(&'a Violation),
 }
 
 /// The point up to which a branch's events have been reported to the host page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Position {
-    /// Sequence number of the last reported happening (simulator notification).
+    /// Sequence number of the last reported notification.
     number: u64,
     violations: usize,
 }
@@ -68,14 +69,14 @@ impl EventFollower {
         self.branch = Some(branch);
         let mut violations_left = head.violations().iter().skip(violations).peekable();
         while number < journal.last() {
-            for happening in journal.since(number) {
+            for notification in journal.since(number) {
                 while let Some(violation) =
-                    violations_left.next_if(|violation| violation.event < happening.event)
+                    violations_left.next_if(|violation| violation.event < notification.event)
                 {
                     report(FollowedEvent::Broken(violation));
                 }
-                number = happening.number;
-                report(FollowedEvent::Happened(happening));
+                number = notification.number;
+                report(FollowedEvent::Happened(notification));
             }
             if number < journal.last() && journal.read(source, number + 1, u64::MAX) == Progress::Lost {
                 // These events cannot be replayed: skip them.
@@ -105,7 +106,7 @@ impl EventFollower {
 
 impl Position {
     fn end_of(world: &World) -> Position {
-        Position { number: world.happening_count(), violations: world.violations().len() }
+        Position { number: world.notification_count(), violations: world.violations().len() }
     }
 }
 

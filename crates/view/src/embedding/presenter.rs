@@ -13,7 +13,7 @@ mod tests {
         let script = Script::parse("raftglass servers=3\nelect S1").expect("a script");
         let mut world = run(&script).expect("a run");
         let notable = |world: &raftglass_sim::World| {
-            world.recent().iter().filter(|happening| is_worth_telling(&happening.what)).count()
+            world.recent().iter().filter(|notification| is_worth_telling(&notification.what)).count()
         };
         let elected = notable(&world);
         assert!(elected >= 4, "campaign, votes, leader: {elected}");
@@ -21,8 +21,10 @@ mod tests {
         for _ in 0..40 {
             world.step();
         }
-        let since =
-            world.since(newest.unwrap_or(0)).filter(|happening| is_worth_telling(&happening.what)).count();
+        let since = world
+            .since(newest.unwrap_or(0))
+            .filter(|notification| is_worth_telling(&notification.what))
+            .count();
         assert!(since <= 2, "the no-op is committed, and then nothing: {since}");
     }
 }

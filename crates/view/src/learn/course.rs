@@ -10,7 +10,7 @@ pub use status::CourseStatus;
 use super::task::TaskNote;
 use raftglass_practice::{Kind, Level, QuestionFilter};
 use raftglass_text::learn::challenges::ChallengeCard;
-use raftglass_text::learn::course as words;
+use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::panels::rules;
 use raftglass_text::{Label, learn, write_raft};
@@ -29,7 +29,7 @@ pub struct Chapter {
 
 pub static CHAPTERS: [Chapter; 4] = [
     Chapter {
-        title: words::ELECTIONS,
+        title: text::ELECTIONS,
         lessons: &["first-election", "split-vote", "timing"],
         challenge: "elect-s3",
         questions: Kind::Timing,
@@ -37,7 +37,7 @@ pub static CHAPTERS: [Chapter; 4] = [
         optional_challenges: &["lonely-candidate", "two-leaders", "split-vote", "no-leader", "pre-vote"],
     },
     Chapter {
-        title: words::LOG_REPLICATION,
+        title: text::LOG_REPLICATION,
         lessons: &["one-entry", "follower-returns", "minority-leader"],
         challenge: "two-replies",
         questions: Kind::Story,
@@ -45,7 +45,7 @@ pub static CHAPTERS: [Chapter; 4] = [
         optional_challenges: &["lost-tail"],
     },
     Chapter {
-        title: words::SAFETY,
+        title: text::SAFETY,
         lessons: &["election-restriction", "figure-8", "figure-8-e"],
         challenge: "old-entry",
         questions: Kind::Elected,
@@ -53,7 +53,7 @@ pub static CHAPTERS: [Chapter; 4] = [
         optional_challenges: &["behind", "unchecked-log", "figure-7", "majority-lost"],
     },
     Chapter {
-        title: words::PERSISTENCE_AND_CLIENTS,
+        title: text::PERSISTENCE_AND_CLIENTS,
         lessons: &["forgotten-vote", "saved-too-late", "counted-twice"],
         challenge: "lying-disk",
         questions: Kind::Message,
@@ -211,7 +211,7 @@ impl Step {
         match self {
             Step::Lesson(lesson) => lesson.title.to_string(),
             Step::Challenge(card) => learn::challenge_title(&card.title),
-            Step::Questions(chapter) => words::questions(chapter.title),
+            Step::Questions(chapter) => text::questions(chapter.title),
             Step::Rules => rules::WRITE.to_string(),
             Step::WriteRaft => write_raft::WRITE_RAFT.to_string(),
         }
@@ -221,10 +221,10 @@ impl Step {
     #[must_use]
     pub fn about(self) -> &'static str {
         match self {
-            Step::Lesson(lesson) => lesson.about.say(),
+            Step::Lesson(lesson) => lesson.about.as_str(),
             Step::Challenge(_) | Step::Questions(_) => "",
-            Step::Rules => rules::WRITE_ABOUT.say(),
-            Step::WriteRaft => write_raft::IN_SHORT.say(),
+            Step::Rules => rules::WRITE_ABOUT.as_str(),
+            Step::WriteRaft => write_raft::IN_SHORT.as_str(),
         }
     }
 
@@ -243,6 +243,6 @@ impl Step {
     /// Returns the estimated duration as text.
     #[must_use]
     pub fn duration(self) -> String {
-        self.minutes().map_or_else(|| words::SEVERAL_HOURS.to_string(), words::minutes)
+        self.minutes().map_or_else(|| text::SEVERAL_HOURS.to_string(), text::minutes)
     }
 }

@@ -7,7 +7,7 @@ pub use single_candidate::with_single_candidate;
 
 use crate::common::views;
 use raftglass_raft::{AppendReply, Body, Decision, ServerId, ServerSet};
-use raftglass_sim::{Action, HappeningKind, InFlight, Micros, World};
+use raftglass_sim::{Action, InFlight, Micros, NotificationKind, World};
 use raftglass_text::COMMAND_HINT;
 use raftglass_text::learn::introduction::Moment;
 
@@ -96,7 +96,7 @@ impl FirstMinute {
     /// the run pauses instead of slowing down once the next step has occurred.
     pub fn pass(&mut self, elapsed_ms: f64, world: &World, reduced_motion: bool) -> Pace {
         self.shown_for += elapsed_ms;
-        let reading_ms = NOTICE_MS + READ_MS_PER_BYTE * self.moment.says().len() as f64;
+        let reading_ms = NOTICE_MS + READ_MS_PER_BYTE * self.moment.text().len() as f64;
         let read = self.read || !self.awaits_choice() && self.shown_for >= reading_ms;
         if read && (self.next.is_some() || self.action(world).is_some()) {
             return Pace::GoOn;
@@ -232,9 +232,9 @@ fn election(world: &World) -> Option<Moment> {
 /// effect is not drawn yet are skipped.
 fn find_decision<T>(world: &World, select: impl Fn(ServerId, &Decision) -> Option<T>) -> Option<T> {
     let mut visible =
-        world.notable().rev().filter(|happening| world.now().since(happening.at) >= VISIBLE_AFTER);
-    visible.find_map(|happening| match &happening.what {
-        HappeningKind::Decided { server, decision } => select(*server, decision),
+        world.notable().rev().filter(|notification| world.now().since(notification.at) >= VISIBLE_AFTER);
+    visible.find_map(|notification| match &notification.what {
+        NotificationKind::Decided { server, decision } => select(*server, decision),
         _ => None,
     })
 }

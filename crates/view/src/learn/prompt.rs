@@ -49,7 +49,7 @@ impl PromptedAction {
     /// Returns whether `action` has the same effect in a cluster of these `members`.
     #[must_use]
     pub fn is_done_by(&self, action: &Action, members: ServerSet) -> bool {
-        let (Action::Partition { groups: asked }, Action::Partition { groups }) = (&self.action, action)
+        let (Action::Partition { groups: expected }, Action::Partition { groups }) = (&self.action, action)
         else {
             return self.action == *action;
         };
@@ -58,7 +58,7 @@ impl PromptedAction {
         };
         members
             .iter()
-            .all(|one| members.iter().all(|other| joins(asked, one, other) == joins(groups, one, other)))
+            .all(|one| members.iter().all(|other| joins(expected, one, other) == joins(groups, one, other)))
     }
 }
 
@@ -118,9 +118,9 @@ mod tests {
 
     #[test]
     fn a_partition_may_list_its_groups_differently() {
-        let asked = prompted("partition S1 S2 | S3 S4 S5").expect("an action");
+        let expected = prompted("partition S1 S2 | S3 S4 S5").expect("an action");
         let is_done_by =
-            |step| asked.is_done_by(&prompted(step).expect("an action").action, ServerSet::up_to(5));
+            |step| expected.is_done_by(&prompted(step).expect("an action").action, ServerSet::up_to(5));
         let steps = ["partition S3 S4 S5 | S1 S2", "partition S1 S2", "partition S1 | S2", "crash S1"];
         assert_eq!(steps.map(is_done_by), [true, true, false, false]);
     }

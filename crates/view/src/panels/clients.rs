@@ -9,7 +9,7 @@ use raftglass_node::kv::{KvStore, RequestTag};
 use raftglass_raft::ServerId;
 use raftglass_sim::{ClientMessage, ClientMessageBody, Request, Server, World};
 use raftglass_text::CommandState;
-use raftglass_text::panels::clients as words;
+use raftglass_text::panels::clients as text;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -129,14 +129,14 @@ fn client_request(world: &World, request: &Request, entries: &CommandEntries) ->
 
 fn message(ClientMessage { tag, server, says, .. }: &ClientMessage) -> String {
     match says {
-        ClientMessageBody::Ask { command } => words::asks(*tag, *server, command),
-        ClientMessageBody::NotLeader { leader } => words::sent_elsewhere(*tag, *server, *leader),
-        ClientMessageBody::Answer(answer) => words::answers(*tag, *server, answer),
+        ClientMessageBody::Ask { command } => text::asks(*tag, *server, command),
+        ClientMessageBody::NotLeader { leader } => text::sent_elsewhere(*tag, *server, *leader),
+        ClientMessageBody::Answer(answer) => text::answers(*tag, *server, answer),
     }
 }
 
 fn duplicate_table(kv: &KvStore) -> Vec<(RequestTag, String)> {
-    kv.latest_requests().map(|(tag, answer)| (tag, words::answer(answer))).collect()
+    kv.latest_requests().map(|(tag, answer)| (tag, text::answer(answer))).collect()
 }
 
 #[cfg(test)]

@@ -91,7 +91,7 @@ pub(crate) struct Matches {
 impl Index {
     pub(crate) fn new(names: &[CommandName]) -> Index {
         let entry = |CommandName { name, about, synonyms }: &CommandName| {
-            let question = QUESTIONS.iter().find(|question| question.asked.say() == name);
+            let question = QUESTIONS.iter().find(|question| question.asked.as_str() == name);
             Entry {
                 name: name.to_lowercase(),
                 stems: stems(&format!("{name} {synonyms}")),

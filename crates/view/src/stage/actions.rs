@@ -156,7 +156,7 @@ mod tests {
         let (leader, _) = views::leader(&world).expect("a leader");
         for server in world.servers() {
             let expected = if server.id() == leader { "Time out (heartbeat)" } else { "Time out" };
-            assert_eq!(server_buttons(server, &world)[0].1.text.label.say(), expected);
+            assert_eq!(server_buttons(server, &world)[0].1.text.label.as_str(), expected);
         }
     }
 

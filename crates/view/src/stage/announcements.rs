@@ -3,7 +3,7 @@
 
 use crate::stage::narration::{LATELY, weightiest};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet, Term};
-use raftglass_sim::{Happening, HappeningKind, Journal};
+use raftglass_sim::{Journal, Notification, NotificationKind};
 use std::mem;
 
 /// Minimum interval between announcements during playback, in milliseconds of real time. It is about the time
@@ -31,7 +31,7 @@ pub struct EventSummary {
     /// The highest index committed since the last announcement, if any.
     pub committed: Option<Index>,
     /// The last action on the network, a message or a disk since the last announcement, if any.
-    pub done: Option<Happening>,
+    pub done: Option<Notification>,
 }
 
 impl EventSummary {
@@ -44,35 +44,35 @@ impl EventSummary {
             && servers.into_iter().all(ServerSet::is_empty)
     }
 
-    fn add(&mut self, happening: &Happening) {
-        match &happening.what {
-            HappeningKind::Decided { server, decision: Decision::BecomeLeader { term, .. } } => {
+    fn add(&mut self, notification: &Notification) {
+        match &notification.what {
+            NotificationKind::Decided { server, decision: Decision::BecomeLeader { term, .. } } => {
                 self.elections += 1;
                 (self.leader, self.candidates) = (Some((*server, *term)), 0);
             }
-            HappeningKind::Decided { decision: Decision::Campaign { term, .. }, .. } => {
+            NotificationKind::Decided { decision: Decision::Campaign { term, .. }, .. } => {
                 self.candidates += 1;
                 self.candidacy = *term;
             }
-            HappeningKind::Decided { decision: Decision::Commit { to, .. }, .. } => {
+            NotificationKind::Decided { decision: Decision::Commit { to, .. }, .. } => {
                 self.committed = self.committed.max(Some(*to));
             }
-            HappeningKind::Crashed { server }
-            | HappeningKind::DiskFull { server }
-            | HappeningKind::DiskFailed { server }
-            | HappeningKind::RefusedToStart { server } => {
+            NotificationKind::Crashed { server }
+            | NotificationKind::DiskFull { server }
+            | NotificationKind::DiskFailed { server }
+            | NotificationKind::RefusedToStart { server } => {
                 self.stopped.insert(*server);
             }
-            HappeningKind::Started { server, incarnation, .. } if *incarnation > 1 => {
+            NotificationKind::Started { server, incarnation, .. } if *incarnation > 1 => {
                 self.started.insert(*server);
             }
-            HappeningKind::Disconnected { server } => {
+            NotificationKind::Disconnected { server } => {
                 self.cut.insert(*server);
             }
-            HappeningKind::Connected { server } => {
+            NotificationKind::Connected { server } => {
                 self.connected.insert(*server);
             }
-            HappeningKind::Done(_) | HappeningKind::Reloaded => self.done = Some(happening.clone()),
+            NotificationKind::Done(_) | NotificationKind::Reloaded => self.done = Some(notification.clone()),
             _ => {}
         }
     }
@@ -82,7 +82,7 @@ impl EventSummary {
 #[derive(Clone, Debug)]
 pub enum Utterance {
     /// A single event, while the run is paused.
-    One(Happening),
+    One(Notification),
     /// A summary of the events that occurred during playback.
     Several(EventSummary),
 }
@@ -90,7 +90,7 @@ pub enum Utterance {
 /// Decides which events to announce to screen readers, and when.
 #[derive(Clone, Debug)]
 pub struct Speaker {
-    last_happening: u64,
+    last_notification: u64,
     /// Playback time since the last announcement, in milliseconds of real time.
     since_announcement_ms: f64,
     /// Whether the run has played since the last `speak`.
@@ -101,7 +101,7 @@ pub struct Speaker {
 impl Default for Speaker {
     fn default() -> Speaker {
         Speaker {
-            last_happening: 0,
+            last_notification: 0,
             since_announcement_ms: EVERY,
             has_played: false,
             summary: EventSummary::default(),
@@ -116,23 +116,23 @@ impl Speaker {
         self.has_played = true;
     }
 
-    /// Processes the happenings (simulator notifications) up to the sequence number `now`, and returns an
-    /// announcement if one is due. When playback stops `running`, the pending summary is announced at once;
-    /// going back in time discards it.
+    /// Processes the notifications up to the sequence number `now`, and returns an announcement if one is
+    /// due. When playback stops `running`, the pending summary is announced at once; going back in time
+    /// discards it.
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
-        let last_happening = mem::replace(&mut self.last_happening, now);
-        if now < last_happening {
+        let last_notification = mem::replace(&mut self.last_notification, now);
+        if now < last_notification {
             self.summary = EventSummary::default();
         }
-        let new_happenings =
-            journal.before(now + 1).take_while(|happening| happening.number > last_happening);
-        let new_happenings: Vec<&Happening> =
-            new_happenings.filter(|happening| happening.is_notable()).collect();
+        let new_notifications =
+            journal.before(now + 1).take_while(|notification| notification.number > last_notification);
+        let new_notifications: Vec<&Notification> =
+            new_notifications.filter(|notification| notification.is_notable()).collect();
         let mut single = None;
         if mem::take(&mut self.has_played) || running || !self.summary.is_empty() {
-            new_happenings.into_iter().rev().for_each(|happening| self.summary.add(happening));
+            new_notifications.into_iter().rev().for_each(|notification| self.summary.add(notification));
         } else {
-            single = weightiest(new_happenings.into_iter(), LATELY);
+            single = weightiest(new_notifications.into_iter(), LATELY);
         }
         if running && self.since_announcement_ms < EVERY {
             return None;
@@ -172,7 +172,7 @@ mod tests {
 
         fn speak(&mut self, running: bool) -> Option<Utterance> {
             self.journal.follow(Source { history: None, branch: BranchId(1), head: &self.world });
-            self.speaker.speak(running, &self.journal, self.world.happening_count())
+            self.speaker.speak(running, &self.journal, self.world.notification_count())
         }
 
         /// Plays one frame, advancing real and virtual time by `elapsed_ms` each.
@@ -202,7 +202,7 @@ mod tests {
     fn fast_events_are_summarized_without_loss() {
         let mut run = Run::new("raftglass servers=3 seed=1\nelect S1\nwait until all commit 1");
         let (mut utterances, mut elections) = (0, 0);
-        let before = run.world.happening_count();
+        let before = run.world.notification_count();
         for _ in 0..20 {
             let leader = leader(&run.world).map(|(leader, _)| leader);
             let follower = run.world.members().iter().find(|server| Some(*server) != leader);
@@ -218,10 +218,10 @@ mod tests {
         run.act(Action::Crash { server: server(3) });
         let remaining = expect_summary(run.speak(false));
         assert!(remaining.stopped.contains(server(3)), "{remaining:?}");
-        let won = |kind: &HappeningKind| {
-            matches!(kind, HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
+        let won = |kind: &NotificationKind| {
+            matches!(kind, NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. })
         };
-        let all = run.journal.since(before).filter(|happening| won(&happening.what)).count();
+        let all = run.journal.since(before).filter(|notification| won(&notification.what)).count();
         assert!(all > 10 && all == (elections + remaining.elections) as usize, "{all} elections");
         assert!(run.speak(false).is_none());
     }
@@ -232,7 +232,7 @@ mod tests {
         let before = run.world.clone();
         let crash = Action::Crash { server: server(3) };
         run.act(crash.clone());
-        let is_crash = |utterance| matches!(utterance, Some(Utterance::One(single)) if matches!(single.what, HappeningKind::Crashed { .. }));
+        let is_crash = |utterance| matches!(utterance, Some(Utterance::One(single)) if matches!(single.what, NotificationKind::Crashed { .. }));
         assert!(is_crash(run.speak(false)));
         assert!(run.speak(false).is_none());
         // Go back in time, then forward again.

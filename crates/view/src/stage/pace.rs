@@ -24,7 +24,7 @@ const MAX_EVENTS_AHEAD: usize = 400;
 /// Chooses the playback speed for each frame.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct AutomaticPace {
-    /// The narrated happening's number and the number of actions, when `next_sentence` was computed.
+    /// The narrated notification's number and the number of actions, when `next_sentence` was computed.
     computed_for: Option<(u64, usize)>,
     next_sentence: Option<Micros>,
 }
@@ -79,11 +79,11 @@ impl AutomaticPace {
             self.computed_for = key;
             let mut ahead = world.clone();
             self.next_sentence = (0..MAX_EVENTS_AHEAD).find_map(|_| {
-                let (seen, at) = (ahead.happening_count(), ahead.next_event_at()?);
+                let (seen, at) = (ahead.notification_count(), ahead.next_event_at()?);
                 ahead.advance_to(at);
                 ahead
                     .since(seen)
-                    .any(|happening| narrator.is_worth_waiting_for(&happening.what))
+                    .any(|notification| narrator.is_worth_waiting_for(&notification.what))
                     .then_some(at)
             });
         }

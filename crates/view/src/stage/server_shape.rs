@@ -84,7 +84,7 @@ impl ServerShape<'_> {
         let (view, ring, line) = (self.view, self.ring(), self.name_baseline());
         let mut shapes: Vec<Shape> = self.emblem().into_iter().collect();
         shapes.extend(self.votes());
-        shapes.push(Shape::words("server-name", 0, line, self.names.say(view.id.to_string())));
+        shapes.push(Shape::words("server-name", 0, line, self.names.substitute(view.id.to_string())));
         let line_height = if self.radius >= LARGE_RADIUS { 19 } else { 15 };
         shapes.push(Shape::words("server-term", 0, line + line_height, self.term()));
         let diagonal = ring * 7 / 10;
@@ -187,7 +187,7 @@ impl ServerShape<'_> {
     }
 
     fn push_caption(&self, ring: i32, shapes: &mut Vec<Shape>) {
-        let (role, status) = (self.view.role(), self.names.say(self.status()));
+        let (role, status) = (self.view.role(), self.names.substitute(self.status()));
         let (class, x, y) = match self.caption {
             Caption::Hidden => return,
             Caption::Above => ("caption", 0, -ring - 11),

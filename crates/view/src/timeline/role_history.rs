@@ -1,7 +1,7 @@
 //! The history of each server's role and term, in bounded memory.
 
 use raftglass_raft::{Decision, Role, ServerId, Term};
-use raftglass_sim::{Happening, HappeningKind, Micros, Server, World};
+use raftglass_sim::{Micros, Notification, NotificationKind, Server, World};
 
 /// A server's role, or that it is stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -21,12 +21,12 @@ pub struct Stretch {
     pub term: Term,
 }
 
-/// Returns the role change that a happening (simulator notification) causes, if any: the server, its new
-/// role, and its new term if the happening sets one.
+/// Returns the role change that a notification causes, if any: the server, its new role, and its new term if
+/// the notification sets one.
 #[must_use]
-pub fn role_change(kind: &HappeningKind) -> Option<(ServerId, State, Option<Term>)> {
+pub fn role_change(kind: &NotificationKind) -> Option<(ServerId, State, Option<Term>)> {
     match kind {
-        HappeningKind::Decided { server, decision } => match decision {
+        NotificationKind::Decided { server, decision } => match decision {
             Decision::Campaign { term, .. } => Some((*server, State::Candidate, Some(*term))),
             Decision::BecomeLeader { term, .. } => Some((*server, State::Leader, Some(*term))),
             Decision::AdoptTerm { to, .. } => Some((*server, State::Follower, Some(*to))),
@@ -35,12 +35,12 @@ pub fn role_change(kind: &HappeningKind) -> Option<(ServerId, State, Option<Term
             }
             _ => None,
         },
-        HappeningKind::Crashed { server }
-        | HappeningKind::DiskFull { server }
-        | HappeningKind::DiskFailed { server }
-        | HappeningKind::RefusedToStart { server } => Some((*server, State::Stopped, None)),
+        NotificationKind::Crashed { server }
+        | NotificationKind::DiskFull { server }
+        | NotificationKind::DiskFailed { server }
+        | NotificationKind::RefusedToStart { server } => Some((*server, State::Stopped, None)),
         // The term is restored from disk.
-        HappeningKind::Started { server, term, .. } => Some((*server, State::Follower, Some(*term))),
+        NotificationKind::Started { server, term, .. } => Some((*server, State::Follower, Some(*term))),
         _ => None,
     }
 }
@@ -68,10 +68,10 @@ pub struct RoleHistory {
 }
 
 impl RoleHistory {
-    /// Records the role change that a happening (simulator notification) causes, if any.
-    pub fn hear(&mut self, happening: &Happening) {
-        let Some((server, state, term)) = role_change(&happening.what) else { return };
-        self.of_mut(server).record_change(happening.at, state, term);
+    /// Records the role change that a notification causes, if any.
+    pub fn hear(&mut self, notification: &Notification) {
+        let Some((server, state, term)) = role_change(&notification.what) else { return };
+        self.of_mut(server).record_change(notification.at, state, term);
     }
 
     /// Records the current roles and terms of a cluster whose earlier history is unavailable.
@@ -186,8 +186,8 @@ mod tests {
     fn history_matches_the_servers_at_every_step() {
         let (mut role_history, mut last_number) = (RoleHistory::default(), 0);
         let world = run_with_faults(40, |world| {
-            world.since(last_number).for_each(|happening| role_history.hear(happening));
-            last_number = world.happening_count();
+            world.since(last_number).for_each(|notification| role_history.hear(notification));
+            last_number = world.notification_count();
             for server in world.servers() {
                 let last =
                     role_history.at(server.id(), world.now()).map(|stretch| (stretch.state, stretch.term));

@@ -6,7 +6,9 @@ use super::spans::Spans;
 use super::traffic::Traffic;
 use crate::common::views;
 use raftglass_raft::{Decision, ServerId, Term};
-use raftglass_sim::{BranchId, Happening, HappeningKind, Journal, Micros, Place, Record, ReplayEnd, World};
+use raftglass_sim::{
+    BranchId, Journal, Micros, Notification, NotificationKind, Place, Record, ReplayEnd, World,
+};
 use std::collections::BTreeMap;
 
 /// The summary of a branch that the timeline and the zoomed-out diagram draw: notable events, terms, roles
@@ -36,18 +38,18 @@ pub struct Track {
 }
 
 impl Track {
-    /// Adds a branch's new happenings (simulator notifications) to the summary, as far as the journal has
-    /// them in memory. `head` is the cluster's latest state. Returns whether the timeline must be redrawn.
+    /// Adds a branch's new notifications to the summary, as far as the journal has them in memory. `head` is
+    /// the cluster's latest state. Returns whether the timeline must be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
         let mut changed = self.mark_violations(head) | self.mark_actions(head);
         if self.last_number + 1 < journal.first() {
-            // The journal cannot replay the missing happenings, so start from the current state.
+            // The journal cannot replay the missing notifications, so start from the current state.
             self.last_number = journal.last();
             self.role_history.settle(head);
             changed |= self.record_term(Place::of(head), views::latest_term(head));
         }
-        for happening in journal.since(self.last_number) {
-            changed |= self.fold(happening);
+        for notification in journal.since(self.last_number) {
+            changed |= self.fold(notification);
         }
         self.behind = self.last_number < journal.last();
         if !self.behind {
@@ -56,16 +58,16 @@ impl Track {
         changed
     }
 
-    /// Adds the next happening (simulator notification) to the summary, and returns whether the timeline must
-    /// be redrawn.
-    pub fn fold(&mut self, happening: &Happening) -> bool {
-        (self.last_number, self.known_events, self.until) = (happening.number, happening.event, happening.at);
-        self.role_history.hear(happening);
-        self.traffic.hear(happening);
-        self.mark_happening(happening)
+    /// Adds the next notification to the summary, and returns whether the timeline must be redrawn.
+    pub fn fold(&mut self, notification: &Notification) -> bool {
+        (self.last_number, self.known_events, self.until) =
+            (notification.number, notification.event, notification.at);
+        self.role_history.hear(notification);
+        self.traffic.hear(notification);
+        self.mark_notification(notification)
     }
 
-    /// Returns the sequence number of the last happening (simulator notification) in the summary.
+    /// Returns the sequence number of the last notification in the summary.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
@@ -77,7 +79,7 @@ impl Track {
         self.until
     }
 
-    /// Returns whether the summary lacks happenings (simulator notifications) that must be replayed first.
+    /// Returns whether the summary lacks notifications that must be replayed first.
     #[must_use]
     pub fn is_behind(&self) -> bool {
         self.behind
@@ -108,22 +110,22 @@ impl Track {
         actions.len() > marked
     }
 
-    fn mark_happening(&mut self, happening: &Happening) -> bool {
-        let place = Place { at: happening.at, events: happening.event };
-        match &happening.what {
-            HappeningKind::Decided { server, decision } => self.mark_decision(place, *server, decision),
-            HappeningKind::Crashed { server }
-            | HappeningKind::DiskFull { server }
-            | HappeningKind::DiskFailed { server } => {
+    fn mark_notification(&mut self, notification: &Notification) -> bool {
+        let place = Place { at: notification.at, events: notification.event };
+        match &notification.what {
+            NotificationKind::Decided { server, decision } => self.mark_decision(place, *server, decision),
+            NotificationKind::Crashed { server }
+            | NotificationKind::DiskFull { server }
+            | NotificationKind::DiskFailed { server } => {
                 self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
                 true
             }
-            HappeningKind::RefusedToStart { server } => {
+            NotificationKind::RefusedToStart { server } => {
                 self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
                 true
             }
-            HappeningKind::Started { server, incarnation: 2.., term } => {
+            NotificationKind::Started { server, incarnation: 2.., term } => {
                 self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
                 self.end_leadership(place, *server);
                 // A preset or edited disk may hold a term for which no server has campaigned.
@@ -201,7 +203,7 @@ impl Track {
     }
 
     /// Returns the part of the summary that is shared by a branch forking at `fork`, and that covers
-    /// `last_number` happenings (simulator notifications). The branch processes the event at the fork itself.
+    /// `last_number` notifications. The branch processes the event at the fork itself.
     #[must_use]
     pub fn branch_off(&self, fork: Place, last_number: u64) -> Track {
         let Some(last) = fork.events.checked_sub(1) else { return Track::default() };
@@ -269,15 +271,15 @@ impl Tracks {
         self.by_branch.entry(branch).or_default().listen(journal, head)
     }
 
-    /// Returns the sequence number of the next happening (simulator notification) that must be replayed for
-    /// the branch's summary, or `None` if the summary is complete.
+    /// Returns the sequence number of the next notification that must be replayed for the branch's summary,
+    /// or `None` if the summary is complete.
     #[must_use]
     pub fn missing(&self, branch: BranchId) -> Option<u64> {
         self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
     }
 
-    /// Starts the timeline summary of a new `branch` with the first `last_number` happenings (simulator
-    /// notifications), which it shares with `parent` up to `fork`.
+    /// Starts the timeline summary of a new `branch` with the first `last_number` notifications, which it
+    /// shares with `parent` up to `fork`.
     pub fn branch_off(&mut self, parent: BranchId, fork: Place, last_number: u64, branch: BranchId) {
         let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= fork.events);
         let track = shared.map(|track| track.branch_off(fork, last_number)).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! A histogram of each server's messages over time, in bounded memory.
 
 use raftglass_raft::ServerId;
-use raftglass_sim::{Gist, Happening, HappeningKind, MessageSummary, Micros};
+use raftglass_sim::{Gist, MessageSummary, Micros, Notification, NotificationKind};
 
 /// Distinguishes heartbeats and their replies from other messages.
 #[derive(Clone, Copy, Debug, Default)]
@@ -12,16 +12,16 @@ pub struct HeartbeatDetector {
 }
 
 impl HeartbeatDetector {
-    /// Returns whether a happening (simulator notification) is the sending of a heartbeat or of the reply to
-    /// one. Must be called for every happening, in order.
-    pub fn hear(&mut self, happening: &Happening) -> bool {
-        match &happening.what {
-            HappeningKind::Delivered(trip) if trip.gist == Gist::Heartbeat => {
-                self.last = Some((happening.event, trip.from, trip.to));
+    /// Returns whether a notification is the sending of a heartbeat or of the reply to one. Must be called
+    /// for every notification, in order.
+    pub fn hear(&mut self, notification: &Notification) -> bool {
+        match &notification.what {
+            NotificationKind::Delivered(trip) if trip.gist == Gist::Heartbeat => {
+                self.last = Some((notification.event, trip.from, trip.to));
                 false
             }
-            HappeningKind::Sent(trip) => {
-                trip.gist == Gist::Heartbeat || self.is_heartbeat_reply(happening.event, trip)
+            NotificationKind::Sent(trip) => {
+                trip.gist == Gist::Heartbeat || self.is_heartbeat_reply(notification.event, trip)
             }
             _ => false,
         }
@@ -72,16 +72,18 @@ impl Traffic {
     /// Maximum number of time buckets, which exceeds a drawing's width in pixels.
     pub const MAX_BUCKETS: usize = 4_096;
 
-    /// Counts the message that a happening (simulator notification) reports as sent or lost, if any.
-    pub fn hear(&mut self, happening: &Happening) {
-        let routine = self.heartbeats.hear(happening);
-        let (from, counts) = match &happening.what {
-            HappeningKind::Sent(trip) if routine => (trip.from, Counts { routine: 1, ..Counts::default() }),
-            HappeningKind::Sent(trip) => (trip.from, Counts { others: 1, ..Counts::default() }),
-            HappeningKind::Lost { trip, .. } => (trip.from, Counts { lost: 1, ..Counts::default() }),
+    /// Counts the message that a notification reports as sent or lost, if any.
+    pub fn hear(&mut self, notification: &Notification) {
+        let routine = self.heartbeats.hear(notification);
+        let (from, counts) = match &notification.what {
+            NotificationKind::Sent(trip) if routine => {
+                (trip.from, Counts { routine: 1, ..Counts::default() })
+            }
+            NotificationKind::Sent(trip) => (trip.from, Counts { others: 1, ..Counts::default() }),
+            NotificationKind::Lost { trip, .. } => (trip.from, Counts { lost: 1, ..Counts::default() }),
             _ => return,
         };
-        self.bucket_mut(from, happening.at).add(counts);
+        self.bucket_mut(from, notification.at).add(counts);
     }
 
     fn bucket_mut(&mut self, server: ServerId, at: Micros) -> &mut Counts {
@@ -156,10 +158,10 @@ mod tests {
         let (mut traffic, mut last_number, mut sent) = (Traffic::default(), 0, 0_u64);
         // Stretch time by a factor of 100, so that buckets must be merged.
         let mut feed = |world: &World, traffic: &mut Traffic| {
-            for happening in world.since(last_number) {
-                last_number = happening.number;
-                sent += u64::from(matches!(happening.what, HappeningKind::Sent(_)));
-                traffic.hear(&Happening { at: Micros(happening.at.0 * 100), ..happening.clone() });
+            for notification in world.since(last_number) {
+                last_number = notification.number;
+                sent += u64::from(matches!(notification.what, NotificationKind::Sent(_)));
+                traffic.hear(&Notification { at: Micros(notification.at.0 * 100), ..notification.clone() });
             }
             sent
         };

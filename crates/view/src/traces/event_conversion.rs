@@ -1,9 +1,8 @@
-//! Converts the events of a trace to [`Happening`]s (simulator notifications), which the timeline and the
-//! diagram draw.
+//! Converts the events of a trace to [`Notification`]s, which the timeline and the diagram draw.
 
 use crate::timeline::{State, role_change};
 use raftglass_raft::{Body, Decision, Index, Kind, Matched, Message, ServerId, ServerSet, Term};
-use raftglass_sim::{Gist, Happening, HappeningKind, LossReason, MessageId, MessageSummary, Micros};
+use raftglass_sim::{Gist, LossReason, MessageId, MessageSummary, Micros, Notification, NotificationKind};
 use raftglass_trace::{Call, EventKind, FaultPlace, Outcome, Reply, Request, Test};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -85,15 +84,14 @@ pub fn step_of(location: FaultPlace) -> Step {
     }
 }
 
-/// Converts the events of a trace to happenings (simulator notifications) for drawing, tracking each server's
-/// role and term.
+/// Converts the events of a trace to notifications for drawing, tracking each server's role and term.
 pub struct Converter<'a> {
     members: &'a [ServerId],
     servers: Vec<Server>,
     /// Messages in flight, keyed by event number and by whether the message is the reply.
     in_flight: BTreeMap<(usize, bool), MessageSummary>,
     committed: Index,
-    last_happening: u64,
+    last_notification: u64,
     last_message: u64,
     /// Whether roles and terms come from [`Converter::convert_role`] instead of being inferred from messages.
     pub uses_answers: bool,
@@ -117,7 +115,7 @@ impl<'a> Converter<'a> {
             servers: vec![unknown; members.len()],
             in_flight: BTreeMap::new(),
             committed: Index::ZERO,
-            last_happening: 0,
+            last_notification: 0,
             last_message: 0,
             uses_answers: false,
         }
@@ -134,24 +132,30 @@ impl<'a> Converter<'a> {
         self.servers.get(server.position()).copied()
     }
 
-    /// Returns the happenings (simulator notifications) for one phase of the trace event with the index
-    /// `event`, all at the time `at`.
-    pub fn convert(&mut self, test: &Test, event: usize, step: Step, at: Micros) -> Vec<Happening> {
+    /// Returns the notifications for one phase of the trace event with the index `event`, all at the time
+    /// `at`.
+    pub fn convert(&mut self, test: &Test, event: usize, step: Step, at: Micros) -> Vec<Notification> {
         let kinds = match test.events.get(event).map(|event| &event.what) {
             Some(EventKind::Call(call)) => self.call(call, event, step, at),
             other => other.and_then(|other| self.convert_other(other)).map(|kind| vec![kind]),
         };
         let mut kinds = kinds.unwrap_or_default();
         if self.uses_answers {
-            kinds
-                .retain(|kind| !matches!(kind, HappeningKind::Decided { .. }) || role_change(kind).is_none());
+            kinds.retain(|kind| {
+                !matches!(kind, NotificationKind::Decided { .. }) || role_change(kind).is_none()
+            });
         }
         self.number(kinds, event, at)
     }
 
-    /// Returns the happening (simulator notification) for a change of role or term that a program's own
-    /// answers show.
-    pub fn convert_role(&mut self, server: ServerId, state: State, term: Term, at: Micros) -> Vec<Happening> {
+    /// Returns the notification for a change of role or term that a program's own answers show.
+    pub fn convert_role(
+        &mut self,
+        server: ServerId,
+        state: State,
+        term: Term,
+        at: Micros,
+    ) -> Vec<Notification> {
         let Some(server) = page_id(self.members, server) else { return Vec::new() };
         let decision = match state {
             State::Leader => Decision::BecomeLeader { term, votes: ServerSet::EMPTY },
@@ -161,45 +165,45 @@ impl<'a> Converter<'a> {
             State::Follower => Decision::AdoptTerm { from: term, to: term, shown_by: server },
             State::Stopped => return Vec::new(),
         };
-        self.number(vec![HappeningKind::Decided { server, decision }], 0, at)
+        self.number(vec![NotificationKind::Decided { server, decision }], 0, at)
     }
 
-    /// Numbers the happenings of the trace event with the index `event`, and records their role changes.
-    fn number(&mut self, kinds: Vec<HappeningKind>, event: usize, at: Micros) -> Vec<Happening> {
+    /// Numbers the notifications of the trace event with the index `event`, and records their role changes.
+    fn number(&mut self, kinds: Vec<NotificationKind>, event: usize, at: Micros) -> Vec<Notification> {
         let numbered = kinds.into_iter().map(|what| {
             if let Some((server, state, term)) = role_change(&what)
                 && let Some(known) = self.servers.get_mut(server.position())
             {
                 (known.state, known.term) = (state, term.unwrap_or(known.term));
             }
-            self.last_happening += 1;
-            Happening { number: self.last_happening, event: event as u64 + 1, at, what }
+            self.last_notification += 1;
+            Notification { number: self.last_notification, event: event as u64 + 1, at, what }
         });
         numbered.collect()
     }
 
-    fn convert_other(&mut self, kind: &EventKind) -> Option<HappeningKind> {
+    fn convert_other(&mut self, kind: &EventKind) -> Option<NotificationKind> {
         match kind {
             EventKind::Start(server) => {
                 let server = page_id(self.members, *server)?;
                 let known = self.servers.get_mut(server.position())?;
                 known.incarnation += 1;
-                Some(HappeningKind::Started { server, incarnation: known.incarnation, term: known.term })
+                Some(NotificationKind::Started { server, incarnation: known.incarnation, term: known.term })
             }
             // Some testers stop and disconnect each server before its first start.
             EventKind::Crash(server) => {
-                self.started_server(*server).map(|server| HappeningKind::Crashed { server })
+                self.started_server(*server).map(|server| NotificationKind::Crashed { server })
             }
             EventKind::Disconnect(server) => {
-                self.started_server(*server).map(|server| HappeningKind::Disconnected { server })
+                self.started_server(*server).map(|server| NotificationKind::Disconnected { server })
             }
             EventKind::Connect(server) => {
-                self.started_server(*server).map(|server| HappeningKind::Connected { server })
+                self.started_server(*server).map(|server| NotificationKind::Connected { server })
             }
             EventKind::Apply { server, index, .. } => {
                 let (server, to) = (page_id(self.members, *server)?, Index(*index));
                 let decision = Decision::FollowCommit { from: to, to, leader_commit: to, matched: to };
-                Some(HappeningKind::Decided { server, decision })
+                Some(NotificationKind::Decided { server, decision })
             }
             EventKind::Call(_)
             | EventKind::Save(_)
@@ -213,7 +217,7 @@ impl<'a> Converter<'a> {
             .filter(|id| self.server(*id).is_some_and(|server| server.incarnation > 0))
     }
 
-    fn call(&mut self, call: &Call, event: usize, step: Step, at: Micros) -> Option<Vec<HappeningKind>> {
+    fn call(&mut self, call: &Call, event: usize, step: Step, at: Micros) -> Option<Vec<NotificationKind>> {
         let (from, to, term) = call.parties()?;
         let (from, to) = (page_id(self.members, from)?, page_id(self.members, to)?);
         let (kind, gist) = request_kind(&call.request);
@@ -231,7 +235,7 @@ impl<'a> Converter<'a> {
                 (Vec::from_iter(decision), MessageSummary { kind, gist, term, from: to, to: from, ..request })
             }
             Step::RequestArrives | Step::ReplyArrives => {
-                return Some(vec![HappeningKind::Delivered(MessageSummary {
+                return Some(vec![NotificationKind::Delivered(MessageSummary {
                     arrives: at,
                     ..self.in_flight.remove(&key)?
                 })]);
@@ -240,7 +244,7 @@ impl<'a> Converter<'a> {
                 let trip = self.in_flight.remove(&key)?;
                 // Choose the planned arrival so that the arrow ends halfway between the lanes.
                 let arrives = at.plus(at.since(trip.arrives)).plus(Micros(2));
-                return Some(vec![HappeningKind::Lost {
+                return Some(vec![NotificationKind::Lost {
                     trip: MessageSummary { arrives, ..trip },
                     why: LossReason::Chance,
                 }]);
@@ -249,7 +253,7 @@ impl<'a> Converter<'a> {
         };
         self.last_message += 1;
         self.in_flight.insert(key, trip);
-        kinds.push(HappeningKind::Sent(trip));
+        kinds.push(NotificationKind::Sent(trip));
         Some(kinds)
     }
 
@@ -261,7 +265,7 @@ impl<'a> Converter<'a> {
         is_vote: bool,
         from: ServerId,
         term: Term,
-    ) -> Vec<HappeningKind> {
+    ) -> Vec<NotificationKind> {
         let Some(known) = self.server(from) else { return Vec::new() };
         let majority = self.members.len() / 2 + 1;
         let state = if is_vote { State::Candidate } else { State::Leader };
@@ -287,7 +291,7 @@ impl<'a> Converter<'a> {
                 matched: Matched::new(ServerSet::EMPTY, |_| Index::ZERO),
             });
         }
-        decisions.into_iter().map(|decision| HappeningKind::Decided { server: from, decision }).collect()
+        decisions.into_iter().map(|decision| NotificationKind::Decided { server: from, decision }).collect()
     }
 
     /// Infers a decision from a reply: a server that replies with a later term has adopted it, and a
@@ -298,7 +302,7 @@ impl<'a> Converter<'a> {
         from: ServerId,
         to: ServerId,
         term: Term,
-    ) -> Option<HappeningKind> {
+    ) -> Option<NotificationKind> {
         let known = self.server(to)?;
         let decision = if term > known.term {
             Decision::AdoptTerm { from: known.term, to: term, shown_by: from }
@@ -307,7 +311,7 @@ impl<'a> Converter<'a> {
         } else {
             return None;
         };
-        Some(HappeningKind::Decided { server: to, decision })
+        Some(NotificationKind::Decided { server: to, decision })
     }
 }
 

@@ -6,7 +6,7 @@ use super::to_simulator_actions::{actions, has_noops};
 use raftglass_raft::{Raft, Role, ServerId, ServerSet};
 use raftglass_script::script::{Script, print_action};
 use raftglass_sim::{Action, Micros, Server, Setup, World};
-use raftglass_text::traces as words;
+use raftglass_text::traces as text;
 use raftglass_trace::{Condition, Event, Fault, Judgement, ServerState, Test, Trace};
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -70,7 +70,7 @@ impl ReplayScript {
             return Some(ReplayScript { script: replay.script, until, divergence: Divergence::Chance });
         }
         let Some((time, fault)) = first_fault else {
-            replay.end_with_note(replay.waited, &words::ALIKE);
+            replay.end_with_note(replay.waited, &text::ALIKE);
             return Some(ReplayScript {
                 script: replay.script,
                 until: replay.waited,
@@ -86,9 +86,9 @@ impl ReplayScript {
         replay.actions.retain(|(_, action)| matches!(action, Action::Heal { .. }));
         replay.act_until(time.saturating_add(REPLY_TIME));
         let until = Micros(time.saturating_sub(replay.start_time).saturating_add(REPLY_TIME));
-        let note = words::fault(names, fault).sentence;
-        let note = words::right_here(names, fault)
-            .map_or_else(|| words::wrong_here(&note), |right| words::right_and_wrong(&right, &note));
+        let note = text::fault(names, fault).sentence;
+        let note = text::right_here(names, fault)
+            .map_or_else(|| text::wrong_here(&note), |right| text::right_and_wrong(&right, &note));
         replay.end_with_note(until, &note);
         Some(ReplayScript { script: replay.script, until, divergence: Divergence::Wrong })
     }
@@ -142,7 +142,7 @@ impl<'a> Replay<'a> {
         let actions = VecDeque::from(actions(test, members));
         let noop = if has_noops(test) { "on" } else { "off" };
         let other = first_renamed(trace, test);
-        let about = words::retried(other.as_ref().map(|(id, name)| (*id, &**name)));
+        let about = text::retried(other.as_ref().map(|(id, name)| (*id, &**name)));
         let setup = format!(
             "raftglass servers={} noop={noop} election-timeout=60..60s heartbeat=100ms latency=1..2ms disk=0..0ms",
             members.len()
@@ -245,20 +245,20 @@ impl<'a> Replay<'a> {
             return None;
         }
         if state.term != raft.term() {
-            return Some(words::differs_in_term(server, state.term, raft.term()));
+            return Some(text::differs_in_term(server, state.term, raft.term()));
         }
         let other = raft.voted_for().and_then(|vote| self.members.get(vote.position()).copied());
         if let Some((vote, other)) = state.vote.zip(other).filter(|(vote, other)| vote != other) {
-            return Some(words::differs_in_vote(server, state.term, vote, other));
+            return Some(text::differs_in_vote(server, state.term, vote, other));
         }
         let index = state.log.last_index().min(raft.log().last_index());
         let terms = state.log.term_at(index).zip(raft.log().term_at(index));
         if let Some((term, other)) = terms.filter(|(term, other)| term != other) {
-            return Some(words::differs_in_entry(server, index, term, other));
+            return Some(text::differs_in_entry(server, index, term, other));
         }
         let committed = self.world.committed_upto();
         (state.commit_index > committed)
-            .then(|| words::differs_in_commit(server, state.commit_index, committed))
+            .then(|| text::differs_in_commit(server, state.commit_index, committed))
     }
 
     fn write(&mut self, at: Micros, line: &str) {

@@ -12,7 +12,7 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 use raftglass_text::panels::diagram::{Key, key};
 use raftglass_text::timeline::{Kind, mark_kind};
-use raftglass_text::{self as text, traces as words};
+use raftglass_text::{self as text, traces};
 use raftglass_trace::{EventKind, Judgement, Note, Test, Verdict};
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt::Write as _;
@@ -118,15 +118,15 @@ impl TestTimeline {
             Step::Other,
         )]) {
             while let Some(role) = roles.next_if(|role| role.time < time || event == usize::MAX) {
-                for happening in
+                for notification in
                     converter.convert_role(role.server, role.state, role.term, Micros(role.time - start))
                 {
-                    timeline.track.fold(&happening);
+                    timeline.track.fold(&notification);
                 }
             }
             let at = Micros(time - start);
-            for happening in converter.convert(test, event, step, at) {
-                timeline.track.fold(&happening);
+            for notification in converter.convert(test, event, step, at) {
+                timeline.track.fold(&notification);
             }
             if let Some(server) = timeline.faulty_server(judgement, event, step) {
                 timeline.track.accuse(raftglass_sim::Place { at, events: event as u64 + 1 }, server);
@@ -314,7 +314,7 @@ impl TestTimeline {
         let mut builder = ChartBuilder::of(self.lanes(&mut converter, start), Micros::ZERO);
         for (index, (_, event, step)) in steps.iter().enumerate() {
             let converted = converter.convert(test, *event, *step, at(index));
-            converted.iter().for_each(|happening| builder.fold(happening));
+            converted.iter().for_each(|notification| builder.fold(notification));
             if let Some((server, last)) = self.faulty_server(judgement, *event, *step).zip(converted.last()) {
                 builder.accuse(server, last);
             }
@@ -364,14 +364,14 @@ impl TestTimeline {
 /// Returns the tooltip of an event's icon, or `None` for kinds that do not occur in traces.
 fn tooltip(kind: MarkKind) -> Option<&'static str> {
     Some(match kind {
-        MarkKind::Violation => words::WRONG.say(),
+        MarkKind::Violation => traces::WRONG.as_str(),
         MarkKind::Crash => key(Key::Crash),
         MarkKind::Restart => mark_kind(Kind::Restart),
         MarkKind::Elected => key(Key::Elected),
         MarkKind::TimedOut => key(Key::Timeout),
-        MarkKind::Deposed => words::STEPS_DOWN.say(),
-        MarkKind::CutOff => text::DISCONNECTED.say(),
-        MarkKind::Connected => words::CONNECTED_AGAIN.say(),
+        MarkKind::Deposed => traces::STEPS_DOWN.as_str(),
+        MarkKind::CutOff => text::DISCONNECTED.as_str(),
+        MarkKind::Connected => traces::CONNECTED_AGAIN.as_str(),
         MarkKind::Commit => key(Key::Commit),
         MarkKind::Granted
         | MarkKind::Refused

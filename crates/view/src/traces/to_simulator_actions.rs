@@ -2,7 +2,7 @@
 
 use super::event_conversion::{Converter, Step, page_id, steps};
 use raftglass_raft::{Body, Decision, Index, Message, Payload, ServerId, ServerSet, Term};
-use raftglass_sim::{Action, Happening, HappeningKind, Micros};
+use raftglass_sim::{Action, Micros, Notification, NotificationKind};
 use raftglass_trace::{Event, Request, Test};
 use std::collections::BTreeMap;
 
@@ -31,8 +31,8 @@ pub fn actions(test: &Test, members: &[ServerId]) -> Vec<(u64, Action)> {
     let mut proposed: BTreeMap<(ServerId, Term), Index> = BTreeMap::new();
     let mut actions = Vec::new();
     for (time, event, step) in steps(test, &test.replies_heard(), 0..test.events.len()) {
-        for Happening { what, .. } in converter.convert(test, event, step, Micros(time)) {
-            if let HappeningKind::Decided { server, decision: Decision::Campaign { term, .. } } = what {
+        for Notification { what, .. } in converter.convert(test, event, step, Micros(time)) {
+            if let NotificationKind::Decided { server, decision: Decision::Campaign { term, .. } } = what {
                 let election = elections.get(&(server, term)).copied().unwrap_or_default();
                 for (from, to) in election.lossy_links(server, members) {
                     actions.push((time, Action::Cut { from, to }));
@@ -91,13 +91,15 @@ fn elections(test: &Test, members: &[ServerId]) -> BTreeMap<(ServerId, Term), El
     elections
 }
 
-fn to_action(kind: &HappeningKind) -> Option<Action> {
+fn to_action(kind: &NotificationKind) -> Option<Action> {
     Some(match *kind {
-        HappeningKind::Decided { server, decision: Decision::Campaign { .. } } => Action::Timeout { server },
-        HappeningKind::Crashed { server } => Action::Crash { server },
-        HappeningKind::Started { server, incarnation: 2.., .. } => Action::Restart { server },
-        HappeningKind::Disconnected { server } => Action::Disconnect { server },
-        HappeningKind::Connected { server } => Action::Connect { server },
+        NotificationKind::Decided { server, decision: Decision::Campaign { .. } } => {
+            Action::Timeout { server }
+        }
+        NotificationKind::Crashed { server } => Action::Crash { server },
+        NotificationKind::Started { server, incarnation: 2.., .. } => Action::Restart { server },
+        NotificationKind::Disconnected { server } => Action::Disconnect { server },
+        NotificationKind::Connected { server } => Action::Connect { server },
         _ => return None,
     })
 }

@@ -5,7 +5,7 @@
 use super::test_result::{Outcome, RESULT_SEPARATOR, TestResult};
 use crate::learn::progress::LabPart;
 use raftglass_lab::{ALL, Part, schedules};
-use raftglass_text::{lab, truncated, write_raft::results as words};
+use raftglass_text::{lab, truncated, write_raft::results as text};
 use std::fmt::Write as _;
 use std::ops::Range;
 
@@ -193,7 +193,7 @@ impl TestResults {
             lab::summary(passed, with(Outcome::Warning), with(Outcome::NotJudged), with(Outcome::Skipped));
         match count(&|test| self.has_passed(test) && self.is_outdated(test, program)) {
             0 => (count(&|test| self.get(test).is_some()) > 0).then_some(text),
-            outdated => Some(words::with_outdated(&text, outdated)),
+            outdated => Some(text::with_outdated(&text, outdated)),
         }
     }
 }
@@ -290,7 +290,7 @@ mod tests {
     fn every_test_has_a_part_a_requirement_and_a_lesson() {
         assert_eq!(LabPart::ALL.map(tests_of), [0..3, 3..13, 13..21, 21..22]);
         for name in (0..=SAFETY).map(name_of) {
-            let (_, lesson) = words::requirement(name).expect(name);
+            let (_, lesson) = text::requirement(name).expect(name);
             assert!(Lesson::named(lesson).is_some(), "{name}");
         }
     }

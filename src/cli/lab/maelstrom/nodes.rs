@@ -6,7 +6,7 @@ use crate::cli::lab::watchdog::{KillReason, WatchedProcess, spawn_watched_with_e
 use raftglass_lab::maelstrom::{END, Maelstrom, NodeFailure, Outcome};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
-use raftglass_text::lab as words;
+use raftglass_text::lab as text;
 use std::ffi::OsString;
 use std::io::{self, BufRead as _, BufReader, Read, Write as _};
 use std::process::ChildStdin;
@@ -74,7 +74,7 @@ pub(super) fn run(
         }
         // A descendant that was not killed can keep standard output open.
         memory_failure(&nodes).into_iter().for_each(|failure| run.fail(failure));
-        host.progress(&words::seconds_of(now().0.min(END.0) / 1_000_000, END.0 / 1_000_000));
+        host.progress(&text::seconds_of(now().0.min(END.0) / 1_000_000, END.0 / 1_000_000));
     }
     let end = now();
     drop(nodes);
@@ -86,7 +86,7 @@ pub(super) fn run(
             log.push(end, node, line);
         }
     }
-    Ok((run.finish_with_progress(end, |done, all| host.progress(&words::keys_checked(done, all))), log))
+    Ok((run.finish_with_progress(end, |done, all| host.progress(&text::keys_checked(done, all))), log))
 }
 
 /// Returns the failure of the first node that the watchdog has killed for its use of memory.

@@ -6,11 +6,11 @@ use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
 use crate::cli::lab::TestArgs;
 use crate::cli::lab::program_errors::stderr_excerpt;
-use crate::cli::verdict::say_verdict;
+use crate::cli::verdict::print_verdict;
 use raftglass_exam::JsonObject;
 use raftglass_lab::maelstrom::{NodeFailure, Outcome};
 use raftglass_text::Sentence;
-use raftglass_text::lab::{self as words, NodeReport};
+use raftglass_text::lab::{self as text, NodeReport};
 
 /// A finished run with one seed.
 pub(super) struct Run<'a> {
@@ -26,7 +26,7 @@ pub(super) struct Run<'a> {
 impl Run<'_> {
     pub(super) fn print(&self, host: &mut dyn Host) {
         if self.args.json {
-            return host.say(&self.as_json());
+            return host.print(&self.as_json());
         }
         let NodeReport { failure, history_not_judged, trace_not_judged, .. } = &self.findings;
         let status = match (failure, history_not_judged) {
@@ -34,25 +34,25 @@ impl Run<'_> {
             (None, Some(_)) => "not judged",
             (None, None) => "ok",
         };
-        let result = words::node_result(self.seed, &self.outcome, &self.findings);
-        say_verdict(None, status, &format!("lin-kv: {result}"), host);
-        let mut lines = words::evidence(&self.outcome);
+        let result = text::node_result(self.seed, &self.outcome, &self.findings);
+        print_verdict(None, status, &format!("lin-kv: {result}"), host);
+        let mut lines = text::evidence(&self.outcome);
         lines.extend(self.wrong_step());
-        lines.extend(self.warnings().map(|warning| words::warning(&warning)));
+        lines.extend(self.warnings().map(|warning| text::warning(&warning)));
         let not_judged = history_not_judged.iter().filter(|_| failure.is_some()).chain(trace_not_judged);
-        lines.extend(not_judged.map(|why| words::not_judged(why)));
-        lines.extend(self.outcome.failure.is_none().then(|| words::command_counts(&self.outcome)));
-        say_indented(&lines, host);
+        lines.extend(not_judged.map(|why| text::not_judged(why)));
+        lines.extend(self.outcome.failure.is_none().then(|| text::command_counts(&self.outcome)));
+        print_indented(&lines, host);
         if failure.is_none() {
             return;
         }
         if let Some(NodeFailure::Ended(node) | NodeFailure::NotThere(node) | NodeFailure::Memory(node, _)) =
             self.outcome.failure
         {
-            stderr_excerpt(&self.log.text_of(node)).iter().for_each(|line| host.say(line));
+            stderr_excerpt(&self.log.text_of(node)).iter().for_each(|line| host.print(line));
         }
-        let log = (self.is_saved && !self.log.is_empty()).then(|| words::node_log(LOG_FILE));
-        say_indented(log.iter().chain([&words::repeat(&self.repeat_command())]), host);
+        let log = (self.is_saved && !self.log.is_empty()).then(|| text::node_log(LOG_FILE));
+        print_indented(log.iter().chain([&text::repeat(&self.repeat_command())]), host);
     }
 
     fn describe(&self, (line, Sentence { sentence, section }): &(usize, Sentence)) -> String {
@@ -61,7 +61,7 @@ impl Run<'_> {
     }
 
     fn wrong_step(&self) -> Option<String> {
-        self.findings.unsafe_step.as_ref().map(|step| words::wrong_step(&self.describe(step)))
+        self.findings.unsafe_step.as_ref().map(|step| text::wrong_step(&self.describe(step)))
     }
 
     fn warnings(&self) -> impl Iterator<Item = String> {
@@ -95,6 +95,6 @@ impl Run<'_> {
     }
 }
 
-fn say_indented<'a>(lines: impl IntoIterator<Item = &'a String>, host: &mut dyn Host) {
-    lines.into_iter().for_each(|line| host.say(&escape_control(&format!("  {line}"))));
+fn print_indented<'a>(lines: impl IntoIterator<Item = &'a String>, host: &mut dyn Host) {
+    lines.into_iter().for_each(|line| host.print(&escape_control(&format!("  {line}"))));
 }

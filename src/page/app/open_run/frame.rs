@@ -66,7 +66,7 @@ impl OpenRun {
     pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
         let world = self.session.world();
         let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
-        let narrated = world.notable().filter(|happening| !(is_staged && is_staging(happening)));
+        let narrated = world.notable().filter(|notification| !(is_staged && is_staging(notification)));
         self.narrator.paced = self.playback.automatic && !self.is_guided();
         self.narrator.listen(elapsed_ms, self.playback.playing, narrated);
         let mut changed = self.snapshot.refresh(world, self.narrator.current());

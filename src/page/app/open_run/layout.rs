@@ -20,7 +20,7 @@ use crate::page::stage::quick_actions::QuickActionBar;
 use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::{Index, Term};
-use raftglass_sim::{Happening, HappeningKind};
+use raftglass_sim::{Notification, NotificationKind};
 use raftglass_text as text;
 use raftglass_text::panels::safety::not_raft;
 use raftglass_view::common::quorum::Quorum;
@@ -156,8 +156,8 @@ impl OpenRun {
     fn narration(&self) -> Html {
         // The reasons for decisions are rendered by the tools.
         let event = self.narrator.current().filter(|_| self.tools.is_some());
-        let decided = |event: &Happening| {
-            matches!(event.what, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
+        let decided = |event: &Notification| {
+            matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
         };
         let reason = self.reason();
         let narration = Narration {

@@ -7,7 +7,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
-use raftglass_sim::{Action, HappeningKind};
+use raftglass_sim::{Action, NotificationKind};
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
@@ -101,7 +101,7 @@ pub enum Slot<'a> {
     /// The card of *Write the rules*.
     RulesCard,
     /// The explanation of the Raft rule behind a server's decision.
-    Reason(&'a HappeningKind),
+    Reason(&'a NotificationKind),
     /// The client, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
     OnStage(&'a Rc<Ring>),
     /// The layer over the whole page: the selection's card, context menu, presenter controls and live region.

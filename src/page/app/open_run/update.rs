@@ -167,10 +167,11 @@ impl OpenRun {
         let end = self.world().now().plus(MAX_STEP_TIME);
         loop {
             let before = self.world();
-            let (events_before, place) = (before.happening_count(), Place::of(before));
+            let (events_before, place) = (before.notification_count(), Place::of(before));
             let can_continue = self.step();
             let world = self.world();
-            let is_narrated = world.since(events_before).any(|happening| is_worth_telling(&happening.what));
+            let is_narrated =
+                world.since(events_before).any(|notification| is_worth_telling(&notification.what));
             if !can_continue || is_narrated || Place::of(world) == place {
                 break;
             }

@@ -33,7 +33,7 @@ impl Button {
     pub fn of_action((action, row): &ActionButton, name: String) -> Button {
         Button {
             name: name.into(),
-            tooltip: row.text.tooltip.say(),
+            tooltip: row.text.tooltip.as_str(),
             enabled: row.enabled,
             key: row.key.and_then(Command::letter).unwrap_or_default(),
             ..Button::new(row.text.label, Msg::Act(action.clone()))

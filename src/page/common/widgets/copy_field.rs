@@ -1,7 +1,7 @@
 //! A read-only text field with a copy button and its status.
 
 use crate::page::common::dom::clipboard::{self, CopyResult};
-use raftglass_text::{self as text, Label, Language, embedding as words};
+use raftglass_text::{self as text, Label, Language, embedding};
 use yew::{AttrValue, Component, Context, Html, MouseEvent, NodeRef, Properties, html};
 
 #[derive(Properties, PartialEq)]
@@ -55,7 +55,7 @@ impl Component for CopyField {
         };
         let status = self
             .copied
-            .map(|result| if result == CopyResult::Copied { *copied } else { words::COPY_BY_HAND });
+            .map(|result| if result == CopyResult::Copied { *copied } else { embedding::COPY_BY_HAND });
         html! {
             <div class="copy-field">
                 <textarea ref={self.field.clone()} readonly=true spellcheck="false" rows={rows.to_string()} value={text}

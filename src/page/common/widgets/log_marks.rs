@@ -71,7 +71,7 @@ pub fn legend(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html 
     ];
     let mark = |(mark, index): (Mark, Option<Index>)| {
         html! {
-            <li title={mark.description.say()}>
+            <li title={mark.description.as_str()}>
                 { mark.icon() }{ mark.name }
                 <b>{ index.map(|index| index.to_string()) }</b>
             </li>
@@ -79,7 +79,7 @@ pub fn legend(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html 
     };
     html! {
         <ul class="log-key" aria-label={text::MARKS}>
-            <li><b>{ row.map(|view| names.say(view.id.to_string())) }</b></li>
+            <li><b>{ row.map(|view| names.substitute(view.id.to_string())) }</b></li>
             { for marks.into_iter().map(mark) }
         </ul>
     }

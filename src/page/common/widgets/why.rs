@@ -1,13 +1,13 @@
 //! The *Why?* card: the rule behind a decision, and the numbers that were compared.
 
 use super::citation::citation;
-use raftglass_sim::HappeningKind;
+use raftglass_sim::NotificationKind;
 use raftglass_text::panels::events as text;
 use raftglass_view::common::why::{Card, Compared};
 use yew::{Html, classes, html};
 
 /// Renders the card that explains the rule behind a decision, or nothing if `event` is not a decision.
-pub fn reason_of(event: &HappeningKind) -> Html {
+pub fn reason_of(event: &NotificationKind) -> Html {
     Card::of(event).map_or_else(Html::default, |card| html! { <div class="why-card">{ reason(&card) }</div> })
 }
 

@@ -5,7 +5,7 @@ use crate::page::common::message::tools::EmbedMsg;
 use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_embed::{Dock, Layout, Panel, Part, Persist, Theme};
 use raftglass_run::RunId;
-use raftglass_text::{self as text, Label, Language, embedding as words};
+use raftglass_text::{self as text, Label, Language, embedding};
 use raftglass_view::embedding::embed_code::{EmbeddedContent, Embedding};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -24,32 +24,35 @@ impl Fields<'_> {
     pub fn view(&self) -> Html {
         let Embedding { source, what: content, options, .. } = &**self.settings;
         let mut contents =
-            vec![(EmbeddedContent::Cluster, words::CLUSTER), (EmbeddedContent::Run, words::RUN)];
+            vec![(EmbeddedContent::Cluster, embedding::CLUSTER), (EmbeddedContent::Run, embedding::RUN)];
         if source.has_script() {
-            contents.push((EmbeddedContent::Script, words::SCRIPT));
+            contents.push((EmbeddedContent::Script, embedding::SCRIPT));
         }
-        let starts = [(false, words::PLAYING), (true, words::PAUSED)];
-        let themes =
-            [(None, words::AUTO), (Some(Theme::Light), words::LIGHT), (Some(Theme::Dark), words::DARK)];
-        let mut languages = vec![(None, words::AUTO.say())];
+        let starts = [(false, embedding::PLAYING), (true, embedding::PAUSED)];
+        let themes = [
+            (None, embedding::AUTO),
+            (Some(Theme::Light), embedding::LIGHT),
+            (Some(Theme::Dark), embedding::DARK),
+        ];
+        let mut languages = vec![(None, embedding::AUTO.as_str())];
         languages.extend(Language::ALL.map(|language| (Some(language), language.own_name())));
         let storages = [
-            (Persist::None, words::FORGOTTEN),
-            (Persist::Session, words::OF_THE_TAB),
-            (Persist::Named, words::OF_THE_BROWSER),
+            (Persist::None, embedding::FORGOTTEN),
+            (Persist::Session, embedding::OF_THE_TAB),
+            (Persist::Named, embedding::OF_THE_BROWSER),
         ];
         let persist = options.persist.unwrap_or(Persist::None);
         html! {
             <>
-                { self.radio_group("embed-what", words::WHAT, &contents, *content, |embedding, content| embedding.what = content) }
-                { self.radio_group("embed-begins", words::BEGINS, &starts, options.paused, |embedding, paused| embedding.options.paused = paused) }
-                { self.radio_group("embed-theme", words::COLOURS, &themes, options.theme, |embedding, theme| embedding.options.theme = theme) }
-                { self.radio_group("embed-language", words::LANGUAGE, &languages, options.language, |embedding, language| embedding.options.language = language) }
-                { self.radio_group("embed-persist", words::DISKS, &storages, persist, set_persist) }
+                { self.radio_group("embed-what", embedding::WHAT, &contents, *content, |embedding, content| embedding.what = content) }
+                { self.radio_group("embed-begins", embedding::BEGINS, &starts, options.paused, |embedding, paused| embedding.options.paused = paused) }
+                { self.radio_group("embed-theme", embedding::COLOURS, &themes, options.theme, |embedding, theme| embedding.options.theme = theme) }
+                { self.radio_group("embed-language", embedding::LANGUAGE, &languages, options.language, |embedding, language| embedding.options.language = language) }
+                { self.radio_group("embed-persist", embedding::DISKS, &storages, persist, set_persist) }
                 if persist != Persist::None {
                     { self.id_field() }
                 }
-                { checkbox_group(words::PARTS, &Part::EVERY.map(|part| self.part(part))) }
+                { checkbox_group(embedding::PARTS, &Part::EVERY.map(|part| self.part(part))) }
                 { checkbox_group(text::PANELS, &Panel::EVERY.map(|panel| self.panel(panel))) }
                 { self.size_fields() }
             </>
@@ -81,13 +84,13 @@ impl Fields<'_> {
 
     fn part(&self, part: Part) -> Html {
         let label = match part {
-            Part::Head => words::HEAD,
-            Part::Narration => words::NARRATION,
+            Part::Head => embedding::HEAD,
+            Part::Narration => embedding::NARRATION,
             Part::Timeline => text::TIMELINE,
             Part::Controls => text::CONTROLS,
-            Part::Command => words::COMMAND,
-            Part::Links => words::LINKS,
-            Part::Exits => words::EXITS,
+            Part::Command => embedding::COMMAND,
+            Part::Links => embedding::LINKS,
+            Part::Exits => embedding::EXITS,
         };
         let hide = self.settings.options.hide;
         self.checkbox(label, !hide.has(part), &|embedding| embedding.options.hide = hide.toggled(part))
@@ -108,9 +111,9 @@ impl Fields<'_> {
             self.on_text_change(|embedding, text| RunId::new(text).map(|id| embedding.options.id = Some(id)));
         let input = html! {
             <input type="text" class="embed-id" pattern="[a-z0-9\\-]{1,40}" required=true maxlength="40" {value}
-                title={text::FITS_ID} aria-label={words::ID} {onchange} />
+                title={text::FITS_ID} aria-label={embedding::ID} {onchange} />
         };
-        row(words::ID, input)
+        row(embedding::ID, input)
     }
 
     fn size_fields(&self) -> Html {
@@ -122,15 +125,15 @@ impl Fields<'_> {
                     placeholder="100%" title={name} aria-label={name} onchange={self.on_text_change(parse)} />
             }
         };
-        let width = input(words::WIDTH, self.settings.width, false, |embedding, text| {
+        let width = input(embedding::WIDTH, self.settings.width, false, |embedding, text| {
             embedding.width = if text.is_empty() { None } else { Some(parse_pixels(text)?) };
             Some(())
         });
-        let height = input(words::HEIGHT, Some(self.settings.height), true, |embedding, text| {
+        let height = input(embedding::HEIGHT, Some(self.settings.height), true, |embedding, text| {
             parse_pixels(text).map(|pixels| embedding.height = pixels)
         });
         row(
-            words::SIZE,
+            embedding::SIZE,
             html! { <div class="sides">{ width }<span aria-hidden="true">{ "×" }</span>{ height }</div> },
         )
     }

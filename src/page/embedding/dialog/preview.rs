@@ -1,6 +1,6 @@
 //! The embed dialog's preview: the iframe as a course page would show it, scaled down.
 
-use raftglass_text::{Language, embedding as words};
+use raftglass_text::{Language, embedding as text};
 use web_sys::HtmlElement;
 use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
 
@@ -43,12 +43,12 @@ impl Component for Preview {
         let frame = self.frame.clone();
         let onload = ctx.link().callback(move |_| is_blocked(&frame));
         html! {
-            <section class="embedding-preview" aria-label={words::PREVIEW} ref={self.container.clone()}>
+            <section class="embedding-preview" aria-label={text::PREVIEW} ref={self.container.clone()}>
                 // Keyed by URL, so that a new URL creates a new iframe instead of adding to the browser's
                 // history.
-                <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={words::PREVIEW} {onload} />
+                <iframe key={address.to_string()} ref={self.frame.clone()} src={address} title={text::PREVIEW} {onload} />
                 if self.blocked {
-                    <p class="hint" role="status">{ words::NO_PREVIEW }</p>
+                    <p class="hint" role="status">{ text::NO_PREVIEW }</p>
                 }
             </section>
         }

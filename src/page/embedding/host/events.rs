@@ -5,7 +5,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::learn::Score;
 use raftglass_embed::event::{Event, EventKind};
 use raftglass_embed::view::{View, ViolationView, Window, millis};
-use raftglass_sim::{ENGINE, Happening, Violation, World};
+use raftglass_sim::{ENGINE, Notification, Violation, World};
 use raftglass_text as text;
 use raftglass_view::embedding::host_page_events::FollowedEvent;
 use serde::Serialize;
@@ -86,26 +86,26 @@ impl TimeResult {
 /// Sends `event` to the host page if the API exposes events of its kind.
 pub fn emit(channel: &Channel, event: FollowedEvent<'_>) {
     match event {
-        FollowedEvent::Happened(happening) => {
-            let kind = EventKind::of(&happening.what);
+        FollowedEvent::Happened(notification) => {
+            let kind = EventKind::of(&notification.what);
             let name = match &kind {
                 EventKind::Leader { .. } => "leader",
                 EventKind::Commit { counted: true, .. } => "commit",
                 EventKind::Crash { .. } => "crash",
                 _ => return,
             };
-            channel.emit(name, &happening_event(happening, kind));
+            channel.emit(name, &notification_event(notification, kind));
         }
         FollowedEvent::Broken(violation) => channel.emit("violation", &violation_event(violation)),
     }
 }
 
-fn happening_event(happening: &Happening, kind: EventKind) -> Event {
-    let sentence = text::happening(&happening.what);
+fn notification_event(notification: &Notification, kind: EventKind) -> Event {
+    let sentence = text::notification(&notification.what);
     Event {
-        number: happening.number,
-        at: millis(happening.at),
-        step: happening.event,
+        number: notification.number,
+        at: millis(notification.at),
+        step: notification.event,
         what: kind,
         text: sentence.sentence,
         section: sentence.section,

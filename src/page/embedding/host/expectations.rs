@@ -2,7 +2,7 @@
 
 use super::channel::{Channel, Failure};
 use raftglass_script::script::{Line, PlayerState, ScriptPlayer, Step};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 use serde::Serialize;
 use std::sync::Arc;
 
@@ -45,7 +45,7 @@ impl ExpectationReporter {
         if let PlayerState::Failed(failure) = player.state()
             && !std::mem::replace(&mut self.failed, true)
         {
-            let text = words::failure(failure);
+            let text = text::failure(failure);
             match expectations(lines).find(|(line, _)| line + 1 == failure.line) {
                 Some((line, expected)) => {
                     let event = ExpectationEvent { line: line + 1, expected, met: false, text: Some(text) };

@@ -4,7 +4,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::on_click;
-use raftglass_text::learn::course as words;
+use raftglass_text::learn::course as course_text;
 use raftglass_text::learn::lessons::{self, Part};
 use raftglass_text::{self as text, write_raft};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, FINAL_STEPS, Step};
@@ -25,18 +25,18 @@ pub struct CourseList<'a> {
 
 impl CourseList<'_> {
     pub fn view(&self) -> Html {
-        let (steps, mistakes) = (course::steps(), words::optional_topic(Part::Mistakes.title()));
+        let (steps, mistakes) = (course::steps(), course_text::optional_topic(Part::Mistakes.title()));
         let (done, minutes) = (self.status.count_finished(&steps), self.status.minutes_left(&steps));
         let progress = lessons::done_of(done, steps.len());
         html! {
             <>
                 <div class="course-next">
-                    { self.next.map_or_else(|| html! { <p><b>{ words::COMPLETE }</b></p> }, |next| self.continue_buttons(next)) }
+                    { self.next.map_or_else(|| html! { <p><b>{ course_text::COMPLETE }</b></p> }, |next| self.continue_buttons(next)) }
                 </div>
                 <progress value={done.to_string()} max={steps.len().to_string()} aria-label={progress.clone()} />
                 <p class="course-progress">
                     <span>{ progress }</span>
-                    <span>{ if minutes > 0 { words::time_left(minutes) } else { String::new() } }</span>
+                    <span>{ if minutes > 0 { course_text::time_left(minutes) } else { String::new() } }</span>
                 </p>
                 <div class="course">
                     { for CHAPTERS.iter().map(|chapter| self.chapter(chapter)) }
@@ -51,12 +51,12 @@ impl CourseList<'_> {
         let action = match self.saved_step(next) {
             _ if self.loading == Some(next) => text::FETCHING.to_string(),
             Some(step) => lessons::continue_at(step),
-            None => words::CONTINUE.to_string(),
+            None => course_text::CONTINUE.to_string(),
         };
         let skip = self
             .status
             .after(Some(next))
-            .map(|after| Button::new(words::SKIP, LearnMsg::SkipTo(after).into()));
+            .map(|after| Button::new(course_text::SKIP, LearnMsg::SkipTo(after).into()));
         html! {
             <>
                 <button type="button" class="main" autofocus={self.takes_focus} aria-live="polite"
@@ -82,10 +82,10 @@ impl CourseList<'_> {
         let to_repeat: Vec<String> =
             self.status.steps_to_repeat(chapter).into_iter().map(Step::number).collect();
         let repeat = !to_repeat.is_empty();
-        let about = if repeat { words::repeat_steps(&to_repeat) } else { String::new() };
+        let about = if repeat { course_text::repeat_steps(&to_repeat) } else { String::new() };
         let status = match done {
-            _ if repeat => words::ANOTHER_LOOK.to_string(),
-            0 => words::minutes(self.status.minutes_left(&steps)),
+            _ if repeat => course_text::ANOTHER_LOOK.to_string(),
+            0 => course_text::minutes(self.status.minutes_left(&steps)),
             _ if done == steps.len() => done_mark(),
             _ => lessons::done_of(done, steps.len()),
         };
@@ -95,7 +95,7 @@ impl CourseList<'_> {
                     { row_content(chapter.number().to_string(), chapter.title.to_string(), &about, status) }
                 </summary>
                 { self.rows(&steps) }
-                { self.optional(words::optional(optional.len()), &optional) }
+                { self.optional(course_text::optional(optional.len()), &optional) }
             </details>
         }
     }
@@ -128,7 +128,7 @@ impl CourseList<'_> {
             Step::WriteRaft if parts > 0 => {
                 format!("✓ {}", write_raft::results::parts_finished(parts, LabPart::ALL.len()))
             }
-            _ if repeat => words::repeat(score.right, score.of),
+            _ if repeat => course_text::repeat(score.right, score.of),
             _ if done => done_mark(),
             _ => task.duration(),
         };

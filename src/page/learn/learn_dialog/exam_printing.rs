@@ -9,7 +9,7 @@ use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
 use raftglass_exam::{Exam, key, sheet, sheets};
 use raftglass_practice::Seed;
-use raftglass_text::learn::practice_ui as words;
+use raftglass_text::learn::practice_ui as text;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, html};
 
@@ -43,7 +43,7 @@ impl PrintableExam {
         let save = |name: &str, text: String| {
             let content = Content::Text(text.into(), "text/html");
             if download::save(File { name: name.to_owned(), content }, on).is_none() {
-                on.emit(Msg::Notice(words::NOT_SAVED.to_string()));
+                on.emit(Msg::Notice(text::NOT_SAVED.to_string()));
             }
         };
         // This generates all questions, which is too slow for every change of a number.
@@ -72,16 +72,16 @@ impl PrintableExam {
         };
         html! {
             <details class="learn-along practice-print">
-                <summary>{ words::PRINT }</summary>
-                <p>{ words::PRINT_ABOUT }</p>
+                <summary>{ text::PRINT }</summary>
+                <p>{ text::PRINT_ABOUT }</p>
                 <p>
-                    { number_field(words::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
-                    { number_field(words::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
-                    { Button::new(words::SAVE_SHEET, LearnMsg::Print(PrintMsg::SaveSheet).into()).view(on) }
-                    { Button::new(words::SAVE_KEY, LearnMsg::Print(PrintMsg::SaveKey).into()).view(on) }
+                    { number_field(text::QUESTIONS, self.exam.questions, Exam::MAX_QUESTIONS, PrintMsg::Questions) }
+                    { number_field(text::VERSIONS, self.exam.versions, Exam::MAX_VERSIONS, PrintMsg::Versions) }
+                    { Button::new(text::SAVE_SHEET, LearnMsg::Print(PrintMsg::SaveSheet).into()).view(on) }
+                    { Button::new(text::SAVE_KEY, LearnMsg::Print(PrintMsg::SaveKey).into()).view(on) }
                 </p>
                 if self.repeats {
-                    <p role="alert">{ words::REPEATS }</p>
+                    <p role="alert">{ text::REPEATS }</p>
                 }
             </details>
         }

@@ -11,7 +11,7 @@ use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use crate::page::learn::card::{Card, digit_key};
 use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt};
 use raftglass_text::learn::practice::log_markup::with_marked_logs;
-use raftglass_text::learn::{exams, practice as words, practice_ui};
+use raftglass_text::learn::{exams, practice as text, practice_ui};
 use raftglass_text::panels::scripts;
 use raftglass_text::traces;
 use web_sys::HtmlInputElement;
@@ -31,13 +31,13 @@ impl QuestionView {
         let number = (posed.length > 1).then(|| (posed.series.given().count(), posed.length));
         // The card contains all that the question is about. Only a demonstration needs the cluster.
         let layout = if posed.is_demonstration { "watched" } else { "exercise" };
-        let reasons = answer.as_ref().map(|_| words::reasons(question)).unwrap_or_default();
+        let reasons = answer.as_ref().map(|_| text::reasons(question)).unwrap_or_default();
         let option_reasons =
             answer.as_ref().map(|answer| self.option_reasons(answer, &reasons)).unwrap_or_default();
-        let level = (question.name.kind != Kind::Study).then(|| words::level(question.name.level));
+        let level = (question.name.kind != Kind::Study).then(|| text::level(question.name.level));
         Card {
             class: classes!("practice", layout, answer.is_none().then_some("asks")),
-            title: Some(words::kind(question.name.kind).into()),
+            title: Some(text::kind(question.name.kind).into()),
             subtitle: practice_ui::place(number, level),
             body: self.view_question(&option_reasons, on),
             buttons: html! {
@@ -61,12 +61,12 @@ impl QuestionView {
                     { for instead.iter().map(|notice| html! { <p class="bad">{ notice }</p> }) }
                     <p class="needed">
                         { for self.posed.of_trace().map(|traced| html! { <>{ &traced.context }{" "}</> }) }
-                        { words::assumed(question) }
+                        { text::assumed(question) }
                     </p>
                     { self.view_state() }
                 </div>
                 <div class="posed">
-                    <p class="question" id="question">{ sentence(&words::asked(question)) }</p>
+                    <p class="question" id="question">{ sentence(&text::prompt(question)) }</p>
                     { self.view_answers(reasons, on) }
                 </div>
             </>
@@ -76,7 +76,7 @@ impl QuestionView {
     /// Renders the events leading up to the question and the table of servers, if it has any.
     fn view_state(&self) -> Html {
         let PosedQuestion { question, is_demonstration, .. } = &*self.posed;
-        let (story, table) = (words::story(question), drawn_logs::table(question));
+        let (story, table) = (text::story(question), drawn_logs::table(question));
         let event = |(index, event): (usize, &String)| {
             let current = (*is_demonstration && Some(index) == self.step).then_some("step");
             html! { <li aria-current={current}>{ event }</li> }
@@ -167,7 +167,7 @@ impl QuestionView {
                 <button type="button" aria-pressed={if is_chosen { "true" } else { "false" }} disabled={answer.is_some()}
                     onclick={on_click(on, TaskMsg::Choose(index).into())}>
                     { digit_key(index) }
-                    <span>{ sentence(&words::claim(&option.claim)) }</span>
+                    <span>{ sentence(&text::claim(&option.claim)) }</span>
                     { badge }
                 </button>
                 { for reason.map(|reason| html! { <p class="option-reason">{ sentence(&reason) }</p> }) }
@@ -196,8 +196,8 @@ impl QuestionView {
         } else {
             html! { <b class="bad">{ scripts::WRONG }</b> }
         };
-        let misconception = question.misconception(answer).map(words::misconception);
-        let reason = words::reason(question);
+        let misconception = question.misconception(answer).map(text::misconception);
+        let reason = text::reason(question);
         let explanation = with_reason.then(|| sentence(&reason.sentence));
         let rest =
             html! { <>{ for misconception }{" "}{ for explanation }{" "}{ citation(reason.section) }</> };
@@ -214,7 +214,7 @@ impl QuestionView {
             return Html::default();
         };
         let of_option = || reasons.get(posed.question.shown_option(answer)?).cloned();
-        let observed = words::shown(&posed.question, answer).or_else(of_option);
+        let observed = text::shown(&posed.question, answer).or_else(of_option);
         let show = |observed: String| {
             html! { <p class="seen"><b>{ practice_ui::WATCHED }</b>{" "}{ sentence(&observed) }</p> }
         };
@@ -234,7 +234,7 @@ impl QuestionView {
         html! {
             <>
                 if posed.question.has_demonstration(answer) {
-                    { Button { tooltip: practice_ui::WATCH_ABOUT.say(), ..watch }.view(on) }
+                    { Button { tooltip: practice_ui::WATCH_ABOUT.as_str(), ..watch }.view(on) }
                 }
                 { for show_line.map(|place| place.view(on)) }
                 if self.result_is_next() || posed.has_next() {

@@ -8,7 +8,7 @@ use crate::page::learn::card::{Card, lesson_button, practice_msg, shows_links};
 use crate::page::learn::next_task::{FinishedTask, next_button};
 use raftglass_practice::{Kind, QuestionFilter, Series, Study, WeakKind};
 use raftglass_text::learn::practice::user_study_quiz as quiz;
-use raftglass_text::learn::{practice as words, practice_ui};
+use raftglass_text::learn::{practice as text, practice_ui};
 use raftglass_text::traces;
 use yew::{Callback, Html, classes, html};
 
@@ -104,12 +104,12 @@ fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
     let more = Button::new(practice_ui::MORE, practice_msg(kind));
     html! {
         <li>
-            <p><b>{ words::kind(kind) }</b>{" "}{ practice_ui::right_of(right, of) }</p>
-            { for why.map(|why| html! { <p>{ words::misconception(why) }</p> }) }
+            <p><b>{ text::kind(kind) }</b>{" "}{ practice_ui::right_of(right, of) }</p>
+            { for why.map(|why| html! { <p>{ text::misconception(why) }</p> }) }
             if shows_links() {
                 <div class="bar">
                     { for practice_ui::lesson(kind).map(|lesson| lesson_button(lesson).view(on)) }
-                    { Button { name: practice_ui::more_of(words::kind(kind)).into(), ..more }.view(on) }
+                    { Button { name: practice_ui::more_of(text::kind(kind)).into(), ..more }.view(on) }
                 </div>
             }
         </li>

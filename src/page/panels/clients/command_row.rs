@@ -5,7 +5,7 @@ use crate::page::common::widgets::buttons::server_button;
 use crate::page::common::widgets::memoized_component::{Part, keyed_part, on_click};
 use raftglass_sim::LegOutcome;
 use raftglass_text::panels::clients as text;
-use raftglass_text::{self as words, CommandState};
+use raftglass_text::{self, CommandState};
 use raftglass_view::panels::clients::{CommandEntry, CommandPath, Delivery, EntryFate, WhyAsked};
 use std::rc::Rc;
 use yew::{Callback, Html, classes, html};
@@ -41,7 +41,7 @@ impl Part for CommandRow {
                 <p class="asked-command">
                     <b>{ path.tag.to_string() }</b>
                     <code>{ &path.command }</code>
-                    <time>{ words::seconds(path.at) }</time>
+                    <time>{ raftglass_text::seconds(path.at) }</time>
                 </p>
                 <ol class="asked-way" aria-label={text::WAY}>
                     if path.omitted > 0 {
@@ -62,21 +62,21 @@ impl Part for CommandRow {
 /// the reply arrived.
 fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
     let reason = match delivery.reason {
-        WhyAsked::First => symbol("", "", text::ASKED_FIRST.say()),
-        WhyAsked::SentOn => symbol("↪", "", text::SENT_ON.say()),
-        WhyAsked::Again => symbol("↻", "", text::ASKED_AGAIN.say()),
+        WhyAsked::First => symbol("", "", text::ASKED_FIRST.as_str()),
+        WhyAsked::SentOn => symbol("↪", "", text::SENT_ON.as_str()),
+        WhyAsked::Again => symbol("↻", "", text::ASKED_AGAIN.as_str()),
     };
     let (reaction, replied) = match delivery.fate {
-        LegOutcome::Asked => (symbol("…", "", words::search::palette::ON_ITS_WAY.say()), false),
-        LegOutcome::Lost => (symbol("✗", "lost", text::NOT_REACHED.say()), false),
-        LegOutcome::Ignored => (symbol("–", "", text::IGNORED.say()), false),
+        LegOutcome::Asked => (symbol("…", "", raftglass_text::search::palette::ON_ITS_WAY.as_str()), false),
+        LegOutcome::Lost => (symbol("✗", "lost", text::NOT_REACHED.as_str()), false),
+        LegOutcome::Ignored => (symbol("–", "", text::IGNORED.as_str()), false),
         LegOutcome::Redirected { leader } => (symbol("", "", &text::redirects(leader)), true),
         LegOutcome::Taken { .. } => (Html::default(), false),
         LegOutcome::Replaced { .. } | LegOutcome::Answered { .. } => (Html::default(), true),
     };
     let reply = match delivery.reply_received {
-        Some(false) if replied => symbol("↩ ✗", "lost", text::NOT_HEARD.say()),
-        None if replied => symbol("↩ …", "", words::search::palette::ON_ITS_WAY.say()),
+        Some(false) if replied => symbol("↩ ✗", "lost", text::NOT_HEARD.as_str()),
+        None if replied => symbol("↩ …", "", raftglass_text::search::palette::ON_ITS_WAY.as_str()),
         _ => Html::default(),
     };
     html! {
@@ -115,7 +115,7 @@ pub fn entry_badge(CommandEntry { id: entry, fate, holder }: CommandEntry, on: &
         EntryFate::Gone => ("gone", "✗", text::COPY_GONE),
     };
     let class = classes!("copy", "quiet", class);
-    let title = format!("{}: {label}", words::entry_id(entry));
+    let title = format!("{}: {label}", raftglass_text::entry_id(entry));
     let content = html! {
         <>
             <span class="at">{ format!("#{}", entry.index) }</span>

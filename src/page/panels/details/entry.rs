@@ -104,7 +104,7 @@ fn milestone(
     html! {
         <div>
             <dt>{ name }</dt>
-            <dd>{ reached.map_or_else(|| html! { placeholder.say() }, describe) }</dd>
+            <dd>{ reached.map_or_else(|| html! { placeholder.as_str() }, describe) }</dd>
         </div>
     }
 }

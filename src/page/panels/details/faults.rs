@@ -33,7 +33,7 @@ pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<
 pub fn main_buttons(server: ServerId, running: bool, all: &[ActionButton]) -> Vec<Button> {
     let send = Button {
         name: actions::PROPOSE.name(server).into(),
-        tooltip: actions::PROPOSE.tooltip.say(),
+        tooltip: actions::PROPOSE.tooltip.as_str(),
         enabled: running,
         ..Button::new(actions::PROPOSE.label, Msg::FocusCommandLine(server))
     };

@@ -8,7 +8,7 @@ use crate::page::common::widgets::download;
 use crate::page::timeline::Timeline;
 use js_sys::{Function, Promise, encode_uri_component};
 use raftglass_sim::ENGINE;
-use raftglass_text::panels::{diagram as text, safety as words};
+use raftglass_text::panels::{diagram as text, safety};
 use raftglass_view::panels::diagram::{Origin, export};
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -27,7 +27,7 @@ impl DiagramPanel {
         let actions = world.record().actions().len();
         let origin = Origin {
             run: text::origin(setup.seed, setup.servers, ENGINE, actions),
-            modified: setup.rules.modified().then(|| words::not_raft(setup)),
+            modified: setup.rules.modified().then(|| safety::not_raft(setup)),
         };
         let name = format!("raftglass-{}-{}ms", setup.seed, view.window.from.0 / 1_000);
         Some((export(&diagram, view, &origin), name))

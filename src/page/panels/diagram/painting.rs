@@ -217,9 +217,9 @@ impl Painter {
         }
         let caption = match input.tooltip {
             Some(tooltip) => Caption::Sentence(tooltip.text.clone()),
-            None if input.loading => Caption::Hint(text::GATHERING.say()),
-            None if input.view.is_far() => Caption::Hint(text::FAR_HINT.say()),
-            None => Caption::Hint(text::HINT.say()),
+            None if input.loading => Caption::Hint(text::GATHERING.as_str()),
+            None if input.view.is_far() => Caption::Hint(text::FAR_HINT.as_str()),
+            None => Caption::Hint(text::HINT.as_str()),
         };
         if self.caption.as_ref() != Some(&caption) {
             elements.set_caption(&caption);

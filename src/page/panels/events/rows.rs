@@ -21,14 +21,13 @@ pub struct EventRows {
     pub rows: Rc<[Rc<EventLine>]>,
     /// Index of the row of the current event, at the timeline's playhead.
     pub present: Option<usize>,
-    /// Number of the last happening (observer notification) up to the playhead. Rows with higher numbers are
-    /// in the future.
+    /// Number of the last notification up to the playhead. Rows with higher numbers are in the future.
     pub now: u64,
     /// Number of events up to the playhead.
     events: u64,
     pub newest_first: bool,
-    /// Number of the first happening (observer notification) that was searched for rows. A change re-renders
-    /// the list, which then requests more rows.
+    /// Number of the first notification that was searched for rows. A change re-renders the list, which then
+    /// requests more rows.
     from: u64,
     /// Whether the run has events before the first loaded row.
     pub has_older: bool,
@@ -69,7 +68,7 @@ impl PartialEq for EventRows {
 impl EventRows {
     pub(super) fn new(events: &EventsPanel, world: &World, past: Past<'_>) -> EventRows {
         let window = &events.list;
-        let (now, filter) = (world.happening_count(), window.filter());
+        let (now, filter) = (world.notification_count(), window.filter());
         let violations =
             past.head.violations().iter().filter_map(|violation| EventLine::broken(violation, window));
         let mut rows: Vec<Rc<EventLine>> = window.lines().iter().cloned().collect();

@@ -34,7 +34,7 @@ impl Part for ChaosPart {
             typed.ok().map(NetworkMsg::ChaosSeed)
         });
         let heal = Button {
-            tooltip: text::HEAL_EVERYTHING_ABOUT.say(),
+            tooltip: text::HEAL_EVERYTHING_ABOUT.as_str(),
             enabled: can_heal,
             ..Button::new(text::HEAL_EVERYTHING, NetworkMsg::HealEverything.into())
         };

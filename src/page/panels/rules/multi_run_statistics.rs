@@ -11,7 +11,7 @@ use raftglass_script::script::{CompletionContext, Script, ScriptError, complete}
 use raftglass_script::search::{Answer, Goal, Question, Sample, SearchProgress, csv};
 use raftglass_sim::{Setup, SetupError, Span};
 use raftglass_text::impossible;
-use raftglass_text::panels::{rules as words, scripts};
+use raftglass_text::panels::{rules as text, scripts};
 use raftglass_view::panels::rules::survey_histogram;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -151,12 +151,12 @@ impl QuestionForm {
         let (label, msg) = if self.running.is_some() {
             (scripts::STOP, QuestionMsg::Stop)
         } else {
-            (words::ASK, QuestionMsg::Ask)
+            (text::ASK, QuestionMsg::Ask)
         };
         html! {
-            <section class="rules-questions" aria-label={words::QUESTIONS}>
-                <h3>{ words::QUESTIONS }</h3>
-                <p class="hint">{ words::QUESTIONS_ABOUT }</p>
+            <section class="rules-questions" aria-label={text::QUESTIONS}>
+                <h3>{ text::QUESTIONS }</h3>
+                <p class="hint">{ text::QUESTIONS_ABOUT }</p>
                 { self.fields(on) }
                 <div class="rules-search">
                     { self.timeout_fields(on) }
@@ -166,20 +166,20 @@ impl QuestionForm {
                 if let Some(last) = &self.last {
                     // The old result stays until the new one is complete, so that nothing moves under the pointer.
                     <div class={if self.running.is_some() { "rules-answers old" } else { "rules-answers" }}>
-                        <p class="hint"><b>{ words::in_words(&last.text) }</b>{" "}{ words::asked_of(&last.question) }</p>
+                        <p class="hint"><b>{ text::in_words(&last.text) }</b>{" "}{ text::asked_of(&last.question) }</p>
                         if let Some(previous) = &self.previous {
-                            <p class="hint">{ words::answered_before(&previous.text, &previous.question, &previous.samples) }</p>
+                            <p class="hint">{ text::answered_before(&previous.text, &previous.question, &previous.samples) }</p>
                         }
                         <figure class="rules-chart">
                             { Html::from_html_unchecked(survey_histogram::svg(&last.samples).into()) }
-                            <figcaption class="hint">{ words::TIMES }</figcaption>
+                            <figcaption class="hint">{ text::TIMES }</figcaption>
                         </figure>
                         <div class="rules-search">
                             { for Answer::ALL.iter().map(|(answer, _)| watch_button(&last.samples, *answer, on)) }
                         </div>
                         <div class="rules-search">
-                            { button(words::SAVE_CSV, QuestionMsg::Save(ExportFormat::Csv), on) }
-                            { button(words::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
+                            { button(text::SAVE_CSV, QuestionMsg::Save(ExportFormat::Csv), on) }
+                            { button(text::SAVE_CHART, QuestionMsg::Save(ExportFormat::Svg), on) }
                         </div>
                     </div>
                 }
@@ -202,13 +202,13 @@ impl QuestionForm {
         let on_key = on_enter(&on.reform(|()| QuestionMsg::Ask.into()));
         html! {
             <>
-                <select aria-label={words::EXAMPLES} onchange={on_example}>
-                    <option value="" selected={!Question::EXAMPLES.contains(&&*self.text)} disabled=true>{ words::EXAMPLES }</option>
-                    { for words::EXAMPLES_ASK.iter().zip(Question::EXAMPLES).map(|(name, text)| html! {
+                <select aria-label={text::EXAMPLES} onchange={on_example}>
+                    <option value="" selected={!Question::EXAMPLES.contains(&&*self.text)} disabled=true>{ text::EXAMPLES }</option>
+                    { for text::EXAMPLES_ASK.iter().zip(Question::EXAMPLES).map(|(name, text)| html! {
                         <option value={text} selected={self.text == text}>{ *name }</option>
                     }) }
                 </select>
-                <input type="text" aria-label={words::QUESTION} value={self.text.clone()} list="rules-offers"
+                <input type="text" aria-label={text::QUESTION} value={self.text.clone()} list="rules-offers"
                     aria-invalid={self.error.is_some().to_string()} aria-describedby="rules-answer"
                     maxlength="1000" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                     oninput={on_input} onkeydown={on_key} />
@@ -236,8 +236,8 @@ impl QuestionForm {
         };
         html! {
             <span>
-                { field(words::TIMEOUTS_FROM, from, |from, (_, to)| QuestionMsg::Timeouts(from, to)) }
-                { field(words::TIMEOUTS_TO, to, |to, (from, _)| QuestionMsg::Timeouts(from.min(to), to)) }
+                { field(text::TIMEOUTS_FROM, from, |from, (_, to)| QuestionMsg::Timeouts(from, to)) }
+                { field(text::TIMEOUTS_TO, to, |to, (from, _)| QuestionMsg::Timeouts(from.min(to), to)) }
                 { "ms" }
             </span>
         }
@@ -251,9 +251,9 @@ impl QuestionForm {
             }
             (Some(QuestionError::Setup(error)), ..) => html! { <p class="failed">{ impossible(error) }</p> },
             (None, Some(running), _) => {
-                html! { <p>{ words::asked(running.samples.len(), Question::DEFAULT_RUNS) }</p> }
+                html! { <p>{ text::asked(running.samples.len(), Question::DEFAULT_RUNS) }</p> }
             }
-            (None, None, Some(last)) => html! { <p>{ words::answered(&last.samples) }</p> },
+            (None, None, Some(last)) => html! { <p>{ text::answered(&last.samples) }</p> },
             (None, None, None) => Html::default(),
         }
     }
@@ -271,5 +271,5 @@ fn button(label: impl Into<AttrValue>, msg: QuestionMsg, on: &Callback<Msg>) -> 
 
 fn watch_button(samples: &[Sample], answer: Answer, on: &Callback<Msg>) -> Html {
     let occurs = samples.iter().any(|sample| sample.answer == answer);
-    if occurs { button(words::watch(answer), QuestionMsg::Watch(answer), on) } else { Html::default() }
+    if occurs { button(text::watch(answer), QuestionMsg::Watch(answer), on) } else { Html::default() }
 }

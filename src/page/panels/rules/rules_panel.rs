@@ -20,7 +20,7 @@ use gloo_events::EventListener;
 use raftglass_script::script::{CompletionContext, Script};
 use raftglass_script::search::{Breach, Goal, Search};
 use raftglass_sim::{Invariant, Setup, World};
-use raftglass_text::panels::rules::{self as words, RULES};
+use raftglass_text::panels::rules::{self as text, RULES};
 use raftglass_text::panels::safety::rules_off;
 use raftglass_view::panels::rules::figure::Figure;
 use raftglass_view::panels::rules::search_progress::Progress;
@@ -189,7 +189,7 @@ impl RulesPanel {
     fn watch(&mut self) {
         self.mark_causes();
         WATCHED_SEARCH.set(self.model.progress.clone().map(|search| (self.model.figure.clone(), search)));
-        let introduced = |script: &Script| words::introduced(script, &rules_off(&script.setup()));
+        let introduced = |script: &Script| text::introduced(script, &rules_off(&script.setup()));
         let found = self.model.found();
         self.pending_script = if self.is_exercise() { found.cloned() } else { found.map(introduced) };
     }
@@ -299,7 +299,7 @@ impl PanelState for RulesPanel {
             Mode::Panel => self.part(on),
             Mode::Exercise => Html::default(),
             // The card has the way back to the rules.
-            Mode::Watching => html! { <p class="panel hint">{ words::YOUR_SERVERS }</p> },
+            Mode::Watching => html! { <p class="panel hint">{ text::YOUR_SERVERS }</p> },
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::page::learn::next_task::{FinishedTask, next_button};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;
 use raftglass_text::learn::introduction::progress;
-use raftglass_text::panels::rules::{self as words, RULES, Rule};
+use raftglass_text::panels::rules::{self as text, RULES, Rule};
 use raftglass_view::panels::rules::figure::Figure;
 use raftglass_view::panels::rules::search_progress::Progress;
 use yew::{Callback, Html, classes, html};
@@ -59,7 +59,7 @@ pub struct RulesPart {
 
 impl Part for RulesPart {
     fn view(&self) -> Html {
-        let title = Some(words::WRITE.into());
+        let title = Some(text::WRITE.into());
         let card = match self.model.mode {
             Mode::Panel => return self.panel(),
             Mode::Exercise => Card {
@@ -73,19 +73,19 @@ impl Part for RulesPart {
             Mode::Watching => Card {
                 title,
                 body: self.watched_run(),
-                buttons: Button::new(words::BACK, TaskMsg::OpenPreviousRun.into()).primary().view(&self.on),
+                buttons: Button::new(text::BACK, TaskMsg::OpenPreviousRun.into()).primary().view(&self.on),
                 ..Card::default()
             },
         };
-        card::region(words::WRITE, self.model.mode != Mode::Exercise, Some(card), &self.on)
+        card::region(text::WRITE, self.model.mode != Mode::Exercise, Some(card), &self.on)
     }
 }
 
 impl RulesPart {
     fn panel(&self) -> Html {
         html! {
-            <section class="panel rules" aria-label={words::TITLE}>
-                <h2>{ words::TITLE }</h2>
+            <section class="panel rules" aria-label={text::TITLE}>
+                <h2>{ text::TITLE }</h2>
                 <div>
                     { self.figure() }
                     <div class="rules-search pinned">{ self.search() }</div>
@@ -97,14 +97,14 @@ impl RulesPart {
 
     /// Renders all rules, and the buttons that replace all lines.
     fn figure(&self) -> Html {
-        let mut replace = vec![Button::new(words::CLEAR, RulesMsg::Clear.into())];
+        let mut replace = vec![Button::new(text::CLEAR, RulesMsg::Clear.into())];
         // In the exercise, this button would be the solution.
         if self.model.mode == Mode::Panel {
-            replace.push(Button::new(words::FILL, RulesMsg::Fill.into()));
+            replace.push(Button::new(text::FILL, RulesMsg::Fill.into()));
         }
         html! {
             <>
-                <p class="hint">{ words::ABOUT }</p>
+                <p class="hint">{ text::ABOUT }</p>
                 <ul class="rules-list">{ for RULES.iter().enumerate().map(|(index, rule)| self.rule(index, rule)) }</ul>
                 { button_row("rules-search", replace, &self.on) }
             </>
@@ -135,11 +135,11 @@ impl RulesPart {
             <li class={classes!(line.is_none().then_some("gap"), is_open.then_some("open"))}>
                 <button type="button" class="rules-line" aria-expanded={is_open.to_string()} onclick={on_click(&self.on, RulesMsg::Toggle(index).into())}>
                     <b>{ rule.topic }</b>
-                    <span>{ line.map_or(words::GAP, |line| rule.line(line)) }</span>
+                    <span>{ line.map_or(text::GAP, |line| rule.line(line)) }</span>
                 </button>
                 { citation(rule.section()) }
                 if let Some(certain) = self.model.figure.breaks(index) {
-                    <p class="rules-cause">{ if certain { words::CAUSE } else { words::POSSIBLE_CAUSE } }</p>
+                    <p class="rules-cause">{ if certain { text::CAUSE } else { text::POSSIBLE_CAUSE } }</p>
                 }
                 if is_open {
                     <ul class={has_keys.then_some("choices")} tabindex="-1" aria-label={rule.topic}>{ for (0..count).map(choose) }</ul>
@@ -152,13 +152,12 @@ impl RulesPart {
     fn search(&self) -> Html {
         let RulesView { mode, figure, progress, .. } = &self.model;
         let button = |label, msg: RulesMsg| Button::new(label, msg.into());
-        let (search, watch) =
-            (button(words::SEARCH, RulesMsg::Search), button(words::WATCH, RulesMsg::Watch));
+        let (search, watch) = (button(text::SEARCH, RulesMsg::Search), button(text::WATCH, RulesMsg::Watch));
         let is_finished = *mode == Mode::Exercise && figure.is_verified();
         let buttons = match progress {
-            Some(progress) if !progress.is_finished() => vec![button(words::STOP, RulesMsg::Stop)],
+            Some(progress) if !progress.is_finished() => vec![button(text::STOP, RulesMsg::Stop)],
             Some(progress) if progress.found().is_some() => match figure.first_cause() {
-                None => vec![search, button(words::REVEAL, RulesMsg::Reveal), watch.primary()],
+                None => vec![search, button(text::REVEAL, RulesMsg::Reveal), watch.primary()],
                 Some(_) => vec![watch, search.primary()],
             },
             _ => match is_finished.then(|| next_button(FinishedTask::Rules)).flatten() {
@@ -178,17 +177,17 @@ impl RulesPart {
         let RulesView { figure, progress, warns_of_gaps, .. } = &self.model;
         let runs = progress.as_ref().map_or(0, Progress::runs);
         let status = match (progress, self.model.found()) {
-            _ if *warns_of_gaps => words::gaps_left(figure.gaps()),
+            _ if *warns_of_gaps => text::gaps_left(figure.gaps()),
             (_, Some(script)) => {
-                format!("{} {}", words::breach(Breach::expected_by(script)), words::found_after(runs))
+                format!("{} {}", text::breach(Breach::expected_by(script)), text::found_after(runs))
             }
-            (Some(progress), _) if !progress.is_finished() => words::searched(runs),
-            (Some(_), _) => words::in_vain(runs),
+            (Some(progress), _) if !progress.is_finished() => text::searched(runs),
+            (Some(_), _) => text::in_vain(runs),
             (None, _) => String::new(),
         };
         html! {
             if !status.is_empty() || figure.is_verified() {
-                <p>{ status }{" "}if figure.is_verified() { <b class="good">{ words::ALL_ON }</b> }</p>
+                <p>{ status }{" "}if figure.is_verified() { <b class="good">{ text::ALL_ON }</b> }</p>
             }
         }
     }
@@ -198,9 +197,9 @@ impl RulesPart {
         let Some((breach, wrong_lines)) = &self.model.watched else { return Html::default() };
         html! {
             <>
-                <p>{ words::YOUR_SERVERS }{" "}{ words::breach(*breach) }</p>
+                <p>{ text::YOUR_SERVERS }{" "}{ text::breach(*breach) }</p>
                 if !wrong_lines.is_empty() {
-                    <p class="take-home">{ words::changed(wrong_lines) }</p>
+                    <p class="take-home">{ text::changed(wrong_lines) }</p>
                 }
             </>
         }

@@ -9,7 +9,7 @@ use crate::page::common::message::script_start::PlayMode;
 use raftglass_input as typed;
 use raftglass_script::script::{self, Script, ScriptError};
 use raftglass_text::Language;
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 use raftglass_view::panels::script::editor_geometry::{self, ErrorMark, Size};
 use std::borrow::Cow;
 use std::rc::Rc;
@@ -165,14 +165,14 @@ impl Editor {
         });
         html! {
             <div class="bar">
-                <button type="button" class="main" title={words::WATCH_EXPLAINED} onclick={run(PlayMode::Watch)}>
-                    { words::WATCH }
+                <button type="button" class="main" title={text::WATCH_EXPLAINED} onclick={run(PlayMode::Watch)}>
+                    { text::WATCH }
                 </button>
-                <button type="button" title={words::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ words::RUN }</button>
-                <select aria-label={words::EXAMPLES} onchange={on_example}>
-                    <option value="" selected=true>{ words::EXAMPLES }</option>
+                <button type="button" title={text::RUN_EXPLAINED} onclick={run(PlayMode::ToTheEnd)}>{ text::RUN }</button>
+                <select aria-label={text::EXAMPLES} onchange={on_example}>
+                    <option value="" selected=true>{ text::EXAMPLES }</option>
                     if draft::previous().is_some() {
-                        <option value="before">{ words::TEXT_BEFORE }</option>
+                        <option value="before">{ text::TEXT_BEFORE }</option>
                     }
                     { for EXAMPLES.iter().enumerate().map(|(number, (title, _))| html! {
                         <option value={number.to_string()}>{ *title }</option>
@@ -205,8 +205,8 @@ impl Editor {
                 <div class="paper">
                     <pre class="marks" aria-hidden="true">{ for marks.into_iter().map(error_mark) }</pre>
                     <textarea id="script-text" ref={self.field.clone()} rows={lines.to_string()} cols={(columns + 2).to_string()}
-                        aria-label={words::SCRIPT_TEXT} aria-describedby="script-mistakes"
-                        aria-invalid={invalid.to_string()} placeholder={words::LANGUAGE}
+                        aria-label={text::SCRIPT_TEXT} aria-describedby="script-mistakes"
+                        aria-invalid={invalid.to_string()} placeholder={text::LANGUAGE}
                         spellcheck="false" autocapitalize="off" autocorrect="off" autocomplete="off" wrap="off"
                         oninput={on_input} onkeydown={on_key} />
                 </div>
@@ -239,32 +239,32 @@ impl Editor {
         let location = |number: usize, error: &ScriptError| {
             html! {
                 <button type="button" class="quiet" onclick={ctx.link().callback(move |_| EditorMsg::SelectError(number))}>
-                    { words::mistake_at(error) }
+                    { text::mistake_at(error) }
                 </button>
             }
         };
         let warning_item = |(number, warning): (usize, &ScriptError)| {
-            html! { <li key={number}>{ location(errors.len() + number, warning) }{ words::unitless(warning) }</li> }
+            html! { <li key={number}>{ location(errors.len() + number, warning) }{ text::unitless(warning) }</li> }
         };
         let item = |(number, error): (usize, &ScriptError)| {
             html! {
                 <li key={number}>
                     { location(number, error) }
-                    { words::mistake(error) }
-                    if let Some(expected) = words::all_that_fits(error) {
-                        <details><summary>{ words::ALL_THAT_FITS }</summary>{ expected }</details>
+                    { text::mistake(error) }
+                    if let Some(expected) = text::all_that_fits(error) {
+                        <details><summary>{ text::ALL_THAT_FITS }</summary>{ expected }</details>
                     }
                 </li>
             }
         };
         html! {
             <div class="mistakes" id="script-mistakes">
-                <p role="status">{ if self.text.trim().is_empty() { String::new() } else { words::mistakes(count) } }</p>
+                <p role="status">{ if self.text.trim().is_empty() { String::new() } else { text::mistakes(count) } }</p>
                 if !errors.is_empty() {
-                    <ol aria-label={words::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
+                    <ol aria-label={text::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
                 }
                 if !self.unitless.is_empty() {
-                    <ul aria-label={words::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(warning_item) }</ul>
+                    <ul aria-label={text::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(warning_item) }</ul>
                 }
             </div>
         }

@@ -35,7 +35,7 @@ pub struct PageCommand {
 
 impl PageCommand {
     fn synonyms(mut self, words: Label) -> PageCommand {
-        self.name_info.synonyms = words.say();
+        self.name_info.synonyms = words.as_str();
         self
     }
 }

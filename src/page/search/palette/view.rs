@@ -9,7 +9,7 @@ use crate::page::common::message::tools::PaletteMsg;
 use crate::page::common::widgets::buttons::close_button;
 use crate::page::common::widgets::icons::{self, icon};
 use raftglass_script::script::{CompletionContext, Offer, OfferKind};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts;
 use raftglass_text::search::palette as text;
 use raftglass_text::{Language, language};
 use raftglass_view::search::palette::{KeyResult, Palette, Row, byte_at};
@@ -185,7 +185,7 @@ impl PaletteView {
             Some(_) if self.palette.is_search_query() => {
                 ("pal-said failed", text::nothing_found(self.palette.line().0.trim()))
             }
-            Some(error) => ("pal-said failed", text::in_column(error.error.column, &words::mistake(error))),
+            Some(error) => ("pal-said failed", text::in_column(error.error.column, &scripts::mistake(error))),
             None if self.palette.is_weak() => ("pal-said weak", text::WEAK_MATCH.to_string()),
             None if self.palette.is_whole() => ("pal-said", text::PALETTE_WHOLE.to_string()),
             None if self.palette.line().0.is_empty() => ("pal-said", text::PALETTE_EMPTY.to_string()),
@@ -253,9 +253,9 @@ fn description(completion: &Offer) -> &'static str {
         OfferKind::Command(word) => text::command_explained(word),
         OfferKind::Word(word) => text::word_explained(word),
         OfferKind::Setting(name) => text::setting_explained(name),
-        OfferKind::Server(_) => text::A_SERVER.say(),
-        OfferKind::Message => text::ON_ITS_WAY.say(),
-        OfferKind::Value => text::FOR_EXAMPLE.say(),
+        OfferKind::Server(_) => text::A_SERVER.as_str(),
+        OfferKind::Message => text::ON_ITS_WAY.as_str(),
+        OfferKind::Value => text::FOR_EXAMPLE.as_str(),
     }
 }
 

@@ -79,8 +79,10 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
 }
 
 pub fn banner(banner_text: &BannerText, on: &Callback<Msg>) -> Html {
-    let keep =
-        Button { tooltip: text::KEEP_ABOUT.say(), ..Button::new(text::KEEP, ShareMsg::SaveInBrowser.into()) };
+    let keep = Button {
+        tooltip: text::KEEP_ABOUT.as_str(),
+        ..Button::new(text::KEEP, ShareMsg::SaveInBrowser.into())
+    };
     html! {
         <div class="notice arrived" role="status">
             <p>

@@ -52,7 +52,7 @@ impl Part for LogRow {
         let LogRow { view, window, column_keys, width, height, inspected, names, char_width, .. } = self;
         let last = view.last().index;
         let newest = view.log.get(last).map_or(String::new(), |entry| text::command(&entry.payload));
-        let summary = names.say(text::log_summary(view.id, last, view.commit_index, &newest));
+        let summary = names.substitute(text::log_summary(view.id, last, view.commit_index, &newest));
         let columns = window.first..window.first + window.columns;
         let class = if column_keys.reused { "log-row jumped" } else { "log-row" };
         let cell = Cell { column: window.column, height: height - MARK_AREA_HEIGHT, letter: *char_width };

@@ -4,7 +4,7 @@ use super::PlayerMsg;
 use super::controls::{STEP_BACK, button};
 use crate::page::common::widgets::icons;
 use raftglass_raft::ServerId;
-use raftglass_text::traces::player as words;
+use raftglass_text::traces::player;
 use raftglass_text::{self as text, Label};
 use raftglass_view::traces::{Frame, ServerActivity, readable_json};
 use yew::{Callback, Html, html};
@@ -31,7 +31,7 @@ fn view_server(frame: &Frame, server: ServerId, on: &Callback<PlayerMsg>) -> Htm
     let name = frame.trace.name_of(server);
     let step = |forward, path| {
         let msg = PlayerMsg::Step { forward, server: Some(server) };
-        button("quiet bare", words::step_server(&name, forward).into(), path, msg, on)
+        button("quiet bare", player::step_server(&name, forward).into(), path, msg, on)
     };
     html! {
         <>
@@ -41,9 +41,9 @@ fn view_server(frame: &Frame, server: ServerId, on: &Callback<PlayerMsg>) -> Htm
                 { step(true, icons::STEP) }
                 { button("quiet bare", text::CLOSE.into(), icons::CLOSE, PlayerMsg::ToggleServer(server), on) }
             </header>
-            { frame.activity(server).map_or_else(|| html! { <p>{ words::NO_ACTIVITY }</p> }, view_activity) }
+            { frame.activity(server).map_or_else(|| html! { <p>{ player::NO_ACTIVITY }</p> }, view_activity) }
             if !frame.has_steps() {
-                <p class="hint">{ words::NO_STEPS }</p>
+                <p class="hint">{ player::NO_STEPS }</p>
             }
         </>
     }
@@ -59,11 +59,11 @@ fn view_activity(ServerActivity { time, sentence, step, fields }: ServerActivity
             <p><time>{ text::seconds(time) }</time>{ " " }{ sentence }</p>
             <dl>
                 if let Some(step) = step {
-                    { block(words::PRINTS, step.printed.trim_end().to_owned()) }
-                    { block(words::EVENT, readable_json(&step.given)) }
-                    { block(words::ANSWER, readable_json(&step.answer)) }
+                    { block(player::PRINTS, step.printed.trim_end().to_owned()) }
+                    { block(player::EVENT, readable_json(&step.given)) }
+                    { block(player::ANSWER, readable_json(&step.answer)) }
                 } else {
-                    { block(words::EVENT, fields.unwrap_or_default()) }
+                    { block(player::EVENT, fields.unwrap_or_default()) }
                 }
             </dl>
         </>
@@ -98,8 +98,8 @@ fn view_prints(frame: &Frame, selected: Option<ServerId>, on: &Callback<PlayerMs
     };
     html! {
         <>
-            <p class="hint">{ words::prints(prints.len()) }</p>
-            <ol aria-label={words::PRINTS}>{ for prints.iter().enumerate().skip(first).take(length).map(row) }</ol>
+            <p class="hint">{ player::prints(prints.len()) }</p>
+            <ol aria-label={player::PRINTS}>{ for prints.iter().enumerate().skip(first).take(length).map(row) }</ol>
         </>
     }
 }

@@ -3,7 +3,7 @@
 use super::PlayerMsg;
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::traces::lane_drawing::{lane_names, picture};
-use raftglass_text::{self as text, traces as words};
+use raftglass_text::{self as text, traces};
 use raftglass_trace::Trace;
 use raftglass_view::traces::TestTimeline;
 use std::rc::Rc;
@@ -81,7 +81,7 @@ impl Component for Timeline {
                     { self.picture.clone() }
                     <svg class="lane-now" aria-hidden="true"><path d={format!("M{} 0V999", x.max(1))} /></svg>
                     <input type="range" min="0" max={end.to_string()} step="1" value={millis.to_string()}
-                        aria-label={words::WHOLE_TEST} aria-valuetext={text::seconds(millis.saturating_mul(1_000))} oninput={on_seek} />
+                        aria-label={traces::WHOLE_TEST} aria-valuetext={text::seconds(millis.saturating_mul(1_000))} oninput={on_seek} />
                 </div>
             </div>
         }

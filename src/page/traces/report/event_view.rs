@@ -8,7 +8,7 @@ use crate::page::common::widgets::memoized_component::on_click;
 use crate::page::traces::lane_drawing::lane_names;
 use crate::page::traces::player::RunPlayer;
 use raftglass_raft::ServerId;
-use raftglass_text::{self as text, Numbering, Sentence, traces as words};
+use raftglass_text::{self as text, Numbering, Sentence, traces};
 use raftglass_trace::{Judgement, Note, Test, Trace, Verdict};
 use raftglass_view::traces::{TestTimeline, is_listed, message_fields_in};
 use std::rc::Rc;
@@ -82,13 +82,13 @@ impl EventView {
         let notes = self.timeline.notes_at(&trace.tests[test], self.event);
         html! {
             <div class="around-servers" aria-live="off">
-                <h3>{ words::servers_before(event.line) }</h3>
+                <h3>{ traces::servers_before(event.line) }</h3>
                 <RunPlayer trace={trace.clone()} {test} judgement={judgement.clone()} names={naming.clone()}
                     notes={self.notes.clone()} event={self.is_selected.then_some(self.event)}
                     on_event={on.reform(|(event, playing)| if playing { TraceMsg::PassEvent(event) } else { TraceMsg::SelectEvent(event) }.into())}
                     on_server={on.reform(|server| TraceMsg::Filter(server).into())} />
                 if self.timeline.has_notes() {
-                    <p class="hint">{ (!notes.is_empty()).then(|| words::tester_notes(&notes.join("; "))) }</p>
+                    <p class="hint">{ (!notes.is_empty()).then(|| traces::tester_notes(&notes.join("; "))) }</p>
                 }
             </div>
         }
@@ -107,7 +107,7 @@ impl EventView {
         }
         html! {
             <div class="around" aria-live="off">
-                <section class={classes!("around-lanes", (self.diagram_event != self.event).then_some("is-behind"))} aria-label={words::MESSAGES}>
+                <section class={classes!("around-lanes", (self.diagram_event != self.event).then_some("is-behind"))} aria-label={traces::MESSAGES}>
                     if let Some(diagram) = self.timeline.messages(test, judgement, self.diagram_event) {
                         { lanes::messages(diagram, lane_names(naming, &self.timeline, false), on) }
                     }
@@ -130,14 +130,14 @@ impl EventView {
             (self.event + 1..test.events.len()).find(|index| self.timeline.is_error(judgement, *index));
         let first = judgement.first.filter(|first| *first != self.event);
         html! {
-            <section class="around-list" aria-label={words::WHAT_HAPPENED}>
-                <h3>{ words::WHAT_HAPPENED }</h3>
+            <section class="around-list" aria-label={traces::WHAT_HAPPENED}>
+                <h3>{ traces::WHAT_HAPPENED }</h3>
                 <div class="around-steps">
-                    { step(words::EARLIER, self.neighbour(test, false)).view(on) }
-                    { step(words::LATER, self.neighbour(test, true)).view(on) }
+                    { step(traces::EARLIER, self.neighbour(test, false)).view(on) }
+                    { step(traces::LATER, self.neighbour(test, true)).view(on) }
                     if judgement.first.is_some() {
-                        { step(words::TO_FIRST_WRONG, first).view(on) }
-                        { step(words::NEXT_WRONG, next_wrong).view(on) }
+                        { step(traces::TO_FIRST_WRONG, first).view(on) }
+                        { step(traces::NEXT_WRONG, next_wrong).view(on) }
                     }
                 </div>
                 <ol>{ for indexes.into_iter().filter_map(|index| self.view_row(trace, test, judgement, index, on)) }</ol>
@@ -155,7 +155,7 @@ impl EventView {
     ) -> Option<Html> {
         let event = test.events.get(index)?;
         let elapsed = self.timeline.millis(test, index).0 * 1_000;
-        let (sentence, outcome) = words::event(trace, event);
+        let (sentence, outcome) = traces::event(trace, event);
         let is_selected = index == self.event;
         let verdict = judgement.verdicts.get(index)?;
         let is_error = self.timeline.is_error(judgement, index);
@@ -185,15 +185,15 @@ impl EventView {
 /// Renders the verdict on an event in the event list.
 fn verdict_label(trace: &Trace, verdict: &Verdict, is_error: bool, is_selected: bool) -> Html {
     match verdict {
-        Verdict::Unsure => html! { <i>{ words::CANNOT_TELL }</i> },
-        Verdict::Wrong(_) if !is_error => html! { <i>{ words::OUTDATED_TERM }</i> },
-        Verdict::Wrong(_) if !is_selected => html! { <i>{ words::WRONG }</i> },
+        Verdict::Unsure => html! { <i>{ traces::CANNOT_TELL }</i> },
+        Verdict::Wrong(_) if !is_error => html! { <i>{ traces::OUTDATED_TERM }</i> },
+        Verdict::Wrong(_) if !is_selected => html! { <i>{ traces::WRONG }</i> },
         Verdict::Follows(fault) if is_selected => {
-            let Sentence { sentence, section } = words::fault(trace, fault);
+            let Sentence { sentence, section } = traces::fault(trace, fault);
             html! { <i>{ sentence }{ " " }{ section }</i> }
         }
-        Verdict::Follows(fault) if fault.is_harmless() => html! { <i>{ words::OUTDATED_TERM }</i> },
-        Verdict::Follows(_) => html! { <i>{ words::ALSO_WRONG }</i> },
+        Verdict::Follows(fault) if fault.is_harmless() => html! { <i>{ traces::OUTDATED_TERM }</i> },
+        Verdict::Follows(_) => html! { <i>{ traces::ALSO_WRONG }</i> },
         Verdict::None | Verdict::Right | Verdict::Wrong(_) => Html::default(),
     }
 }

@@ -6,7 +6,7 @@ use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::why::comparison;
-use raftglass_text::{Label, learn, traces as words};
+use raftglass_text::{Label, learn, traces as text};
 use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, TestOutcome, Trace, old_vote};
 use raftglass_view::traces::{comparisons, lesson};
 use yew::{Callback, Html, html};
@@ -15,19 +15,19 @@ use yew::{Callback, Html, html};
 pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     let outcome = test.outcome(judgement);
     // The list of tests already shows the tester's result beside an error.
-    let ending = words::ending(test, judgement).filter(|_| outcome != TestOutcome::Wrong);
-    let hangs = test.judged_hangs().map(|(hang, is_lasting)| words::judged_hang(trace, hang, is_lasting));
-    let open = hangs.chain(ending).chain(words::not_judged(trace, test, judgement));
+    let ending = text::ending(test, judgement).filter(|_| outcome != TestOutcome::Wrong);
+    let hangs = test.judged_hangs().map(|(hang, is_lasting)| text::judged_hang(trace, hang, is_lasting));
+    let open = hangs.chain(ending).chain(text::not_judged(trace, test, judgement));
     html! {
         <>
             { for open.map(|sentence| html! { <p class="found is-open">{ sentence }</p> }) }
             if let Some((_, fault)) = judgement.fault() {
                 <p class="hint">{ heading(fault, test.is_harmless(judgement, fault)) }</p>
-                <p class="found at-fault">{ words::fault(trace, fault).sentence }</p>
+                <p class="found at-fault">{ text::fault(trace, fault).sentence }</p>
             }
             if outcome == TestOutcome::Ok {
-                <p class="found">{ words::ok_verdict(test, judgement) }</p>
-            } else if let Some(unchecked) = words::unchecked(judgement).filter(|_| outcome == TestOutcome::Harmless) {
+                <p class="found">{ text::ok_verdict(test, judgement) }</p>
+            } else if let Some(unchecked) = text::unchecked(judgement).filter(|_| outcome == TestOutcome::Harmless) {
                 <p class="hint">{ unchecked }</p>
             }
         </>
@@ -36,9 +36,9 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
 
 fn heading(fault: &Fault, is_harmless: bool) -> Label {
     match fault.place() {
-        FaultPlace::Liveness => words::STEP_MISSING,
-        _ if is_harmless => words::HARMLESS_STEP,
-        _ => words::FIRST_WRONG,
+        FaultPlace::Liveness => text::STEP_MISSING,
+        _ if is_harmless => text::HARMLESS_STEP,
+        _ => text::FIRST_WRONG,
     }
 }
 
@@ -49,9 +49,9 @@ pub fn details(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on
         <>
             if let Some(fault) = fault {
                 { view_fault(trace, file, fault, old_vote(test, judgement), on) }
-                <p class="hint">{ if test.is_harmless(judgement, fault.1) { words::HARMLESS } else { words::CORRECT_FIRST } }</p>
+                <p class="hint">{ if test.is_harmless(judgement, fault.1) { text::HARMLESS } else { text::CORRECT_FIRST } }</p>
             }
-            { for words::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
+            { for text::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
         </>
     }
 }
@@ -63,7 +63,7 @@ fn view_fault(
     stale_vote: Option<OldVote>,
     on: &Callback<Msg>,
 ) -> Html {
-    let section = words::fault(trace, fault).section;
+    let section = text::fault(trace, fault).section;
     let numbers = comparisons(trace, fault);
     // The lesson for `NotElected` only applies if a vote from an earlier term was counted.
     let lesson = lesson(fault).filter(|_| stale_vote.is_some() || !matches!(fault, Fault::NotElected { .. }));
@@ -71,16 +71,16 @@ fn view_fault(
         <>
             if let Some(stale_vote) = stale_vote {
                 <p class="found-cause">
-                    { words::old_vote(trace, &stale_vote) }{ " " }
-                    { Button::new(words::SHOW_VOTE, TraceMsg::SelectEvent(stale_vote.event).into()).view(on) }
+                    { text::old_vote(trace, &stale_vote) }{ " " }
+                    { Button::new(text::SHOW_VOTE, TraceMsg::SelectEvent(stale_vote.event).into()).view(on) }
                 </p>
             }
-            if let Some((_, cause)) = words::loss(trace, fault) {
+            if let Some((_, cause)) = text::loss(trace, fault) {
                 <p class="found-cause">{ cause }</p>
             }
             <p class="found-at">
-                <strong>{ words::line_of(event.line, file) }</strong>
-                <span>{ words::place_in_code(event, fault) }</span>
+                <strong>{ text::line_of(event.line, file) }</strong>
+                <span>{ text::place_in_code(event, fault) }</span>
                 { citation(section) }
                 if let Some(lesson) = lesson {
                     // Opens in a new tab, so that the trace stays open.

@@ -4,7 +4,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::widgets::memoized_component::on_event;
 use crate::page::traces::lane_drawing::{picture, raw_svg};
-use raftglass_text::{self as text, traces as words};
+use raftglass_text::{self as text, traces};
 use raftglass_view::panels::diagram::{MarkKind, legend_rows};
 use raftglass_view::traces::MessageDiagram;
 use web_sys::Element;
@@ -21,7 +21,7 @@ pub fn messages(messages: MessageDiagram, names: Html, on: &Callback<Msg>) -> Ht
     });
     html! {
         <>
-        <h3>{ words::MESSAGES }</h3>
+        <h3>{ traces::MESSAGES }</h3>
         <div class="lanes">
             { names }
             <div class="lane-field lane-messages" {onclick}>
@@ -39,11 +39,11 @@ pub fn legend() -> Html {
     let cut = icon("lane-cut", "M0-8H32V8H0Z") + &icon("dg-mark cut-off", "M10 0H14M18 0H22M14-5 18 5");
     let extra_rows = [
         (cut, text::DISCONNECTED),
-        (icon("dg-mark connected", "M10 0H22M13-3V3M19-3V3"), words::CONNECTED_AGAIN),
-        (icon("dg-mark violation", "M16-8 24 0 16 8 8 0ZM16-4V1M16 3V4"), words::WRONG),
-        ("<circle class=\"lane-harmless\" cx=\"16\" r=\"4\"/>".to_owned(), words::OUTDATED_TERM),
+        (icon("dg-mark connected", "M10 0H22M13-3V3M19-3V3"), traces::CONNECTED_AGAIN),
+        (icon("dg-mark violation", "M16-8 24 0 16 8 8 0ZM16-4V1M16 3V4"), traces::WRONG),
+        ("<circle class=\"lane-harmless\" cx=\"16\" r=\"4\"/>".to_owned(), traces::OUTDATED_TERM),
     ];
-    let extra_rows = extra_rows.into_iter().map(|(shape, label)| (shape, label.say()));
+    let extra_rows = extra_rows.into_iter().map(|(shape, label)| (shape, label.as_str()));
     let row = |(shape, label): (String, &'static str)| {
         html! { <li>{ raw_svg("width=\"36\" height=\"20\" viewBox=\"-2 -10 36 20\"", &shape) }<span>{ label }</span></li> }
     };

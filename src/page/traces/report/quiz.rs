@@ -9,7 +9,7 @@ use crate::page::learn::next_trace_question;
 use raftglass_embed::Speed;
 use raftglass_practice::{Kind, Seed, Series, Traced};
 use raftglass_text::learn::exams;
-use raftglass_text::{Numbering, traces as words};
+use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::Trace;
 use raftglass_view::traces::{first_renamed, members, names_on_page};
 use std::rc::Rc;
@@ -20,7 +20,7 @@ const QUESTION_COUNT: usize = 5;
 /// Renders the button that starts a quiz, and the one that returns to a started quiz.
 pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
     let back = started.then(|| {
-        Button::new(words::BACK_TO_QUESTIONS, TraceMsg::SetMode(TraceMode::Quiz).into()).primary().view(on)
+        Button::new(text::BACK_TO_QUESTIONS, TraceMsg::SetMode(TraceMode::Quiz).into()).primary().view(on)
     });
     let (trace, on) = (trace.clone(), on.clone());
     let on_start = move |_: MouseEvent| {
@@ -40,7 +40,7 @@ pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
     };
     html! {
         <>
-            <button type="button" title={words::ASK_ABOUT_EXPLAINED} onclick={on_start}>{ words::ASK_ABOUT }</button>
+            <button type="button" title={text::ASK_ABOUT_EXPLAINED} onclick={on_start}>{ text::ASK_ABOUT }</button>
             { for back }
         </>
     }
@@ -54,7 +54,7 @@ fn random_questions(trace: &Trace, seed: Seed) -> Rc<[TracedQuestion]> {
         let line =
             exams::at_line(&names_on_page(trace, traced_test), traced_test, traced_test.events.get(event)?);
         let logs = (question.name.kind != Kind::Message).then(|| exams::JUST_BEFORE.to_string());
-        let name_hint = first_renamed(trace, traced_test).map(|(server, name)| words::called(server, &name));
+        let name_hint = first_renamed(trace, traced_test).map(|(server, name)| text::called(server, &name));
         let context = [Some(line), name_hint, Numbering::of(trace).note(), logs]
             .into_iter()
             .flatten()
@@ -71,7 +71,7 @@ pub fn bar(file: &str, on: &Callback<Msg>) -> Html {
         <aside class="trace-beside asks" aria-labelledby="trace-title">
             <header>
                 <h2 id="trace-title">{ file.to_owned() }</h2>
-                { Button::new(words::BACK_TO_TRACE, TraceMsg::SetMode(TraceMode::Dialog).into()).view(on) }
+                { Button::new(text::BACK_TO_TRACE, TraceMsg::SetMode(TraceMode::Dialog).into()).view(on) }
             </header>
         </aside>
     }

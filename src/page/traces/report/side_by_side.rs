@@ -7,7 +7,7 @@ use crate::page::common::widgets::buttons::Button;
 use raftglass_raft::ServerId;
 use raftglass_script::script::Script;
 use raftglass_sim::Micros;
-use raftglass_text::{Numbering, traces as words};
+use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::{Judgement, Test, Trace};
 use raftglass_view::traces::{Divergence, ReplayScript};
 use std::rc::Rc;
@@ -36,7 +36,7 @@ pub fn start_button(replay: Option<&ReplayScript>, on: &Callback<Msg>) -> Html {
         on.emit(TraceMsg::SetMode(TraceMode::SideBySide).into());
     };
     html! {
-        <button type="button" title={words::TRY_RIGHT_EXPLAINED} onclick={on_start}>{ words::TRY_RIGHT }</button>
+        <button type="button" title={text::TRY_RIGHT_EXPLAINED} onclick={on_start}>{ text::TRY_RIGHT }</button>
     }
 }
 
@@ -54,15 +54,15 @@ pub fn view(
         <aside class="trace-beside" aria-labelledby="trace-title">
             <header>
                 <h2 id="trace-title">{ test }</h2>
-                { Button::new(words::BACK_TO_TRACE, TraceMsg::SetMode(TraceMode::Dialog).into()).primary().view(on) }
+                { Button::new(text::BACK_TO_TRACE, TraceMsg::SetMode(TraceMode::Dialog).into()).primary().view(on) }
             </header>
             if let Some(fault) = fault {
-                <p class="hint">{ words::FIRST_DIFFERENCE }</p>
+                <p class="hint">{ text::FIRST_DIFFERENCE }</p>
                 <p class="found at-fault">{ fault }</p>
             } else {
-                <p class="found">{ words::ALIKE }</p>
+                <p class="found">{ text::ALIKE }</p>
             }
-            <p class="hint">{ words::retried(renamed.as_ref().map(|(server, name)| (*server, &**name))) }</p>
+            <p class="hint">{ text::retried(renamed.as_ref().map(|(server, name)| (*server, &**name))) }</p>
             if let Some(note) = numbering.note() {
                 <p class="hint">{ note }</p>
             }

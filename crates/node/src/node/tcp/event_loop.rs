@@ -273,7 +273,7 @@ impl<S: TextService> EventLoop<S> {
 
     /// Returns the reply for the service's answer to a command, and logs the reason if it cannot be sent.
     fn format_answer(&self, answer: S::Answer) -> Reply {
-        let line = catch_panic(|| S::told(answer)).map_err(|panic| panic.to_string());
+        let line = catch_panic(|| S::format_reply(answer)).map_err(|panic| panic.to_string());
         line.and_then(|line| line.map_or(Ok(Reply::Redirect(None)), Reply::done)).unwrap_or_else(|reason| {
             self.log(Level::Error, format_args!("cannot answer an executed command: {reason}"));
             Reply::committed_without_answer(&format!("it was executed, but cannot be answered: {reason}"))

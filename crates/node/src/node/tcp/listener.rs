@@ -245,7 +245,7 @@ impl<S: TextService + 'static> Acceptor<S> {
         if request.line.contains('\0') {
             return Err(Reply::Bad("a line cannot contain a zero byte".into()));
         }
-        match catch_panic(|| S::asked(&request.line)) {
+        match catch_panic(|| S::parse_request(&request.line)) {
             Ok(Ok(ClientRequest::Command(command))) => Ok(Event::Command(command, request)),
             Ok(Ok(ClientRequest::Read)) => Ok(Event::Read(request)),
             Ok(Err(reason)) => Err(Reply::Bad(reason)),

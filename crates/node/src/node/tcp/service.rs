@@ -7,17 +7,24 @@ use std::cell::Cell;
 
 /// A [`Service`] whose requests and replies are lines of text. A newline in an answer is sent as `\n`.
 ///
+/// A service must implement [`parse_request`](Self::parse_request), [`format_reply`](Self::format_reply) and
+/// [`read`](Self::read). The first two have defaults only to call their names from earlier releases.
+///
 /// [`Replicated`] implements this trait for every [`StateMachine`] whose answer is a `String`.
 pub trait TextService: Service {
     /// Parses a client's request line into a command or a read.
     ///
     /// # Errors
     /// Returns the message for the client if the line is invalid.
-    fn asked(line: &str) -> Result<ClientRequest, String>;
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
+        Self::asked(line)
+    }
 
     /// Formats the answer to an applied command as a reply line. Returns `None` if the command was not
     /// executed and the client should retry.
-    fn told(answer: Self::Answer) -> Option<String>;
+    fn format_reply(answer: Self::Answer) -> Option<String> {
+        Self::told(answer)
+    }
 
     /// Answers a request line that was parsed as a [read](ClientRequest::Read). This call blocks the event
     /// loop. A panic is reported to the client and does not stop the server.
@@ -47,6 +54,17 @@ pub trait TextService: Service {
         USED_DEFAULT.set(true);
         false
     }
+
+    // Names from earlier releases.
+    #[doc(hidden)]
+    fn asked(_: &str) -> Result<ClientRequest, String> {
+        Err("the service does not implement `TextService::parse_request`".into())
+    }
+
+    #[doc(hidden)]
+    fn told(_: Self::Answer) -> Option<String> {
+        Some("the service does not implement `TextService::format_reply`".into())
+    }
 }
 
 thread_local! {
@@ -75,7 +93,7 @@ pub enum ClientRequest {
 pub(super) const READ_PREFIX: &str = "read ";
 
 impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
-    fn asked(line: &str) -> Result<ClientRequest, String> {
+    fn parse_request(line: &str) -> Result<ClientRequest, String> {
         if line.starts_with(READ_PREFIX) {
             return Ok(ClientRequest::Read);
         }
@@ -95,7 +113,7 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
         }
     }
 
-    fn told(answer: Outcome<String>) -> Option<String> {
+    fn format_reply(answer: Outcome<String>) -> Option<String> {
         match answer {
             Outcome::Done(answer) => Some(format!("done {}", escape::encode(&answer))),
             Outcome::Registered(client) => Some(format!("client {client}")),
@@ -103,6 +121,15 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
             Outcome::Unknown => Some("unknown client".into()),
             Outcome::Noop => None,
         }
+    }
+
+    // For callers of earlier releases.
+    fn asked(line: &str) -> Result<ClientRequest, String> {
+        Self::parse_request(line)
+    }
+
+    fn told(answer: Outcome<String>) -> Option<String> {
+        Self::format_reply(answer)
     }
 
     fn read(&self, line: &str) -> String {

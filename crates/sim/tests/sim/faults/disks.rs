@@ -3,7 +3,9 @@
 use super::{act, assert_replays, expect_rejected};
 use crate::sim::helpers::{advance_ms, cluster_with_leader, follower, persistent_state, propose};
 use raftglass_raft::Index;
-use raftglass_sim::{Action, ActionError, HappeningKind, Invariant, Micros, Span, State, StopReason, World};
+use raftglass_sim::{
+    Action, ActionError, Invariant, Micros, NotificationKind, Span, State, StopReason, World,
+};
 
 #[test]
 fn a_failing_disk_stops_its_server_once() {
@@ -11,7 +13,9 @@ fn a_failing_disk_stops_its_server_once() {
     propose(&mut world, leader, "set x 1");
     act(&mut world, Action::FailDisk { server: leader });
     assert!(matches!(world.server(leader).unwrap().state(), State::Stopped(StopReason::DiskFailed)));
-    assert!(world.since(0).any(|happening| matches!(happening.what, HappeningKind::DiskFailed { .. })));
+    assert!(
+        world.since(0).any(|notification| matches!(notification.what, NotificationKind::DiskFailed { .. }))
+    );
     act(&mut world, Action::Restart { server: leader });
     // With no write in progress, the next write fails.
     let other = follower(&world, leader);

@@ -3,7 +3,7 @@
 use super::{act, assert_replays, count_delivered, expect_rejected};
 use crate::sim::helpers::{advance_ms, cluster_with_leader, follower, leader, outcome, propose, server};
 use raftglass_raft::{ServerId, ServerSet};
-use raftglass_sim::{Action, ActionError, HappeningKind, LossReason, Micros, RequestOutcome, Span};
+use raftglass_sim::{Action, ActionError, LossReason, Micros, NotificationKind, RequestOutcome, Span};
 
 #[test]
 fn cut_link_loses_messages_in_one_direction_only() {
@@ -14,8 +14,8 @@ fn cut_link_loses_messages_in_one_direction_only() {
     }
     act(&mut world, Action::Cut { from: leader, to: receiver });
     assert!(world.cut(leader, receiver) && !world.cut(receiver, leader));
-    let lost = |kind: &HappeningKind| matches!(kind, HappeningKind::Lost { why: LossReason::Cut, .. });
-    assert!(world.since(0).any(|happening| lost(&happening.what)), "messages in flight are lost");
+    let lost = |kind: &NotificationKind| matches!(kind, NotificationKind::Lost { why: LossReason::Cut, .. });
+    assert!(world.since(0).any(|notification| lost(&notification.what)), "messages in flight are lost");
     assert_eq!(
         expect_rejected(&mut world, Action::Cut { from: leader, to: receiver }),
         ActionError::AsBefore

@@ -3,7 +3,7 @@
 use super::{act, assert_replays, expect_rejected};
 use crate::sim::helpers::{advance_ms, cluster_with_leader};
 use raftglass_sim::{
-    Action, ActionError, DialValue, HappeningKind, InFlight, MessageId, Micros, Setup, World,
+    Action, ActionError, DialValue, InFlight, MessageId, Micros, NotificationKind, Setup, World,
 };
 
 fn first_in_flight(world: &mut World) -> InFlight {
@@ -14,8 +14,9 @@ fn first_in_flight(world: &mut World) -> InFlight {
 }
 
 fn arrival_time(world: &World, id: MessageId) -> Option<Micros> {
-    let is_match = |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if trip.id == id);
-    world.since(0).find(|happening| is_match(&happening.what)).map(|happening| happening.at)
+    let is_match =
+        |kind: &NotificationKind| matches!(kind, NotificationKind::Delivered(trip) if trip.id == id);
+    world.since(0).find(|notification| is_match(&notification.what)).map(|notification| notification.at)
 }
 
 #[test]

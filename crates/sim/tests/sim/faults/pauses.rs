@@ -2,7 +2,7 @@
 
 use super::{act, assert_replays, count_delivered, expect_rejected};
 use crate::sim::helpers::{advance_ms, cluster_with_leader, follower, leader, propose};
-use raftglass_sim::{Action, ActionError, HappeningKind, LossReason, State, StopReason};
+use raftglass_sim::{Action, ActionError, LossReason, NotificationKind, State, StopReason};
 
 #[test]
 fn paused_leader_processes_deferred_events_on_resume() {
@@ -64,9 +64,10 @@ fn crash_of_paused_server_loses_deferred_messages() {
     act(&mut world, Action::Hold { message });
     act(&mut world, Action::Crash { server: paused });
     assert_eq!(deferred_count(&world), 1, "the held message is still in flight");
-    let lost =
-        |kind: &HappeningKind| matches!(kind, HappeningKind::Lost { why: LossReason::ReceiverStopped, .. });
-    assert!(world.since(0).any(|happening| lost(&happening.what)));
+    let lost = |kind: &NotificationKind| {
+        matches!(kind, NotificationKind::Lost { why: LossReason::ReceiverStopped, .. })
+    };
+    assert!(world.since(0).any(|notification| lost(&notification.what)));
     act(&mut world, Action::Restart { server: paused });
     assert!(!world.server(paused).unwrap().paused());
     act(&mut world, Action::Release { message });

@@ -29,8 +29,8 @@ pub fn reason(question: &Question) -> Sentence {
 
 /// Explains the correct answer to an exam question from its prompt, the state of its servers (`scene`) and
 /// its options.
-pub fn why(asked: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
-    match asked {
+pub fn why(prompt: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
+    match prompt {
         Prompt::Study => Sentence::new("", String::new()),
         Prompt::Elected(elected) => explain_election(elected, scene),
         Prompt::Committed(committed) => explain_commit(committed, scene),
@@ -79,7 +79,7 @@ fn explain_election(Elected { candidate, votes }: &Elected, scene: &Scene) -> Se
         votes.iter().map(|(server, voters)| format!("{server}: {}", voters.len())).collect();
     let sentence = t!(
         "The votes that each can get are {votes}. To win, a server needs {majority} of {all}. Servers vote only for a candidate whose log is at least as up-to-date as their own.",
-        votes = votes.join(crate::common::servers::LIST_SEPARATOR.say()),
+        votes = votes.join(crate::common::servers::LIST_SEPARATOR.as_str()),
         majority = scene.majority(),
         all = scene.servers.len()
     );

@@ -25,5 +25,5 @@ pub fn terms(log: &[Term]) -> String {
 }
 
 pub(crate) fn join_list<T: ToString>(all: impl Iterator<Item = T>) -> String {
-    all.map(|one| one.to_string()).collect::<Vec<_>>().join(crate::common::servers::LIST_SEPARATOR.say())
+    all.map(|one| one.to_string()).collect::<Vec<_>>().join(crate::common::servers::LIST_SEPARATOR.as_str())
 }

@@ -37,7 +37,7 @@ pub fn written_task(number: usize) -> Option<&'static str> {
 }
 
 /// Returns the text of question `number` (1 to 7) in the quiz of the Raft user study.
-pub fn asked(number: usize) -> &'static str {
+pub fn prompt(number: usize) -> &'static str {
     match number {
         1 => t!(
             "Considering each log in isolation, could it occur in a proper implementation of Raft? The numbers are the terms of its entries, from index 1 on."

@@ -5,8 +5,8 @@ use raftglass_sim::{Action, Micros, Place, Setup};
 
 fn record(events: &mut Vec<String>) -> impl FnMut(FollowedEvent<'_>) {
     move |event| match event {
-        FollowedEvent::Happened(happening) => {
-            events.push(format!("{} {} {:?}", happening.number, happening.at.0, happening.what));
+        FollowedEvent::Happened(notification) => {
+            events.push(format!("{} {} {:?}", notification.number, notification.at.0, notification.what));
         }
         FollowedEvent::Broken(violation) => events.push(format!("{violation:?}")),
     }
@@ -28,11 +28,11 @@ fn reference_events(quarters: u32) -> (Vec<String>, World) {
     let mut events = Vec::new();
     let mut number = 0;
     let world = run_with_faults(quarters, |world| {
-        let new_happenings = world.since(number).cloned().collect::<Vec<_>>();
-        for happening in &new_happenings {
-            record(&mut events)(FollowedEvent::Happened(happening));
+        let new_notifications = world.since(number).cloned().collect::<Vec<_>>();
+        for notification in &new_notifications {
+            record(&mut events)(FollowedEvent::Happened(notification));
         }
-        number = world.happening_count();
+        number = world.notification_count();
     });
     (events, world)
 }
@@ -54,15 +54,18 @@ fn reports_the_same_events_at_any_polling_interval() {
             changes += 1;
             if changes % every == 0 {
                 gaps += u32::from(
-                    world.since(last_reported).len() as u64 != world.happening_count() - last_reported,
+                    world.since(last_reported).len() as u64 != world.notification_count() - last_reported,
                 );
-                last_reported = world.happening_count();
+                last_reported = world.notification_count();
                 listen(&mut follower, Some(history), BranchId(1), world, &mut record(&mut events));
             }
         });
         listen(&mut follower, history.as_ref(), BranchId(1), &end, &mut record(&mut events));
         assert_eq!(events, all, "listening after every {every}th change");
-        assert!(gaps > 0 || every < 100 || every == 1_000_000, "no happening was evicted between two calls");
+        assert!(
+            gaps > 0 || every < 100 || every == 1_000_000,
+            "no notification was evicted between two calls"
+        );
     }
     // Without a history, the run is replayed from its beginning.
     let mut events = Vec::new();
@@ -80,7 +83,7 @@ fn late_follower_skips_earlier_events() {
     let mut later = world.clone();
     later.advance_to(world.now().plus(Micros::from_millis(100)));
     listen(&mut follower, None, BranchId(1), &later, &mut record(&mut events));
-    assert_eq!(events.len() as u64, later.happening_count() - world.happening_count());
+    assert_eq!(events.len() as u64, later.notification_count() - world.notification_count());
 }
 
 #[test]
@@ -102,16 +105,16 @@ fn reports_only_new_events_after_forking_or_switching_branch() {
         replay.into_world()
     };
     let mut other = seek(&history, BranchId(1), ReplayEnd::Time(Micros::from_millis(1_500)));
-    let before = other.happening_count();
+    let before = other.notification_count();
     let server = ServerId::new(1).expect("S1");
     other.act(Action::Crash { server }).expect("S1 runs");
     let branch = history.fork(&other);
     events.clear();
     listen(&mut follower, Some(&history), branch, &other, &mut record(&mut events));
-    assert_eq!(events.len() as u64, other.happening_count() - before);
+    assert_eq!(events.len() as u64, other.notification_count() - before);
     assert!(events[0].contains("Crashed") || events[0].contains("Done"), "{events:?}");
 
-    // The branch continues until its early happenings are evicted from the recent ones.
+    // The branch continues until its early notifications are evicted from the recent ones.
     other.advance_to(Micros::from_millis(4_000));
     history.note(&other);
     history.set_head(&other);
@@ -122,7 +125,7 @@ fn reports_only_new_events_after_forking_or_switching_branch() {
         .map(|line| line.split(' ').next().and_then(|n| n.parse().ok()).expect("a number"))
         .collect();
     assert!(numbers.windows(2).all(|pair| pair[1] == pair[0] + 1) && numbers.len() > 256);
-    assert_eq!(numbers.last(), Some(&other.happening_count()));
+    assert_eq!(numbers.last(), Some(&other.notification_count()));
 
     // The first branch becomes active again.
     assert!(history.activate(BranchId(1)));
@@ -153,7 +156,7 @@ fn violation_is_reported_once_and_in_order() {
         listen(&mut follower, None, BranchId(1), &world, &mut |event| {
             events.push(match event {
                 FollowedEvent::Broken(violation) => (violation.event, Some(violation.invariant)),
-                FollowedEvent::Happened(happening) => (happening.event, None),
+                FollowedEvent::Happened(notification) => (notification.event, None),
             });
         });
     }

@@ -95,7 +95,7 @@ fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
         };
         assert_eq!(candidates, [(Term(1), first), (Term(2), second)], "seed {seed}");
         assert!(leader == first && votes.contains(leader) && votes.len() >= 3);
-        assert!(moments[2].says().contains(&format!("voted for {leader}")));
+        assert!(moments[2].text().contains(&format!("voted for {leader}")));
         let entry = world.requests().last().expect("a command").entry;
         let log = world.server(second).and_then(|server| server.raft()).expect("it runs").log();
         assert_eq!(log.get(entry.index).map(|found| found.term), Some(entry.term), "seed {seed}");
@@ -123,7 +123,7 @@ fn no_majority_is_reached_while_the_sentence_before_it_is_read() {
         for step in [2, 5] {
             visit.play_to(step, false);
             visit
-                .wait((READ_MS_PER_BYTE * visit.introduction.moment().says().len() as f64 / FRAME_MS) as u64);
+                .wait((READ_MS_PER_BYTE * visit.introduction.moment().text().len() as f64 / FRAME_MS) as u64);
             assert_eq!(visit.introduction.next, None, "visit {seed}, step {step}");
         }
     }

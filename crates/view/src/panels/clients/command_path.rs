@@ -5,7 +5,7 @@ use raftglass_node::kv::{Proposal, RequestTag};
 use raftglass_raft::{EntryId, Log, ServerId};
 use raftglass_sim::{Journey, JourneyEnd, LegOutcome, Request, Server, World};
 use raftglass_text::CommandState;
-use raftglass_text::panels::clients as words;
+use raftglass_text::panels::clients as text;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The outcome of a log entry that holds a client's command.
@@ -131,11 +131,11 @@ impl<'a> CommandEntries<'a> {
         let deliveries =
             (0..journey.legs.len()).filter_map(|number| self.delivery(journey, number)).collect();
         let (state, outcome) = match &journey.end {
-            None => (CommandState::Waiting, words::WAITS.to_string()),
+            None => (CommandState::Waiting, text::WAITS.to_string()),
             Some((at, JourneyEnd::Answered(answer))) => {
-                (CommandState::Done, words::answered(answer, at.since(journey.since).0))
+                (CommandState::Done, text::answered(answer, at.since(journey.since).0))
             }
-            Some((_, JourneyEnd::GaveUp(why))) => (CommandState::Unknown, words::gave_up(*why)),
+            Some((_, JourneyEnd::GaveUp(why))) => (CommandState::Unknown, text::gave_up(*why)),
         };
         CommandPath {
             tag: journey.tag,
@@ -171,7 +171,7 @@ impl<'a> CommandEntries<'a> {
     fn repeated(&self, journey: &Journey) -> Option<String> {
         let entries = self.committed.get(&journey.tag).map_or(0, BTreeSet::len);
         let table = self.world.setup().clients.duplicate_table;
-        (entries > 1 || journey.attempts() > 1).then(|| words::repeated(journey.attempts(), entries, table))
+        (entries > 1 || journey.attempts() > 1).then(|| text::repeated(journey.attempts(), entries, table))
     }
 }
 

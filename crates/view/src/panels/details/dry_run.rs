@@ -33,7 +33,7 @@ impl Expected {
         let answers = answers.filter(|answer| answer.to == message.from);
         let refused = refuses_vote(&message.body);
         let sentence = |decision: &Decision| match vote_refused(&receiver, decision).filter(|_| refused) {
-            Some(refusal) => text::happening(&refusal),
+            Some(refusal) => text::notification(&refusal),
             None => text::decision(message.to, decision),
         };
         let after =
@@ -58,7 +58,7 @@ impl Expected {
 mod tests {
     use super::*;
     use raftglass_raft::Role;
-    use raftglass_sim::{HappeningKind, Micros, Setup};
+    use raftglass_sim::{Micros, NotificationKind, Setup};
 
     #[test]
     fn prediction_matches_actual_decisions() {
@@ -77,12 +77,13 @@ mod tests {
                 continue;
             }
             // The decisions of this event match the prediction word for word.
-            let describe = |kind: &HappeningKind| {
-                matches!(kind, HappeningKind::Decided { .. } | HappeningKind::VoteRefused { .. })
-                    .then(|| text::happening(kind))
+            let describe = |kind: &NotificationKind| {
+                matches!(kind, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
+                    .then(|| text::notification(kind))
             };
-            let recent = world.recent().iter().filter(|happening| happening.event == events + 1);
-            let decided: Vec<Sentence> = recent.filter_map(|happening| describe(&happening.what)).collect();
+            let recent = world.recent().iter().filter(|notification| notification.event == events + 1);
+            let decided: Vec<Sentence> =
+                recent.filter_map(|notification| describe(&notification.what)).collect();
             assert_eq!(decided, expected.decisions);
             compared += 1;
         }

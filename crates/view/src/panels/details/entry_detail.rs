@@ -177,7 +177,7 @@ mod tests {
         };
         let before = detail(&world);
         assert!(before.committed.is_some());
-        // Long after the recent happenings were evicted, and with every commit index reset.
+        // Long after the recent notifications were evicted, and with every commit index reset.
         world.advance_to(Micros::from_millis(60_000));
         world.act(Action::ReloadAll).expect("it can be reloaded");
         let after = detail(&world);

@@ -1,7 +1,7 @@
 //! The view model of a message in the inspector. It stays selected after it has arrived or was lost.
 
 use super::dry_run::Expected;
-use raftglass_sim::{HappeningKind, InFlight, MessageId, World};
+use raftglass_sim::{InFlight, MessageId, NotificationKind, World};
 use raftglass_text as text;
 
 /// The inspector's view of a message.
@@ -52,8 +52,8 @@ impl MessageDetail {
         if !self.in_flight {
             return self.clone();
         }
-        let lost = world.recent().iter().rev().any(|happening| match happening.what {
-            HappeningKind::Lost { trip, .. } => trip.id == self.id,
+        let lost = world.recent().iter().rev().any(|notification| match notification.what {
+            NotificationKind::Lost { trip, .. } => trip.id == self.id,
             _ => false,
         });
         let journey = if lost { text::LOST } else { text::ARRIVED };

@@ -4,7 +4,7 @@ use crate::common::views::KvView;
 use crate::common::views::{RoleView, ServerView};
 use crate::stage::actions::{ActionButton, server_buttons};
 use raftglass_raft::{Body, Replication, Role, ServerId, Timer};
-use raftglass_sim::{HappeningKind, Micros, Server, State, World};
+use raftglass_sim::{Micros, NotificationKind, Server, State, World};
 use raftglass_text::{self as text, Label};
 use std::sync::Arc;
 
@@ -172,7 +172,7 @@ fn appends_in_flight(world: &World, leader: ServerId, follower: ServerId) -> (us
 }
 
 fn time_since_last_message(world: &World, leader: ServerId, follower: ServerId) -> Option<Micros> {
-    let is_from_follower = |kind: &HappeningKind| matches!(kind, HappeningKind::Delivered(trip) if (trip.from, trip.to) == (follower, leader));
-    let last = world.recent().iter().rfind(|happening| is_from_follower(&happening.what))?;
+    let is_from_follower = |kind: &NotificationKind| matches!(kind, NotificationKind::Delivered(trip) if (trip.from, trip.to) == (follower, leader));
+    let last = world.recent().iter().rfind(|notification| is_from_follower(&notification.what))?;
     Some(world.now().since(last.at))
 }

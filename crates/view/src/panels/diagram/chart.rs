@@ -2,7 +2,7 @@
 
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{
-    Gist, Happening, HappeningKind, LossReason, MessageId, MessageSummary, Micros, Violation,
+    Gist, LossReason, MessageId, MessageSummary, Micros, Notification, NotificationKind, Violation,
 };
 use std::collections::VecDeque;
 
@@ -130,8 +130,7 @@ impl MarkKind {
 /// An icon in the space-time diagram for an event other than a message, such as a crash or a commit.
 #[derive(Clone, Debug)]
 pub struct Mark {
-    /// Sequence number of the marked happening (simulator notification). A safety violation has a number that
-    /// no happening uses.
+    /// Sequence number of the marked notification. A safety violation has a number that no notification uses.
     pub number: u64,
     pub at: Micros,
     /// Number of the simulation event during which, or right after which, the marked change occurred.
@@ -145,8 +144,8 @@ pub struct Mark {
 }
 
 impl Mark {
-    pub(super) fn new(happening: &Happening, server: Option<ServerId>, kind: MarkKind) -> Mark {
-        let Happening { number, event, at, ref what } = *happening;
+    pub(super) fn new(notification: &Notification, server: Option<ServerId>, kind: MarkKind) -> Mark {
+        let Notification { number, event, at, ref what } = *notification;
         Mark {
             number,
             at,
@@ -154,15 +153,15 @@ impl Mark {
             server,
             sign: kind,
             index: None,
-            subject: MarkSubject::Happening(what.clone()),
+            subject: MarkSubject::Notification(what.clone()),
         }
     }
 }
 
-/// The happening (simulator notification) or safety violation that an icon in the diagram represents.
+/// The notification or safety violation that an icon in the diagram represents.
 #[derive(Clone, Debug)]
 pub enum MarkSubject {
-    Happening(HappeningKind),
+    Notification(NotificationKind),
     Violation(Violation),
 }
 

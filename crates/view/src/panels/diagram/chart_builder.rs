@@ -1,22 +1,22 @@
-//! Builds a chart (lanes, arrows, marks) from the simulator's happenings.
+//! Builds a chart (lanes, arrows, marks) from the simulator's notifications.
 
 use super::chart::{Arrow, Chart, End, Lane, Mark, MarkKind, MarkSubject, State, Stretch};
 use crate::timeline::{HeartbeatDetector, role_change, standing};
 use raftglass_raft::{Decision, ServerId, Term, Timer};
 use raftglass_sim::{
-    Action, Happening, HappeningKind, InFlight, Journal, MessageSummary, Micros, Server, World,
+    Action, InFlight, Journal, MessageSummary, Micros, Notification, NotificationKind, Server, World,
 };
 use std::collections::VecDeque;
 
-/// First sequence number for the icons of safety violations, above those of all happenings (simulator
-/// notifications). Two violations at the same time need distinct keys.
+/// First sequence number for the icons of safety violations, above those of all notifications. Two violations
+/// at the same time need distinct keys.
 const FIRST_VIOLATION_NUMBER: u64 = 1 << 63;
 
-/// Builds the [`Chart`] of the space-time diagram incrementally from happenings (simulator notifications).
+/// Builds the [`Chart`] of the space-time diagram incrementally from notifications.
 #[derive(Clone, Debug)]
 pub struct ChartBuilder {
     chart: Chart,
-    /// Sequence number of the last happening (simulator notification) added to the chart.
+    /// Sequence number of the last notification added to the chart.
     last_number: u64,
     heartbeats: HeartbeatDetector,
 }
@@ -35,14 +35,14 @@ impl ChartBuilder {
             let end = flight.held.map_or(End::Flying, |since| End::Held { since });
             Arrow { end, ..Arrow::new(flight.trip(), flight.sent, None) }
         };
-        // For a run that has not started, replay from the first happening.
+        // For a run that has not started, replay from the first notification.
         let at_start = world.events() == 0 && world.record().actions().is_empty();
         let arrows: VecDeque<Arrow> =
             if at_start { VecDeque::new() } else { world.in_flight().map(to_arrow).collect() };
         let mut builder = ChartBuilder::of(world.servers().map(lane).collect(), world.now());
         builder.chart.max_latency = arrows.iter().map(Arrow::planned).max().unwrap_or_default();
         builder.chart.arrows = arrows;
-        builder.last_number = if at_start { 0 } else { world.happening_count() };
+        builder.last_number = if at_start { 0 } else { world.notification_count() };
         builder
     }
 
@@ -61,10 +61,9 @@ impl ChartBuilder {
         ChartBuilder { chart, last_number: 0, heartbeats: HeartbeatDetector::default() }
     }
 
-    /// Adds an icon to the lane of `server` that flags `happening` (a simulator notification) as a violation
-    /// of Raft.
-    pub fn accuse(&mut self, server: ServerId, happening: &Happening) {
-        self.chart.violations.push(Mark::new(happening, Some(server), MarkKind::Violation));
+    /// Adds an icon to the lane of `server` that flags `notification` as a violation of Raft.
+    pub fn accuse(&mut self, server: ServerId, notification: &Notification) {
+        self.chart.violations.push(Mark::new(notification, Some(server), MarkKind::Violation));
     }
 
     #[must_use]
@@ -72,24 +71,24 @@ impl ChartBuilder {
         &self.chart
     }
 
-    /// Returns the sequence number of the last happening (simulator notification) added to the chart.
+    /// Returns the sequence number of the last notification added to the chart.
     #[must_use]
     pub fn last_number(&self) -> u64 {
         self.last_number
     }
 
-    /// Adds the happenings (simulator notifications) up to the virtual time `until` that the journal has in
-    /// memory, and returns whether the chart changed. `head` is the cluster's latest state on the branch.
+    /// Adds the notifications up to the virtual time `until` that the journal has in memory, and returns
+    /// whether the chart changed. `head` is the cluster's latest state on the branch.
     pub fn catch_up(&mut self, journal: &Journal, head: &World, until: Micros) -> bool {
         let before = (self.last_number, self.chart.to);
         let mut complete = self.last_number >= journal.last();
-        for happening in journal.since(self.last_number) {
-            if happening.at > until {
+        for notification in journal.since(self.last_number) {
+            if notification.at > until {
                 complete = true;
                 break;
             }
-            self.fold(happening);
-            complete = happening.number >= journal.last();
+            self.fold(notification);
+            complete = notification.number >= journal.last();
         }
         if complete {
             self.chart.to = self.chart.to.max(until.min(head.now()));
@@ -98,23 +97,23 @@ impl ChartBuilder {
         self.add_violations(head) || before != (self.last_number, self.chart.to)
     }
 
-    /// Updates the chart with the next happening (simulator notification), such as a sent message or a crash.
-    pub fn fold(&mut self, happening: &Happening) {
-        let routine = self.heartbeats.hear(happening);
-        let transition = role_change(&happening.what);
-        let at = happening.at;
+    /// Updates the chart with the next notification, such as a sent message or a crash.
+    pub fn fold(&mut self, notification: &Notification) {
+        let routine = self.heartbeats.hear(notification);
+        let transition = role_change(&notification.what);
+        let at = notification.at;
         let before = transition.and_then(|(server, state, term)| self.set_state(server, at, state, term));
-        match &happening.what {
-            HappeningKind::Sent(trip) => self.start_arrow(happening, trip, routine),
-            HappeningKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
-            HappeningKind::Lost { trip, why } => self.end_arrow(at, trip, End::Lost { at, why: *why }),
-            HappeningKind::Decided { server, decision } => {
-                self.mark_decision(happening, *server, decision, before)
+        match &notification.what {
+            NotificationKind::Sent(trip) => self.start_arrow(notification, trip, routine),
+            NotificationKind::Delivered(trip) => self.end_arrow(at, trip, End::Received { at }),
+            NotificationKind::Lost { trip, why } => self.end_arrow(at, trip, End::Lost { at, why: *why }),
+            NotificationKind::Decided { server, decision } => {
+                self.mark_decision(notification, *server, decision, before)
             }
-            _ => self.mark_other(happening),
+            _ => self.mark_other(notification),
         }
-        self.last_number = happening.number;
-        self.chart.to = self.chart.to.max(happening.at);
+        self.last_number = notification.number;
+        self.chart.to = self.chart.to.max(notification.at);
     }
 
     fn add_violations(&mut self, world: &World) -> bool {
@@ -151,8 +150,8 @@ impl ChartBuilder {
         }
     }
 
-    fn start_arrow(&mut self, happening: &Happening, trip: &MessageSummary, routine: bool) {
-        let mut arrow = Arrow::new(*trip, happening.at, Some(happening.event));
+    fn start_arrow(&mut self, notification: &Notification, trip: &MessageSummary, routine: bool) {
+        let mut arrow = Arrow::new(*trip, notification.at, Some(notification.event));
         arrow.routine |= routine;
         self.chart.max_latency = self.chart.max_latency.max(arrow.planned());
         self.chart.arrows.push_back(arrow);
@@ -167,7 +166,7 @@ impl ChartBuilder {
 
     fn mark_decision(
         &mut self,
-        happening: &Happening,
+        notification: &Notification,
         server: ServerId,
         decision: &Decision,
         before: Option<State>,
@@ -186,32 +185,32 @@ impl ChartBuilder {
             Decision::Commit { to, .. } | Decision::FollowCommit { to, .. } => (MarkKind::Commit, Some(*to)),
             _ => return,
         };
-        self.chart.marks.push_back(Mark { index, ..Mark::new(happening, Some(server), kind) });
+        self.chart.marks.push_back(Mark { index, ..Mark::new(notification, Some(server), kind) });
     }
 
-    fn mark_other(&mut self, happening: &Happening) {
-        if let HappeningKind::Done(action) = &happening.what {
-            self.apply_hold(action, happening.at);
+    fn mark_other(&mut self, notification: &Notification) {
+        if let NotificationKind::Done(action) = &notification.what {
+            self.apply_hold(action, notification.at);
         }
-        let (server, kind) = match &happening.what {
-            HappeningKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
-            HappeningKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
-            HappeningKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
-            HappeningKind::Crashed { server }
-            | HappeningKind::DiskFull { server }
-            | HappeningKind::DiskFailed { server }
-            | HappeningKind::RefusedToStart { server } => (Some(*server), MarkKind::Crash),
-            HappeningKind::Started { server, incarnation, .. } if *incarnation != 1 => {
+        let (server, kind) = match &notification.what {
+            NotificationKind::Fired { server, timer: Timer::Heartbeat } => (Some(*server), MarkKind::Beat),
+            NotificationKind::Durable { server, .. } => (Some(*server), MarkKind::Durable),
+            NotificationKind::Proposed { server, .. } => (Some(*server), MarkKind::Proposed),
+            NotificationKind::Crashed { server }
+            | NotificationKind::DiskFull { server }
+            | NotificationKind::DiskFailed { server }
+            | NotificationKind::RefusedToStart { server } => (Some(*server), MarkKind::Crash),
+            NotificationKind::Started { server, incarnation, .. } if *incarnation != 1 => {
                 (Some(*server), MarkKind::Restart)
             }
-            HappeningKind::Disconnected { server } | HappeningKind::DiskChanged { server } => {
+            NotificationKind::Disconnected { server } | NotificationKind::DiskChanged { server } => {
                 (Some(*server), MarkKind::CutOff)
             }
-            HappeningKind::Connected { server } => (Some(*server), MarkKind::Connected),
-            HappeningKind::Done(_) | HappeningKind::Reloaded => (None, MarkKind::Done),
+            NotificationKind::Connected { server } => (Some(*server), MarkKind::Connected),
+            NotificationKind::Done(_) | NotificationKind::Reloaded => (None, MarkKind::Done),
             _ => return,
         };
-        self.chart.marks.push_back(Mark::new(happening, server, kind));
+        self.chart.marks.push_back(Mark::new(notification, server, kind));
     }
 
     /// Records a server's role from `at` on, and its term if given. Returns the previous role, or `None` for

@@ -25,8 +25,8 @@ impl ChartCache {
         self.current.as_ref().or(self.next.as_ref()).map(ChartBuilder::chart)
     }
 
-    /// Returns the sequence number of the next happening (simulator notification) that must be replayed for
-    /// the chart, or `None` if the chart is complete.
+    /// Returns the sequence number of the next notification that must be replayed for the chart, or `None` if
+    /// the chart is complete.
     #[must_use]
     pub fn missing(&self) -> Option<u64> {
         self.missing

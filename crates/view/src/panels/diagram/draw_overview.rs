@@ -6,7 +6,7 @@ use super::drawing_area::DrawingArea;
 use super::overview::{Column, LanePiece, Overview, OverviewMark};
 use crate::common::views::term_colour;
 use raftglass_raft::ServerId;
-use raftglass_text::timeline as words;
+use raftglass_text::timeline as text;
 use std::fmt::{self, Write as _};
 
 /// Half the height of a leader's or candidate's bar, in CSS pixels. The bar is thin so that the histogram
@@ -27,7 +27,7 @@ pub(super) fn write(
     hide_heartbeats: bool,
     selected: Option<ServerId>,
 ) -> fmt::Result {
-    write_axis(svg, area, words::scale)?;
+    write_axis(svg, area, text::scale)?;
     let columns: Vec<(ServerId, Vec<Column>)> =
         overview.servers().map(|server| (server, overview.columns(server, area, hide_heartbeats))).collect();
     let max_messages =

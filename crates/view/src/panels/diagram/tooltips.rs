@@ -11,7 +11,7 @@ pub fn tooltip(item: &Item) -> Sentence {
     match item {
         Item::Arrow(arrow) => message_tooltip(arrow),
         Item::Mark(mark) => match &mark.subject {
-            MarkSubject::Happening(kind) => text::mark(kind, mark.at),
+            MarkSubject::Notification(kind) => text::mark(kind, mark.at),
             MarkSubject::Violation(violation) => text::broken(violation),
         },
     }

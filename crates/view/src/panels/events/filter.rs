@@ -3,7 +3,7 @@
 use super::kinds::{Kinds, about};
 use super::line::{EventLine, Occurrence};
 use raftglass_raft::ServerId;
-use raftglass_sim::HappeningKind;
+use raftglass_sim::NotificationKind;
 use raftglass_text::{self as text, Sentence};
 
 /// The criteria that select the lines of the event list.
@@ -43,7 +43,8 @@ impl Filter {
 
     fn is_decision(&self, line: &EventLine) -> bool {
         let Occurrence::Happened(
-            HappeningKind::Decided { server, .. } | HappeningKind::VoteRefused { candidate: server, .. },
+            NotificationKind::Decided { server, .. }
+            | NotificationKind::VoteRefused { candidate: server, .. },
         ) = &line.occurrence
         else {
             return false;
@@ -61,12 +62,12 @@ impl Filter {
 
 fn involves(line: &EventLine, server: ServerId) -> bool {
     match &line.occurrence {
-        Occurrence::Happened(kind @ (HappeningKind::Done(_) | HappeningKind::Client { .. })) => {
-            // These happenings have no server field, so search their sentence for the server's name.
-            let (sentence, name) = (text::happening(kind).sentence, server.to_string());
+        Occurrence::Happened(kind @ (NotificationKind::Done(_) | NotificationKind::Client { .. })) => {
+            // These notifications have no server field, so search their sentence for the server's name.
+            let (sentence, name) = (text::notification(kind).sentence, server.to_string());
             sentence.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
         }
-        Occurrence::Happened(HappeningKind::Reloaded) => true,
+        Occurrence::Happened(NotificationKind::Reloaded) => true,
         Occurrence::Happened(kind) => {
             let (actor, others) = about(kind);
             actor == Some(server) || others.contains(server)

@@ -1,7 +1,7 @@
-//! Classifies happenings for the filter: their category, and the servers that they involve.
+//! Classifies notifications for the filter: their category, and the servers that they involve.
 
 use raftglass_raft::{self as raft, Decision, Ignored, ServerId, ServerSet, Timer};
-use raftglass_sim::{Happening, HappeningKind, LossReason, MessageSummary};
+use raftglass_sim::{LossReason, MessageSummary, Notification, NotificationKind};
 pub use raftglass_text::panels::events::Kind;
 
 /// A bit set of event categories ([`Kind`]), for filtering the event list.
@@ -28,44 +28,47 @@ impl Kinds {
     }
 }
 
-/// Pairs each happening (simulator notification) with its category. The slice must contain all happenings of
-/// each simulation event, since a reply to a heartbeat is recognized only by its request.
-pub fn classified<'a>(happenings: &'a [&'a Happening]) -> impl Iterator<Item = (Kind, &'a Happening)> {
-    let events = happenings.chunk_by(|one, other| one.event == other.event);
-    events.flat_map(|event| event.iter().map(move |happening| (classify(&happening.what, event), *happening)))
+/// Pairs each notification with its category. The slice must contain all notifications of each simulation
+/// event, since a reply to a heartbeat is recognized only by its request.
+pub fn classified<'a>(
+    notifications: &'a [&'a Notification],
+) -> impl Iterator<Item = (Kind, &'a Notification)> {
+    let events = notifications.chunk_by(|one, other| one.event == other.event);
+    events.flat_map(|event| {
+        event.iter().map(move |notification| (classify(&notification.what, event), *notification))
+    })
 }
 
-/// Returns the category of a happening (simulator notification). `event` holds all happenings of the same
-/// simulation event.
-fn classify(happening_kind: &HappeningKind, event: &[&Happening]) -> Kind {
-    match happening_kind {
-        HappeningKind::Decided { decision, .. } => classify_decision(decision, event),
-        HappeningKind::VoteRefused { .. } => Kind::Elections,
-        HappeningKind::Sent(trip) => classify_message(answers_heartbeat(trip, event), trip),
-        HappeningKind::Delivered(trip) => classify_message(brought_nothing_new(trip, event), trip),
-        HappeningKind::Lost { trip, why } => classify_message(*why != LossReason::Dropped, trip),
-        HappeningKind::Withheld { .. } => Kind::Network,
-        HappeningKind::Fired { timer: Timer::Election, .. } => Kind::Elections,
-        HappeningKind::Fired { timer: Timer::Heartbeat, .. } => Kind::Heartbeats,
-        HappeningKind::Durable { .. }
-        | HappeningKind::Torn { .. }
-        | HappeningKind::DiskFull { .. }
-        | HappeningKind::DiskFailed { .. }
-        | HappeningKind::DiskChanged { .. }
-        | HappeningKind::RefusedToStart { .. } => Kind::Disk,
-        HappeningKind::Applied { .. } | HappeningKind::Proposed { .. } | HappeningKind::Client { .. } => {
-            Kind::Clients
-        }
-        HappeningKind::Crashed { .. }
-        | HappeningKind::Started { .. }
-        | HappeningKind::Disconnected { .. }
-        | HappeningKind::Connected { .. }
-        | HappeningKind::Done(_)
-        | HappeningKind::Reloaded => Kind::Faults,
+/// Returns the category of a notification. `event` holds all notifications of the same simulation event.
+fn classify(notification_kind: &NotificationKind, event: &[&Notification]) -> Kind {
+    match notification_kind {
+        NotificationKind::Decided { decision, .. } => classify_decision(decision, event),
+        NotificationKind::VoteRefused { .. } => Kind::Elections,
+        NotificationKind::Sent(trip) => classify_message(answers_heartbeat(trip, event), trip),
+        NotificationKind::Delivered(trip) => classify_message(brought_nothing_new(trip, event), trip),
+        NotificationKind::Lost { trip, why } => classify_message(*why != LossReason::Dropped, trip),
+        NotificationKind::Withheld { .. } => Kind::Network,
+        NotificationKind::Fired { timer: Timer::Election, .. } => Kind::Elections,
+        NotificationKind::Fired { timer: Timer::Heartbeat, .. } => Kind::Heartbeats,
+        NotificationKind::Durable { .. }
+        | NotificationKind::Torn { .. }
+        | NotificationKind::DiskFull { .. }
+        | NotificationKind::DiskFailed { .. }
+        | NotificationKind::DiskChanged { .. }
+        | NotificationKind::RefusedToStart { .. } => Kind::Disk,
+        NotificationKind::Applied { .. }
+        | NotificationKind::Proposed { .. }
+        | NotificationKind::Client { .. } => Kind::Clients,
+        NotificationKind::Crashed { .. }
+        | NotificationKind::Started { .. }
+        | NotificationKind::Disconnected { .. }
+        | NotificationKind::Connected { .. }
+        | NotificationKind::Done(_)
+        | NotificationKind::Reloaded => Kind::Faults,
     }
 }
 
-fn classify_decision(decision: &Decision, event: &[&Happening]) -> Kind {
+fn classify_decision(decision: &Decision, event: &[&Notification]) -> Kind {
     match decision {
         Decision::AcceptEntries { new_entries: 0, .. } => Kind::Heartbeats,
         Decision::AcceptEntries { .. }
@@ -88,13 +91,13 @@ fn classify_message(routine: bool, trip: &MessageSummary) -> Kind {
     if routine && heartbeat { Kind::Heartbeats } else { Kind::Network }
 }
 
-fn answers_heartbeat(sent: &MessageSummary, event: &[&Happening]) -> bool {
+fn answers_heartbeat(sent: &MessageSummary, event: &[&Notification]) -> bool {
     sent.is_heartbeat() || delivered(event).any(|trip| trip.is_heartbeat() && trip.to == sent.from)
 }
 
-fn brought_nothing_new(trip: &MessageSummary, event: &[&Happening]) -> bool {
-    let ignored = |happening: &&Happening| match &happening.what {
-        HappeningKind::Decided { decision, .. } => {
+fn brought_nothing_new(trip: &MessageSummary, event: &[&Notification]) -> bool {
+    let ignored = |notification: &&Notification| match &notification.what {
+        NotificationKind::Decided { decision, .. } => {
             matches!(decision, Decision::Ignore { because: Ignored::NothingNew, .. })
         }
         _ => false,
@@ -102,43 +105,42 @@ fn brought_nothing_new(trip: &MessageSummary, event: &[&Happening]) -> bool {
     trip.is_heartbeat() || event.iter().any(ignored)
 }
 
-fn delivers_vote(event: &[&Happening]) -> bool {
+fn delivers_vote(event: &[&Notification]) -> bool {
     delivered(event).any(|trip| matches!(trip.kind, raft::Kind::RequestVoteReply | raft::Kind::PreVoteReply))
 }
 
-fn delivered<'a>(event: &'a [&Happening]) -> impl Iterator<Item = &'a MessageSummary> {
-    event.iter().filter_map(|happening| match &happening.what {
-        HappeningKind::Delivered(trip) => Some(trip),
+fn delivered<'a>(event: &'a [&Notification]) -> impl Iterator<Item = &'a MessageSummary> {
+    event.iter().filter_map(|notification| match &notification.what {
+        NotificationKind::Delivered(trip) => Some(trip),
         _ => None,
     })
 }
 
-/// Returns the server that acts in a happening (simulator notification), and the other servers involved.
-/// Actions, client events and reloads have neither.
+/// Returns the server that acts in a notification, and the other servers involved. Actions, client events and
+/// reloads have neither.
 #[must_use]
-pub fn about(happening_kind: &HappeningKind) -> (Option<ServerId>, ServerSet) {
-    let (actor, others) = match happening_kind {
-        HappeningKind::Decided { server, decision } => (*server, counterpart(decision)),
-        HappeningKind::VoteRefused { candidate, voter, .. } => (*candidate, singleton(*voter)),
-        HappeningKind::Sent(MessageSummary { from, to, .. }) | HappeningKind::Withheld { from, to, .. } => {
-            (*from, singleton(*to))
-        }
-        HappeningKind::Delivered(MessageSummary { from, to, .. })
-        | HappeningKind::Lost { trip: MessageSummary { from, to, .. }, .. } => (*to, singleton(*from)),
-        HappeningKind::Fired { server, .. }
-        | HappeningKind::Durable { server, .. }
-        | HappeningKind::Applied { server, .. }
-        | HappeningKind::Proposed { server, .. }
-        | HappeningKind::Crashed { server }
-        | HappeningKind::DiskFull { server }
-        | HappeningKind::Torn { server, .. }
-        | HappeningKind::RefusedToStart { server }
-        | HappeningKind::Started { server, .. }
-        | HappeningKind::Disconnected { server }
-        | HappeningKind::Connected { server }
-        | HappeningKind::DiskChanged { server }
-        | HappeningKind::DiskFailed { server } => (*server, ServerSet::EMPTY),
-        HappeningKind::Client { .. } | HappeningKind::Done(_) | HappeningKind::Reloaded => {
+pub fn about(notification_kind: &NotificationKind) -> (Option<ServerId>, ServerSet) {
+    let (actor, others) = match notification_kind {
+        NotificationKind::Decided { server, decision } => (*server, counterpart(decision)),
+        NotificationKind::VoteRefused { candidate, voter, .. } => (*candidate, singleton(*voter)),
+        NotificationKind::Sent(MessageSummary { from, to, .. })
+        | NotificationKind::Withheld { from, to, .. } => (*from, singleton(*to)),
+        NotificationKind::Delivered(MessageSummary { from, to, .. })
+        | NotificationKind::Lost { trip: MessageSummary { from, to, .. }, .. } => (*to, singleton(*from)),
+        NotificationKind::Fired { server, .. }
+        | NotificationKind::Durable { server, .. }
+        | NotificationKind::Applied { server, .. }
+        | NotificationKind::Proposed { server, .. }
+        | NotificationKind::Crashed { server }
+        | NotificationKind::DiskFull { server }
+        | NotificationKind::Torn { server, .. }
+        | NotificationKind::RefusedToStart { server }
+        | NotificationKind::Started { server, .. }
+        | NotificationKind::Disconnected { server }
+        | NotificationKind::Connected { server }
+        | NotificationKind::DiskChanged { server }
+        | NotificationKind::DiskFailed { server } => (*server, ServerSet::EMPTY),
+        NotificationKind::Client { .. } | NotificationKind::Done(_) | NotificationKind::Reloaded => {
             return (None, ServerSet::EMPTY);
         }
     };
@@ -177,8 +179,8 @@ mod tests {
     use std::collections::BTreeMap;
 
     fn count_last_event(world: &World, into: &mut BTreeMap<Kind, usize>) {
-        let last: Vec<&Happening> =
-            world.recent().iter().filter(|happening| happening.event == world.events()).collect();
+        let last: Vec<&Notification> =
+            world.recent().iter().filter(|notification| notification.event == world.events()).collect();
         for (kind, _) in classified(&last) {
             *into.entry(kind).or_default() += 1;
         }

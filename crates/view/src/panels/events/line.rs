@@ -1,13 +1,13 @@
 //! A line of the event list.
 
 use super::kinds::Kind;
-use raftglass_sim::{Happening, HappeningKind, Micros, Violation};
+use raftglass_sim::{Micros, Notification, NotificationKind, Violation};
 use raftglass_text::{self as text, Sentence};
 
 /// The subject of a line in the event list.
 #[derive(Clone, Debug)]
 pub enum Occurrence {
-    Happened(HappeningKind),
+    Happened(NotificationKind),
     /// A safety property was violated.
     Broken(Violation),
 }
@@ -15,8 +15,7 @@ pub enum Occurrence {
 /// A line of the event list.
 #[derive(Clone, Debug)]
 pub struct EventLine {
-    /// Sequence number of the line's happening (simulator notification); for a safety violation, that of the
-    /// preceding line.
+    /// Sequence number of the line's notification; for a safety violation, that of the preceding line.
     pub number: u64,
     /// Number of events processed up to and including this line's event.
     pub event: u64,
@@ -33,8 +32,8 @@ impl PartialEq for EventLine {
 }
 
 impl EventLine {
-    pub(super) fn new(kind: Kind, happening: &Happening) -> EventLine {
-        let Happening { number, event, at, ref what } = *happening;
+    pub(super) fn new(kind: Kind, notification: &Notification) -> EventLine {
+        let Notification { number, event, at, ref what } = *notification;
         EventLine { number, event, at, kind, occurrence: Occurrence::Happened(what.clone()) }
     }
 
@@ -51,21 +50,21 @@ impl EventLine {
         }
     }
 
-    /// Returns whether the line is in the future of a run that has had `happenings` happenings (simulator
-    /// notifications) and `events` events.
+    /// Returns whether the line is in the future of a run with these numbers of notifications and
+    /// events.
     #[must_use]
-    pub fn is_ahead(&self, happenings: u64, events: u64) -> bool {
+    pub fn is_ahead(&self, notifications: u64, events: u64) -> bool {
         match self.occurrence {
-            Occurrence::Happened(_) => self.number > happenings,
+            Occurrence::Happened(_) => self.number > notifications,
             // With a filter, the preceding line may belong to a much earlier event.
-            Occurrence::Broken(_) => self.number > happenings || self.event > events,
+            Occurrence::Broken(_) => self.number > notifications || self.event > events,
         }
     }
 
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         match &self.occurrence {
-            Occurrence::Happened(kind) => text::happening(kind),
+            Occurrence::Happened(kind) => text::notification(kind),
             Occurrence::Broken(violation) => text::violation(violation),
         }
     }

@@ -1,10 +1,10 @@
-//! The sliding window of events loaded into the event list. Grows at either end from the happenings that the
-//! journal has in memory.
+//! The sliding window of events loaded into the event list. Grows at either end from the notifications that
+//! the journal has in memory.
 
 use super::filter::Filter;
 use super::kinds::{Kind, classified};
 use super::line::{EventLine, Occurrence};
-use raftglass_sim::{Happening, Journal, Violation};
+use raftglass_sim::{Journal, Notification, Violation};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ impl EventLine {
         let (from, to) = (window.from(), window.to());
         let inside = (from.event..=to.event).contains(&violation.event)
             || from.number <= 1 && to.event >= violation.event;
-        // A violation is listed after all happenings of its event.
+        // A violation is listed after all notifications of its event.
         let after = window.lines().partition_point(|line| line.event <= violation.event);
         let before = after.checked_sub(1).and_then(|last| window.lines().get(last));
         let number = before.map_or(from.number, |line| line.number);
@@ -29,8 +29,8 @@ impl EventLine {
     }
 }
 
-/// A position in a run's stream of happenings (simulator notifications): a happening's sequence number, and
-/// the number of the simulation event that produced it.
+/// A position in a run's stream of notifications: a notification's sequence number, and the number of the
+/// simulation event that produced it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct JournalPosition {
     pub number: u64,
@@ -38,8 +38,8 @@ pub struct JournalPosition {
 }
 
 impl JournalPosition {
-    fn of(happening: &Happening) -> JournalPosition {
-        JournalPosition { number: happening.number, event: happening.event }
+    fn of(notification: &Notification) -> JournalPosition {
+        JournalPosition { number: notification.number, event: notification.event }
     }
 }
 
@@ -50,8 +50,8 @@ pub enum Side {
     Newer,
 }
 
-/// The loaded part of the event list: the filtered lines for a contiguous range of happenings (simulator
-/// notifications). Beyond [`Self::MAX_LINES`], new lines at one end evict those at the other.
+/// The loaded part of the event list: the filtered lines for a contiguous range of notifications. Beyond
+/// [`Self::MAX_LINES`], new lines at one end evict those at the other.
 #[derive(Clone, Debug)]
 pub struct EventWindow {
     filter: Filter,
@@ -62,14 +62,12 @@ pub struct EventWindow {
 
 impl EventWindow {
     pub const MAX_LINES: usize = 1_500;
-    /// Number of happenings (simulator notifications) that a new window scans for lines.
+    /// Number of notifications that a new window scans for lines.
     const INITIAL_BATCH: usize = 256;
-    /// Number of happenings (simulator notifications) scanned per call of `grow`, which takes a few
-    /// milliseconds.
+    /// Number of notifications scanned per call of `grow`, which takes a few milliseconds.
     const BATCH_SIZE: usize = 2_000;
 
-    /// Creates a window of the event list that ends at the happening (simulator notification) with the
-    /// sequence number `now`.
+    /// Creates a window of the event list that ends at the notification with the sequence number `now`.
     #[must_use]
     pub fn at(journal: &Journal, now: u64, filter: Filter) -> EventWindow {
         let event = journal.before(now + 1).next().map_or(0, |last| last.event);
@@ -90,20 +88,19 @@ impl EventWindow {
         &self.lines
     }
 
-    /// Returns the position of the oldest scanned happening (simulator notification).
+    /// Returns the position of the oldest scanned notification.
     #[must_use]
     pub fn from(&self) -> JournalPosition {
         self.from
     }
 
-    /// Returns the position of the newest scanned happening (simulator notification).
+    /// Returns the position of the newest scanned notification.
     #[must_use]
     pub fn to(&self) -> JournalPosition {
         self.to
     }
 
-    /// Returns whether the happening (simulator notification) with this sequence number is in the scanned
-    /// range.
+    /// Returns whether the notification with this sequence number is in the scanned range.
     #[must_use]
     pub fn covers(&self, number: u64) -> bool {
         (self.from.number..=self.to.number).contains(&number)
@@ -118,23 +115,30 @@ impl EventWindow {
         }
     }
 
-    /// Returns the sequence number of the nearest happening (simulator notification) beyond the given end
-    /// that the journal does not have in memory and must replay.
+    /// Returns the sequence number of the nearest notification beyond the given end that the journal does not
+    /// have in memory and must replay.
     #[must_use]
     pub fn missing(&self, side: Side, journal: &Journal) -> u64 {
         match side {
             Side::Older => {
-                journal.before(self.from.number).last().map_or(self.from.number, |happening| happening.number)
+                journal
+                    .before(self.from.number)
+                    .last()
+                    .map_or(self.from.number, |notification| notification.number)
                     - 1
             }
             Side::Newer => {
-                journal.since(self.to.number).last().map_or(self.to.number, |happening| happening.number) + 1
+                journal
+                    .since(self.to.number)
+                    .last()
+                    .map_or(self.to.number, |notification| notification.number)
+                    + 1
             }
         }
     }
 
-    /// Extends the window at the given end by another batch of happenings (simulator notifications). Returns
-    /// `false` if the journal does not have them in memory.
+    /// Extends the window at the given end by another batch of notifications. Returns `false` if the journal
+    /// does not have them in memory.
     pub fn grow(&mut self, side: Side, journal: &Journal) -> bool {
         match side {
             Side::Older => self.grow_older(journal, EventWindow::BATCH_SIZE),
@@ -143,12 +147,12 @@ impl EventWindow {
     }
 
     fn grow_older(&mut self, journal: &Journal, limit: usize) -> bool {
-        let mut older: Vec<&Happening> = journal.before(self.from.number).take(limit).collect();
+        let mut older: Vec<&Notification> = journal.before(self.from.number).take(limit).collect();
         older.reverse();
-        // Leave out the first event if it may be incomplete: its happenings are classified together.
+        // Leave out the first event if it may be incomplete: its notifications are classified together.
         let partial_event =
             older.first().filter(|first| first.number > journal.first()).map(|first| first.event);
-        let boundary = older.partition_point(|happening| Some(happening.event) <= partial_event);
+        let boundary = older.partition_point(|notification| Some(notification.event) <= partial_event);
         let older = if boundary == limit { &older } else { &older[boundary..] };
         let Some(first) = older.first() else { return false };
         self.from = JournalPosition::of(first);
@@ -163,10 +167,10 @@ impl EventWindow {
     }
 
     fn grow_newer(&mut self, journal: &Journal) -> bool {
-        let newer: Vec<&Happening> = journal.since(self.to.number).take(EventWindow::BATCH_SIZE).collect();
+        let newer: Vec<&Notification> = journal.since(self.to.number).take(EventWindow::BATCH_SIZE).collect();
         let partial_event = newer.last().filter(|last| last.number < journal.last()).map(|last| last.event);
-        let boundary = newer.partition_point(|happening| {
-            partial_event.is_none_or(|partial_event| happening.event < partial_event)
+        let boundary = newer.partition_point(|notification| {
+            partial_event.is_none_or(|partial_event| notification.event < partial_event)
         });
         let newer =
             if boundary == 0 && newer.len() == EventWindow::BATCH_SIZE { &newer } else { &newer[..boundary] };
@@ -182,10 +186,9 @@ impl EventWindow {
     }
 }
 
-/// Returns the event list's lines for the happenings (simulator notifications) that pass the filter, oldest
-/// first.
-fn filtered_lines(happenings: &[&Happening], filter: &Filter) -> Vec<Rc<EventLine>> {
-    let lines = classified(happenings).map(|(kind, happening)| EventLine::new(kind, happening));
+/// Returns the event list's lines for the notifications that pass the filter, oldest first.
+fn filtered_lines(notifications: &[&Notification], filter: &Filter) -> Vec<Rc<EventLine>> {
+    let lines = classified(notifications).map(|(kind, notification)| EventLine::new(kind, notification));
     lines.filter(|line| filter.admits(line)).map(Rc::new).collect()
 }
 

@@ -3,7 +3,7 @@
 
 use crate::common::shape::{escaped, lines_of};
 use raftglass_script::search::{Answer, Question, Sample};
-use raftglass_text::panels::rules as words;
+use raftglass_text::panels::rules as text;
 use std::fmt::Write as _;
 
 /// A stacked bar of a survey's histogram, in SVG units: the runs with the answer yes are below the others.
@@ -55,7 +55,7 @@ pub fn bars(samples: &[Sample]) -> Vec<Bar> {
 #[must_use]
 pub fn svg(samples: &[Sample]) -> String {
     let (bars, (width, height)) = (bars(samples), SIZE);
-    let name = words::chart(bars.iter().map(|bar| (bar.from, bar.counts.0, bar.counts.1)));
+    let name = text::chart(bars.iter().map(|bar| (bar.from, bar.counts.0, bar.counts.1)));
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 -16 {width} {}\" role=\"img\" aria-label=\"{}\">",
         height + 34.0,
@@ -96,15 +96,15 @@ pub fn export(text: &str, question: &Question, samples: &[Sample]) -> String {
     const MARGIN: f64 = 20.0;
     const LINE_HEIGHT: f64 = 20.0;
     const LINE_LENGTH: usize = 140;
-    let (title, answered) = (words::in_words(text), words::answered(samples));
+    let (title, answered) = (text::in_words(text), text::answered(samples));
     let lines = |class: &'static str, text: &str| {
         lines_of(text, LINE_LENGTH).into_iter().map(move |line| (class, line))
     };
     let above: Vec<_> = lines("title", title)
-        .chain(lines("soft", &words::asked_of(question)))
+        .chain(lines("soft", &text::asked_of(question)))
         .chain(lines("", &answered))
         .collect();
-    let below: Vec<_> = lines("soft", &words::TIMES).collect();
+    let below: Vec<_> = lines("soft", &text::TIMES).collect();
     let top = MARGIN + LINE_HEIGHT * above.len() as f64;
     let (width, height) =
         (CHART_SIZE.0 + 2.0 * MARGIN, top + CHART_SIZE.1 + LINE_HEIGHT * below.len() as f64 + MARGIN);

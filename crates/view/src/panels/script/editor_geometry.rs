@@ -1,7 +1,7 @@
 //! Text geometry for the script editor: positions of parse errors, and line widths.
 
 use raftglass_script::script::{FoundText, ScriptError};
-use raftglass_text::panels::scripts as words;
+use raftglass_text::panels::scripts as text;
 
 /// The size of a text in a monospace font.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -71,7 +71,7 @@ pub fn error_marks(text: &str, errors: &[ScriptError]) -> Vec<ErrorMark> {
             before: newlines + &line[..at],
             wrong: if wrong.is_empty() { " ".to_owned() } else { wrong.to_owned() },
             rest: line[end..].to_owned(),
-            hint: words::mistake_in_short(error),
+            hint: text::mistake_in_short(error),
         });
         previous_line = error.line;
     }

@@ -18,10 +18,10 @@ fn names() -> Vec<CommandName> {
     let command =
         |name: text::Label, synonyms| CommandName { synonyms, ..CommandName::new(name.to_string()) };
     let commands = [
-        command(palette::SETTINGS, synonyms::SETTINGS.say()),
-        command(text::NEW_RUN, synonyms::NEW_RUN.say()),
-        command(text::SHARE, synonyms::SHARE.say()),
-        command(text::PANEL_LOGS, synonyms::LOGS.say()),
+        command(palette::SETTINGS, synonyms::SETTINGS.as_str()),
+        command(text::NEW_RUN, synonyms::NEW_RUN.as_str()),
+        command(text::SHARE, synonyms::SHARE.as_str()),
+        command(text::PANEL_LOGS, synonyms::LOGS.as_str()),
     ];
     let challenges = CHALLENGES.iter().map(|card| command(card.title, ""));
     commands

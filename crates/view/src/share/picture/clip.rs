@@ -2,7 +2,7 @@
 
 use raftglass_embed::Speed;
 use raftglass_sim::{Micros, ReplayError};
-use raftglass_text::share::picture as words;
+use raftglass_text::share::picture as text;
 
 /// Frames per second of an exported animated SVG.
 pub const FPS: u64 = 50;
@@ -34,9 +34,9 @@ impl Refusal {
     #[must_use]
     pub fn message(&self) -> String {
         match self {
-            Refusal::Backwards => words::BACKWARDS.to_string(),
-            Refusal::TooLong(seconds) => words::too_long(*seconds, MAX_SECONDS),
-            Refusal::Replay(error) => words::not_replayed(error),
+            Refusal::Backwards => text::BACKWARDS.to_string(),
+            Refusal::TooLong(seconds) => text::too_long(*seconds, MAX_SECONDS),
+            Refusal::Replay(error) => text::not_replayed(error),
         }
     }
 }

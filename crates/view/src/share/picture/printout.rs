@@ -49,8 +49,8 @@ pub fn printout(query: &str, file: Option<&[u8]>) -> Result<Printout, PrintError
         }
         Some(ScriptSource::Url(url)) if url == RULES || url.starts_with(PRACTICE) => Ok(Printout::default()),
         Some(ScriptSource::Url(url)) => {
-            let lesson = Lesson::at(url).map(|lesson| (lesson.title.say(), lesson.path()));
-            let challenge = ChallengeCard::at(url).map(|card| (card.title.say(), card.path()));
+            let lesson = Lesson::at(url).map(|lesson| (lesson.title.as_str(), lesson.path()));
+            let challenge = ChallengeCard::at(url).map(|card| (card.title.as_str(), card.path()));
             let (title, path) = lesson.or(challenge).unzip();
             let file = file.ok_or_else(|| PrintError::NeedsFile(path.unwrap_or_else(|| url.clone())))?;
             draw_script(file, at, title).ok_or(PrintError::Invalid)

@@ -6,7 +6,7 @@ use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{Happening, InFlight, MessageId, Micros, Record, ReplayEnd, Weight, World, weight};
+use raftglass_sim::{InFlight, MessageId, Micros, Notification, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
@@ -46,7 +46,7 @@ pub struct Flight {
 
 impl Frame {
     /// Captures the current state of `world`, with the sentence about `narrated`.
-    pub fn new(world: &World, narrated: Option<&Happening>) -> Frame {
+    pub fn new(world: &World, narrated: Option<&Notification>) -> Frame {
         let leader = views::leader(world);
         let leader_id = leader.map(|(leader, _)| leader);
         Frame {
@@ -54,7 +54,7 @@ impl Frame {
             timers: world.servers().map(|server| moving::timer(world, server.id())).collect(),
             logs: world.servers().map(|server| LogView::new(server, world, leader_id)).collect(),
             leader,
-            sentence: narrated.map(|narrated| text::happening(&narrated.what)),
+            sentence: narrated.map(|narrated| text::notification(&narrated.what)),
         }
     }
 

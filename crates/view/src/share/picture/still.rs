@@ -13,7 +13,7 @@ use crate::stage::narration::{LATELY, weightiest};
 use crate::stage::server_shape::ServerShape;
 use raftglass_raft::Index;
 use raftglass_sim::World;
-use raftglass_text::share::picture as words;
+use raftglass_text::share::picture as text;
 use std::f64::consts::TAU;
 use std::fmt::Write as _;
 
@@ -55,7 +55,7 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     let height = top + ring_height + 16;
 
     let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world.now()));
-    let title = title.unwrap_or_else(|| words::still_title(count, world.now()));
+    let title = title.unwrap_or_else(|| text::still_title(count, world.now()));
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
          <g transform=\"translate(0 {})\">{}{}{}<g transform=\"translate({logs_left} {})\">{logs}</g></g></svg>\n",

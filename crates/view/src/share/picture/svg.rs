@@ -15,7 +15,7 @@ use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
 use crate::stage::server_shape::{SHADES, ServerShape};
 use raftglass_raft::{Index, Term};
-use raftglass_text::share::picture as words;
+use raftglass_text::share::picture;
 use raftglass_text::{self as text, Sentence};
 use std::fmt::Write as _;
 
@@ -74,7 +74,7 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
     ];
     let height = SENTENCE_HEIGHT + stage + logs + PROGRESS_HEIGHT;
     let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
-    let title = clip.title.clone().unwrap_or_else(|| words::title(servers, clip.from, clip.to));
+    let title = clip.title.clone().unwrap_or_else(|| picture::title(servers, clip.from, clip.to));
     let svg = format!(
         "{}<style>{STYLE}{}</style>{}{}{}</svg>\n",
         header(WIDTH, height, &title, &description(recording)),

@@ -3,7 +3,7 @@ use crate::common::views;
 use crate::stage::narration::reading_ms;
 use crate::stage::quick_actions::QuickActions;
 use raftglass_raft::Decision;
-use raftglass_sim::{Action, HappeningKind, Setup};
+use raftglass_sim::{Action, NotificationKind, Setup};
 
 const FRAME_MS: f64 = 1_000.0 / 60.0;
 
@@ -13,8 +13,8 @@ struct Playing {
     narrator: Narrator,
     pace: AutomaticPace,
     real_ms: f64,
-    /// Each sentence's happening, and the real time at which it appeared.
-    sentences: Vec<(HappeningKind, f64)>,
+    /// Each sentence's notification, and the real time at which it appeared.
+    sentences: Vec<(NotificationKind, f64)>,
 }
 
 impl Playing {
@@ -29,7 +29,7 @@ impl Playing {
     }
 
     fn listen(&mut self, elapsed_ms: f64) {
-        let before = self.narrator.current().map(|happening| happening.number);
+        let before = self.narrator.current().map(|notification| notification.number);
         self.narrator.listen(elapsed_ms, true, self.world.notable());
         if let Some(current) = self.narrator.current().filter(|current| Some(current.number) != before) {
             self.sentences.push((current.what.clone(), self.real_ms));
@@ -104,7 +104,7 @@ fn each_sentence_stays_until_it_is_read_and_the_winner_stays() {
             );
         }
         let (last, _) = playing.sentences.last().expect("a sentence");
-        assert!(matches!(last, HappeningKind::Decided { decision: Decision::BecomeLeader { .. }, .. }));
+        assert!(matches!(last, NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. }));
     }
 }
 

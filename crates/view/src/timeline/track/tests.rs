@@ -135,7 +135,7 @@ fn branch_shares_the_prefix_and_tracks_the_rest() {
     let until = ReplayEnd::Steps { events: fork.events - 1, actions: usize::MAX };
     let mut before = history.seek(root, until).expect("a branch");
     while !before.advance(u64::MAX).expect("it can be replayed") {}
-    tracks.branch_off(root, fork, before.world().happening_count(), branch);
+    tracks.branch_off(root, fork, before.world().notification_count(), branch);
     run(&mut other, &history, &mut tracks, 700);
     let track = tracks.of(branch).expect("it is known");
     let mut expected = Track::default();

@@ -6,7 +6,7 @@ use super::trigger::{Trigger, field};
 use crate::common::views::RoleView;
 use crate::traces::message_fields_in;
 use raftglass_raft::ServerId;
-use raftglass_text::traces::player as words;
+use raftglass_text::traces::player as text;
 use raftglass_text::{Numbering, traces};
 use raftglass_trace::{EventKind, Judgement, Request, Step};
 
@@ -44,19 +44,19 @@ impl<'a> Frame<'a> {
             Some((_, wrong)) if wrong == position && playback.is_of_program => {
                 let stop = playback.cues[..passed].iter().rposition(|cue| cue.is_stop);
                 let is_cause = playback.mistake.as_ref().is_some_and(|mistake| mistake.handler.is_some());
-                words::mistake(&stop.map(|stop| self.describe(stop)).unwrap_or_default(), is_cause)
+                text::mistake(&stop.map(|stop| self.describe(stop)).unwrap_or_default(), is_cause)
             }
             Some(((_, fault), wrong)) if wrong == position => traces::fault(trace, fault).sentence,
             Some(((event, fault), wrong)) if wrong == position + 1 && playback.opening(test) == position => {
-                words::next_is_wrong(&self.describe_event(event, true), fault.place())
+                text::next_is_wrong(&self.describe_event(event, true), fault.place())
             }
             _ => {
                 let is_shown =
                     |cue: &usize| playback.cues[*cue].is_stop && (!playing || self.is_notable(*cue));
                 let mut recent = (0..passed).rev().take(MAX_SEARCHED_CUES);
                 let text = match recent.find(is_shown) {
-                    _ if position >= playback.end() => words::ended(test.failed).to_string(),
-                    _ if position <= playback.beginning(test) => words::BEGINS.to_string(),
+                    _ if position >= playback.end() => text::ended(test.failed).to_string(),
+                    _ if position <= playback.beginning(test) => text::BEGINS.to_string(),
                     Some(cue) => self.describe(cue),
                     None => raftglass_text::NOTHING_LATELY.to_string(),
                 };
@@ -127,7 +127,7 @@ impl<'a> Frame<'a> {
             CueKind::Event(event) | CueKind::Handled(event) => self.describe_event(event, true),
             CueKind::Landed | CueKind::End => String::new(),
         };
-        words::sentence(&sentence, self.describe_effect(stop).as_deref())
+        text::sentence(&sentence, self.describe_effect(stop).as_deref())
     }
 
     fn describe_event(&self, event: usize, with_outcome: bool) -> String {
@@ -135,12 +135,12 @@ impl<'a> Frame<'a> {
         if let Some(call) = event.call().filter(|call| call.parties().is_none())
             && let (Some(from), Some(to)) = parties(call)
         {
-            return words::sends(self.trace, from, to, rpc_name(call));
+            return text::sends(self.trace, from, to, rpc_name(call));
         }
         let is_handled = event.call().is_some_and(|call| call.handled().is_some());
         match traces::event(self.trace, event) {
             (sentence, Some(outcome)) if with_outcome || !is_handled => {
-                words::with_outcome(&sentence, outcome)
+                text::with_outcome(&sentence, outcome)
             }
             (sentence, _) => sentence,
         }
@@ -151,11 +151,11 @@ impl<'a> Frame<'a> {
             |key| field(step, key).and_then(|value| Some(value.as_str()?.to_owned())).unwrap_or_default();
         let (trace, server) = (self.trace, step.server);
         match Trigger::of(step) {
-            Trigger::Start => words::starts(trace, server),
-            Trigger::Timer => words::timer_fires(trace, server),
-            Trigger::Command => words::gets_command(trace, server, &text("\"command\":")),
-            Trigger::Request(from) => words::sends(trace, from, server, &text("\"rpc\":")),
-            Trigger::Reply(from) => words::gets_reply(trace, server, from, &text("\"rpc\":")),
+            Trigger::Start => text::starts(trace, server),
+            Trigger::Timer => text::timer_fires(trace, server),
+            Trigger::Command => text::gets_command(trace, server, &text("\"command\":")),
+            Trigger::Request(from) => text::sends(trace, from, server, &text("\"rpc\":")),
+            Trigger::Reply(from) => text::gets_reply(trace, server, from, &text("\"rpc\":")),
             Trigger::Unknown => trace.name_of(server),
         }
     }
@@ -172,19 +172,19 @@ impl<'a> Frame<'a> {
         let effect = match (before.standing, after.standing) {
             (RoleView::Stopped, _) | (_, RoleView::Stopped) => None,
             _ if !has_changed => None,
-            (_, RoleView::Leader) => Some(words::becomes_leader(trace, server, term)),
-            (_, RoleView::Candidate { .. }) => Some(words::becomes_candidate(trace, server, term)),
-            (RoleView::Leader, RoleView::Follower) => Some(words::steps_down(trace, server, term)),
+            (_, RoleView::Leader) => Some(text::becomes_leader(trace, server, term)),
+            (_, RoleView::Candidate { .. }) => Some(text::becomes_candidate(trace, server, term)),
+            (RoleView::Leader, RoleView::Follower) => Some(text::steps_down(trace, server, term)),
             (RoleView::Unknown, _) | (_, RoleView::Unknown) if before.term >= term => None,
-            _ => (before.term != term).then(|| words::moves_to_term(trace, server, term)),
+            _ => (before.term != term).then(|| text::moves_to_term(trace, server, term)),
         };
         let consequence = |cue: &Cue| match &test.events[cue.kind.event()?].what {
-            EventKind::Apply { index, .. } => Some(words::applies(trace, server, *index)),
+            EventKind::Apply { index, .. } => Some(text::applies(trace, server, *index)),
             EventKind::Call(call) if matches!(cue.kind, CueKind::Sent(_)) => match &call.request {
                 Request::Message(message) if message.is_heartbeat() => {
-                    Some(words::sends_heartbeats(trace, server))
+                    Some(text::sends_heartbeats(trace, server))
                 }
-                _ => Some(words::sends_requests(trace, server, rpc_name(call))),
+                _ => Some(text::sends_requests(trace, server, rpc_name(call))),
             },
             _ => None,
         };

@@ -9,7 +9,7 @@ use crate::stage::moving::{self, WHOLE};
 use crate::traces::event_view::compared_index;
 use raftglass_raft::{Index, Kind, ServerId};
 use raftglass_sim::MessageId;
-use raftglass_text::traces::player as words;
+use raftglass_text::traces::player as text;
 use raftglass_trace::{Call, Request, Test, Trace};
 
 /// Maximum number of messages that are drawn: the newest. More could not be told apart.
@@ -132,7 +132,7 @@ impl Frame<'_> {
             (_, true) => (UNKNOWN_REPLY, "OtherReply", None),
         };
         let Flight { from, to, is_reply, fate, .. } = *flight;
-        let name = words::message(self.trace, rpc_name(call), is_reply, (from, to), fate == Fate::Lost);
+        let name = text::message(self.trace, rpc_name(call), is_reply, (from, to), fate == Fate::Lost);
         // The wake suggests a speed, so it is left out if the trace has no flight time.
         let icon = if fate == Fate::Untimed { MessageIcon { wake: "", ..icon } } else { icon };
         let cargo = match &call.request {

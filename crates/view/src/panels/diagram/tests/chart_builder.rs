@@ -196,7 +196,7 @@ fn builder_started_mid_run_includes_messages_in_flight() {
     let mut world = run.world.clone();
     for _ in 0..200 {
         world.step();
-        world.since(late.last_number()).for_each(|happening| late.fold(happening));
+        world.since(late.last_number()).for_each(|notification| late.fold(notification));
     }
     let arrived = super::arrows(late.chart());
     assert!(

@@ -95,7 +95,7 @@ fn misses_nothing_when_time_jumps_ahead() {
     let mut run = Run::new(Setup::new(9, 5));
     let (mut cache, mut journal) = (ChartCache::default(), Journal::default());
     for jump in 0..40 {
-        // Every fourth jump is too long for the buffer of recent happenings.
+        // Every fourth jump is too long for the buffer of recent notifications.
         run.advance(if jump % 4 == 0 { 900 } else { 30 });
         let window = (Micros(run.world.now().0.saturating_sub(400_000)), run.world.now());
         journal.follow(run.source());

@@ -6,7 +6,7 @@ use raftglass_sim::{History, Invariant, Progress, Source, World};
 use std::collections::BTreeSet;
 
 /// Test fixture: a twenty-second simulation with faults. `all` holds the category and sequence number of
-/// every happening (simulator notification).
+/// every notification.
 struct Run {
     world: World,
     history: History,
@@ -21,9 +21,9 @@ impl Run {
         let mut last_number = 0;
         let world = run_with_faults(80, |world| {
             history.note(world);
-            let fresh: Vec<&Happening> = world.since(last_number).collect();
-            all.extend(classified(&fresh).map(|(kind, happening)| (kind, happening.number)));
-            last_number = world.happening_count();
+            let fresh: Vec<&Notification> = world.since(last_number).collect();
+            all.extend(classified(&fresh).map(|(kind, notification)| (kind, notification.number)));
+            last_number = world.notification_count();
         });
         history.set_head(&world);
         let mut journal = Journal::default();
@@ -103,7 +103,7 @@ fn decision_filter_lists_only_the_chosen_server() {
     assert!(window.lines().len() > 20);
     let own = |line: &Rc<EventLine>| {
         let Occurrence::Happened(kind) = &line.occurrence else { return false };
-        matches!(kind, HappeningKind::Decided { server: own, .. } | HappeningKind::VoteRefused { candidate: own, .. } if *own == server)
+        matches!(kind, NotificationKind::Decided { server: own, .. } | NotificationKind::VoteRefused { candidate: own, .. } if *own == server)
     };
     assert!(window.lines().iter().all(own));
 }

@@ -1,4 +1,4 @@
-//! Happenings: numbered notifications that describe a run to observers. They do not affect the simulation.
+//! Numbered notifications that describe a run to observers. They do not affect the simulation.
 
 use super::action::Action;
 use super::client::ClientStep;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// A numbered notification for observers of a run, such as a sent message or a crash. An event or action can
 /// produce several.
 #[derive(Clone, Debug)]
-pub struct Happening {
+pub struct Notification {
     /// Sequence number of the notification within the run, starting at 1, without gaps.
     pub number: u64,
     /// Number of simulation events processed at that time, including the one that produced this notification.
@@ -22,12 +22,12 @@ pub struct Happening {
     /// Virtual time at which the notification was produced.
     pub at: Micros,
     /// Kind and details of the notification, such as a sent message or a crash.
-    pub what: HappeningKind,
+    pub what: NotificationKind,
 }
 
-/// Kind and details of a [`Happening`], a notification for observers of a run.
+/// Kind and details of a [`Notification`].
 #[derive(Clone, Debug)]
-pub enum HappeningKind {
+pub enum NotificationKind {
     /// A server's Raft core made a decision, such as granting a vote or committing entries.
     Decided {
         /// Server that made the decision.
@@ -166,18 +166,18 @@ pub enum HappeningKind {
     Reloaded,
 }
 
-/// Bounded buffer of the most recent happenings (notifications for observers).
+/// Bounded buffer of the most recent notifications.
 #[derive(Clone, Debug, Default)]
-pub(super) struct HappeningBuffer {
-    ring: VecDeque<Happening>,
+pub(super) struct NotificationBuffer {
+    ring: VecDeque<Notification>,
     /// The most recent non-routine notifications that were evicted from the main buffer, `ring`.
-    notable: VecDeque<Happening>,
+    notable: VecDeque<Notification>,
     number: u64,
     event: u64,
     at: Micros,
 }
 
-impl HappeningBuffer {
+impl NotificationBuffer {
     /// Number of notifications retained from earlier events.
     const CAPACITY: usize = 256;
 
@@ -189,31 +189,31 @@ impl HappeningBuffer {
     /// notifications are evicted only here, so all new ones are retained until the next call.
     pub(super) fn begin(&mut self, event: u64, at: Micros) {
         (self.event, self.at) = (event, at);
-        while self.ring.len() > HappeningBuffer::CAPACITY {
-            self.notable.extend(self.ring.pop_front().filter(Happening::is_notable));
+        while self.ring.len() > NotificationBuffer::CAPACITY {
+            self.notable.extend(self.ring.pop_front().filter(Notification::is_notable));
         }
-        while self.notable.len() > HappeningBuffer::NOTABLE_CAPACITY {
+        while self.notable.len() > NotificationBuffer::NOTABLE_CAPACITY {
             self.notable.pop_front();
         }
     }
 
-    pub(super) fn add(&mut self, kind: HappeningKind) {
+    pub(super) fn add(&mut self, kind: NotificationKind) {
         self.number += 1;
-        self.ring.push_back(Happening { number: self.number, event: self.event, at: self.at, what: kind });
+        self.ring.push_back(Notification { number: self.number, event: self.event, at: self.at, what: kind });
     }
 
     /// Replaces the kind and details of the latest notification.
-    pub(super) fn replace_last(&mut self, kind: HappeningKind) {
+    pub(super) fn replace_last(&mut self, kind: NotificationKind) {
         if let Some(last) = self.ring.back_mut() {
             last.what = kind;
         }
     }
 
-    pub(super) fn recent(&self) -> &VecDeque<Happening> {
+    pub(super) fn recent(&self) -> &VecDeque<Notification> {
         &self.ring
     }
 
-    pub(super) fn notable(&self) -> impl DoubleEndedIterator<Item = &Happening> {
-        self.notable.iter().chain(self.ring.iter().filter(|happening| happening.is_notable()))
+    pub(super) fn notable(&self) -> impl DoubleEndedIterator<Item = &Notification> {
+        self.notable.iter().chain(self.ring.iter().filter(|notification| notification.is_notable()))
     }
 }
