@@ -99,6 +99,8 @@ pub mod panels {
     }
 
     pub mod invariants {
+        pub use self::promises as safety_status;
+
         pub mod promises {
             pub use raftglass_view::panels::safety::{
                 Highlight as Pointer, SafetyStatus as Promises, ViolatedProperty as Broken, *,

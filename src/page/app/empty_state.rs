@@ -23,7 +23,6 @@ pub enum EmptyState {
     NotFetched {
         outdated: bool,
     },
-    /// The setup is invalid.
     InvalidSetup(SetupError),
     /// The script in the URL has these errors.
     ScriptErrors(Vec<ScriptProblem>),

@@ -128,7 +128,6 @@ pub fn for_saved_run(run: RunId, servers: u8) -> OpenTarget {
     OpenTarget::Request(Request { which: RunChoice::Named(run), setup: Setup::new(random_seed(), servers) })
 }
 
-/// Returns the default setup with this seed.
 pub fn default_setup(seed: u64) -> Setup {
     Setup::new(seed, DEFAULT_SERVERS)
 }

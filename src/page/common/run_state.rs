@@ -59,7 +59,6 @@ pub struct RunState<'a> {
 }
 
 impl RunState<'_> {
-    /// Opens the panels in this layout.
     pub fn open_panels(&mut self, layout: Layout) {
         (*self.layout, *self.panels_open) = (layout, true);
     }

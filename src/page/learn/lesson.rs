@@ -162,7 +162,6 @@ impl LessonState {
         }
     }
 
-    /// Records the answer on this line.
     fn record(&mut self, lines: &[Line], answer: usize, correct: bool) {
         let (question_line, choice) = locate_answer(lines, answer);
         let line = question_line + 1;

@@ -53,7 +53,6 @@ impl Part for Controls {
     }
 }
 
-/// Renders the play/pause button.
 pub fn play_pause_button(class: &'static str, playing: bool, on: &Callback<Msg>) -> Html {
     let (name, icon) = if playing { (text::PAUSE, icons::PAUSE) } else { (text::PLAY, icons::PLAY) };
     icon_button(class, name, icon, None, on, Msg::PlayPause)

@@ -75,7 +75,6 @@ pub fn steps_beyond_limit(skipped: usize, steps: usize) -> String {
     )
 }
 
-/// Returns the heading of a story.
 pub fn story_heading(run: &Run) -> String {
     t!("on {servers} new servers, where all other messages are lost or late:", servers = run.schedule.servers)
 }

@@ -60,7 +60,6 @@ pub fn name_at(path: &str) -> Option<&str> {
 }
 
 impl ChallengeCard {
-    /// Returns the challenge with this name.
     pub fn named(name: &str) -> Option<&'static ChallengeCard> {
         CHALLENGES.iter().find(|card| card.name == name)
     }

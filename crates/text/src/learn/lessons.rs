@@ -267,7 +267,6 @@ const fn lesson(
 }
 
 impl Lesson {
-    /// Returns the lesson with this name.
     pub fn named(name: &str) -> Option<&'static Lesson> {
         LESSONS.iter().find(|lesson| lesson.name == name)
     }

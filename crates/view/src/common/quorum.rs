@@ -86,7 +86,6 @@ impl Quorum {
         }
     }
 
-    /// Returns the presence of the entry on `server`.
     #[must_use]
     pub fn at(&self, server: ServerId) -> EntryPresence {
         let found = self.holds.iter().find(|(holder, _)| *holder == server);

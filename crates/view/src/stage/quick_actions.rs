@@ -62,6 +62,7 @@ pub(crate) fn stopped_servers(world: &World) -> impl Iterator<Item = ServerId> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use raftglass_script::script::{Script, run};
     use raftglass_sim::{Micros, Setup};
 
     fn led_cluster() -> (World, ServerId) {
@@ -100,5 +101,24 @@ mod tests {
             assert_eq!(command, expected);
             world.act(Action::Propose { server, command }).expect("it is accepted");
         }
+    }
+
+    fn world(lines: &str) -> World {
+        let script = Script::parse(lines).map_err(|errors| errors[0].to_string()).expect("a script");
+        run(&script).expect("a run")
+    }
+
+    #[test]
+    fn the_leader_is_left_with_a_minority() {
+        let Some(Action::Partition { groups }) = two_groups(&world("raftglass servers=5\nelect S1")) else {
+            panic!("no partition")
+        };
+        assert_eq!(groups.iter().map(|group| group.len()).collect::<Vec<_>>(), [2, 3]);
+        assert!(groups[0].contains(ServerId::new(1).expect("a server")));
+        let crashed = world("raftglass servers=5\nelect S1\ncrash S5");
+        let Some(Action::Partition { groups }) = two_groups(&crashed) else { panic!("no partition") };
+        assert!(groups[0].contains(ServerId::new(5).expect("a server")), "the majority runs");
+        assert_eq!(two_groups(&world("raftglass servers=5")), None);
+        assert_eq!(two_groups(&world("raftglass servers=1\nelect S1")), None);
     }
 }

@@ -29,8 +29,10 @@ pub struct Request {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RunChoice {
     /// The run that was opened last if it matches, or else a new one. A field that is `None` matches any run.
-    Last { servers: Option<u8>, seed: Option<u64> },
-    /// A new run.
+    Last {
+        servers: Option<u8>,
+        seed: Option<u64>,
+    },
     New,
     /// A new run that a script sets up. A URL that specifies servers or a seed never reopens it.
     Scripted,

@@ -3,7 +3,6 @@
 use raftglass_embed::{self as embed, Options};
 use web_sys::{History, window};
 
-/// Returns the URL's query string.
 pub fn query() -> String {
     window().and_then(|window| window.location().search().ok()).unwrap_or_default()
 }

@@ -23,7 +23,6 @@ pub struct ScriptStart {
     pub until: Option<usize>,
     /// Whether the run plays after fast-forwarding.
     pub autoplay: bool,
-    /// Whether to show the script panel.
     pub shows_panel: bool,
     /// The previously open run, for the button that returns to it.
     pub previous_run: Option<RunId>,

@@ -159,7 +159,6 @@ impl Channel {
         if is_reset { calls.pop_front() } else { None }
     }
 
-    /// Sends the result of a call.
     pub fn send_result(&self, call_id: u64, result: &impl Serialize) {
         self.send(&[("call", call_id_to_js(call_id)), ("result", to_js(result))]);
     }

@@ -93,7 +93,6 @@ impl PendingCalls {
         self.active = Some(ActiveCall::Seek { call_id, at });
     }
 
-    /// Fails all calls with this message.
     pub fn fail_all(&mut self, message: &str) {
         self.held = false;
         let active = self.active.take().map(|active| active.call_id());

@@ -22,7 +22,6 @@ pub enum RoleView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ServerView {
     pub id: ServerId,
-    /// The server's role.
     pub standing: RoleView,
     pub term: Term,
     pub vote: Option<ServerId>,

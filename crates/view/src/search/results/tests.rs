@@ -4,7 +4,6 @@ use super::*;
 use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::LESSONS;
 use raftglass_text::search::{palette, synonyms};
-use raftglass_text::stage::narration;
 use raftglass_text::{self as text, Language};
 use std::fs;
 

@@ -2,7 +2,7 @@ use super::super::kinds::{Kind, Kinds};
 use super::*;
 use crate::common::test_fixture::{run_with_faults, setup};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
-use raftglass_sim::{History, Invariant, Progress, Source, World};
+use raftglass_sim::{History, Invariant, Micros, NotificationKind, Progress, Source, World};
 use std::collections::BTreeSet;
 
 /// Test fixture: a twenty-second simulation with faults. `all` holds the category and sequence number of
