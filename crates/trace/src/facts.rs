@@ -1,13 +1,17 @@
 //! Inferences from a whole test that all checks share: membership, elections, leaders' logs and completeness
 //! of the trace.
 
-use super::event::{Call, Event, EventKind, Outcome, Reply, Request, Test};
-use super::leader_stickiness::may_ignore_candidates;
-use super::missing_calls::last_replies;
-use super::name_heuristics::{RpcKind, is_response_rpc, rpc_kind};
-use super::server_states::ServerState;
-use super::stale_reply_terms::adopts_term_after_reply;
+mod leader_stickiness;
+mod missing_calls;
+mod stale_reply_terms;
+
+use crate::explain::server_states::ServerState;
+use crate::infer::rpc_and_field_names::{RpcKind, is_response_rpc, rpc_kind};
+use crate::model::{Call, Event, EventKind, Outcome, Reply, Request, Test};
+use leader_stickiness::may_ignore_candidates;
+use missing_calls::last_replies;
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
+use stale_reply_terms::adopts_term_after_reply;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Maximum number of unrecorded entries that are filled in when a log is reconstructed.
@@ -16,15 +20,15 @@ const MAX_HIDDEN_ENTRIES: u64 = 1_000;
 const MAX_LEADERS_SEARCHED: usize = 64;
 
 /// Assumed maximum delay between an election timeout and the candidate's first request, in microseconds.
-pub(super) const MAX_FIRST_REQUEST_DELAY: u64 = 5_000;
+pub(crate) const MAX_FIRST_REQUEST_DELAY: u64 = 5_000;
 
 /// Properties of a test, computed from all of its events before any server is replayed.
-pub(super) struct Facts<'a> {
-    pub(super) test: &'a Test,
+pub(crate) struct Facts<'a> {
+    pub(crate) test: &'a Test,
     /// Servers that start, send or receive in the test. Majorities are computed from this set.
-    pub(super) members: ServerSet,
+    pub(crate) members: ServerSet,
     /// Candidate and term of every recorded RequestVote, delivered or not.
-    pub(super) elections: BTreeSet<(ServerId, Term)>,
+    pub(crate) elections: BTreeSet<(ServerId, Term)>,
     /// Candidate and term of every election in which a majority granted its vote, whether or not the replies
     /// arrived.
     elected: BTreeSet<(ServerId, Term)>,
@@ -40,32 +44,32 @@ pub(super) struct Facts<'a> {
     /// Time, in microseconds, at which each server started to handle its first request of each term.
     first_requests: BTreeMap<(ServerId, Term), u64>,
     /// Whether all servers begin with empty state, as opposed to a trace that starts mid-run.
-    pub(super) starts_fresh: bool,
+    pub(crate) starts_fresh: bool,
     /// Send time, in microseconds, of the first delivered call that is not understood. Always `None` under
     /// `assuming_complete`.
-    pub(super) first_unparsed: Option<u64>,
+    pub(crate) first_unparsed: Option<u64>,
     /// Sequence numbers of the calls whose handler has a line.
-    pub(super) handled_numbers: BTreeSet<u64>,
+    pub(crate) handled_numbers: BTreeSet<u64>,
     /// See `missing_calls::last_replies`.
-    pub(super) last_replies: BTreeMap<(ServerId, Term), u64>,
+    pub(crate) last_replies: BTreeMap<(ServerId, Term), u64>,
     /// Whether any handled call has a sequence number, in which case missing calls are detectable.
-    pub(super) is_numbered: bool,
+    pub(crate) is_numbered: bool,
     /// Whether `gaps` lists every missing line: calls have sequence numbers, or completeness is assumed.
-    pub(super) knows_gaps: bool,
+    pub(crate) knows_gaps: bool,
     /// Earliest and latest send time, in microseconds, of the calls whose lines are missing or unreadable.
     /// Sorted.
-    pub(super) gaps: Vec<(u64, u64)>,
+    pub(crate) gaps: Vec<(u64, u64)>,
     /// Servers that may have started an unrecorded election even where no line is known to be missing.
     hidden_candidates: ServerSet,
     /// Whether a leader sends a non-empty snapshot.
-    pub(super) sends_snapshots: bool,
+    pub(crate) sends_snapshots: bool,
     /// Whether logs may be compacted, which Figure 2 does not model. Only a trace that records snapshots,
     /// from its start and without unreadable lines, can rule this out.
-    pub(super) may_have_snapshots: bool,
+    pub(crate) may_have_snapshots: bool,
     /// Whether the test records the start of any server.
-    pub(super) has_starts: bool,
+    pub(crate) has_starts: bool,
     /// Maximum time by which a handler may have started before its recorded time, in microseconds.
-    pub(super) blur: u64,
+    pub(crate) blur: u64,
     /// Whether a vote refusal carries the term from before the server adopted the request's term. See
     /// `adopts_term_after_reply`.
     stale_term_in_vote_refusals: bool,
@@ -79,14 +83,14 @@ pub(super) struct Facts<'a> {
 
 impl<'a> Facts<'a> {
     /// Computes the facts conservatively, allowing for undetected missing lines and imprecise times.
-    pub(super) fn of(test: &'a Test) -> Facts<'a> {
+    pub(crate) fn of(test: &'a Test) -> Facts<'a> {
         Facts::new(test, false)
     }
 
     /// Computes the facts under three optimistic assumptions: only the lines known to be missing are missing,
     /// unparsed calls have no effect, and recorded start times are exact. A fault found only this way is
     /// reported as suspected (`Judgement::doubt`).
-    pub(super) fn assuming_complete(test: &'a Test) -> Facts<'a> {
+    pub(crate) fn assuming_complete(test: &'a Test) -> Facts<'a> {
         Facts::new(test, true)
     }
 
@@ -145,12 +149,12 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the state that the trace records for a start of `server` at `time`, in microseconds.
-    pub(super) fn recorded_start(&self, server: ServerId, time: u64) -> Option<&'a ServerState> {
+    pub(crate) fn recorded_start(&self, server: ServerId, time: u64) -> Option<&'a ServerState> {
         self.recorded_starts.get(&(server, time)).copied()
     }
 
     /// Returns whether any server requests votes in `term`.
-    pub(super) fn has_election(&self, term: Term) -> bool {
+    pub(crate) fn has_election(&self, term: Term) -> bool {
         self.members.iter().any(|candidate| self.elections.contains(&(candidate, term)))
     }
 
@@ -161,14 +165,14 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether `server` has started no unrecorded election between `since` and `until`, in microseconds.
-    pub(super) fn all_elections_recorded(&self, server: ServerId, since: u64, until: u64) -> bool {
+    pub(crate) fn all_elections_recorded(&self, server: ServerId, since: u64, until: u64) -> bool {
         !self.hidden_candidates.contains(server) && self.hidden_call(since, until).is_none()
     }
 
     /// Returns whether the receiver of `call` starts to handle a request of a later term at most
     /// `MAX_FIRST_REQUEST_DELAY` after replying. Only the lowest such term is considered. If so, an election
     /// of its own may have ended before it sent any request.
-    pub(super) fn later_term_follows_soon(&self, call: &Call) -> bool {
+    pub(crate) fn later_term_follows_soon(&self, call: &Call) -> bool {
         let (Some((_, server, term)), Some((end, _))) = (call.parties(), call.handled()) else {
             return false;
         };
@@ -179,7 +183,7 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether any server may be in a term above `term` by the end of `call`.
-    pub(super) fn may_have_later_term(&self, term: Term, call: &Call) -> bool {
+    pub(crate) fn may_have_later_term(&self, term: Term, call: &Call) -> bool {
         let end = call.handled().map_or(call.sent, |(end, _)| end).saturating_add(MAX_FIRST_REQUEST_DELAY);
         self.last_gap(call).is_some() || self.highest_term_at(end) > Some(term)
     }
@@ -189,7 +193,7 @@ impl<'a> Facts<'a> {
     ///
     /// This always holds for a positive reply with a lower term. For a refusal it holds only if the
     /// implementation is known to set a refusal's term before it adopts the request's.
-    pub(super) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
+    pub(crate) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
         let refuses_early = match message.body {
             Body::RequestVote { .. } => self.stale_term_in_vote_refusals,
             _ => self.stale_term_in_append_refusals,
@@ -199,7 +203,7 @@ impl<'a> Facts<'a> {
 
     /// Returns whether `server`, in `term`, may refuse a RequestVote of a later term without adopting that
     /// term (§6).
-    pub(super) fn may_ignore_candidate(&self, server: ServerId, term: Term) -> bool {
+    pub(crate) fn may_ignore_candidate(&self, server: ServerId, term: Term) -> bool {
         if self.leads(server, term) {
             self.leaders_ignore_candidates
         } else {
@@ -208,18 +212,18 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns whether `server` sent an AppendEntries in `term` and its log could be reconstructed.
-    pub(super) fn leads(&self, server: ServerId, term: Term) -> bool {
+    pub(crate) fn leads(&self, server: ServerId, term: Term) -> bool {
         self.leader_logs.contains_key(&(term, server))
     }
 
     /// Returns whether `server` acted as leader of `term` or was granted a majority in it, and so may hold
     /// entries that it never sent.
-    pub(super) fn may_lead(&self, server: ServerId, term: Term) -> bool {
+    pub(crate) fn may_lead(&self, server: ServerId, term: Term) -> bool {
         self.leads(server, term) || self.elected.contains(&(server, term))
     }
 
     /// Returns whether the trace shows that another server won `term`, and that `server` did not stand in it.
-    pub(super) fn is_won_by_other(&self, server: ServerId, term: Term) -> bool {
+    pub(crate) fn is_won_by_other(&self, server: ServerId, term: Term) -> bool {
         // In a trace that starts mid-run, unseen members may make the majority larger.
         self.starts_fresh
             && self.has_starts
@@ -229,12 +233,12 @@ impl<'a> Facts<'a> {
 
     /// Returns the log of `leader` in `term`, as reconstructed from its requests; `None` if it sent no usable
     /// AppendEntries in that term.
-    pub(super) fn log_of(&self, leader: ServerId, term: Term) -> Option<&Log> {
+    pub(crate) fn log_of(&self, leader: ServerId, term: Term) -> Option<&Log> {
         self.leader_logs.get(&(term, leader))
     }
 
     /// Returns the log of the leader of the highest term, which has every committed entry.
-    pub(super) fn last_leader_log(&self) -> Option<&Log> {
+    pub(crate) fn last_leader_log(&self) -> Option<&Log> {
         self.leader_logs.values().next_back()
     }
 
@@ -243,7 +247,7 @@ impl<'a> Facts<'a> {
     ///
     /// This is `u64::MAX` if the test starts mid-run. It is the end of the call if gaps are undetectable,
     /// unless the trace records start states (etcd), which implies that it has all messages.
-    pub(super) fn last_gap(&self, call: &Call) -> Option<u64> {
+    pub(crate) fn last_gap(&self, call: &Call) -> Option<u64> {
         if !self.starts_fresh {
             return Some(u64::MAX);
         }
@@ -269,14 +273,14 @@ impl<'a> Facts<'a> {
 
     /// Returns whether a leader of a term up to `term` may have overwritten `entry` by `time`, in
     /// microseconds, because its log has a different entry at that index.
-    pub(super) fn may_have_overwritten(&self, entry: EntryId, term: Term, time: u64) -> bool {
+    pub(crate) fn may_have_overwritten(&self, entry: EntryId, term: Term, time: u64) -> bool {
         let replaces = |log: &Log| log.last_index() >= entry.index && !log.contains(entry);
         self.leader_logs_since(entry, term, time).any(replaces)
     }
 
     /// Returns whether `entry` may have been sent by `time`, in microseconds, because a request of its term
     /// had been sent by then, or the election of that term's leader is not recorded.
-    pub(super) fn may_have_been_sent(&self, entry: EntryId, time: u64) -> bool {
+    pub(crate) fn may_have_been_sent(&self, entry: EntryId, time: u64) -> bool {
         let is_elected =
             |server| self.leads(server, entry.term) && self.elections.contains(&(server, entry.term));
         !self.members.iter().any(is_elected)
@@ -285,25 +289,25 @@ impl<'a> Facts<'a> {
 
     /// Returns the log that ends with `last`, which is unique by Log Matching; `None` if it cannot be
     /// reconstructed from the leaders' requests.
-    pub(super) fn log_up_to(&self, last: EntryId) -> Option<Log> {
+    pub(crate) fn log_up_to(&self, last: EntryId) -> Option<Log> {
         reconstruct_log(&self.leader_logs, last)
     }
 }
 
 /// Returns whether the RPC of this name is assumed to leave the state of Figure 2 unchanged, as a pre-vote
 /// does.
-pub(super) fn is_stateless_rpc(name: &str) -> bool {
+pub(crate) fn is_stateless_rpc(name: &str) -> bool {
     rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
 }
 
 /// Returns whether `call` is not in Figure 2, and so may acknowledge an earlier request.
-pub(super) fn may_acknowledge(call: &Call) -> bool {
+pub(crate) fn may_acknowledge(call: &Call) -> bool {
     matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
 }
 
 /// Returns whether `event` is a delivered call that could not be parsed and may have changed the receiver's
 /// Raft state (Figure 2).
-pub(super) fn is_unparsed_call(event: &Event) -> bool {
+pub(crate) fn is_unparsed_call(event: &Event) -> bool {
     let EventKind::Call(call) = &event.what else { return false };
     let Request::Other { name, .. } = &call.request else { return false };
     !is_stateless_rpc(name)
@@ -311,7 +315,7 @@ pub(super) fn is_unparsed_call(event: &Event) -> bool {
 }
 
 /// Returns whether every member has a start event before it sends or handles a call.
-pub(super) fn has_all_starts(test: &Test, members: ServerSet) -> bool {
+pub(crate) fn has_all_starts(test: &Test, members: ServerSet) -> bool {
     let mut started = ServerSet::EMPTY;
     let mut has_begun = |event: &Event| match &event.what {
         EventKind::Start(server) => {
@@ -357,7 +361,7 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
 }
 
 /// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or InstallSnapshot.
-pub(super) fn members(test: &Test) -> ServerSet {
+pub(crate) fn members(test: &Test) -> ServerSet {
     let mut members = ServerSet::EMPTY;
     for event in &test.events {
         match &event.what {
@@ -460,7 +464,7 @@ fn starts_with(log: &Log, prefix: &Log) -> bool {
 
 /// Returns the last index at which both logs have the same term. By Log Matching, they are identical up to
 /// it.
-pub(super) fn common_prefix(one: &Log, other: &Log) -> Index {
+pub(crate) fn common_prefix(one: &Log, other: &Log) -> Index {
     let mut index = one.last_index().min(other.last_index());
     while one.term_at(index) != other.term_at(index) {
         // The logs differ for as long as neither changes its term.
@@ -546,7 +550,7 @@ fn padded(mut log: Log, last: EntryId) -> Option<Log> {
 
 /// Returns the earliest time, in microseconds, at which each reply can have reached the caller, by event
 /// index: the handler's end plus any recorded delay. Replies recorded as lost are omitted.
-pub(super) fn reply_arrival_times(test: &Test) -> BTreeMap<usize, u64> {
+pub(crate) fn reply_arrival_times(test: &Test) -> BTreeMap<usize, u64> {
     let mut late = BTreeMap::new();
     let mut lost = BTreeSet::new();
     for event in &test.events {

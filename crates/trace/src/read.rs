@@ -1,28 +1,39 @@
 //! Entry points that decode a file and parse it into tests and events.
 
-use super::clock::{Clock, TimestampStats, time_of};
-use super::cooperative_yield::{Pause, block_on};
-use super::etcd;
-use super::event::{Event, EventKind, Trace, Unread};
-use super::gzip;
-use super::json::{self, Json};
-use super::json_scan::scan_objects;
-use super::log_envelopes::strip_envelopes;
-use super::packed_lists::PackedLists;
-use super::parse_calls::{CallParser, Survey, command};
-use super::parse_hangs::parse_hang;
-use super::runs::RunFilter;
-use super::saved_state::SavedStates;
-use super::skipped::resembles_trace_line;
-use super::split_groups::Groups;
-use super::split_runs::Run;
-use super::test_endings::mark_missing_ends;
-use super::test_output::Notes;
-use super::unjudgeable::unjudgeable_reason;
+pub(crate) mod calls;
+mod etcd;
+mod hangs;
+pub(crate) mod maelstrom_logs;
+mod recent_entries;
+mod run_state;
+pub(crate) mod saved_state;
+pub(crate) mod skipped;
+pub(crate) mod steps;
+pub(crate) mod test_output;
+mod unjudgeable;
+
+use crate::cooperative_yield::{Pause, block_on};
+use crate::decode::gzip;
+use crate::decode::json::{self, Json};
+use crate::decode::json_scan::scan_objects;
+use crate::decode::log_envelopes::strip_envelopes;
+use crate::decode::packed_lists::PackedLists;
+use crate::infer::clock::{Clock, TimestampStats, time_of};
+use crate::model::{Event, EventKind, Trace, Unread};
+use crate::split::groups::Groups;
+use crate::split::runs::RunFilter;
+use crate::split::test_endings::mark_missing_ends;
+use calls::{CallParser, Survey, command};
+use hangs::parse_hang;
 use raftglass_input as typed;
+use run_state::Run;
+use saved_state::SavedStates;
+use skipped::resembles_trace_line;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
+use test_output::notes::Notes;
+use unjudgeable::unjudgeable_reason;
 
 /// Maximum number of bytes of a trace that are read, after decompression.
 pub const MAX_TRACE_BYTES: usize = 128 << 20;

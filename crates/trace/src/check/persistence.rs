@@ -1,0 +1,6 @@
+//! Checks that state is saved before any step depends on it.
+
+mod dependent_steps;
+pub(crate) mod disks;
+pub(crate) mod save_before_reply;
+pub(crate) mod saved_state;

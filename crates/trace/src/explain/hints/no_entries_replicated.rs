@@ -1,0 +1,34 @@
+//! Detects tests in which no entry was ever replicated. This is not a fault, but may explain a failure.
+
+use crate::facts::is_unparsed_call;
+use crate::model::{Request, Test};
+use raftglass_raft::{Body, EntryId, Message};
+
+impl Test {
+    /// Returns whether a follower accepted an AppendEntries but no request shows any log entry. Returns
+    /// `false` for an election-only test, or if a handled call could not be parsed.
+    #[must_use]
+    pub fn lacks_entries(&self) -> bool {
+        let has_leader = self.calls().any(|(_, call)| {
+            matches!(&call.request, Request::Message(Message { body: Body::AppendEntries { .. }, .. }))
+                && call.handled().is_some_and(|(_, reply)| reply.agreed)
+        });
+        let has_entry = self.calls().any(|(_, call)| match &call.request {
+            Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) => {
+                *prev_log != EntryId::default() || !entries.is_empty()
+            }
+            Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => {
+                *last_log != EntryId::default()
+            }
+            Request::Snapshot { last, .. } => *last != EntryId::default(),
+            _ => false,
+        });
+        has_leader && !has_entry && !self.events.iter().any(is_unparsed_call) && !is_election_test(&self.name)
+    }
+}
+
+/// Returns whether `name` denotes an election-only test: it contains "election", or belongs to part A of the
+/// lab, as in "Test (3A): initial election".
+fn is_election_test(name: &str) -> bool {
+    name.to_ascii_lowercase().contains("election") || name.contains("A)")
+}

@@ -1,0 +1,127 @@
+//! Finds the fields that only their values identify, and the faults that depend on such a guess.
+
+use super::Role;
+use super::samples::{Cell, Table};
+use super::unclear::paper_name;
+use crate::infer::rpc_and_field_names::{
+    FieldMeaning, field_meaning, mentions, name_matches, names_other_value,
+};
+use crate::model::{DependentStep, Fault, Test};
+use raftglass_raft::{Decision, VoteRefusal};
+use std::sync::Arc;
+
+/// A field whose name does not show which field of Figure 2 it is.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GuessedField {
+    /// The field's name in the trace.
+    pub name: Arc<str>,
+    /// The name of the field of Figure 2 that it may be.
+    pub paper_name: &'static str,
+    pub(crate) meaning: FieldMeaning,
+}
+
+/// Returns the guesses in `columns`, which has the column of `table` for each of `roles`.
+pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &[Option<usize>]) -> Vec<GuessedField> {
+    let guess = |(role, column): (&Role, &Option<usize>)| {
+        let mut unused = (0..table.columns()).filter(|other| !columns.contains(&Some(*other)));
+        let name = |column: usize| table.names[column].as_str();
+        let guessed = match *column {
+            Some(column) if name_matches(name(column), role.name) => None,
+            Some(column) => {
+                let rank = |column| name_rank(name(column), role);
+                let is_rival = |other| {
+                    rank(other) >= rank(column)
+                        && table.column(other).any(role.accepts)
+                        && !table.are_equal(Some(column), Some(other))
+                };
+                (rank(column) == 0 || unused.any(is_rival)).then_some(column)
+            }
+            // An absent index is read as zero, but may be in a form that is not understood.
+            None => unused.find(|other| {
+                role.meaning == FieldMeaning::Index
+                    && mentions(name(*other), &["last", "prev"])
+                    && table.column(*other).any(|cell| cell != Cell::Missing && cell.number().is_none())
+            }),
+        };
+        Some(GuessedField {
+            name: name(guessed?).into(),
+            paper_name: paper_name(role),
+            meaning: role.meaning,
+        })
+    };
+    roles.iter().zip(columns).filter_map(guess).collect()
+}
+
+/// Returns how closely `name` describes `role`: 0 if it does not, and otherwise more for each word that they
+/// share.
+fn name_rank(name: &str, role: &Role) -> usize {
+    let meaning = field_meaning(name);
+    let is_synonym = match role.meaning {
+        FieldMeaning::Agreed => ["ok", "vote", "voted"].iter().any(|word| name_matches(name, word)),
+        FieldMeaning::Entries => mentions(name, &["log"]),
+        FieldMeaning::EntryTerm => meaning == Some(FieldMeaning::Term) && mentions(name, &["pre", "snap"]),
+        _ => false,
+    };
+    if meaning != Some(role.meaning) && !is_synonym || names_other_value(name) {
+        return 0;
+    }
+    let words = ["pre", "last", "log", "index", "leader", "candidate"];
+    1 + words.into_iter().filter(|word| role.name.contains(word) && mentions(name, &[word])).count()
+}
+
+/// Returns a guess if the column `term` of `entries` is neither named as a term nor the only field beside the
+/// command.
+pub(crate) fn guessed_entry_term(entries: &Table, term: usize) -> Option<GuessedField> {
+    let name = entries.names.get(term)?;
+    // The fields of an entry that is written as a list are named by their positions.
+    let is_command = |name: &String| name == "1" || field_meaning(name) == Some(FieldMeaning::Command);
+    let is_clear = match field_meaning(name) {
+        Some(meaning) => matches!(meaning, FieldMeaning::Term | FieldMeaning::EntryTerm),
+        None => entries.columns() == 2 && entries.names.iter().any(is_command),
+    };
+    (!is_clear).then(|| GuessedField {
+        name: name.as_str().into(),
+        paper_name: "term",
+        meaning: FieldMeaning::EntryTerm,
+    })
+}
+
+impl Test {
+    /// Returns the fields of [`Test::guessed`] on which `fault` depends. If there are any, the fault is only
+    /// suspected ([`Judgement::doubt`](crate::Judgement::doubt)).
+    pub fn guesses_behind(&self, fault: &Fault) -> impl Iterator<Item = &GuessedField> {
+        self.guessed.iter().filter(move |field| match (field.meaning, fault) {
+            (_, Fault::OtherCommand { .. } | Fault::OldSnapshot { .. } | Fault::AppliedAgain { .. }) => false,
+            // A snapshot of committed entries can explain a rejection.
+            (FieldMeaning::Commit, Fault::Answer { vote, said, .. }) => !vote && !said.agreed,
+            (FieldMeaning::Commit, _) => {
+                matches!(fault, Fault::NotCommitted { .. } | Fault::AppliedEarly { .. })
+                    || matches!(fault, Fault::UnsavedState { step: DependentStep::Commit(_), .. })
+            }
+            (FieldMeaning::Term | FieldMeaning::Server, _)
+            | (FieldMeaning::Agreed, Fault::Answer { vote: false, .. }) => true,
+            _ => field.paper_name == "voteGranted" || fault.depends_on_logs(),
+        })
+    }
+}
+
+impl Fault {
+    /// Returns `false` if terms and votes alone prove the fault.
+    pub(crate) fn depends_on_logs(&self) -> bool {
+        !matches!(
+            self,
+            Fault::OldTerm { .. }
+                | Fault::SecondVote { .. }
+                | Fault::NotElected { .. }
+                | Fault::SecondLeader { .. }
+                | Fault::NotSaved { entry: None, .. }
+                | Fault::Answer {
+                    why: Some(
+                        Decision::RefuseStaleTerm { .. }
+                            | Decision::RefuseVote { because: VoteRefusal::AlreadyVoted { .. }, .. }
+                    ),
+                    ..
+                }
+        )
+    }
+}

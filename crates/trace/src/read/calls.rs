@@ -1,0 +1,714 @@
+//! Converts JSON objects to calls, using the field names and conventions of the traced implementation.
+
+use super::recent_entries::RecentEntries;
+use crate::decode::json::{Field, Json};
+use crate::infer::clock::CallTimes;
+use crate::infer::fields::guessed::GuessedField;
+use crate::infer::fields::samples::{Cell, RpcSamples};
+use crate::infer::fields::unclear::FieldProblems;
+use crate::infer::fields::{FieldNames, Role, roles};
+use crate::infer::index_base::{IndexBase, is_null, number};
+use crate::infer::missing_senders::MissingSenders;
+use crate::infer::reply_indexes::ReplyIndexes;
+use crate::infer::rpc_and_field_names::{
+    RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, kind_by_args, kind_by_name, mentions,
+    name_matches, rpc_kind,
+};
+use crate::infer::rpc_kinds::{Rpc, identify};
+use crate::model::{Call, Misplaced, Outcome, Reply, Request};
+use raftglass_raft::{Body, Command, Entry, Message, ServerId, ServerSet, Term};
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// RPC name given to a RequestVote that is flagged as a pre-vote.
+const PRE_VOTE: &str = "PreVote";
+/// Maximum number of field names that are listed for an RPC that is not understood.
+const MAX_LISTED_FIELDS: usize = 256;
+
+/// Raw field values of each RPC's calls, from which the meaning of the fields is inferred.
+#[derive(Default)]
+pub(crate) struct Survey {
+    rpcs: BTreeMap<String, RpcSamples>,
+    /// Whether a name or a flag marks some call as a pre-vote.
+    has_pre_votes: bool,
+}
+
+impl Survey {
+    /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote or a reply.
+    /// Samples with different values of `test` are never compared.
+    pub(crate) fn add_call(&mut self, object: &Json<'_>, test: usize) {
+        let Some(rpc) = object.get("rpc").and_then(Json::as_str) else { return };
+        let (args, reply) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
+        let (named, is_flagged) = (kind_by_name(rpc), is_pre_vote(&args));
+        self.has_pre_votes |= is_flagged || named == Some(RpcKind::Stateless);
+        if !args.is_empty() && !is_flagged && !is_response(rpc, &args) {
+            let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
+            let calls = self.rpcs.entry(rpc.to_owned()).or_default();
+            let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
+            calls.lacks_sender |= !has_sender && object.get("lost").is_none();
+            calls.has_sender |= has_sender && object.get("lost").is_none();
+            if named.is_none()
+                && let Some(kind) = kind_of_args(&args)
+                && !calls.kinds.contains(&kind)
+            {
+                calls.kinds.push(kind);
+            }
+            calls.add(at, test, &args, &reply);
+        }
+    }
+}
+
+/// The identifier of a run's current test, and the index numbering inferred for it.
+#[derive(Default)]
+pub(crate) struct TestNumbering(usize, IndexBase);
+
+/// Parser for calls, with the conventions inferred so far for the traced implementation.
+#[derive(Default)]
+pub(crate) struct CallParser {
+    /// Interpretation of each RPC that could be mapped to Figure 2. `None` before inference, when only
+    /// the names of Figure 2 are recognized.
+    rpcs: Option<BTreeMap<String, Rpc>>,
+    /// Name of the first RPC that is named like a RequestVote.
+    vote_rpc: Option<String>,
+    /// The handled calls that lack only their sender.
+    pub(crate) missing_senders: MissingSenders,
+    /// For each `RpcKind`, whether the sender in the arguments has contradicted a line's field `from`.
+    misnames_sender: [bool; 4],
+    /// Whether a call cannot be parsed by the names of Figure 2 alone, so that the trace must be read again
+    /// after field inference.
+    pub(crate) needs_inference: bool,
+    /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
+    pub(crate) names: BTreeMap<ServerId, String>,
+    /// The servers that have got an ID.
+    servers: ServerSet,
+    /// Whether a server has got no ID of its own, because all were taken.
+    pub(crate) has_too_many_servers: bool,
+    /// Field names of each RPC that cannot be mapped to those of Figure 2, by RPC name.
+    pub(crate) unknown: BTreeMap<String, Vec<String>>,
+    /// The fields that keep calls from being parsed, by RPC name.
+    pub(crate) problems: BTreeMap<String, FieldProblems>,
+    /// The indexes that replies name.
+    pub(crate) reply_indexes: ReplyIndexes,
+    /// Whether a RequestVote or a reply mentions a commit index.
+    pub(crate) shares_commit_index: bool,
+    /// Whether the first entry has index 0 and `null` denotes an empty log.
+    from_zero: bool,
+    /// Index numbering inferred for the current test.
+    index_base: IndexBase,
+    /// Offset of the indexes at the last request of each test that has one, by the number of the test.
+    offsets: BTreeMap<usize, i64>,
+    /// Number of tests that have begun, in all runs.
+    begun: usize,
+    /// Number of the current test.
+    tests: usize,
+    /// The tests, as values of `tests`, that turned out to count from 0 after an index was converted.
+    late_from_zero: BTreeSet<usize>,
+    /// Styles (number or kind of text) of the receivers' names, from the field `at` of the trace's lines.
+    receiver_styles: BTreeSet<NameStyle>,
+    /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
+    sender_styles: BTreeSet<NameStyle>,
+    recent_entries: RecentEntries,
+}
+
+struct ParsedRequest {
+    request: Request,
+    misplaced: Option<Misplaced>,
+    /// Whether the sender is unknown. `request` then has the receiver in its place.
+    lacks_sender: bool,
+}
+
+/// The form of a server name, used to detect incompatible naming schemes: a number up to 63, or a name
+/// reduced to its punctuation.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum NameStyle {
+    Number,
+    Name(String),
+}
+
+impl NameStyle {
+    fn of(server: &Json<'_>) -> Option<NameStyle> {
+        let punctuation =
+            |text: &str| text.chars().filter(|character| !character.is_alphanumeric()).collect();
+        Some(match server.as_i64() {
+            Some(0..=63) => NameStyle::Number,
+            Some(_) => NameStyle::Name(String::new()),
+            None => NameStyle::Name(punctuation(server.as_str()?)),
+        })
+    }
+}
+
+impl CallParser {
+    /// Creates a parser with the field names inferred from `survey`, the sampled values of all RPCs.
+    pub(crate) fn from_survey(mut survey: Survey) -> CallParser {
+        let rpcs = identify(&mut survey.rpcs, survey.has_pre_votes);
+        let from_zero = survey.rpcs.iter().any(
+            |(rpc, calls)| matches!(rpcs.get(rpc), Some(Rpc::Known(names)) if counts_from_zero(names, calls)),
+        );
+        CallParser {
+            rpcs: Some(rpcs),
+            from_zero,
+            index_base: IndexBase::new(from_zero),
+            ..CallParser::default()
+        }
+    }
+
+    /// Returns whether receivers and senders are named in entirely different styles, so that they cannot be
+    /// matched.
+    pub(crate) fn mixes_names(&self) -> bool {
+        !self.sender_styles.is_empty()
+            && !self.receiver_styles.is_empty()
+            && self.sender_styles.is_disjoint(&self.receiver_styles)
+    }
+
+    /// Resets the inferred index numbering, since the next test may come from another implementation.
+    pub(crate) fn begin_test(&mut self) {
+        self.begun += 1;
+        self.tests = self.begun;
+        self.index_base = IndexBase::new(self.from_zero || self.late_from_zero.contains(&self.tests));
+    }
+
+    /// Exchanges the state of the current test with `other`, to continue with another run.
+    pub(crate) fn swap_test(&mut self, other: &mut TestNumbering) {
+        std::mem::swap(&mut self.tests, &mut other.0);
+        std::mem::swap(&mut self.index_base, &mut other.1);
+    }
+
+    /// Returns the sorted names of the RPCs that may be either RequestVote or a pre-vote.
+    pub(crate) fn ambiguous_rpcs(&self) -> Vec<String> {
+        let ambiguous = self.rpcs.iter().flatten().filter(|(_, rpc)| matches!(rpc, Rpc::Ambiguous));
+        ambiguous.map(|(name, _)| name.clone()).collect()
+    }
+
+    /// Returns a parser for another pass over the trace, if this one has converted the indexes of a test in
+    /// two different ways.
+    pub(crate) fn with_corrected_numbering(&self) -> Option<CallParser> {
+        (!self.late_from_zero.is_empty()).then(|| CallParser {
+            rpcs: self.rpcs.clone(),
+            from_zero: self.from_zero,
+            index_base: IndexBase::new(self.from_zero || self.late_from_zero.contains(&0)),
+            late_from_zero: self.late_from_zero.clone(),
+            ..CallParser::default()
+        })
+    }
+
+    /// Returns the offset that was added to the indexes of all tests, or 0 if the tests differ in it.
+    pub(crate) fn common_offset(&self) -> i64 {
+        let first = self.offsets.values().next().copied();
+        first.filter(|first| self.offsets.values().all(|offset| offset == first)).unwrap_or(0)
+    }
+
+    /// Returns the guessed fields of all RPCs, at most one for each field of Figure 2.
+    pub(crate) fn guessed_fields(&self) -> Vec<GuessedField> {
+        let mut fields: Vec<GuessedField> = Vec::new();
+        let guessed = self.rpcs.iter().flatten().flat_map(|(_, rpc)| match rpc {
+            Rpc::Known(names) => names.guessed.as_slice(),
+            _ => &[],
+        });
+        for field in guessed {
+            if !fields
+                .iter()
+                .any(|known| (known.paper_name, known.meaning) == (field.paper_name, field.meaning))
+            {
+                fields.push(field.clone());
+            }
+        }
+        fields
+    }
+
+    /// Parses a call. Returns `None` if `object` has no `rpc` name. A call whose request or reply is not
+    /// understood becomes `Request::Other`.
+    pub(crate) fn parse_call(&mut self, object: &Json<'_>, line: usize, times: CallTimes) -> Option<Call> {
+        let name = object.get("rpc")?.as_str()?;
+        let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.server_id(to));
+        let from = object.get("from").and_then(|from| self.server_id(from));
+        let (args, reply_fields) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
+        let (name, kind) = self.name_and_kind(name, &args, &reply_fields);
+        // The index may also be inside a message that is embedded as text.
+        let has_commit =
+            |field: &Field<'_>| mentions(&field.name, &["commit"]) || mentions(field.raw, &["commit"]);
+        self.shares_commit_index = self.shares_commit_index
+            || reply_fields.iter().any(has_commit)
+            || kind != Some(RpcKind::Append)
+                && kind != Some(RpcKind::Snapshot)
+                && args.iter().any(has_commit);
+        if let Some(at) = object.get("at") {
+            self.receiver_styles.extend(NameStyle::of(at));
+        }
+        let request = to.zip(kind).and_then(|(to, kind)| self.parse_request(name, kind, &args, (from, to)));
+        let lacks_sender = request.as_ref().is_some_and(|parsed| parsed.lacks_sender);
+        let (request, misplaced) = request.map(|parsed| (parsed.request, parsed.misplaced)).unzip();
+        let (request, outcome) = match object.get("lost").and_then(Json::as_str) {
+            Some("reply") => (request, Outcome::ReplyLost),
+            Some(_) => (request, Outcome::NotDelivered),
+            None => {
+                let reply = kind
+                    .filter(|_| request.is_some())
+                    .and_then(|kind| self.parse_reply(name, kind, &reply_fields));
+                let reply = reply.map(|reply| match &request {
+                    // A bare heartbeat can be rejected only for its term, so derive success from the terms.
+                    Some(Request::Message(message)) if self.is_bare_heartbeat(name, kind) => {
+                        Reply { agreed: reply.term <= message.term, ..reply }
+                    }
+                    // An unset `reject` in a later term only announces that term.
+                    Some(Request::Message(message))
+                        if reply.term > message.term && self.is_negated_append(name) =>
+                    {
+                        Reply { agreed: false, ..reply }
+                    }
+                    _ => reply,
+                });
+                // An unparsable reply makes the whole call unparsed.
+                (
+                    request.filter(|_| reply.is_some()),
+                    Outcome::Handled { end: times.end, reply: reply.unwrap_or_default() },
+                )
+            }
+        };
+        // After inference, only a call of an `Rpc::Mixed` can still lack a field.
+        let lacks_field = self.rpcs.is_some() && std::mem::take(&mut self.needs_inference);
+        let request = request.filter(|_| !lacks_field);
+        let is_one_way_reply = || !matches!(outcome, Outcome::Handled { .. }) && is_response(name, &args);
+        if (request.is_none() || lacks_sender)
+            && !args.is_empty()
+            && kind != Some(RpcKind::Stateless)
+            && !is_one_way_reply()
+        {
+            if let Some(kind) = kind {
+                let names = self.field_names(name).flatten();
+                let reply = matches!(outcome, Outcome::Handled { .. }).then_some(&*reply_fields);
+                let problems = self.problems.entry(name.to_owned()).or_default();
+                problems.add_call(kind, names.as_deref(), from.is_some(), &args, reply);
+            }
+            let known = self.unknown.entry(name.to_owned()).or_default();
+            for field in args.iter().chain(reply_fields.iter()) {
+                if known.len() < MAX_LISTED_FIELDS && !known.iter().any(|name| *name == field.name) {
+                    known.push(field.name.clone().into_owned());
+                }
+            }
+        }
+        let unparsed = || Request::Other { from, to, name: name.to_owned() };
+        let request = request.unwrap_or_else(unparsed);
+        let number = object.get("n").and_then(Json::as_u64);
+        let delivered_after =
+            object.get("delivered").and_then(Json::as_u64).filter(|_| outcome == Outcome::ReplyLost);
+        let misplaced = misplaced.flatten();
+        let call = Call { number, misplaced, delivered_after, ..Call::new(times.sent, request, outcome) };
+        self.reply_indexes.add(
+            line,
+            &call,
+            reply_of(object).unwrap_or(&Json::Null),
+            "",
+            self.index_base.offset(),
+        );
+        if !lacks_sender {
+            return Some(call);
+        }
+        let incomplete = Call { request: unparsed(), misplaced: None, ..call };
+        if call.handled().is_some() {
+            self.missing_senders.0.insert((line, times.start), call);
+        }
+        Some(incomplete)
+    }
+
+    /// Returns the name under which a call of the RPC `name` is recorded, and its kind.
+    fn name_and_kind<'n>(
+        &mut self,
+        name: &'n str,
+        args: &[Field<'_>],
+        reply: &[Field<'_>],
+    ) -> (&'n str, Option<RpcKind>) {
+        let named = kind_by_name(name);
+        // A single call may omit fields or lack a reply, so the kind inferred from all calls comes first.
+        let kind = named
+            .or_else(|| self.field_names(name)??.kind)
+            .or_else(|| kind_of_args(args))
+            .or_else(|| rpc_kind(name, args.iter().chain(reply).map(|field| &*field.name)));
+        match kind {
+            Some(RpcKind::Vote) if is_pre_vote(args) => return (PRE_VOTE, Some(RpcKind::Stateless)),
+            Some(kind) if kind != RpcKind::Stateless && is_response(name, args) => return (name, None),
+            Some(kind) if self.rpcs.is_none() => {
+                // Only a comparison with the other RPCs shows whether this one is ambiguous.
+                self.needs_inference |= named.is_none()
+                    || kind == RpcKind::Vote && self.vote_rpc.get_or_insert_with(|| name.to_owned()) != name;
+            }
+            _ => {}
+        }
+        (name, kind)
+    }
+
+    /// Returns whether `rpc` is an AppendEntries whose result is true for a rejection.
+    fn is_negated_append(&self, rpc: &str) -> bool {
+        self.field_names(rpc).flatten().is_some_and(|names| {
+            names.kind == Some(RpcKind::Append)
+                && matches!(names.reply.get(1), Some(Some(name)) if is_negated_result(name))
+        })
+    }
+
+    /// Returns the one of `fields` for each role (field of Figure 2), by the inferred `names` or else by the
+    /// names of Figure 2. In the latter case, a missing field sets `needs_inference`.
+    ///
+    /// Callers treat a missing field as zero, because some serializers omit zeros.
+    fn select_fields<'f, 'a>(
+        &mut self,
+        fields: &'f [Field<'a>],
+        roles: &[Role],
+        names: Option<&[Option<String>]>,
+    ) -> Vec<Option<&'f Field<'a>>> {
+        let Some(names) = names else {
+            let exact = |role: &Role| fields.iter().find(|field| name_matches(&field.name, role.name));
+            let found: Vec<_> = roles.iter().map(exact).collect();
+            self.needs_inference |= found.iter().any(Option::is_none);
+            return found;
+        };
+        names.iter().map(|name| fields.iter().find(|field| Some(&*field.name) == name.as_deref())).collect()
+    }
+
+    /// Returns the inferred field names of `rpc`: `Some(None)` if those of Figure 2 apply, and `None` if the RPC
+    /// is not understood.
+    fn field_names(&self, rpc: &str) -> Option<Option<Rc<FieldNames>>> {
+        match &self.rpcs {
+            Some(rpcs) => match rpcs.get(rpc)? {
+                Rpc::Known(names) => Some(Some(names.clone())),
+                Rpc::Mixed => Some(None),
+                Rpc::Ambiguous => None,
+            },
+            None => Some(None),
+        }
+    }
+
+    /// Returns whether `rpc` is an AppendEntries-like RPC with neither `prevLogIndex` nor `entries`.
+    fn is_bare_heartbeat(&self, rpc: &str, kind: Option<RpcKind>) -> bool {
+        let lacks =
+            |names: &FieldNames| [2, 4].iter().all(|role| names.args.get(*role).is_none_or(Option::is_none));
+        kind == Some(RpcKind::Append) && self.field_names(rpc).flatten().is_some_and(|names| lacks(&names))
+    }
+
+    /// Parses a request, with its indexes as `Misplaced` if its entries do not follow `prevLogIndex`. Returns
+    /// `None` if it cannot be mapped to Figure 2 or §7. `sender`, from the line's field `from`, overrides the
+    /// sender in the arguments, which some implementations omit or fill in wrongly.
+    fn parse_request(
+        &mut self,
+        rpc: &str,
+        kind: RpcKind,
+        args: &[Field<'_>],
+        (sender, to): (Option<ServerId>, ServerId),
+    ) -> Option<ParsedRequest> {
+        if args.is_empty() || kind == RpcKind::Stateless {
+            return None;
+        }
+        let names = self.field_names(rpc)?;
+        let found =
+            self.select_fields(args, roles(kind).0, names.as_deref().map(|names| names.args.as_slice()));
+        let &[term, from, index, entry_term, ..] = found.as_slice() else { return None };
+        let is_misnamed = self.misnames_sender[kind as usize];
+        let from = match (sender, from) {
+            (Some(_), from) => {
+                self.misnames_sender[kind as usize] |=
+                    from.is_some_and(|from| self.known_server(&from.value) != sender);
+                sender
+            }
+            _ if is_misnamed => None,
+            (None, Some(from)) => {
+                self.sender_styles.extend(NameStyle::of(&from.value));
+                Some(self.server_id(&from.value)?)
+            }
+            // A serializer that omits zeros also omits server 0.
+            (None, None) => {
+                names.as_ref()?.args.get(1)?.as_ref().filter(|_| self.names.is_empty()).and(ServerId::new(1))
+            }
+        };
+        let (lacks_sender, from) = (from.is_none(), from.unwrap_or(to));
+        // A null index leaves the index of the first entry open. Only inference over all calls can determine
+        // it.
+        self.needs_inference |= names.is_none() && is_null(index);
+        let term = Term(unsigned(term)?);
+        let last = self.index_base.entry_id(index, entry_term)?;
+        // Programs that count from 0 may also send index 0 for an empty log.
+        if last.index.0 != 0 || self.index_base.offset() != 0 {
+            self.offsets.insert(self.tests, self.index_base.offset());
+        }
+        if self.index_base.found_zero_late() {
+            self.late_from_zero.insert(self.tests);
+        }
+        let mut misplaced = None;
+        let body = match found.get(4..) {
+            Some(&[entries, commit]) => {
+                let carried = entries.map_or(Some(&[][..]), |entries| entry_list(&entries.value))?;
+                let first_term = carried.first().and_then(|first| number(term_of(first, names.as_deref())));
+                let entries;
+                (entries, misplaced) =
+                    self.index_base.new_entries(number(index)?, last.index, carried, first_term)?;
+                let leader_commit = self.index_base.commit_index(commit, last, entries.is_empty())?;
+                let entries = entries.iter().map(|entry| self.parse_entry(entry, names.as_deref()));
+                let entries = entries.collect::<Option<_>>()?;
+                let entries = self.recent_entries.share(entries);
+                Body::AppendEntries { prev_log: last, entries, leader_commit }
+            }
+            _ if kind == RpcKind::Snapshot => {
+                return Some(ParsedRequest {
+                    request: Request::Snapshot { from, to, term, last },
+                    misplaced,
+                    lacks_sender,
+                });
+            }
+            _ => {
+                self.index_base.observe_candidate(last);
+                Body::RequestVote { last_log: last }
+            }
+        };
+        Some(ParsedRequest {
+            request: Request::Message(Message { from, to, term, body }),
+            misplaced,
+            lacks_sender,
+        })
+    }
+
+    /// Parses a log entry; `None` if its term is invalid. A missing or null command is a no-op, and several
+    /// command fields are joined with spaces.
+    fn parse_entry(&mut self, entry: &Json<'_>, names: Option<&FieldNames>) -> Option<Entry> {
+        let fields = entry.fields();
+        let (term, commands): (_, Vec<&Field<'_>>) = match names {
+            Some(names) => {
+                let find_field = |name: &String| fields.iter().find(|field| field.name == *name);
+                (
+                    find_field(names.entry_term.as_ref()?),
+                    names.command.iter().filter_map(find_field).collect(),
+                )
+            }
+            None => {
+                let find_field = |name| fields.iter().find(|field| name_matches(&field.name, name));
+                self.needs_inference |= find_field("term").is_none() || find_field("command").is_none();
+                (find_field("term"), find_field("command").into_iter().collect())
+            }
+        };
+        let term = Term(unsigned(term)?);
+        Some(match commands.as_slice() {
+            [] => Entry::noop(term),
+            [one] if one.value == Json::Null => Entry::noop(term),
+            [one] => Entry::command(term, command(one.raw)),
+            all => Entry::command(
+                term,
+                command(&all.iter().map(|field| field.raw).collect::<Vec<_>>().join(" ")),
+            ),
+        })
+    }
+
+    /// Parses a reply. Returns `None` if its term or result cannot be identified. Replies to snapshots are
+    /// not read and yield the default.
+    fn parse_reply(&mut self, rpc: &str, kind: RpcKind, reply_fields: &[Field<'_>]) -> Option<Reply> {
+        let names = self.field_names(rpc)?;
+        let found = self.select_fields(
+            reply_fields,
+            roles(kind).1,
+            names.as_deref().map(|names| names.reply.as_slice()),
+        );
+        if kind == RpcKind::Snapshot {
+            return Some(Reply::default());
+        }
+        if names.as_ref().is_some_and(|names| names.reply.first().is_none_or(Option::is_none)) {
+            return None;
+        }
+        let term = Term(unsigned(found.first().copied().flatten())?);
+        // Without a result field only a bare heartbeat can be judged. If the RPC has such a field and this
+        // reply omits it, it means `false`.
+        if names.as_ref().is_some_and(|names| names.reply.get(1).is_none_or(Option::is_none)) {
+            return self.is_bare_heartbeat(rpc, Some(kind)).then_some(Reply { term, agreed: true });
+        }
+        let field = found.get(1).copied().flatten();
+        let result = field.map_or(Some(false), |agreed| agreed.value.as_bool())?;
+        let name = names.as_ref().and_then(|names| names.reply.get(1)?.as_deref());
+        Some(Reply { term, agreed: result != name.is_some_and(is_negated_result) })
+    }
+
+    /// Returns the ID for a server's name in the trace. A small number `n` becomes ID `n + 1`. Other names
+    /// get IDs from `ServerId::MAX` downward, in order of appearance. Returns `None` if `name` is neither
+    /// text nor a number, or no ID is left.
+    pub(crate) fn server_id(&mut self, name: &Json<'_>) -> Option<ServerId> {
+        if let Some(server) = self.known_server(name) {
+            self.servers.insert(server);
+            return Some(server);
+        }
+        let text = server_name(name)?.into_owned();
+        self.has_too_many_servers |= self.servers.len() == usize::from(ServerId::MAX);
+        let server = ServerId::new(ServerId::MAX.checked_sub(u8::try_from(self.names.len()).ok()?)?)?;
+        self.servers.insert(server);
+        self.names.insert(server, text);
+        Some(server)
+    }
+
+    /// Returns the ID of a server that has a small number, or a name that already has an ID.
+    pub(crate) fn known_server(&self, name: &Json<'_>) -> Option<ServerId> {
+        let text = &*server_name(name)?;
+        // The lab's network writes "2", or "server-0-2" if there are groups.
+        let number = text.strip_prefix("server-").and_then(|rest| rest.rsplit('-').next()).unwrap_or(text);
+        let numbered = number.parse().ok().and_then(|number: u8| ServerId::new(number.checked_add(1)?));
+        numbered.or_else(|| self.names.iter().find(|(_, name)| *name == text).map(|(known, _)| *known))
+    }
+}
+
+/// Returns the text that names a server, with an integer in its shortest form.
+fn server_name<'a>(name: &'a Json<'_>) -> Option<Cow<'a, str>> {
+    name.as_i64().map(|number| Cow::Owned(number.to_string())).or_else(|| name.as_str().map(Cow::Borrowed))
+}
+
+/// Returns whether the log starts at index 0: some call has a null or absent index, and some call has index 0
+/// with a positive term.
+fn counts_from_zero(names: &FieldNames, calls: &RpcSamples) -> bool {
+    let column = |role: usize| {
+        let name = names.args.get(role)?.as_ref()?;
+        calls.args.names.iter().position(|known| known == name)
+    };
+    let (Some(index), Some(term)) = (column(2), column(3)) else { return false };
+    let is_first = |(index, term): (Cell, Cell)| index == Cell::Number(0) && term.number() > Some(0);
+    calls.args.column(index).any(|cell| cell == Cell::Missing)
+        && calls.args.column(index).zip(calls.args.column(term)).any(is_first)
+}
+
+fn kind_of_args(args: &[Field<'_>]) -> Option<RpcKind> {
+    kind_by_args(&args.iter().map(|field| &*field.name).collect::<Vec<_>>())
+}
+
+/// Returns the arguments of a call.
+fn args_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    ["args", "request", "req"].iter().find_map(|name| call.get(name))
+}
+
+/// Returns the reply of a call.
+fn reply_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
+    ["reply", "response", "resp"].iter().find_map(|name| call.get(name))
+}
+
+/// Returns the entries of a request, or `None` if their form is not understood. `null`, `""` and `{}` are
+/// empty lists.
+fn entry_list<'f, 'a>(entries: &'f Json<'a>) -> Option<&'f [Json<'a>]> {
+    match entries {
+        Json::List(items) => Some(items),
+        Json::Null => Some(&[]),
+        Json::Text(text) if text.is_empty() => Some(&[]),
+        Json::Object(fields) if fields.is_empty() => Some(&[]),
+        _ => None,
+    }
+}
+
+/// Returns whether the arguments have a pre-vote flag that is set. Some implementations use one RPC for votes
+/// and pre-votes.
+fn is_pre_vote(args: &[Field<'_>]) -> bool {
+    args.iter().any(|field| field.value.as_bool() == Some(true) && is_pre_vote_flag(&field.name))
+}
+
+/// Returns whether a request is the reply to an earlier one. A handler with such a name has the arguments of
+/// Figure 2.
+fn is_response(rpc: &str, args: &[Field<'_>]) -> bool {
+    is_response_rpc(rpc)
+        && (args.iter().any(|field| mentions(&field.name, &["success", "grant"]))
+            || !args.iter().any(|field| mentions(&field.name, &["prev", "candidate", "included"])))
+}
+
+/// Returns the fields of an object, flattened by one level: `Index` inside `LastLog` also appears as
+/// `LastLogIndex`. Entries written as tuples or inside wrappers become plain objects.
+fn flattened_fields<'f, 'a>(object: Option<&'f Json<'a>>) -> Cow<'f, [Field<'a>]> {
+    let own = object.map(Json::fields).unwrap_or_default();
+    let has_tuples = |field: &Field<'_>| matches!(field.value.items().first(), Some(Json::List(_)));
+    let has_wrappers = |field: &Field<'_>| field.value.items().first().and_then(unwrap_entry).is_some();
+    if own.iter().all(|field| field.value.fields().is_empty() && !has_tuples(field) && !has_wrappers(field)) {
+        return Cow::Borrowed(own);
+    }
+    let mut fields = Vec::new();
+    for field in own {
+        if has_tuples(field) {
+            let items = items(field.raw).into_iter().map(|(item, raw)| match item {
+                Json::List(_) => Json::Object(tuple(raw)),
+                item => item,
+            });
+            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
+            continue;
+        }
+        if has_wrappers(field) {
+            let items = field.value.items().iter().map(|item| unwrap_entry(item).unwrap_or(item).clone());
+            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
+            continue;
+        }
+        if name_matches(&field.name, "entries")
+            && let Some(entries) = zipped_entries(&field.value)
+        {
+            fields.push(Field { value: Json::List(entries), ..field.clone() });
+            continue;
+        }
+        let mut inner = field.value.fields().iter();
+        // Some implementations nest the list in an object, together with the index of its first entry.
+        if name_matches(&field.name, "entries")
+            && let Some(list) = inner.find(|inner| matches!(inner.value, Json::List(_)))
+        {
+            fields.push(Field { name: field.name.clone(), ..list.clone() });
+            continue;
+        }
+        fields.push(field.clone());
+        for inner in field.value.fields() {
+            fields.push(Field { name: format!("{}{}", field.name, inner.name).into(), ..inner.clone() });
+        }
+    }
+    Cow::Owned(fields)
+}
+
+/// Returns the entries in an object that holds a list of terms and a list of commands of the same length.
+fn zipped_entries<'a>(lists: &Json<'a>) -> Option<Vec<Json<'a>>> {
+    let is_terms = |field: &Field<'_>| field.name.to_ascii_lowercase().ends_with("terms");
+    let (terms, commands) = match lists.fields() {
+        [terms, commands] | [commands, terms] if is_terms(terms) && !is_terms(commands) => (terms, commands),
+        _ => return None,
+    };
+    let column = |list: &Field<'a>, name: &'static str| {
+        let field = |(value, raw)| Field { name: name.into(), value, raw };
+        matches!(list.value, Json::List(_) | Json::Null)
+            .then(|| items(list.raw).into_iter().map(field).collect::<Vec<_>>())
+    };
+    let (terms, commands) = (column(terms, "term")?, column(commands, "command")?);
+    let entry = |(term, command)| Json::Object(vec![term, command]);
+    (terms.len() == commands.len()).then(|| terms.into_iter().zip(commands).map(entry).collect())
+}
+
+/// Returns the entry inside a wrapper that only adds its type name, as some serializers write it. An object
+/// with a numeric field is the entry itself, whatever its command contains.
+fn unwrap_entry<'f, 'a>(wrapper: &'f Json<'a>) -> Option<&'f Json<'a>> {
+    let values = || wrapper.fields().iter().map(|field| &field.value);
+    let entry =
+        values().find(|value| value.fields().iter().any(|field| name_matches(&field.name, "term")))?;
+    values().all(|value| value.as_i64().is_none()).then_some(entry)
+}
+
+/// Parses a JSON array as a struct whose field names are the positions, from 0.
+fn tuple(raw: &str) -> Vec<Field<'_>> {
+    let fields = items(raw).into_iter().zip(0..);
+    fields.map(|((value, raw), position)| Field { name: position.to_string().into(), value, raw }).collect()
+}
+
+/// Parses a JSON array into its items, each with its raw text.
+pub(crate) fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
+    let mut items = Vec::new();
+    let mut rest = raw.trim_start().strip_prefix('[');
+    while let Some((value, length)) = rest.and_then(Json::read) {
+        let (raw, after) = rest.unwrap_or_default().split_at(length);
+        items.push((value, raw.trim()));
+        rest = after.trim_start().strip_prefix(',');
+    }
+    items
+}
+
+/// Returns the field that holds an entry's term.
+fn term_of<'f, 'a>(entry: &'f Json<'a>, names: Option<&FieldNames>) -> Option<&'f Field<'a>> {
+    let is_term = |field: &&Field<'_>| match names {
+        Some(names) => names.entry_term.as_deref() == Some(&*field.name),
+        None => name_matches(&field.name, "term"),
+    };
+    entry.fields().iter().find(is_term)
+}
+
+/// Returns a field as a non-negative integer. A missing or null field is 0.
+fn unsigned(field: Option<&Field<'_>>) -> Option<u64> {
+    number(field).and_then(|number| u64::try_from(number).ok())
+}
+
+pub(crate) fn command(raw: &str) -> Command {
+    Command::from(raw.as_bytes())
+}

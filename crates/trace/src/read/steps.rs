@@ -1,0 +1,134 @@
+//! Reads the optional `step` lines, which record the events that servers were given and their answers.
+//!
+//! Steps are only for display. They are kept apart from all other state of the reader, so that they cannot
+//! change a verdict.
+
+use crate::decode::json::Json;
+use crate::model::Test;
+use raftglass_raft::{ServerId, Term};
+
+/// An event that the lab gave to a server, with the server's answer and prints.
+///
+/// The middle of a long text is replaced by a note such as `[… 5000 bytes …]`, so `given` and `answer` need not
+/// be valid JSON. If the program failed at this event, `answer` is its invalid answer or empty, and `term` and
+/// `leader` are `None`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Step {
+    /// Line number in the file, from 1.
+    pub line: usize,
+    /// Time in microseconds, as in [`Event::time`](crate::Event::time).
+    ///
+    /// A step precedes the events that have the same time. For a request, this is the time of its call. A
+    /// server's first step is later than its `Start` event, and no step is later than the messages that it sends.
+    pub time: u64,
+    /// The server that was given the event.
+    pub server: ServerId,
+    /// The event, as the line of JSON that the server read.
+    pub given: String,
+    /// The line with which the server answered.
+    pub answer: String,
+    /// The server's other output while it handled the event.
+    pub printed: String,
+    /// The server's term, or `None` if the answer leaves it as it is.
+    pub term: Option<Term>,
+    /// Whether the server leads, or `None` if the answer leaves that as it is.
+    pub leader: Option<bool>,
+    /// The server's timer: `None` if it is left as it is, `Some(None)` if none runs after this step, or else its
+    /// new duration in microseconds. The lab also writes `Some(None)` if a timer has fired, or a server has
+    /// started, and the answer sets no timer.
+    pub timer: Option<Option<u64>>,
+}
+
+/// The lines about steps in one run, in line order.
+#[derive(Default)]
+pub(crate) struct StepLines {
+    lines: Vec<StepLine>,
+    /// Number of `step` lines, including unreadable ones.
+    pub(crate) count: usize,
+}
+
+enum StepLine {
+    Step(Step),
+    /// A `steps-end` line or an unreadable step: its line number, and its time in microseconds if it has one.
+    End(usize, Option<u64>),
+}
+
+impl StepLines {
+    /// Adds `object` if it is a line about steps, and returns whether it is. `place` returns its time in
+    /// microseconds and its server.
+    pub(crate) fn add(
+        &mut self,
+        object: &Json<'_>,
+        line: usize,
+        place: impl FnOnce() -> (Option<u64>, Option<ServerId>),
+    ) -> bool {
+        let Some(event @ ("step" | "steps-end")) = object.get("event").and_then(Json::as_str) else {
+            return false;
+        };
+        let (time, server) = place();
+        let step = time.zip(server).filter(|_| event == "step");
+        let step = step.and_then(|(time, server)| parse_step(object, line, time, server));
+        self.lines.push(step.map_or(StepLine::End(line, time), StepLine::Step));
+        self.count += usize::from(object.get("event").and_then(Json::as_str) == Some("step"));
+        true
+    }
+
+    /// Adds the torn line `text` if it is an incomplete step and nothing else, and returns whether it is.
+    pub(crate) fn add_torn(&mut self, text: &str, line: usize) -> bool {
+        let is_step = text.contains("\"event\":\"step") && text.matches("\"t\":").count() == 1;
+        if is_step {
+            self.lines.push(StepLine::End(line, None));
+            self.count += 1;
+        }
+        is_step
+    }
+
+    /// Moves each step to the last test that begins before its line. The steps of a test end at the first one
+    /// that is unreadable, out of order or of an unknown server, because later states would be guesses.
+    pub(crate) fn distribute(self, tests: &mut [Test]) {
+        let mut lines = self.lines.into_iter().peekable();
+        for index in 0..tests.len() {
+            let next_test = tests.get(index + 1).and_then(|test| test.events.first());
+            let next_test = next_test.map_or(usize::MAX, |event| event.line);
+            let (test, mut members) = (&mut tests[index], None);
+            while let Some(line) = lines.next_if(|line| line.number() < next_test) {
+                let members = *members.get_or_insert_with(|| test.members());
+                let last = test.steps.last().map_or(0, |step| step.time);
+                match line {
+                    _ if test.steps_end.is_some() => {}
+                    StepLine::Step(step) if step.time >= last && members.contains(step.server) => {
+                        test.steps.push(step);
+                    }
+                    StepLine::Step(_) => test.steps_end = Some(last),
+                    StepLine::End(_, time) => test.steps_end = Some(last.max(time.unwrap_or(0))),
+                }
+            }
+        }
+    }
+}
+
+impl StepLine {
+    fn number(&self) -> usize {
+        match self {
+            StepLine::Step(Step { line, .. }) | StepLine::End(line, _) => *line,
+        }
+    }
+}
+
+/// Returns `None` if a field has the wrong type.
+fn parse_step(object: &Json<'_>, line: usize, time: u64, server: ServerId) -> Option<Step> {
+    let text = |name| object.get(name).map_or(Some(""), Json::as_str).map(str::to_owned);
+    let (given, answer, printed) = (text("given")?, text("answer")?, text("printed")?);
+    let mut step = Step { line, time, server, given, answer, printed, term: None, leader: None, timer: None };
+    for field in object.fields() {
+        match (&*field.name, &field.value) {
+            ("timer", Json::Null) => step.timer = Some(None),
+            (_, Json::Null) => {}
+            ("timer", value) => step.timer = Some(Some(value.as_u64()?)),
+            ("term", value) => step.term = Some(Term(value.as_u64()?)),
+            ("leader", value) => step.leader = Some(value.as_bool()?),
+            _ => {}
+        }
+    }
+    Some(step)
+}

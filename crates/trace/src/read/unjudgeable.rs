@@ -1,0 +1,68 @@
+//! Detects tests that cannot be judged, because they have no reply or an essential RPC is not understood.
+
+use crate::facts::is_stateless_rpc;
+use crate::infer::rpc_and_field_names::{RpcKind, rpc_kind};
+use crate::model::{Request, Test, Unread};
+use raftglass_raft::{Body, EntryId, Index, Message, Term};
+use std::collections::BTreeMap;
+
+/// Returns the reason why `test` cannot be checked against Figure 2, if any. `unknown` maps each RPC that
+/// could not be parsed to its field names, and `ambiguous` holds the sorted names of possible pre-votes.
+pub(crate) fn unjudgeable_reason(
+    test: &Test,
+    unknown: &BTreeMap<String, Vec<String>>,
+    ambiguous: &[String],
+) -> Option<Unread> {
+    let (mut votes, mut appends, mut entries) = (0, 0, 0);
+    let mut unparsed_calls: BTreeMap<&String, usize> = BTreeMap::new();
+    let (mut is_answered, mut had_empty_log, mut log_grew) = (false, false, false);
+    for (_, call) in test.calls().filter(|(_, call)| call.handled().is_some()) {
+        is_answered = true;
+        match &call.request {
+            Request::Message(Message { body: Body::RequestVote { .. }, term: Term(0), .. }) => {
+                return Some(Unread::TermZero);
+            }
+            Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => {
+                votes += 1;
+                had_empty_log |= *last_log == EntryId::default();
+            }
+            Request::Message(Message { body, .. }) => {
+                appends += 1;
+                log_grew |=
+                    matches!(body, Body::AppendEntries { prev_log, .. } if prev_log.index > Index::ZERO);
+                entries +=
+                    usize::from(matches!(body, Body::AppendEntries { entries, .. } if !entries.is_empty()));
+            }
+            // If the receiver is unknown, the fields are not necessarily the problem.
+            Request::Other { to: Some(_), name, .. } if !is_stateless_rpc(name) => {
+                *unparsed_calls.entry(name).or_default() += 1;
+            }
+            _ => {}
+        }
+    }
+    if !is_answered {
+        return Some(Unread::NoAnswer);
+    }
+    let unanswered = test.calls().filter(|(_, call)| call.delivered_after.is_some());
+    entries += unanswered.filter(|(_, call)| call.last_entry() != call.prev_log()).count();
+    // Logs grew although no request carried entries, so the entries were not recognized.
+    if had_empty_log && log_grew && entries == 0 && unparsed_calls.is_empty() {
+        return Some(Unread::Rpc { name: "AppendEntries".to_owned(), fields: Vec::new() });
+    }
+    let fields = |name: &String| unknown.get(name).cloned().unwrap_or_default();
+    // A minority of unparsed calls is tolerated, unless no parsed AppendEntries carries entries.
+    let is_essential =
+        |(name, unparsed): &(&String, usize)| match rpc_kind(name, fields(name).iter().map(String::as_str)) {
+            _ if ambiguous.binary_search(name).is_ok() => true,
+            Some(RpcKind::Vote) => votes < *unparsed,
+            Some(RpcKind::Append) => appends < *unparsed || entries == 0,
+            None => votes == 0 || appends == 0,
+            _ => false,
+        };
+    // Prefer to report a Raft RPC: an unrelated one may look essential only because a Raft RPC was not
+    // parsed.
+    let is_unknown = |name: &String| rpc_kind(name, fields(name).iter().map(String::as_str)).is_none();
+    let (name, _) =
+        unparsed_calls.into_iter().filter(is_essential).min_by_key(|(name, _)| is_unknown(name))?;
+    Some(Unread::Rpc { name: name.clone(), fields: fields(name) })
+}

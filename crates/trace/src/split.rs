@@ -1,0 +1,7 @@
+//! Divides the events of a file into runs, tests and Raft groups.
+
+pub(crate) mod groups;
+pub(crate) mod runs;
+pub(crate) mod test_boundaries;
+pub(crate) mod test_endings;
+mod unnamed_groups;
