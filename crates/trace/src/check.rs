@@ -23,6 +23,7 @@ mod apply_order;
 mod clock_skew;
 mod contradictions;
 mod double_votes;
+mod known_commit;
 mod leader_logs;
 mod leaders;
 mod liveness;
@@ -31,13 +32,14 @@ pub(crate) mod replies;
 pub(crate) mod test_outcome;
 
 use crate::cooperative_yield::{Pause, block_on};
-use crate::facts::{Facts, is_unparsed_call};
+use crate::facts::Facts;
 use crate::infer::rpc_and_field_names::{RpcKind, rpc_kind};
+use crate::infer::rpc_kinds::is_unparsed_call;
 use crate::model::{
-    Check, Coverage, Event, EventKind, Fault, FaultPlace, Judgement, Reply, Request, SkipReason, Test,
+    Call, Check, Coverage, Event, EventKind, Fault, FaultPlace, Judgement, Reply, Request, SkipReason, Test,
     Unread, Verdict,
 };
-use leaders::KnownCommit;
+use known_commit::KnownCommit;
 use persistence::disks::Disks;
 use persistence::{save_before_reply, saved_state};
 use raftglass_raft::{Body, ServerId, Term};
@@ -298,5 +300,38 @@ impl Judgement {
             is_handled_call(event) && !matches!(verdict, Verdict::None | Verdict::Unsure)
         };
         self.judged = test.events.iter().zip(&self.verdicts).filter(is_judged).count();
+    }
+}
+
+impl Coverage {
+    /// Records the limits that no single check finds: lines that were not read, and replies without a verdict.
+    fn add_limits_of_trace(&mut self, facts: &Facts<'_>, verdicts: &[Verdict]) {
+        let test = facts.test;
+        let mut limit_replies = |reason, line: Option<usize>| {
+            if line.is_some() {
+                self.limit(Check::Replies, reason, line);
+            }
+        };
+        let first_call = |is_match: &dyn Fn(&Call) -> bool| {
+            let during_test = |call: &Call| test.end.is_none_or(|end| call.sent < end);
+            test.calls().find(|(_, call)| is_match(call) && during_test(call)).map(|(event, _)| event.line)
+        };
+        let unsure = verdicts.iter().position(|verdict| *verdict == Verdict::Unsure);
+        limit_replies(SkipReason::UncertainState, unsure.map(|event_index| test.events[event_index].line));
+        limit_replies(SkipReason::TornLine, test.torn_lines.first().copied());
+        let answers_snapshot =
+            |call: &Call| matches!(call.request, Request::Snapshot { .. }) && call.handled().is_some();
+        limit_replies(SkipReason::Snapshot, first_call(&answers_snapshot));
+        // Other gaps are torn lines or calls that are not understood.
+        if facts.is_numbered && (test.missing > 0 || facts.first_unparsed.is_none()) {
+            let gap = test.gaps.first();
+            limit_replies(SkipReason::MissingCall, gap.and_then(|gap| first_call(&|call| call.sent >= *gap)));
+        }
+        if !test.guessed.is_empty() {
+            self.limit(Check::Replies, SkipReason::GuessedField, None);
+        }
+        for check in Check::ALL.iter().filter(|_| test.truncated) {
+            self.limit(*check, SkipReason::Truncated, test.events.last().map(|event| event.line + 1));
+        }
     }
 }

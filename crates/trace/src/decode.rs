@@ -1,8 +1,51 @@
 //! Turns the bytes of a file into lines of text and JSON values.
 
-pub(crate) mod gzip;
+mod gzip;
 #[allow(missing_docs, reason = "its items are hidden from the documentation")]
 pub(crate) mod json;
 pub(crate) mod json_scan;
-pub(crate) mod log_envelopes;
+mod log_envelopes;
 pub(crate) mod packed_lists;
+
+use crate::cooperative_yield::Pause;
+use log_envelopes::strip_envelopes;
+use raftglass_input as typed;
+use std::borrow::Cow;
+
+/// Maximum number of bytes of a trace that are read, after decompression.
+pub const MAX_TRACE_BYTES: usize = 128 << 20;
+/// Number of leading bytes examined to detect UTF-16.
+const SNIFF_BYTES: usize = 1 << 20;
+
+/// Returns the text as the program wrote it: decompressed, converted from UTF-16 and from CR line
+/// endings, and extracted from the JSON records of log collectors. Only the first `MAX_TRACE_BYTES` are decoded; the flag is set if there are more.
+pub(crate) async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> (Cow<'a, [u8]>, bool) {
+    let mut is_too_large = bytes.len() > MAX_TRACE_BYTES;
+    let mut bytes = Cow::Borrowed(bytes.get(..MAX_TRACE_BYTES).unwrap_or(bytes));
+    if gzip::is_gzip(&bytes) {
+        let mut unzipped = gzip::unzip(&bytes, MAX_TRACE_BYTES, &mut async || pause(0, 1).await).await;
+        is_too_large |= unzipped.len() > MAX_TRACE_BYTES;
+        unzipped.truncate(MAX_TRACE_BYTES);
+        bytes = Cow::Owned(unzipped);
+    }
+    // Zero bytes indicate UTF-16.
+    if bytes.iter().take(SNIFF_BYTES).any(|byte| *byte == 0)
+        && let Ok(text) = typed::decode(&bytes)
+    {
+        bytes = Cow::Owned(text.as_bytes().to_vec());
+    }
+    // Among lines that end with LF, a lone CR only redraws a line, as in a progress bar.
+    if !bytes.trim_ascii().contains(&b'\n') && bytes.trim_ascii().contains(&b'\r') {
+        bytes.to_mut().iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
+    }
+    (strip_envelopes(&bytes).map_or(bytes, Cow::Owned), is_too_large)
+}
+
+/// Returns a line without colours, and with invalid UTF-8 replaced.
+pub(crate) fn plain_text(line: &[u8]) -> Cow<'_, str> {
+    match std::str::from_utf8(line) {
+        // These two checks are much faster than the conversions.
+        Ok(text) if !text.contains('\u{1b}') => Cow::Borrowed(text),
+        _ => Cow::Owned(typed::uncoloured(&String::from_utf8_lossy(line)).into_owned()),
+    }
+}

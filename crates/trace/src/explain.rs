@@ -1,5 +1,5 @@
 //! Derives hints and the servers' states, to help with finding a bug. Nothing here changes a verdict.
 
-pub(crate) mod hints;
+mod hints;
 pub(crate) mod server_states;
 pub(crate) mod stale_vote_counting;

@@ -2,25 +2,17 @@
 //! of the trace.
 
 mod leader_stickiness;
+mod log_reconstruction;
 mod missing_calls;
 mod stale_reply_terms;
 
-use crate::explain::server_states::ServerState;
-use crate::infer::rpc_and_field_names::{RpcKind, is_response_rpc, rpc_kind};
-use crate::model::{Call, Event, EventKind, Outcome, Reply, Request, Test};
+use crate::infer::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
+use crate::model::{Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test};
 use leader_stickiness::may_ignore_candidates;
-use missing_calls::last_replies;
-use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
+use log_reconstruction::{MAX_LEADERS_SEARCHED, leader_logs, reconstruct_log};
+use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
 use stale_reply_terms::adopts_term_after_reply;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// Maximum number of unrecorded entries that are filled in when a log is reconstructed.
-const MAX_HIDDEN_ENTRIES: u64 = 1_000;
-/// Maximum number of leaders' logs that are searched for an entry.
-const MAX_LEADERS_SEARCHED: usize = 64;
-
-/// Assumed maximum delay between an election timeout and the candidate's first request, in microseconds.
-pub(crate) const MAX_FIRST_REQUEST_DELAY: u64 = 5_000;
 
 /// Properties of a test, computed from all of its events before any server is replayed.
 pub(crate) struct Facts<'a> {
@@ -50,7 +42,7 @@ pub(crate) struct Facts<'a> {
     pub(crate) first_unparsed: Option<u64>,
     /// Sequence numbers of the calls whose handler has a line.
     pub(crate) handled_numbers: BTreeSet<u64>,
-    /// See `missing_calls::last_replies`.
+    /// See `last_replies`.
     pub(crate) last_replies: BTreeMap<(ServerId, Term), u64>,
     /// Whether any handled call has a sequence number, in which case missing calls are detectable.
     pub(crate) is_numbered: bool,
@@ -97,7 +89,7 @@ impl<'a> Facts<'a> {
     fn new(test: &'a Test, assume_complete: bool) -> Facts<'a> {
         let calls = || test.calls().map(|(_, call)| call);
         let handled = |call: &&Call| call.handled().is_some();
-        let members = members(test);
+        let members = test.members();
         let starts_fresh = starts_fresh(test, members);
         let unparsed = test.calls().filter(|(event, _)| !assume_complete && is_unparsed_call(event));
         let first_unparsed = unparsed.map(|(_, call)| call.sent).min();
@@ -294,26 +286,6 @@ impl<'a> Facts<'a> {
     }
 }
 
-/// Returns whether the RPC of this name is assumed to leave the state of Figure 2 unchanged, as a pre-vote
-/// does.
-pub(crate) fn is_stateless_rpc(name: &str) -> bool {
-    rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
-}
-
-/// Returns whether `call` is not in Figure 2, and so may acknowledge an earlier request.
-pub(crate) fn may_acknowledge(call: &Call) -> bool {
-    matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
-}
-
-/// Returns whether `event` is a delivered call that could not be parsed and may have changed the receiver's
-/// Raft state (Figure 2).
-pub(crate) fn is_unparsed_call(event: &Event) -> bool {
-    let EventKind::Call(call) = &event.what else { return false };
-    let Request::Other { name, .. } = &call.request else { return false };
-    !is_stateless_rpc(name)
-        && (call.handled().is_some() || call.delivered_after.is_some() && !is_response_rpc(name))
-}
-
 /// Returns whether every member has a start event before it sends or handles a call.
 pub(crate) fn has_all_starts(test: &Test, members: ServerSet) -> bool {
     let mut started = ServerSet::EMPTY;
@@ -360,24 +332,6 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
         && (*term <= Term(1) || has_starts && has_no_earlier_gap())
 }
 
-/// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or InstallSnapshot.
-pub(crate) fn members(test: &Test) -> ServerSet {
-    let mut members = ServerSet::EMPTY;
-    for event in &test.events {
-        match &event.what {
-            EventKind::Start(server) => _ = members.insert(*server),
-            EventKind::Call(call) => {
-                if let Some((from, to, _)) = call.parties() {
-                    members.insert(from);
-                    members.insert(to);
-                }
-            }
-            _ => {}
-        }
-    }
-    members
-}
-
 /// Returns the senders of unparsed calls, which may be RequestVotes, or all members if such a sender is
 /// unknown. The code that writes the trace cannot decode the arguments of a kind of call that was never
 /// delivered.
@@ -414,63 +368,6 @@ fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
     // The candidate also votes for itself.
     votes.retain(|_, voters| voters.len() + 1 >= members.majority());
     votes.into_keys().collect()
-}
-
-/// Reconstructs each leader's log from its AppendEntries requests, delivered or not.
-///
-/// The prefix before a request's entries comes from `reconstruct_log`, or else from padding the log built so
-/// far. If both fail, the request is skipped. Entries that the leader has sent are never discarded.
-fn leader_logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
-    let mut sent: Vec<(Term, ServerId, EntryId, &Entries)> = test
-        .calls()
-        .filter_map(|(_, call)| match &call.request {
-            Request::Message(Message {
-                from,
-                term,
-                body: Body::AppendEntries { prev_log, entries, .. },
-                ..
-            }) => Some((*term, *from, *prev_log, entries)),
-            _ => None,
-        })
-        .collect();
-    // A leader only appends, so its requests are slices of one log and can be merged in index order.
-    sent.sort_by_key(|(term, leader, prev_log, _)| (*term, *leader, prev_log.index));
-    let mut logs: BTreeMap<(Term, ServerId), Log> = BTreeMap::new();
-    for (term, leader, prev_log, entries) in sent {
-        let log: Option<Log> = match logs.remove(&(term, leader)) {
-            None => reconstruct_log(&logs, prev_log),
-            Some(own) if own.last_index() >= prev_log.index => Some(own),
-            Some(own) => reconstruct_log(&logs, prev_log)
-                .filter(|log| starts_with(log, &own))
-                .or_else(|| padded(own.clone(), prev_log))
-                .or(Some(own)),
-        };
-        let Some(mut log) = log else { continue };
-        if let Some(known) = log.last_index().0.checked_sub(prev_log.index.0) {
-            entries.iter().skip(known as usize).for_each(|entry| _ = log.append(entry.clone()));
-        }
-        logs.insert((term, leader), log);
-    }
-    logs
-}
-
-/// Returns whether `log` has the terms of `prefix` at all of its indexes. The last one does not suffice,
-/// because Log Matching does not hold for `padded` logs.
-fn starts_with(log: &Log, prefix: &Log) -> bool {
-    let mut beginning = log.clone();
-    beginning.truncate_from(prefix.last_index().next());
-    beginning.has_same_terms(prefix)
-}
-
-/// Returns the last index at which both logs have the same term. By Log Matching, they are identical up to
-/// it.
-pub(crate) fn common_prefix(one: &Log, other: &Log) -> Index {
-    let mut index = one.last_index().min(other.last_index());
-    while one.term_at(index) != other.term_at(index) {
-        // The logs differ for as long as neither changes its term.
-        index = one.first_of_term_at(index).max(other.first_of_term_at(index)).unwrap_or(index).previous();
-    }
-    index
 }
 
 /// Returns the earliest send time of a request of each term, in microseconds.
@@ -511,63 +408,16 @@ fn first_requests(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
     first
 }
 
-/// Returns the log that ends with `last`, as a prefix of a leader's log that contains it.
-///
-/// If none does, the latest leader's log of a term up to `last.term` is cut before `last.index` and
-/// `padded`. The padding is a guess.
-fn reconstruct_log(logs: &BTreeMap<(Term, ServerId), Log>, last: EntryId) -> Option<Log> {
-    if last == EntryId::default() {
-        return Some(Log::default());
-    }
-    // Search the leader of the entry's term, then later leaders that may have inherited the entry.
-    let known = logs
-        .range((last.term, ServerId::new(1)?)..)
-        .take(MAX_LEADERS_SEARCHED)
-        .find(|(_, log)| log.contains(last));
-    if let Some((_, log)) = known {
-        let mut log = log.clone();
-        log.truncate_from(last.index.next());
-        return Some(log);
-    }
-    // A former leader may hold entries that it never sent.
-    let before = logs.range(..=(last.term, ServerId::new(ServerId::MAX)?)).next_back();
-    let mut log = before.map(|(_, log)| log.clone()).unwrap_or_default();
-    log.truncate_from(last.index);
-    padded(log, last)
-}
-
-/// Returns `log`, which must not be longer, padded with no-ops of `last.term` until it ends with `last`.
-/// Returns `None` if the padding would exceed `MAX_HIDDEN_ENTRIES` or make terms decrease.
-fn padded(mut log: Log, last: EntryId) -> Option<Log> {
-    if last.index.0 - log.last_index().0 > MAX_HIDDEN_ENTRIES || log.last().term > last.term {
-        return None;
-    }
-    while log.last_index() < last.index {
-        log.append(Entry::noop(last.term));
-    }
-    Some(log)
-}
-
-/// Returns the earliest time, in microseconds, at which each reply can have reached the caller, by event
-/// index: the handler's end plus any recorded delay. Replies recorded as lost are omitted.
-pub(crate) fn reply_arrival_times(test: &Test) -> BTreeMap<usize, u64> {
-    let mut late = BTreeMap::new();
-    let mut lost = BTreeSet::new();
-    for event in &test.events {
-        match &event.what {
-            EventKind::Late { number, after } => _ = late.insert(*number, *after),
-            EventKind::Call(call) if call.outcome == Outcome::ReplyLost => lost.extend(call.number),
-            _ => {}
+/// Returns, for each server and term, the start of the last handler that agreed to a request of that term.
+fn last_replies(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
+    let mut last = BTreeMap::new();
+    for (event, call) in test.calls() {
+        if let Some(((_, server, term), (_, reply))) = call.parties().zip(call.handled())
+            && reply.term == term
+            && reply.agreed
+        {
+            last.insert((server, term), event.time.saturating_sub(test.blur));
         }
     }
-    let arrives = |(at, event): (usize, &Event)| {
-        let EventKind::Call(call) = &event.what else { return None };
-        let (end, _) = call.handled()?;
-        if call.number.is_some_and(|number| lost.contains(&number)) {
-            return None;
-        }
-        let after = call.number.and_then(|number| late.get(&number)).copied().unwrap_or(0);
-        Some((at, end.saturating_add(after)))
-    };
-    test.events.iter().enumerate().filter_map(arrives).collect()
+    last
 }

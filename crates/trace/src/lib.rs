@@ -32,23 +32,17 @@ pub mod write;
 
 pub use check::test_outcome::TestOutcome;
 pub use cooperative_yield::Pause;
+pub use decode::MAX_TRACE_BYTES;
 #[doc(hidden)]
 pub use decode::json::{Field, Json, quoted};
 #[doc(hidden)]
 pub use decode::packed_lists::MAX_EXPANDED_BYTES;
-pub use explain::hints::Hint;
-pub use explain::hints::heartbeat_only_replication::Pace;
-pub use explain::server_states::{Condition, ServerState, StateCause, StateChange};
+pub use explain::server_states::{StateCause, StateChange};
 pub use explain::stale_vote_counting::{OldVote, old_vote};
-pub use infer::fields::guessed::GuessedField;
-pub use infer::fields::unclear::{FieldForm, UnclearField};
 pub use model::*;
 pub use read::maelstrom_logs::is_maelstrom_log;
-pub use read::saved_state::SavedState;
-pub use read::skipped::Skipped;
-pub use read::steps::Step;
 pub use read::test_output::notes::{Note, Notes, Source};
-pub use read::{File, MAX_TRACE_BYTES, MAX_TRACE_LINES, Unreadable};
+pub use read::{File, MAX_TRACE_LINES, Unreadable};
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -2,11 +2,19 @@
 
 mod coverage;
 mod event;
+mod fields;
+mod hint;
+mod server_state;
+mod trace;
 mod verdict;
 
 pub use coverage::{Check, Coverage, SkipReason, Unchecked};
-pub(crate) use event::last_entry_id;
-pub use event::{
-    Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Test, Trace, Unread, Waiting,
-};
+pub use event::{Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Step, Waiting};
+pub(crate) use event::{MAX_FIRST_REQUEST_DELAY, last_entry_id};
+pub(crate) use fields::FieldMeaning;
+pub use fields::{FieldForm, GuessedField, UnclearField};
+pub use hint::{Hint, Pace};
+pub(crate) use server_state::SavedList;
+pub use server_state::{Condition, SavedState, ServerState};
+pub use trace::{Skipped, Test, Trace, Unread};
 pub use verdict::{DependentStep, Earlier, Fault, FaultPlace, Judgement, Loss, LossKind, Verdict};

@@ -1,52 +1,47 @@
 //! Entry points that decode a file and parse it into tests and events.
 
-pub(crate) mod calls;
+mod calls;
 mod etcd;
 mod hangs;
 pub(crate) mod maelstrom_logs;
 mod recent_entries;
 mod run_state;
-pub(crate) mod saved_state;
-pub(crate) mod skipped;
-pub(crate) mod steps;
+mod saved_state;
+mod server_ids;
+mod skipped;
+mod steps;
 pub(crate) mod test_output;
 mod unjudgeable;
 
 use crate::cooperative_yield::{Pause, block_on};
-use crate::decode::gzip;
 use crate::decode::json::{self, Json};
 use crate::decode::json_scan::scan_objects;
-use crate::decode::log_envelopes::strip_envelopes;
 use crate::decode::packed_lists::PackedLists;
+use crate::decode::{decode, plain_text};
 use crate::infer::clock::{Clock, TimestampStats, time_of};
+use crate::infer::survey::Survey;
 use crate::model::{Event, EventKind, Trace, Unread};
 use crate::split::groups::Groups;
 use crate::split::runs::RunFilter;
 use crate::split::test_endings::mark_missing_ends;
-use calls::{CallParser, Survey, command};
+use calls::{CallParser, command};
 use hangs::parse_hang;
-use raftglass_input as typed;
 use run_state::Run;
 use saved_state::SavedStates;
 use skipped::resembles_trace_line;
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use test_output::notes::Notes;
 use unjudgeable::unjudgeable_reason;
 
-/// Maximum number of bytes of a trace that are read, after decompression.
-pub const MAX_TRACE_BYTES: usize = 128 << 20;
 /// Maximum number of lines of a trace that are read.
 pub const MAX_TRACE_LINES: usize = 1_000_000;
-/// Number of bytes scanned before yielding to other tasks, and number of leading bytes examined to detect
-/// UTF-16.
-const CHUNK_BYTES: usize = 1 << 20;
 
 /// The reason why a file cannot be read as a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unreadable {
-    /// The file is larger than [`MAX_TRACE_BYTES`], and has no trace event within that limit.
+    /// The file is larger than [`MAX_TRACE_BYTES`](crate::MAX_TRACE_BYTES), and has no trace event
+    /// within that limit.
     TooLarge,
     /// The file has more than [`MAX_TRACE_LINES`] lines, and no trace event within that limit.
     TooManyLines,
@@ -56,7 +51,8 @@ pub enum Unreadable {
 
 impl Trace {
     /// Parses a trace, skipping any other output of the program. The input may be UTF-8 or UTF-16, colored,
-    /// and gzipped. Input beyond [`MAX_TRACE_BYTES`] or [`MAX_TRACE_LINES`] is ignored ([`Trace::truncated_at`]).
+    /// and gzipped. Input beyond [`MAX_TRACE_BYTES`](crate::MAX_TRACE_BYTES) or [`MAX_TRACE_LINES`] is
+    /// ignored ([`Trace::truncated_at`]).
     ///
     /// ```
     /// # mod raftglass { pub use raftglass_trace as trace; }
@@ -207,30 +203,6 @@ impl File {
     }
 }
 
-/// Returns the text as the program wrote it: decompressed, converted from UTF-16 and from CR line
-/// endings, and extracted from the JSON records of log collectors. Only the first `MAX_TRACE_BYTES` are decoded; the flag is set if there are more.
-async fn decode<'a>(bytes: &'a [u8], pause: &mut impl Pause) -> (Cow<'a, [u8]>, bool) {
-    let mut is_too_large = bytes.len() > MAX_TRACE_BYTES;
-    let mut bytes = Cow::Borrowed(bytes.get(..MAX_TRACE_BYTES).unwrap_or(bytes));
-    if gzip::is_gzip(&bytes) {
-        let mut unzipped = gzip::unzip(&bytes, MAX_TRACE_BYTES, &mut async || pause(0, 1).await).await;
-        is_too_large |= unzipped.len() > MAX_TRACE_BYTES;
-        unzipped.truncate(MAX_TRACE_BYTES);
-        bytes = Cow::Owned(unzipped);
-    }
-    // Zero bytes indicate UTF-16.
-    if bytes.iter().take(CHUNK_BYTES).any(|byte| *byte == 0)
-        && let Ok(text) = typed::decode(&bytes)
-    {
-        bytes = Cow::Owned(text.as_bytes().to_vec());
-    }
-    // Among lines that end with LF, a lone CR only redraws a line, as in a progress bar.
-    if !bytes.trim_ascii().contains(&b'\n') && bytes.trim_ascii().contains(&b'\r') {
-        bytes.to_mut().iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
-    }
-    (strip_envelopes(&bytes).map_or(bytes, Cow::Owned), is_too_large)
-}
-
 #[derive(Default)]
 struct Reader {
     trace: Trace,
@@ -336,7 +308,7 @@ impl Reader {
     fn read_object(&mut self, object: &Json<'_>, line: usize) -> Option<()> {
         let place = || {
             let time = time_of(object).and_then(|time| self.clock.parse(time));
-            (time, object.get("at").and_then(|name| self.parser.known_server(name)))
+            (time, object.get("at").and_then(|name| self.parser.ids.known_server(name)))
         };
         if self.run.steps.add(object, line, place) {
             return Some(());
@@ -381,7 +353,7 @@ impl Reader {
             }
             _ => {}
         }
-        let server = self.parser.server_id(object.get("at")?)?;
+        let server = self.parser.ids.server_id(object.get("at")?)?;
         if event == "hang" {
             self.run.splitter.hang(parse_hang(object, line, time, server)?, time);
             return Some(());
@@ -420,13 +392,13 @@ impl Reader {
 
     fn finish(mut self) -> Trace {
         self.trace.index_offset = self.parser.common_offset();
-        self.trace.has_too_many_servers = self.parser.has_too_many_servers;
+        self.trace.has_too_many_servers = self.parser.ids.has_too_many_servers;
         let mixes_names = self.parser.mixes_names();
         let guessed = self.parser.guessed_fields();
         self.trace.ambiguous = self.parser.ambiguous_rpcs();
         self.trace.unclear =
             self.parser.problems.into_iter().map(|(rpc, problems)| (rpc, problems.finish())).collect();
-        (self.trace.names, self.trace.unknown) = (self.parser.names, self.parser.unknown);
+        (self.trace.names, self.trace.unknown) = (self.parser.ids.names, self.parser.unknown);
         self.all_runs[self.run_number] = self.run;
         for (number, mut run) in self.all_runs.into_iter().enumerate() {
             if !run.splitter.has_ended() {
@@ -481,15 +453,6 @@ fn sample_line(
             }
         }
     });
-}
-
-/// Returns a line without colours, and with invalid UTF-8 replaced.
-fn plain_text(line: &[u8]) -> Cow<'_, str> {
-    match std::str::from_utf8(line) {
-        // These two checks are much faster than the conversions.
-        Ok(text) if !text.contains('\u{1b}') => Cow::Borrowed(text),
-        _ => Cow::Owned(typed::uncoloured(&String::from_utf8_lossy(line)).into_owned()),
-    }
 }
 
 /// Returns whether `object` may be a trace line.

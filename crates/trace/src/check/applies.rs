@@ -1,7 +1,6 @@
 //! Checks the commands that servers apply to their state machines.
 
-use super::leaders::KnownCommit;
-use super::replies::declared_commit;
+use super::known_commit::{KnownCommit, declared_commit};
 use crate::facts::Facts;
 use crate::model::{Check, Coverage, EventKind, Fault, Request, SkipReason, Test};
 use raftglass_raft::{Body, Command, Index, Message, Payload, ServerId, Term};

@@ -2,7 +2,6 @@
 //!
 //! The checks depend on the order of events, so skewed clocks can make a correct server look faulty.
 
-use crate::facts;
 use crate::model::{Event, EventKind, Outcome, Request, Test};
 use raftglass_raft::{Body, EntryId, Message, ServerId, Term};
 use std::collections::BTreeMap;
@@ -35,7 +34,7 @@ pub(crate) fn remove_clock_skew(test: &Test) -> Option<Test> {
     }
     let (messages, applied) = (estimate_offsets(test, shared_message), estimate_offsets(test, shared_apply));
     // Offsets relative to the first member. Estimates from messages take precedence over those from applies.
-    let mut ahead = BTreeMap::from([(facts::members(test).iter().next()?, 0)]);
+    let mut ahead = BTreeMap::from([(test.members().iter().next()?, 0)]);
     propagate(&mut ahead, &messages);
     propagate(&mut ahead, &applied);
     propagate(&mut ahead, &messages);

@@ -5,36 +5,16 @@
 //! acknowledgements at their earliest possible arrival times. Each AppendEntries is compared with that
 //! server's role and commit index at the time of sending.
 
+use super::known_commit::KnownCommit;
 use super::replies::possible_state::reference_output;
-use crate::facts::{Facts, may_acknowledge, reply_arrival_times};
+use crate::facts::Facts;
+use crate::infer::rpc_kinds::may_acknowledge;
 use crate::model::{Call, Check, Coverage, EventKind, Fault, Reply, Request, SkipReason, Test};
 use raftglass_raft::{
     AppendReply, Body, Decision, Durable, EntryId, Index, Message, Options, Output, Payload, Raft, Role,
     Rules, ServerId, Term, Timer,
 };
 use std::collections::BTreeMap;
-
-/// Upper bound on the commit index that a server can know, as a non-decreasing step function of time.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct KnownCommit(BTreeMap<u64, Index>);
-
-impl KnownCommit {
-    /// Raises the bound on the commit index to at least `index` from `time` on, in microseconds.
-    pub(crate) fn add(&mut self, time: u64, index: Index) {
-        if index > self.known_at(time) {
-            while let Some((later, _)) = self.0.range(time..).next().filter(|(_, known)| **known <= index) {
-                let later = *later;
-                self.0.remove(&later);
-            }
-            self.0.insert(time, index);
-        }
-    }
-
-    /// Returns the highest commit index that the server can know at `time`, in microseconds.
-    pub(crate) fn known_at(&self, time: u64) -> Index {
-        self.0.range(..=time).next_back().map_or(Index::ZERO, |(_, index)| *index)
-    }
-}
 
 /// An event at a leader, with the event index of its call. At equal times replies come first, which favors
 /// the leader.
@@ -122,7 +102,7 @@ fn call(test: &Test, event_index: usize) -> Option<&Call> {
 /// Returns, for each term and leader, the arrivals of replies and the sends of AppendEntries, unsorted and
 /// each with its time in microseconds.
 fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, LeaderEvent)>> {
-    let arrivals = reply_arrival_times(facts.test);
+    let arrivals = facts.test.replies_heard();
     // A request that is not in Figure 2 may acknowledge an earlier one, at any time after its delivery.
     let has_other_requests = facts.test.calls().any(|(_, call)| may_acknowledge(call));
     let mut leader_events: BTreeMap<_, Vec<_>> = BTreeMap::new();

@@ -2,5 +2,6 @@
 
 mod dependent_steps;
 pub(crate) mod disks;
+mod layouts;
 pub(crate) mod save_before_reply;
 pub(crate) mod saved_state;

@@ -6,19 +6,20 @@
 //! together, as a set of hypotheses about the server's state, and each observed reply eliminates the
 //! hypotheses that cannot produce it.
 
+mod index_bounds;
+mod mismatch;
 mod open_requests;
 pub(crate) mod possible_state;
 mod sender_state;
 pub(crate) mod server_timeline;
 mod transitions;
 
-use super::leaders::KnownCommit;
-use crate::explain::server_states::Condition;
-use crate::facts::{Facts, common_prefix};
-use crate::model::{Call, EventKind, Fault, Reply, Request, SkipReason, Verdict, last_entry_id};
+use super::known_commit::{KnownCommit, commit_as_leader};
+use crate::facts::Facts;
+use crate::model::{Call, Condition, EventKind, Fault, Reply, Request, SkipReason, Verdict};
 use open_requests::OpenRequests;
-use possible_state::{ExpectedReply, PossibleState, StateKey};
-use raftglass_raft::{Body, Decision, Index, Log, Message, ServerId, Term};
+use possible_state::{PossibleState, StateKey};
+use raftglass_raft::{Body, Index, Log, Message, ServerId, Term};
 use sender_state::{hidden_explanation, request_fault, state_after_sending};
 use server_timeline::{ServerEvent, server_events};
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,13 +37,13 @@ const MAX_ORDERINGS: usize = 2_000;
 const ORDERINGS_PER_EVENT: usize = 8;
 /// Maximum number of concurrent RPC handlers (those with the lowest event indexes) that the search tries as
 /// having taken effect early.
-const MAX_RUNNING_HANDLERS: usize = 16;
+pub(crate) const MAX_RUNNING_HANDLERS: usize = 16;
 /// Maximum number of hypotheses (possible states) that a request without a reply still splits in two.
 const MAX_SPLIT_HYPOTHESES: usize = 8;
 
 /// A possible state of the server, with the running handlers that have already taken effect in it.
 #[derive(Clone, Debug)]
-struct Hypothesis {
+pub(crate) struct Hypothesis {
     /// Server state after all ended handlers and those in `applied_early`.
     state: PossibleState,
     /// Running handlers that have already taken effect, sorted by event index, each with whether its reply
@@ -367,11 +368,6 @@ impl<'a> ReplyChecker<'a> {
         self.verdicts.push((event, verdict));
     }
 
-    /// Records that the server may have learned the commit index in `call`, whose effect is unknown.
-    fn assume_commit_learned(&mut self, call: &Call) {
-        self.known_commit.add(call.sent, declared_commit(&call.request));
-    }
-
     /// Returns `Fault::OldTerm` if the reply carries a stale term that was filled in before the request's
     /// term was adopted, or term 0.
     ///
@@ -458,138 +454,6 @@ impl<'a> ReplyChecker<'a> {
         }
     }
 
-    /// Returns the verdict on a reply that no hypothesis (possible state) explains, and continues from a
-    /// state inferred from that reply.
-    ///
-    /// The expected reply is computed from the first hypothesis only. The verdict is `Unsure` if `lost_track`
-    /// is set, or if the reference server gives no reply or the observed one. `hypotheses` must not be empty.
-    fn on_mismatch(&mut self, call: &Call, observed: Reply) -> Verdict {
-        let hypothesis = self.hypotheses.swap_remove(0);
-        let Request::Message(message) = &call.request else { return Verdict::Unsure };
-        // Correct a term that was filled in early, so that the fault is about the decision itself.
-        let is_empty = observed == Reply::default();
-        let is_early = !is_empty && self.facts.term_filled_in_early(message, observed);
-        let observed = if is_early { Reply { term: message.term, ..observed } } else { observed };
-        let expected_reply = hypothesis.state.expected_reply(self.facts, message);
-        match expected_reply.as_ref().filter(|_| is_empty) {
-            // The request may or may not have been processed.
-            Some(expected) => {
-                self.reset_to(expected.after.clone());
-                self.hypotheses.push(Hypothesis { state: hypothesis.state, applied_early: Vec::new() });
-            }
-            None => self.resync(&hypothesis.state, message, observed),
-        }
-        let Some(ExpectedReply { reply: expected, decisions, .. }) = expected_reply else {
-            return Verdict::Unsure;
-        };
-        if self.lost_track || expected == observed {
-            return Verdict::Unsure;
-        }
-        Verdict::Wrong(Box::new(Fault::Answer {
-            server: self.server,
-            asked_by: message.from,
-            vote: matches!(message.body, Body::RequestVote { .. }),
-            term: message.term,
-            said: observed,
-            right: expected,
-            why: deciding_reason(&decisions, observed, expected),
-            earlier: None,
-        }))
-    }
-
-    /// Infers a first state from a reply when nothing is known about the server, as in a trace that starts
-    /// mid-run. Marks the state as uncertain (`lost_track`).
-    fn init_from_reply(&mut self, call: &Call, observed: Reply) {
-        let Request::Message(message) = &call.request else { return };
-        self.lost_track = true;
-        let state = PossibleState::new(self.facts, self.server, observed.term, None, Log::default());
-        self.resync(&state, message, observed);
-    }
-
-    /// Replaces all hypotheses (possible states) with one that is derived from `before` and assumes that the
-    /// observed reply is correct.
-    ///
-    /// The term is that of the reply. A granted vote sets `votedFor`, an accepted AppendEntries replaces the
-    /// log with the leader's up to the last entry sent, and a rejected one truncates it from `prevLogIndex`.
-    /// The state allows for unrecorded entries and, unless it has just granted a vote, for an unrecorded
-    /// vote.
-    fn resync(&mut self, before: &PossibleState, message: &Message, observed: Reply) {
-        let (mut vote, mut log) = (None, before.log());
-        match &message.body {
-            Body::RequestVote { .. } if observed.agreed => vote = Some(message.from),
-            Body::AppendEntries { prev_log, entries, .. } if observed.agreed => {
-                log = self.facts.log_up_to(last_entry_id(*prev_log, entries)).unwrap_or(log);
-            }
-            Body::AppendEntries { prev_log, .. } if prev_log.index > Index::ZERO => {
-                log.truncate_from(prev_log.index)
-            }
-            _ => {}
-        }
-        let inferred = PossibleState::new(self.facts, self.server, observed.term, vote, log);
-        self.reset_to(PossibleState {
-            hidden_entries_term: Some(observed.term),
-            hidden_vote: vote.is_none(),
-            ..inferred
-        });
-    }
-
-    /// Returns the highest index that a snapshot may cover: the highest commit index that the server can have
-    /// learned, also in a handler that is still running, or reached as leader.
-    fn max_snapshot_index(&self) -> Index {
-        let running = self.running.iter().take(MAX_RUNNING_HANDLERS).filter_map(|event| self.call(*event));
-        let known = self.known_commit.known_at(u64::MAX).max(self.max_leader_commit);
-        running.map(|call| declared_commit(&call.request)).fold(known, Index::max)
-    }
-
-    /// Returns the last index up to which the server's log may match that of the sender of `call`. Returns
-    /// `None` if `call` is not an AppendEntries, its reply acknowledges nothing, or either log is unknown.
-    fn match_index(&self, call: &Call) -> Option<Index> {
-        let Request::Message(Message { from, term, body: Body::AppendEntries { .. }, .. }) = &call.request
-        else {
-            return None;
-        };
-        let leader_log = self.facts.log_of(*from, *term)?;
-        call.handled().filter(|(_, reply)| reply.agreed || call.acknowledged.is_some())?;
-        let claimed = call.acknowledged.filter(|_| self.lost_track || self.open.is_log_uncertain());
-        self.hypotheses
-            .iter()
-            .map(|hypothesis| common_prefix(hypothesis.state.server.log(), leader_log))
-            .chain(claimed.map(|index| index.min(leader_log.last_index())))
-            .max()
-    }
-
-    /// Records the highest commit index that the server can have learned from `call`, dated at the time when
-    /// the call was sent.
-    ///
-    /// This is the reference server's commit index, or `leaderCommit` capped at the end of the log if the
-    /// leader has the same entry there: some implementations read "last new entry" in Figure 2 that way. A
-    /// snapshot commits up to its last index.
-    fn record_commit(&mut self, call: &Call, observed: Reply) {
-        let reference_commit = self
-            .hypotheses
-            .iter()
-            .map(|hypothesis| hypothesis.state.server.commit_index())
-            .max()
-            .unwrap_or_default();
-        let from_request = match &call.request {
-            Request::Message(Message {
-                from, term, body: Body::AppendEntries { leader_commit, .. }, ..
-            }) if observed.agreed => {
-                let leader_log = self.facts.log_of(*from, *term);
-                let same = |hypothesis: &Hypothesis| {
-                    let index = (*leader_commit).min(hypothesis.state.server.log().last_index());
-                    let own_term = hypothesis.state.server.log().term_at(index);
-                    (own_term == leader_log.and_then(|log| log.term_at(index))).then_some(index)
-                };
-                self.hypotheses.iter().filter_map(same).max()
-            }
-            Request::Snapshot { last, .. } => Some(last.index),
-            _ => None,
-        };
-        let committed = reference_commit.max(from_request.unwrap_or_default());
-        self.known_commit.add(call.sent, committed);
-    }
-
     /// Checks the request that the server sent at event index `event`, then updates each hypothesis (possible
     /// state) to a state in which it could have sent it.
     ///
@@ -625,42 +489,6 @@ impl<'a> ReplyChecker<'a> {
     }
 }
 
-/// Returns the index that a request declares committed: `leaderCommit`, a snapshot's last index, or else 0.
-pub(crate) fn declared_commit(request: &Request) -> Index {
-    match request {
-        Request::Message(Message { body: Body::AppendEntries { leader_commit, .. }, .. }) => *leader_commit,
-        Request::Snapshot { last, .. } => last.index,
-        _ => Index::ZERO,
-    }
-}
-
-/// Returns the highest commit index that the sender of `call` can reach by it. A leader may commit an
-/// accepted entry, and be deposed before it sends that commit index.
-fn commit_as_leader(call: &Call) -> Index {
-    let accepted = match &call.request {
-        Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. })
-            if call.handled().is_some_and(|(_, reply)| reply.agreed) || call.delivered_after.is_some() =>
-        {
-            last_entry_id(*prev_log, entries).index
-        }
-        _ => Index::ZERO,
-    };
-    accepted.max(declared_commit(&call.request))
-}
-
 fn has_entries(request: &Request) -> bool {
     matches!(request, Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) if !entries.is_empty())
-}
-
-/// Returns the one of the reference server's `decisions` that explains the difference between the two
-/// replies: the term adoption if their terms differ, and otherwise the last decision other than a commit
-/// update.
-fn deciding_reason(decisions: &[Decision], observed: Reply, expected: Reply) -> Option<Decision> {
-    let adopts = |decision: &&Decision| matches!(decision, Decision::AdoptTerm { .. });
-    let is_empty_refusal = observed == Reply::default() && expected.agreed;
-    let about_term =
-        decisions.iter().find(adopts).filter(|_| observed.term != expected.term && !is_empty_refusal);
-    about_term
-        .or_else(|| decisions.iter().rfind(|decision| !matches!(decision, Decision::FollowCommit { .. })))
-        .copied()
 }

@@ -1,6 +1,6 @@
 //! Decides the overall outcome of a test, from its faults, its hangs and the way in which it ended.
 
-use crate::model::{Call, Event, EventKind, Fault, Hang, Judgement, Test};
+use crate::model::{Call, Event, EventKind, Hang, Judgement, Test};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::slice;
@@ -8,7 +8,7 @@ use std::slice;
 /// The overall outcome of a test. If several apply, it is the first in this list.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum TestOutcome {
-    /// An event violates Figure 2, and is not [harmless](Fault::is_harmless).
+    /// An event violates Figure 2, and is not [harmless](crate::Fault::is_harmless).
     Wrong,
     /// A server hangs and never continues.
     Hangs,
@@ -37,15 +37,6 @@ impl TestOutcome {
             TestOutcome::Harmless => "harmless",
             TestOutcome::Ok => "ok",
         }
-    }
-}
-
-impl Fault {
-    /// Returns whether the fault causes no other faults: only the term of a reply is out of date. It can
-    /// still make a test fail; see [`Test::is_harmless`].
-    #[must_use]
-    pub fn is_harmless(&self) -> bool {
-        matches!(self, Fault::OldTerm { .. })
     }
 }
 

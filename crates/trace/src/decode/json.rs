@@ -287,6 +287,18 @@ fn parse_code_unit(chars: &mut std::str::Chars<'_>) -> Option<u16> {
     (0..4).try_fold(0, |unit, _| Some(unit * 16 + chars.next()?.to_digit(16)? as u16))
 }
 
+/// Parses a JSON array into its items, each with its raw text.
+pub(crate) fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
+    let mut items = Vec::new();
+    let mut rest = raw.trim_start().strip_prefix('[');
+    while let Some((value, length)) = rest.and_then(Json::read) {
+        let (raw, after) = rest.unwrap_or_default().split_at(length);
+        items.push((value, raw.trim()));
+        rest = after.trim_start().strip_prefix(',');
+    }
+    items
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

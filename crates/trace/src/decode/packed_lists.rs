@@ -2,9 +2,8 @@
 //!
 //! Lines are expanded as text and one at a time, so the rest of the reader is independent of packing.
 
-use super::json::{Field, Json};
+use super::json::{Field, Json, items};
 use super::json_scan::scan_objects;
-use crate::read::calls::items;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

@@ -3,44 +3,9 @@
 use crate::check::replies::ReplyChecker;
 use crate::check::replies::server_timeline::{ServerEvent, server_events};
 use crate::facts::Facts;
-use crate::model::{Event, EventKind, Request, Test, last_entry_id};
+use crate::model::{Condition, Event, EventKind, Request, ServerState, Test, last_entry_id};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
-
-/// A server's role or status, as inferred from a trace.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Condition {
-    /// The trace does not determine the server's state.
-    Unknown,
-    /// The server has crashed or has not started yet.
-    Stopped,
-    /// The server is running, and has sent no request in its current term since it started.
-    Follower,
-    /// A candidate, with the servers that have granted it their vote, including itself.
-    Candidate(ServerSet),
-    /// The server has sent an AppendEntries in its current term.
-    Leader,
-}
-
-/// The inferred state of a server at one point of a test.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ServerState {
-    /// ID of the server.
-    pub server: ServerId,
-    /// Role or status. If it is [`Condition::Unknown`], the remaining fields may be placeholders.
-    pub condition: Condition,
-    /// The server's `currentTerm`.
-    pub term: Term,
-    /// The server's `votedFor`; `None` if it has not voted or the trace does not determine the vote.
-    pub vote: Option<ServerId>,
-    /// The log, as far as the trace shows it.
-    pub log: Log,
-    /// Whether the server may have entries that `log` does not show.
-    pub may_have_more: bool,
-    /// Highest commit index that the server has sent or accepted since it last started, capped at the end of
-    /// `log`.
-    pub commit_index: Index,
-}
 
 /// The inferred state of a server right after one of its events; see [`Test::visit_states`].
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,9 +1,8 @@
 //! Decides whether a call that the trace lacks could explain a step. Times are in microseconds.
 
 use super::Facts;
-use crate::model::{Call, Outcome, SkipReason, Test};
+use crate::model::{Call, Outcome, SkipReason};
 use raftglass_raft::{Index, Payload, ServerId, Term};
-use std::collections::BTreeMap;
 
 impl Facts<'_> {
     /// Returns why a call that was sent between `since` and `until` may be unknown; `None` if none can be.
@@ -56,18 +55,4 @@ impl Facts<'_> {
         let entry = entry.filter(|entry| entry.payload != Payload::Noop);
         self.hidden_call(entry.map_or(0, |entry| self.before_entries_of(entry.term)), until)
     }
-}
-
-/// Returns, for each server and term, the start of the last handler that agreed to a request of that term.
-pub(crate) fn last_replies(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
-    let mut last = BTreeMap::new();
-    for (event, call) in test.calls() {
-        if let Some(((_, server, term), (_, reply))) = call.parties().zip(call.handled())
-            && reply.term == term
-            && reply.agreed
-        {
-            last.insert((server, term), event.time.saturating_sub(test.blur));
-        }
-    }
-    last
 }

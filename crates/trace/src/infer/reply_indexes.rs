@@ -3,8 +3,8 @@
 //! Such an index only ever excuses a step, so a wrongly chosen field cannot cause a fault.
 
 use super::rpc_and_field_names::{field_meaning, mentions};
+use super::rpc_kinds::may_acknowledge;
 use crate::decode::json::Json;
-use crate::facts::may_acknowledge;
 use crate::model::{Call, EventKind, Outcome, Request, Test};
 use raftglass_raft::{Body, Index, Message};
 

@@ -1,24 +1,7 @@
 //! Guesses the meaning of field and RPC names, since implementations abbreviate, combine and misspell those
 //! of Figure 2.
 
-/// The meaning of a field in an RPC's arguments, reply or log entries.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum FieldMeaning {
-    /// The sender's current term.
-    Term,
-    /// The term of an entry.
-    EntryTerm,
-    /// A log index.
-    Index,
-    /// The sender's ID.
-    Server,
-    /// The commit index.
-    Commit,
-    Entries,
-    Command,
-    /// `voteGranted` or `success`, possibly negated.
-    Agreed,
-}
+use crate::model::FieldMeaning;
 
 /// The kind of an RPC.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

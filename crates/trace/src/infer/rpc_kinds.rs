@@ -1,10 +1,13 @@
 //! Decides which RPC of the paper each RPC of a trace is, from its name, its fields and the other RPCs.
 
+use super::fields::infer_field_names;
+use super::fields::roles::FieldNames;
 use super::fields::samples::{Cell, RpcSamples};
-use super::fields::{FieldNames, infer_field_names};
 use super::rpc_and_field_names::{
-    FieldMeaning, RpcKind, field_meaning, kind_by_args, kind_by_keyword, kind_by_name, mentions, name_matches,
+    RpcKind, field_meaning, is_response_rpc, kind_by_args, kind_by_keyword, kind_by_name, mentions,
+    name_matches, rpc_kind,
 };
+use crate::model::{Call, Event, EventKind, FieldMeaning, Request};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -87,4 +90,24 @@ fn may_select_kind(calls: &RpcSamples, names: &FieldNames) -> bool {
             && !names.args.iter().flatten().any(|known| known.starts_with(name))
             && !calls.args.is_constant(column)
     })
+}
+
+/// Returns whether the RPC of this name is assumed to leave the state of Figure 2 unchanged, as a pre-vote
+/// does.
+pub(crate) fn is_stateless_rpc(name: &str) -> bool {
+    rpc_kind(name, [].into_iter()) == Some(RpcKind::Stateless)
+}
+
+/// Returns whether `call` is not in Figure 2, and so may acknowledge an earlier request.
+pub(crate) fn may_acknowledge(call: &Call) -> bool {
+    matches!(&call.request, Request::Other { name, .. } if !is_stateless_rpc(name))
+}
+
+/// Returns whether `event` is a delivered call that could not be parsed and may have changed the receiver's
+/// Raft state (Figure 2).
+pub(crate) fn is_unparsed_call(event: &Event) -> bool {
+    let EventKind::Call(call) = &event.what else { return false };
+    let Request::Other { name, .. } = &call.request else { return false };
+    !is_stateless_rpc(name)
+        && (call.handled().is_some() || call.delivered_after.is_some() && !is_response_rpc(name))
 }

@@ -1,9 +1,5 @@
 //! Records which checks did not cover a whole test, and why.
 
-use super::event::{Call, Request};
-use super::verdict::Verdict;
-use crate::facts::Facts;
-
 /// A group of checks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Check {
@@ -151,37 +147,6 @@ impl Coverage {
     #[must_use]
     pub fn ran(&self, check: Check) -> bool {
         !self.skipped.contains(&check)
-    }
-
-    /// Records the limits that no single check finds: lines that were not read, and replies without a verdict.
-    pub(crate) fn add_limits_of_trace(&mut self, facts: &Facts<'_>, verdicts: &[Verdict]) {
-        let test = facts.test;
-        let mut limit_replies = |reason, line: Option<usize>| {
-            if line.is_some() {
-                self.limit(Check::Replies, reason, line);
-            }
-        };
-        let first_call = |is_match: &dyn Fn(&Call) -> bool| {
-            let during_test = |call: &Call| test.end.is_none_or(|end| call.sent < end);
-            test.calls().find(|(_, call)| is_match(call) && during_test(call)).map(|(event, _)| event.line)
-        };
-        let unsure = verdicts.iter().position(|verdict| *verdict == Verdict::Unsure);
-        limit_replies(SkipReason::UncertainState, unsure.map(|event_index| test.events[event_index].line));
-        limit_replies(SkipReason::TornLine, test.torn_lines.first().copied());
-        let answers_snapshot =
-            |call: &Call| matches!(call.request, Request::Snapshot { .. }) && call.handled().is_some();
-        limit_replies(SkipReason::Snapshot, first_call(&answers_snapshot));
-        // Other gaps are torn lines or calls that are not understood.
-        if facts.is_numbered && (test.missing > 0 || facts.first_unparsed.is_none()) {
-            let gap = test.gaps.first();
-            limit_replies(SkipReason::MissingCall, gap.and_then(|gap| first_call(&|call| call.sent >= *gap)));
-        }
-        if !test.guessed.is_empty() {
-            self.limit(Check::Replies, SkipReason::GuessedField, None);
-        }
-        for check in Check::ALL.iter().filter(|_| test.truncated) {
-            self.limit(*check, SkipReason::Truncated, test.events.last().map(|event| event.line + 1));
-        }
     }
 
     /// Records that `check` did not run at all.

@@ -2,7 +2,7 @@
 
 use super::coverage::Coverage;
 use super::event::Reply;
-use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term};
+use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term, VoteRefusal};
 
 /// Result of checking one event against Figure 2.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -381,6 +381,32 @@ impl Fault {
             Fault::UnsavedState { .. } => FaultPlace::Reply,
             Fault::NobodyLeads { .. } => FaultPlace::Liveness,
         }
+    }
+
+    /// Returns whether the fault causes no other faults: only the term of a reply is out of date. It can
+    /// still make a test fail; see [`Test::is_harmless`](crate::Test::is_harmless).
+    #[must_use]
+    pub fn is_harmless(&self) -> bool {
+        matches!(self, Fault::OldTerm { .. })
+    }
+
+    /// Returns `false` if terms and votes alone prove the fault.
+    pub(crate) fn depends_on_logs(&self) -> bool {
+        !matches!(
+            self,
+            Fault::OldTerm { .. }
+                | Fault::SecondVote { .. }
+                | Fault::NotElected { .. }
+                | Fault::SecondLeader { .. }
+                | Fault::NotSaved { entry: None, .. }
+                | Fault::Answer {
+                    why: Some(
+                        Decision::RefuseStaleTerm { .. }
+                            | Decision::RefuseVote { because: VoteRefusal::AlreadyVoted { .. }, .. }
+                    ),
+                    ..
+                }
+        )
     }
 }
 

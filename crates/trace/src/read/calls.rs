@@ -1,23 +1,24 @@
 //! Converts JSON objects to calls, using the field names and conventions of the traced implementation.
 
 use super::recent_entries::RecentEntries;
+use super::server_ids::{NameStyle, ServerIds};
 use crate::decode::json::{Field, Json};
+use crate::infer::call_fields::{
+    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, reply_of,
+};
 use crate::infer::clock::CallTimes;
-use crate::infer::fields::guessed::GuessedField;
-use crate::infer::fields::samples::{Cell, RpcSamples};
+use crate::infer::fields::roles::{FieldNames, Role, roles};
 use crate::infer::fields::unclear::FieldProblems;
-use crate::infer::fields::{FieldNames, Role, roles};
 use crate::infer::index_base::{IndexBase, is_null, number};
 use crate::infer::missing_senders::MissingSenders;
 use crate::infer::reply_indexes::ReplyIndexes;
 use crate::infer::rpc_and_field_names::{
-    RpcKind, is_negated_result, is_pre_vote_flag, is_response_rpc, kind_by_args, kind_by_name, mentions,
-    name_matches, rpc_kind,
+    RpcKind, is_negated_result, kind_by_name, mentions, name_matches, rpc_kind,
 };
 use crate::infer::rpc_kinds::{Rpc, identify};
-use crate::model::{Call, Misplaced, Outcome, Reply, Request};
-use raftglass_raft::{Body, Command, Entry, Message, ServerId, ServerSet, Term};
-use std::borrow::Cow;
+use crate::infer::survey::{Survey, counts_from_zero};
+use crate::model::{Call, GuessedField, Misplaced, Outcome, Reply, Request};
+use raftglass_raft::{Body, Command, Entry, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -25,39 +26,6 @@ use std::rc::Rc;
 const PRE_VOTE: &str = "PreVote";
 /// Maximum number of field names that are listed for an RPC that is not understood.
 const MAX_LISTED_FIELDS: usize = 256;
-
-/// Raw field values of each RPC's calls, from which the meaning of the fields is inferred.
-#[derive(Default)]
-pub(crate) struct Survey {
-    rpcs: BTreeMap<String, RpcSamples>,
-    /// Whether a name or a flag marks some call as a pre-vote.
-    has_pre_votes: bool,
-}
-
-impl Survey {
-    /// Adds the call in `object` to the samples, unless it has no arguments or is a pre-vote or a reply.
-    /// Samples with different values of `test` are never compared.
-    pub(crate) fn add_call(&mut self, object: &Json<'_>, test: usize) {
-        let Some(rpc) = object.get("rpc").and_then(Json::as_str) else { return };
-        let (args, reply) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
-        let (named, is_flagged) = (kind_by_name(rpc), is_pre_vote(&args));
-        self.has_pre_votes |= is_flagged || named == Some(RpcKind::Stateless);
-        if !args.is_empty() && !is_flagged && !is_response(rpc, &args) {
-            let at = object.field("at").map_or(Cell::Missing, |at| Cell::of(&at.value, at.raw));
-            let calls = self.rpcs.entry(rpc.to_owned()).or_default();
-            let has_sender = object.get("from").is_some_and(|from| *from != Json::Null);
-            calls.lacks_sender |= !has_sender && object.get("lost").is_none();
-            calls.has_sender |= has_sender && object.get("lost").is_none();
-            if named.is_none()
-                && let Some(kind) = kind_of_args(&args)
-                && !calls.kinds.contains(&kind)
-            {
-                calls.kinds.push(kind);
-            }
-            calls.add(at, test, &args, &reply);
-        }
-    }
-}
 
 /// The identifier of a run's current test, and the index numbering inferred for it.
 #[derive(Default)]
@@ -78,12 +46,7 @@ pub(crate) struct CallParser {
     /// Whether a call cannot be parsed by the names of Figure 2 alone, so that the trace must be read again
     /// after field inference.
     pub(crate) needs_inference: bool,
-    /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
-    pub(crate) names: BTreeMap<ServerId, String>,
-    /// The servers that have got an ID.
-    servers: ServerSet,
-    /// Whether a server has got no ID of its own, because all were taken.
-    pub(crate) has_too_many_servers: bool,
+    pub(crate) ids: ServerIds,
     /// Field names of each RPC that cannot be mapped to those of Figure 2, by RPC name.
     pub(crate) unknown: BTreeMap<String, Vec<String>>,
     /// The fields that keep calls from being parsed, by RPC name.
@@ -116,26 +79,6 @@ struct ParsedRequest {
     misplaced: Option<Misplaced>,
     /// Whether the sender is unknown. `request` then has the receiver in its place.
     lacks_sender: bool,
-}
-
-/// The form of a server name, used to detect incompatible naming schemes: a number up to 63, or a name
-/// reduced to its punctuation.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum NameStyle {
-    Number,
-    Name(String),
-}
-
-impl NameStyle {
-    fn of(server: &Json<'_>) -> Option<NameStyle> {
-        let punctuation =
-            |text: &str| text.chars().filter(|character| !character.is_alphanumeric()).collect();
-        Some(match server.as_i64() {
-            Some(0..=63) => NameStyle::Number,
-            Some(_) => NameStyle::Name(String::new()),
-            None => NameStyle::Name(punctuation(server.as_str()?)),
-        })
-    }
 }
 
 impl CallParser {
@@ -220,8 +163,8 @@ impl CallParser {
     /// understood becomes `Request::Other`.
     pub(crate) fn parse_call(&mut self, object: &Json<'_>, line: usize, times: CallTimes) -> Option<Call> {
         let name = object.get("rpc")?.as_str()?;
-        let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.server_id(to));
-        let from = object.get("from").and_then(|from| self.server_id(from));
+        let to = object.get("at").or_else(|| object.get("to")).and_then(|to| self.ids.server_id(to));
+        let from = object.get("from").and_then(|from| self.ids.server_id(from));
         let (args, reply_fields) = (flattened_fields(args_of(object)), flattened_fields(reply_of(object)));
         let (name, kind) = self.name_and_kind(name, &args, &reply_fields);
         // The index may also be inside a message that is embedded as text.
@@ -405,18 +348,22 @@ impl CallParser {
         let from = match (sender, from) {
             (Some(_), from) => {
                 self.misnames_sender[kind as usize] |=
-                    from.is_some_and(|from| self.known_server(&from.value) != sender);
+                    from.is_some_and(|from| self.ids.known_server(&from.value) != sender);
                 sender
             }
             _ if is_misnamed => None,
             (None, Some(from)) => {
                 self.sender_styles.extend(NameStyle::of(&from.value));
-                Some(self.server_id(&from.value)?)
+                Some(self.ids.server_id(&from.value)?)
             }
             // A serializer that omits zeros also omits server 0.
-            (None, None) => {
-                names.as_ref()?.args.get(1)?.as_ref().filter(|_| self.names.is_empty()).and(ServerId::new(1))
-            }
+            (None, None) => names
+                .as_ref()?
+                .args
+                .get(1)?
+                .as_ref()
+                .filter(|_| self.ids.names.is_empty())
+                .and(ServerId::new(1)),
         };
         let (lacks_sender, from) = (from.is_none(), from.unwrap_or(to));
         // A null index leaves the index of the first entry open. Only inference over all calls can determine
@@ -520,63 +467,6 @@ impl CallParser {
         let name = names.as_ref().and_then(|names| names.reply.get(1)?.as_deref());
         Some(Reply { term, agreed: result != name.is_some_and(is_negated_result) })
     }
-
-    /// Returns the ID for a server's name in the trace. A small number `n` becomes ID `n + 1`. Other names
-    /// get IDs from `ServerId::MAX` downward, in order of appearance. Returns `None` if `name` is neither
-    /// text nor a number, or no ID is left.
-    pub(crate) fn server_id(&mut self, name: &Json<'_>) -> Option<ServerId> {
-        if let Some(server) = self.known_server(name) {
-            self.servers.insert(server);
-            return Some(server);
-        }
-        let text = server_name(name)?.into_owned();
-        self.has_too_many_servers |= self.servers.len() == usize::from(ServerId::MAX);
-        let server = ServerId::new(ServerId::MAX.checked_sub(u8::try_from(self.names.len()).ok()?)?)?;
-        self.servers.insert(server);
-        self.names.insert(server, text);
-        Some(server)
-    }
-
-    /// Returns the ID of a server that has a small number, or a name that already has an ID.
-    pub(crate) fn known_server(&self, name: &Json<'_>) -> Option<ServerId> {
-        let text = &*server_name(name)?;
-        // The lab's network writes "2", or "server-0-2" if there are groups.
-        let number = text.strip_prefix("server-").and_then(|rest| rest.rsplit('-').next()).unwrap_or(text);
-        let numbered = number.parse().ok().and_then(|number: u8| ServerId::new(number.checked_add(1)?));
-        numbered.or_else(|| self.names.iter().find(|(_, name)| *name == text).map(|(known, _)| *known))
-    }
-}
-
-/// Returns the text that names a server, with an integer in its shortest form.
-fn server_name<'a>(name: &'a Json<'_>) -> Option<Cow<'a, str>> {
-    name.as_i64().map(|number| Cow::Owned(number.to_string())).or_else(|| name.as_str().map(Cow::Borrowed))
-}
-
-/// Returns whether the log starts at index 0: some call has a null or absent index, and some call has index 0
-/// with a positive term.
-fn counts_from_zero(names: &FieldNames, calls: &RpcSamples) -> bool {
-    let column = |role: usize| {
-        let name = names.args.get(role)?.as_ref()?;
-        calls.args.names.iter().position(|known| known == name)
-    };
-    let (Some(index), Some(term)) = (column(2), column(3)) else { return false };
-    let is_first = |(index, term): (Cell, Cell)| index == Cell::Number(0) && term.number() > Some(0);
-    calls.args.column(index).any(|cell| cell == Cell::Missing)
-        && calls.args.column(index).zip(calls.args.column(term)).any(is_first)
-}
-
-fn kind_of_args(args: &[Field<'_>]) -> Option<RpcKind> {
-    kind_by_args(&args.iter().map(|field| &*field.name).collect::<Vec<_>>())
-}
-
-/// Returns the arguments of a call.
-fn args_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
-    ["args", "request", "req"].iter().find_map(|name| call.get(name))
-}
-
-/// Returns the reply of a call.
-fn reply_of<'o, 'a>(call: &'o Json<'a>) -> Option<&'o Json<'a>> {
-    ["reply", "response", "resp"].iter().find_map(|name| call.get(name))
 }
 
 /// Returns the entries of a request, or `None` if their form is not understood. `null`, `""` and `{}` are
@@ -589,110 +479,6 @@ fn entry_list<'f, 'a>(entries: &'f Json<'a>) -> Option<&'f [Json<'a>]> {
         Json::Object(fields) if fields.is_empty() => Some(&[]),
         _ => None,
     }
-}
-
-/// Returns whether the arguments have a pre-vote flag that is set. Some implementations use one RPC for votes
-/// and pre-votes.
-fn is_pre_vote(args: &[Field<'_>]) -> bool {
-    args.iter().any(|field| field.value.as_bool() == Some(true) && is_pre_vote_flag(&field.name))
-}
-
-/// Returns whether a request is the reply to an earlier one. A handler with such a name has the arguments of
-/// Figure 2.
-fn is_response(rpc: &str, args: &[Field<'_>]) -> bool {
-    is_response_rpc(rpc)
-        && (args.iter().any(|field| mentions(&field.name, &["success", "grant"]))
-            || !args.iter().any(|field| mentions(&field.name, &["prev", "candidate", "included"])))
-}
-
-/// Returns the fields of an object, flattened by one level: `Index` inside `LastLog` also appears as
-/// `LastLogIndex`. Entries written as tuples or inside wrappers become plain objects.
-fn flattened_fields<'f, 'a>(object: Option<&'f Json<'a>>) -> Cow<'f, [Field<'a>]> {
-    let own = object.map(Json::fields).unwrap_or_default();
-    let has_tuples = |field: &Field<'_>| matches!(field.value.items().first(), Some(Json::List(_)));
-    let has_wrappers = |field: &Field<'_>| field.value.items().first().and_then(unwrap_entry).is_some();
-    if own.iter().all(|field| field.value.fields().is_empty() && !has_tuples(field) && !has_wrappers(field)) {
-        return Cow::Borrowed(own);
-    }
-    let mut fields = Vec::new();
-    for field in own {
-        if has_tuples(field) {
-            let items = items(field.raw).into_iter().map(|(item, raw)| match item {
-                Json::List(_) => Json::Object(tuple(raw)),
-                item => item,
-            });
-            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
-            continue;
-        }
-        if has_wrappers(field) {
-            let items = field.value.items().iter().map(|item| unwrap_entry(item).unwrap_or(item).clone());
-            fields.push(Field { value: Json::List(items.collect()), ..field.clone() });
-            continue;
-        }
-        if name_matches(&field.name, "entries")
-            && let Some(entries) = zipped_entries(&field.value)
-        {
-            fields.push(Field { value: Json::List(entries), ..field.clone() });
-            continue;
-        }
-        let mut inner = field.value.fields().iter();
-        // Some implementations nest the list in an object, together with the index of its first entry.
-        if name_matches(&field.name, "entries")
-            && let Some(list) = inner.find(|inner| matches!(inner.value, Json::List(_)))
-        {
-            fields.push(Field { name: field.name.clone(), ..list.clone() });
-            continue;
-        }
-        fields.push(field.clone());
-        for inner in field.value.fields() {
-            fields.push(Field { name: format!("{}{}", field.name, inner.name).into(), ..inner.clone() });
-        }
-    }
-    Cow::Owned(fields)
-}
-
-/// Returns the entries in an object that holds a list of terms and a list of commands of the same length.
-fn zipped_entries<'a>(lists: &Json<'a>) -> Option<Vec<Json<'a>>> {
-    let is_terms = |field: &Field<'_>| field.name.to_ascii_lowercase().ends_with("terms");
-    let (terms, commands) = match lists.fields() {
-        [terms, commands] | [commands, terms] if is_terms(terms) && !is_terms(commands) => (terms, commands),
-        _ => return None,
-    };
-    let column = |list: &Field<'a>, name: &'static str| {
-        let field = |(value, raw)| Field { name: name.into(), value, raw };
-        matches!(list.value, Json::List(_) | Json::Null)
-            .then(|| items(list.raw).into_iter().map(field).collect::<Vec<_>>())
-    };
-    let (terms, commands) = (column(terms, "term")?, column(commands, "command")?);
-    let entry = |(term, command)| Json::Object(vec![term, command]);
-    (terms.len() == commands.len()).then(|| terms.into_iter().zip(commands).map(entry).collect())
-}
-
-/// Returns the entry inside a wrapper that only adds its type name, as some serializers write it. An object
-/// with a numeric field is the entry itself, whatever its command contains.
-fn unwrap_entry<'f, 'a>(wrapper: &'f Json<'a>) -> Option<&'f Json<'a>> {
-    let values = || wrapper.fields().iter().map(|field| &field.value);
-    let entry =
-        values().find(|value| value.fields().iter().any(|field| name_matches(&field.name, "term")))?;
-    values().all(|value| value.as_i64().is_none()).then_some(entry)
-}
-
-/// Parses a JSON array as a struct whose field names are the positions, from 0.
-fn tuple(raw: &str) -> Vec<Field<'_>> {
-    let fields = items(raw).into_iter().zip(0..);
-    fields.map(|((value, raw), position)| Field { name: position.to_string().into(), value, raw }).collect()
-}
-
-/// Parses a JSON array into its items, each with its raw text.
-pub(crate) fn items(raw: &str) -> Vec<(Json<'_>, &str)> {
-    let mut items = Vec::new();
-    let mut rest = raw.trim_start().strip_prefix('[');
-    while let Some((value, length)) = rest.and_then(Json::read) {
-        let (raw, after) = rest.unwrap_or_default().split_at(length);
-        items.push((value, raw.trim()));
-        rest = after.trim_start().strip_prefix(',');
-    }
-    items
 }
 
 /// Returns the field that holds an entry's term.

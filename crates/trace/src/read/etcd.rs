@@ -3,14 +3,15 @@
 //! Each line is one step of a server, with its term, vote and last log index. Only the number of entries is
 //! recorded. An entry's term is inferred from the term of the leader whose log grew; its command is unknown.
 
-use super::calls::CallParser;
-use super::skipped::Skipped;
+use super::server_ids::ServerIds;
 use super::test_output::line_attribution;
 use crate::decode::json::Json;
 use crate::decode::json_scan::scan_objects;
-use crate::explain::server_states::{Condition, ServerState};
 use crate::infer::clock::Clock;
-use crate::model::{Call, Event, EventKind, Outcome, Reply, Request, Test, Trace, Unread, last_entry_id};
+use crate::model::{
+    Call, Condition, Event, EventKind, Outcome, Reply, Request, ServerState, Skipped, Test, Trace, Unread,
+    last_entry_id,
+};
 use raftglass_raft::{Body, Entries, Entry, EntryId, Index, Log, Message, ServerId, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -26,8 +27,7 @@ const MAX_TOTAL_ENTRIES: usize = 5_000_000;
 /// Incremental reader of an etcd trace.
 #[derive(Default)]
 pub(crate) struct EtcdReader {
-    /// Maps server names to IDs.
-    parser: CallParser,
+    ids: ServerIds,
     servers: BTreeMap<ServerId, Server>,
     /// Requests in flight, keyed by their raw JSON, which is identical at sender and receiver.
     in_flight: BTreeMap<String, VecDeque<SentRequest>>,
@@ -121,7 +121,7 @@ impl EtcdReader {
         let name = event.get("name")?.as_str()?;
         let state = event.get("state")?;
         let step = Step {
-            at: self.parser.server_id(event.get("nid")?)?,
+            at: self.ids.server_id(event.get("nid")?)?,
             term: Term(state.get("term")?.as_u64()?),
             vote: state.get("vote").and_then(|vote| self.voter(vote)),
             commit: Index(state.get("commit")?.as_u64()?),
@@ -167,7 +167,7 @@ impl EtcdReader {
 
     /// Parses a `vote` field, in which 0 means no vote.
     fn voter(&mut self, name: &Json<'_>) -> Option<ServerId> {
-        if name.as_i64() == Some(0) { None } else { self.parser.server_id(name) }
+        if name.as_i64() == Some(0) { None } else { self.ids.server_id(name) }
     }
 
     /// Records a server start. An empty log with a lower term than before begins a new test.
@@ -239,8 +239,7 @@ impl EtcdReader {
     /// message types.
     fn request(&mut self, message: &Json<'_>) -> Option<Request> {
         let count = |name| message.get(name).and_then(Json::as_u64);
-        let (from, to) =
-            (self.parser.server_id(message.get("from")?)?, self.parser.server_id(message.get("to")?)?);
+        let (from, to) = (self.ids.server_id(message.get("from")?)?, self.ids.server_id(message.get("to")?)?);
         let (term, index) = (Term(count("term")?), Index(count("index")?));
         let (entries, leader_commit) = (count("entries")?, Index(count("commit")?));
         let last = EntryId { index, term: Term(count("logTerm")?) };
@@ -279,7 +278,7 @@ impl EtcdReader {
     /// Pairs a response with the request that the server is handling, adds the call to the test, and updates
     /// the server's log. Returns `None` if the response is malformed.
     fn on_response(&mut self, step: &Step, message: &Json<'_>, line: usize) -> Option<()> {
-        let to = self.parser.server_id(message.get("to")?)?;
+        let to = self.ids.server_id(message.get("to")?)?;
         let (reply_term, rejects) = (Term(message.get("term")?.as_u64()?), message.get("reject")?.as_bool()?);
         let matched = message.get("index")?.as_u64()?;
         let leader = self.servers.get(&to).and_then(|server| server.log.clone());
@@ -335,12 +334,12 @@ impl EtcdReader {
         self.finish_test();
         Trace {
             tests: self.tests,
-            names: self.parser.names,
+            names: self.ids.names,
             torn: self.torn,
             skipped: self.skipped,
             other_lines: self.other_lines,
             lacks_commands: true,
-            has_too_many_servers: self.parser.has_too_many_servers,
+            has_too_many_servers: self.ids.has_too_many_servers,
             ..Trace::default()
         }
     }

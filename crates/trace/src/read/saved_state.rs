@@ -1,25 +1,10 @@
-//! The values that a server has saved, as the hook decodes them, and the ways to read Raft's state from them.
+//! Parses the values that a server has saved, as the hook decodes them.
 
 use crate::decode::json::Json;
-use crate::model::{Event, EventKind, Test};
+use crate::model::{Event, EventKind, SavedList, SavedState, Test};
 
 /// Maximum number of values of a state, and of integer fields of a list's element.
 const MAX_VALUES: usize = 32;
-
-/// The contents of a server's stable storage. The trace does not say which value is which.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct SavedState {
-    pub(crate) numbers: Vec<i64>,
-    pub(crate) lists: Vec<SavedList>,
-}
-
-/// The length of a list, and the integer fields of its first and last element.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct SavedList {
-    len: i64,
-    first: Vec<i64>,
-    pub(crate) last: Vec<i64>,
-}
 
 impl SavedState {
     /// Parses the field `state` of a line. Returns `None` unless all of it is understood.
@@ -39,10 +24,6 @@ impl SavedState {
             }
         }
         Some(state)
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.numbers.is_empty() && self.lists.is_empty()
     }
 }
 
@@ -76,60 +57,4 @@ impl SavedStates {
 
 fn shows_disk(event: &Event) -> bool {
     matches!(event.what, EventKind::Save(_) | EventKind::Start(_))
-}
-
-/// A term and a second number: 0 for the term itself, the candidate of a vote, or the index of an entry.
-pub(crate) type Value = (i64, i64);
-
-/// A possible location of the term, the vote or the log among the saved values.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Layout {
-    /// The number at this position is the term.
-    Term(usize),
-    /// The number at `vote` is the candidate's number plus `offset`.
-    Vote { term: usize, vote: usize, offset: i64 },
-    /// The number at `vote` shows only that the server has voted: it is 1 or, if `is_term`, the term.
-    HasVoted { term: usize, vote: usize, is_term: bool },
-    /// This list is the log, and this field of its elements is their term. If `skips_dummy`, a first element
-    /// without a term is not counted.
-    Log { list: usize, field: usize, skips_dummy: bool },
-    /// The log is spread over all lists.
-    SplitLog,
-}
-
-impl Layout {
-    /// Returns the saved term, vote or last entry; `None` if `state` lacks it or the layout does not show it.
-    pub(crate) fn read(self, state: &SavedState) -> Option<Value> {
-        let number = |position: usize| state.numbers.get(position).copied();
-        match self {
-            Layout::Term(term) => Some((number(term)?, 0)),
-            Layout::Vote { term, vote, offset } => {
-                Some((number(term)?, number(vote)?.saturating_sub(offset)))
-            }
-            Layout::Log { list, field, skips_dummy } => {
-                let SavedList { len, first, last } = state.lists.get(list)?;
-                let has_dummy = skips_dummy && first.get(field).is_some_and(|term| *term <= 0);
-                Some((last.get(field).copied().unwrap_or(i64::MAX), len - i64::from(has_dummy)))
-            }
-            Layout::HasVoted { .. } | Layout::SplitLog => None,
-        }
-    }
-
-    /// Returns whether `state` may have the `needed` value, or a later one that supersedes it.
-    pub(crate) fn covers(self, state: &SavedState, needed: Value) -> bool {
-        let number = |position: usize| state.numbers.get(position).copied();
-        match self {
-            Layout::Term(_) | Layout::Log { .. } => {
-                self.read(state).is_some_and(|(term, index)| term >= needed.0 && index >= needed.1)
-            }
-            Layout::Vote { term, .. } => number(term) > Some(needed.0) || self.read(state) == Some(needed),
-            Layout::HasVoted { term, vote, is_term } => {
-                let mark = if is_term { needed.0 } else { 1 };
-                number(term) > Some(needed.0) || (number(term), number(vote)) == (Some(needed.0), Some(mark))
-            }
-            Layout::SplitLog => {
-                state.lists.iter().map(|list| list.len).fold(0, i64::saturating_add) >= needed.1
-            }
-        }
-    }
 }

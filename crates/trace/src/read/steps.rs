@@ -4,40 +4,8 @@
 //! change a verdict.
 
 use crate::decode::json::Json;
-use crate::model::Test;
+use crate::model::{Step, Test};
 use raftglass_raft::{ServerId, Term};
-
-/// An event that the lab gave to a server, with the server's answer and prints.
-///
-/// The middle of a long text is replaced by a note such as `[… 5000 bytes …]`, so `given` and `answer` need not
-/// be valid JSON. If the program failed at this event, `answer` is its invalid answer or empty, and `term` and
-/// `leader` are `None`.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Step {
-    /// Line number in the file, from 1.
-    pub line: usize,
-    /// Time in microseconds, as in [`Event::time`](crate::Event::time).
-    ///
-    /// A step precedes the events that have the same time. For a request, this is the time of its call. A
-    /// server's first step is later than its `Start` event, and no step is later than the messages that it sends.
-    pub time: u64,
-    /// The server that was given the event.
-    pub server: ServerId,
-    /// The event, as the line of JSON that the server read.
-    pub given: String,
-    /// The line with which the server answered.
-    pub answer: String,
-    /// The server's other output while it handled the event.
-    pub printed: String,
-    /// The server's term, or `None` if the answer leaves it as it is.
-    pub term: Option<Term>,
-    /// Whether the server leads, or `None` if the answer leaves that as it is.
-    pub leader: Option<bool>,
-    /// The server's timer: `None` if it is left as it is, `Some(None)` if none runs after this step, or else its
-    /// new duration in microseconds. The lab also writes `Some(None)` if a timer has fired, or a server has
-    /// started, and the answer sets no timer.
-    pub timer: Option<Option<u64>>,
-}
 
 /// The lines about steps in one run, in line order.
 #[derive(Default)]

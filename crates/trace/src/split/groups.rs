@@ -3,8 +3,7 @@
 use super::test_boundaries::line_count;
 use super::unnamed_groups::{begins_twice, may_hide_groups};
 use crate::decode::json::Json;
-use crate::model::{Test, Unread};
-use crate::read::skipped::Skipped;
+use crate::model::{Skipped, Test, Unread};
 use std::collections::BTreeMap;
 
 /// Group of the lines that name none.

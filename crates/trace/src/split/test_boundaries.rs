@@ -3,9 +3,8 @@
 //! Boundaries come from `test` and `end` events, from test names that `go test` prints or, if the tester
 //! records nothing, from servers that appear to have lost all state.
 
-use crate::facts::is_unparsed_call;
-use crate::model::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Test};
-use crate::read::skipped::Skipped;
+use crate::infer::rpc_kinds::is_unparsed_call;
+use crate::model::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Skipped, Test};
 use raftglass_raft::{Body, EntryId, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::mem::take;

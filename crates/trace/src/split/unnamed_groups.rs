@@ -3,8 +3,7 @@
 //! Each group begins with an election among empty logs, so a server ID that belongs to two groups appears to
 //! begin twice. One faulty cluster can look the same, but only `start` lines could prove that it is one.
 
-use crate::facts::{MAX_FIRST_REQUEST_DELAY, reply_arrival_times};
-use crate::model::{Call, EventKind, Request, Test, last_entry_id};
+use crate::model::{Call, EventKind, MAX_FIRST_REQUEST_DELAY, Request, Test, last_entry_id};
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -59,7 +58,7 @@ fn votes_twice(test: &Test) -> bool {
 /// Returns whether a candidate with an empty log asks a server twice in one term, other than as a retry: it
 /// already has the reply, or sends both requests at once.
 fn repeats_election(test: &Test) -> bool {
-    let arrivals = reply_arrival_times(test);
+    let arrivals = test.replies_heard();
     let mut answered: BTreeMap<(ServerId, ServerId, Term), (&Call, u64)> = BTreeMap::new();
     for (event_index, call, Message { from, to, term, .. }) in first_elections(test) {
         if let Some(arrival) = arrivals.get(&event_index) {

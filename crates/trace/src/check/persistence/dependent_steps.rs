@@ -1,11 +1,11 @@
 //! Collects the replies, vote requests and commits that depend on persistent state. Times are in microseconds.
 
 use super::disks::{Disks, written_at};
+use super::layouts::Value;
 use super::save_before_reply::message;
 use crate::check::apply_order::own_events;
 use crate::facts::Facts;
 use crate::model::{DependentStep, EventKind};
-use crate::read::saved_state::Value;
 use raftglass_raft::{Body, Index, Message, Payload, ServerId, Term};
 use std::collections::BTreeMap;
 

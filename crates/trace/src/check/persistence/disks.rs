@@ -1,7 +1,6 @@
 //! The history of each server's stable storage. Times are in microseconds.
 
-use crate::model::{Call, Event, EventKind, SkipReason, Test};
-use crate::read::saved_state::SavedState;
+use crate::model::{Call, Event, EventKind, SavedState, SkipReason, Test};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::iter;

@@ -2,9 +2,10 @@
 //! before responding to RPCs" (Figure 2, State).
 
 use super::disks::{Disks, written_at};
-use crate::facts::{Facts, MAX_FIRST_REQUEST_DELAY};
+use crate::facts::Facts;
 use crate::model::{
-    Call, Check, Coverage, Event, EventKind, Fault, Request, SkipReason, Test, last_entry_id,
+    Call, Check, Coverage, Event, EventKind, Fault, MAX_FIRST_REQUEST_DELAY, Request, SkipReason, Test,
+    last_entry_id,
 };
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::BTreeMap;

@@ -5,10 +5,10 @@
 
 use super::dependent_steps::{Requirement, Requirements};
 use super::disks::{Disk, Disks, Version};
+use super::layouts::{Layout, Value};
 use super::save_before_reply::message;
 use crate::facts::Facts;
-use crate::model::{Check, Coverage, DependentStep, EventKind, Fault, SkipReason};
-use crate::read::saved_state::{Layout, SavedState, Value};
+use crate::model::{Check, Coverage, DependentStep, EventKind, Fault, SavedState, SkipReason};
 use raftglass_raft::{Body, Index, ServerId, Term};
 
 /// Maximum number of saves that are searched for one step.

@@ -1,7 +1,6 @@
 //! Detects followers whose election timer is not reset by AppendEntries.
 
-use super::Hint;
-use crate::model::{EventKind, Request, Test};
+use crate::model::{EventKind, Hint, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Detects leaders that send new entries only with their heartbeats.
 
-use crate::model::{Call, Request, Test};
+use crate::model::{Call, Pace, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
@@ -9,17 +9,6 @@ use std::collections::BTreeMap;
 const MIN_COMMANDS: usize = 20;
 /// Time that lab 4 of MIT 6.5840 allows per command, in microseconds.
 const MAX_COMMAND_LATENCY: u64 = 33_000;
-
-/// A series of commands that a leader replicated at one per heartbeat interval.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Pace {
-    /// The leader.
-    pub leader: ServerId,
-    /// Number of consecutive commands in the series.
-    pub commands: usize,
-    /// Median time between two commands, in microseconds. This is taken to be the heartbeat interval.
-    pub each: u64,
-}
 
 impl Test {
     /// Returns the longest series in which a leader sent a follower exactly one new entry per AppendEntries,

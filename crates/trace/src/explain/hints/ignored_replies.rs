@@ -3,8 +3,8 @@
 //! Many Rafts drop a reply whose term is not their own. Such a reply is ruled out only if it was lost, if its
 //! receiver made the same progress anyway, or if a reply of the same kind provably had its effect.
 
-use super::{Hint, repeated_rejections, unused_majorities};
-use crate::model::{Call, Fault, Judgement, Request, Test, Verdict};
+use super::{repeated_rejections, unused_majorities};
+use crate::model::{Call, Fault, Hint, Judgement, Request, Test, Verdict};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Detects tests in which no entry was ever replicated. This is not a fault, but may explain a failure.
 
-use crate::facts::is_unparsed_call;
+use crate::infer::rpc_kinds::is_unparsed_call;
 use crate::model::{Request, Test};
 use raftglass_raft::{Body, EntryId, Message};
 

@@ -1,7 +1,6 @@
 //! Detects a follower that still rejects the same `prevLogIndex` when a test ends.
 
-use super::Hint;
-use crate::model::Test;
+use crate::model::{Hint, Test};
 use raftglass_raft::{Index, ServerId, Term};
 use std::collections::BTreeMap;
 

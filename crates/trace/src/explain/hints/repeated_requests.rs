@@ -1,7 +1,6 @@
 //! Detects leaders that send the same AppendEntries again and again without a pause.
 
-use super::Hint;
-use crate::model::{Request, Test};
+use crate::model::{Hint, Request, Test};
 use raftglass_raft::{Body, Message, ServerId};
 use std::collections::BTreeMap;
 

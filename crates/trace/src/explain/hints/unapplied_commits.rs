@@ -1,7 +1,6 @@
 //! Detects committed entries that no server applies.
 
-use super::Hint;
-use crate::model::{EventKind, Request, Test};
+use crate::model::{EventKind, Hint, Request, Test};
 use raftglass_raft::{Body, Index, Message, Payload, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,7 +1,6 @@
 //! Detects candidates that receive the votes of a majority but do not lead, after a test's last leader.
 
-use super::Hint;
-use crate::model::{EventKind, Test};
+use crate::model::{EventKind, Hint, Test};
 use raftglass_raft::{ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 

@@ -1,24 +1,10 @@
 //! Finds the fields that only their values identify, and the faults that depend on such a guess.
 
-use super::Role;
+use super::roles::Role;
 use super::samples::{Cell, Table};
 use super::unclear::paper_name;
-use crate::infer::rpc_and_field_names::{
-    FieldMeaning, field_meaning, mentions, name_matches, names_other_value,
-};
-use crate::model::{DependentStep, Fault, Test};
-use raftglass_raft::{Decision, VoteRefusal};
-use std::sync::Arc;
-
-/// A field whose name does not show which field of Figure 2 it is.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct GuessedField {
-    /// The field's name in the trace.
-    pub name: Arc<str>,
-    /// The name of the field of Figure 2 that it may be.
-    pub paper_name: &'static str,
-    pub(crate) meaning: FieldMeaning,
-}
+use crate::infer::rpc_and_field_names::{field_meaning, mentions, name_matches, names_other_value};
+use crate::model::{DependentStep, Fault, FieldMeaning, GuessedField, Test};
 
 /// Returns the guesses in `columns`, which has the column of `table` for each of `roles`.
 pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &[Option<usize>]) -> Vec<GuessedField> {
@@ -102,26 +88,5 @@ impl Test {
             | (FieldMeaning::Agreed, Fault::Answer { vote: false, .. }) => true,
             _ => field.paper_name == "voteGranted" || fault.depends_on_logs(),
         })
-    }
-}
-
-impl Fault {
-    /// Returns `false` if terms and votes alone prove the fault.
-    pub(crate) fn depends_on_logs(&self) -> bool {
-        !matches!(
-            self,
-            Fault::OldTerm { .. }
-                | Fault::SecondVote { .. }
-                | Fault::NotElected { .. }
-                | Fault::SecondLeader { .. }
-                | Fault::NotSaved { entry: None, .. }
-                | Fault::Answer {
-                    why: Some(
-                        Decision::RefuseStaleTerm { .. }
-                            | Decision::RefuseVote { because: VoteRefusal::AlreadyVoted { .. }, .. }
-                    ),
-                    ..
-                }
-        )
     }
 }

@@ -1,35 +1,10 @@
 //! Finds the fields that keep the calls of an RPC from being understood.
 
-use super::{FieldNames, Role, roles};
+use super::roles::{FieldNames, Role, roles};
 use crate::decode::json::{Field, Json};
-use crate::infer::rpc_and_field_names::{FieldMeaning, RpcKind, field_meaning, name_matches};
+use crate::infer::rpc_and_field_names::{RpcKind, field_meaning, name_matches};
+use crate::model::{FieldForm, FieldMeaning, UnclearField};
 use std::collections::BTreeMap;
-
-/// A field of Figure 2 that an RPC lacks, or has in a form that is not understood.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct UnclearField {
-    /// The field's name in the trace or, if it is missing, in Figure 2.
-    pub name: String,
-    /// Whether no call has the field.
-    pub is_missing: bool,
-    /// Whether the field belongs to the reply, and not to the arguments.
-    pub in_reply: bool,
-    /// The form that the value must have.
-    pub form: FieldForm,
-}
-
-/// The form of a field's value.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FieldForm {
-    /// An integer.
-    Number,
-    /// A server's number or name.
-    Server,
-    /// True or false.
-    Boolean,
-    /// A list of entries, each with a term and a command.
-    Entries,
-}
 
 /// Observations from the calls of one RPC that could not be parsed. For each field of Figure 2, by whether it
 /// is in the reply and by its position, the value is the problem, or `None` if there is none.

@@ -1,0 +1,85 @@
+//! The kinds of hints.
+
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
+
+/// A pattern that suggests a mistake. A hint never changes the [`TestOutcome`](crate::TestOutcome).
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Hint {
+    /// The servers started, but none of them ever replied.
+    Silent,
+    /// No leader sent an entry. See [`Test::lacks_entries`](crate::Test::lacks_entries).
+    NoEntries,
+    /// An entry is known to be committed for at least a second, but no server applies it.
+    NeverApplied {
+        /// The entry's index.
+        index: Index,
+        /// The servers that know it to be committed.
+        servers: ServerSet,
+    },
+    /// Followers repeatedly start elections right after they accept an AppendEntries.
+    TimerNotReset {
+        /// The number of such elections.
+        elections: usize,
+        /// The longest time from the AppendEntries to such an election, in microseconds.
+        within: u64,
+    },
+    /// A leader repeats its AppendEntries without a pause.
+    NoPause {
+        /// The leader.
+        leader: ServerId,
+        /// The number of repetitions.
+        requests: usize,
+    },
+    /// A leader sends new entries only with its heartbeats.
+    Paced(Pace),
+    /// Until the test's last seconds, a leader repeats a `prevLogIndex` whose rejection it has received.
+    KeepsRejecting {
+        /// The leader.
+        leader: ServerId,
+        /// The server that rejects the requests.
+        follower: ServerId,
+        /// The `prevLogIndex`.
+        index: Index,
+        /// The number of consecutive rejections.
+        rejections: usize,
+        /// Line numbers of the first and the last rejection.
+        lines: (usize, usize),
+        /// Line number of the last rejection, if it may have been ignored because of an outdated term.
+        stale_line: Option<usize>,
+    },
+    /// A candidate receives the votes of a majority, but no server leads that term or a later one.
+    DoesNotLead {
+        /// The candidate.
+        candidate: ServerId,
+        /// The term of the election.
+        term: Term,
+        /// Line number of the vote that completes the majority.
+        line: usize,
+        /// Time from the arrival of that vote to the end of the candidacy, in microseconds.
+        silence: u64,
+        /// Line number of one of the votes, if it may have been ignored because of an outdated term.
+        stale_line: Option<usize>,
+    },
+}
+
+impl Hint {
+    /// Returns the line number of a reply whose outdated term may explain the pattern.
+    #[must_use]
+    pub fn stale_line(&self) -> Option<usize> {
+        match self {
+            Hint::KeepsRejecting { stale_line, .. } | Hint::DoesNotLead { stale_line, .. } => *stale_line,
+            _ => None,
+        }
+    }
+}
+
+/// A series of commands that a leader replicated at one per heartbeat interval.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Pace {
+    /// The leader.
+    pub leader: ServerId,
+    /// Number of consecutive commands in the series.
+    pub commands: usize,
+    /// Median time between two commands, in microseconds. This is taken to be the heartbeat interval.
+    pub each: u64,
+}
