@@ -19,9 +19,9 @@ fn normalized(name: &str) -> impl Iterator<Item = u8> {
 }
 
 /// Returns whether `name` equals the Figure 2 name `wanted`, ignoring case and punctuation. `wanted` must be
-/// lowercase and alphanumeric.
+/// alphanumeric.
 pub(crate) fn name_matches(name: &str, wanted: &str) -> bool {
-    normalized(name).eq(wanted.bytes())
+    normalized(name).eq(wanted.bytes().map(|byte| byte.to_ascii_lowercase()))
 }
 
 fn contains_any(name: &str, words: &[&str]) -> bool {

@@ -47,7 +47,7 @@ pub(crate) fn identify(
             // The lines that name their sender may identify the senders of the others.
             names = infer_field_names(kind, calls);
         }
-        let has_log = names.as_ref().is_some_and(|names| matches!(names.args.get(2), Some(Some(_))));
+        let has_log = names.as_ref().is_some_and(|names| names.args.index.is_some());
         let is_named = named.or(by_keyword) == Some(kind);
         match kind {
             RpcKind::Vote if has_log || by_args == Some(kind) => votes.push((name, &*calls, is_named)),
@@ -87,7 +87,7 @@ fn may_select_kind(calls: &RpcSamples, names: &FieldNames) -> bool {
         let may_be_flag = names.kind == Some(RpcKind::Vote) && field_meaning(name).is_none();
         (may_be_flag || mentions(name, &["type", "kind"]))
             && !name_matches(name, "to")
-            && !names.args.iter().flatten().any(|known| known.starts_with(name))
+            && !names.args.values().any(|known| known.starts_with(name))
             && !calls.args.is_constant(column)
     })
 }

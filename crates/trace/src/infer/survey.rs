@@ -43,11 +43,11 @@ impl Survey {
 /// Returns whether the log starts at index 0: some call has a null or absent index, and some call has index 0
 /// with a positive term.
 pub(crate) fn counts_from_zero(names: &FieldNames, calls: &RpcSamples) -> bool {
-    let column = |role: usize| {
-        let name = names.args.get(role)?.as_ref()?;
-        calls.args.names.iter().position(|known| known == name)
+    let column =
+        |name: &Option<String>| calls.args.names.iter().position(|known| Some(known) == name.as_ref());
+    let Some((index, term)) = column(&names.args.index).zip(column(&names.args.log_term)) else {
+        return false;
     };
-    let (Some(index), Some(term)) = (column(2), column(3)) else { return false };
     let is_first = |(index, term): (Cell, Cell)| index == Cell::Number(0) && term.number() > Some(0);
     calls.args.column(index).any(|cell| cell == Cell::Missing)
         && calls.args.column(index).zip(calls.args.column(term)).any(is_first)

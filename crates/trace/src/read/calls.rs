@@ -7,7 +7,7 @@ use crate::infer::call_fields::{
     args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, reply_of,
 };
 use crate::infer::clock::CallTimes;
-use crate::infer::fields::roles::{FieldNames, Role, roles};
+use crate::infer::fields::roles::{ByRole, FieldNames, Role, roles};
 use crate::infer::fields::unclear::FieldProblems;
 use crate::infer::index_base::{IndexBase, is_null, number};
 use crate::infer::missing_senders::MissingSenders;
@@ -284,7 +284,7 @@ impl CallParser {
     fn is_negated_append(&self, rpc: &str) -> bool {
         self.field_names(rpc).flatten().is_some_and(|names| {
             names.kind == Some(RpcKind::Append)
-                && matches!(names.reply.get(1), Some(Some(name)) if is_negated_result(name))
+                && names.reply.agreed.as_deref().is_some_and(is_negated_result)
         })
     }
 
@@ -296,15 +296,14 @@ impl CallParser {
         &mut self,
         fields: &'f [Field<'a>],
         roles: &[Role],
-        names: Option<&[Option<String>]>,
-    ) -> Vec<Option<&'f Field<'a>>> {
-        let Some(names) = names else {
-            let exact = |role: &Role| fields.iter().find(|field| name_matches(&field.name, role.name));
-            let found: Vec<_> = roles.iter().map(exact).collect();
-            self.needs_inference |= found.iter().any(Option::is_none);
-            return found;
-        };
-        names.iter().map(|name| fields.iter().find(|field| Some(&*field.name) == name.as_deref())).collect()
+        names: Option<&ByRole<String>>,
+    ) -> ByRole<&'f Field<'a>> {
+        let found = ByRole::from_fn(roles, &|role| match names {
+            Some(names) => fields.iter().find(|field| Some(&*field.name) == names.get(role).as_deref()),
+            None => fields.iter().find(|field| name_matches(&field.name, role.name)),
+        });
+        self.needs_inference |= names.is_none() && roles.iter().any(|role| found.get(role).is_none());
+        found
     }
 
     /// Returns the inferred field names of `rpc`: `Some(None)` if those of Figure 2 apply, and `None` if the RPC
@@ -322,8 +321,7 @@ impl CallParser {
 
     /// Returns whether `rpc` is an AppendEntries-like RPC with neither `prevLogIndex` nor `entries`.
     fn is_bare_heartbeat(&self, rpc: &str, kind: Option<RpcKind>) -> bool {
-        let lacks =
-            |names: &FieldNames| [2, 4].iter().all(|role| names.args.get(*role).is_none_or(Option::is_none));
+        let lacks = |names: &FieldNames| names.args.index.is_none() && names.args.entries.is_none();
         kind == Some(RpcKind::Append) && self.field_names(rpc).flatten().is_some_and(|names| lacks(&names))
     }
 
@@ -341,9 +339,8 @@ impl CallParser {
             return None;
         }
         let names = self.field_names(rpc)?;
-        let found =
-            self.select_fields(args, roles(kind).0, names.as_deref().map(|names| names.args.as_slice()));
-        let &[term, from, index, entry_term, ..] = found.as_slice() else { return None };
+        let found = self.select_fields(args, roles(kind).0, names.as_deref().map(|names| &names.args));
+        let ByRole { term, sender: from, index, log_term, entries, commit, .. } = found;
         let is_misnamed = self.misnames_sender[kind as usize];
         let from = match (sender, from) {
             (Some(_), from) => {
@@ -360,7 +357,7 @@ impl CallParser {
             (None, None) => names
                 .as_ref()?
                 .args
-                .get(1)?
+                .sender
                 .as_ref()
                 .filter(|_| self.ids.names.is_empty())
                 .and(ServerId::new(1)),
@@ -370,7 +367,7 @@ impl CallParser {
         // it.
         self.needs_inference |= names.is_none() && is_null(index);
         let term = Term(unsigned(term)?);
-        let last = self.index_base.entry_id(index, entry_term)?;
+        let last = self.index_base.entry_id(index, log_term)?;
         // Programs that count from 0 may also send index 0 for an empty log.
         if last.index.0 != 0 || self.index_base.offset() != 0 {
             self.offsets.insert(self.tests, self.index_base.offset());
@@ -379,8 +376,9 @@ impl CallParser {
             self.late_from_zero.insert(self.tests);
         }
         let mut misplaced = None;
-        let body = match found.get(4..) {
-            Some(&[entries, commit]) => {
+        let message = |body| Request::Message(Message { from, to, term, body });
+        let request = match kind {
+            RpcKind::Append => {
                 let carried = entries.map_or(Some(&[][..]), |entries| entry_list(&entries.value))?;
                 let first_term = carried.first().and_then(|first| number(term_of(first, names.as_deref())));
                 let entries;
@@ -390,25 +388,15 @@ impl CallParser {
                 let entries = entries.iter().map(|entry| self.parse_entry(entry, names.as_deref()));
                 let entries = entries.collect::<Option<_>>()?;
                 let entries = self.recent_entries.share(entries);
-                Body::AppendEntries { prev_log: last, entries, leader_commit }
+                message(Body::AppendEntries { prev_log: last, entries, leader_commit })
             }
-            _ if kind == RpcKind::Snapshot => {
-                return Some(ParsedRequest {
-                    request: Request::Snapshot { from, to, term, last },
-                    misplaced,
-                    lacks_sender,
-                });
-            }
+            RpcKind::Snapshot => Request::Snapshot { from, to, term, last },
             _ => {
                 self.index_base.observe_candidate(last);
-                Body::RequestVote { last_log: last }
+                message(Body::RequestVote { last_log: last })
             }
         };
-        Some(ParsedRequest {
-            request: Request::Message(Message { from, to, term, body }),
-            misplaced,
-            lacks_sender,
-        })
+        Some(ParsedRequest { request, misplaced, lacks_sender })
     }
 
     /// Parses a log entry; `None` if its term is invalid. A missing or null command is a no-op, and several
@@ -445,26 +433,22 @@ impl CallParser {
     /// not read and yield the default.
     fn parse_reply(&mut self, rpc: &str, kind: RpcKind, reply_fields: &[Field<'_>]) -> Option<Reply> {
         let names = self.field_names(rpc)?;
-        let found = self.select_fields(
-            reply_fields,
-            roles(kind).1,
-            names.as_deref().map(|names| names.reply.as_slice()),
-        );
+        let found =
+            self.select_fields(reply_fields, roles(kind).1, names.as_deref().map(|names| &names.reply));
         if kind == RpcKind::Snapshot {
             return Some(Reply::default());
         }
-        if names.as_ref().is_some_and(|names| names.reply.first().is_none_or(Option::is_none)) {
+        if names.as_ref().is_some_and(|names| names.reply.term.is_none()) {
             return None;
         }
-        let term = Term(unsigned(found.first().copied().flatten())?);
+        let term = Term(unsigned(found.term)?);
         // Without a result field only a bare heartbeat can be judged. If the RPC has such a field and this
         // reply omits it, it means `false`.
-        if names.as_ref().is_some_and(|names| names.reply.get(1).is_none_or(Option::is_none)) {
+        if names.as_ref().is_some_and(|names| names.reply.agreed.is_none()) {
             return self.is_bare_heartbeat(rpc, Some(kind)).then_some(Reply { term, agreed: true });
         }
-        let field = found.get(1).copied().flatten();
-        let result = field.map_or(Some(false), |agreed| agreed.value.as_bool())?;
-        let name = names.as_ref().and_then(|names| names.reply.get(1)?.as_deref());
+        let result = found.agreed.map_or(Some(false), |agreed| agreed.value.as_bool())?;
+        let name = names.as_ref().and_then(|names| names.reply.agreed.as_deref());
         Some(Reply { term, agreed: result != name.is_some_and(is_negated_result) })
     }
 }

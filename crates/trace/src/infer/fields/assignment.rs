@@ -2,7 +2,7 @@
 
 use super::roles::{Assignment, Role};
 use super::samples::{Cell, Table};
-use crate::infer::rpc_and_field_names::{field_meaning, name_matches, names_other_value};
+use crate::infer::rpc_and_field_names::{mentions, name_matches, names_other_value};
 use crate::model::FieldMeaning;
 
 /// Maximum number of assignments of traced fields to those of Figure 2 that are tried for one struct. With
@@ -10,17 +10,11 @@ use crate::model::FieldMeaning;
 const MAX_ASSIGNMENTS: usize = 4_000;
 /// Percentage of calls that may contradict a mapping of fields to Figure 2 that is inferred from values,
 /// since the implementation may have bugs.
-const MAX_VIOLATION_PERCENT: usize = 2;
+const TOLERANCE_BY_VALUES: usize = 2;
 /// Percentage of calls that may contradict a mapping of fields to Figure 2 that all field names support.
-const MAX_VIOLATION_PERCENT_NAMED: usize = 25;
+const TOLERANCE_BY_NAMES: usize = 25;
 
-/// Assigns a column (traced field) of `table` to each role (field of Figure 2). Returns `None` if no
-/// assignment is unambiguous.
-///
-/// The exact names of Figure 2 win outright if all are present. Otherwise the remaining roles are searched by
-/// value, first with and then without the columns that names suggest, for a unique assignment within
-/// `MAX_VIOLATION_PERCENT`. Failing that, suggestive names alone are accepted within
-/// `MAX_VIOLATION_PERCENT_NAMED`.
+/// Assigns a column (traced field) of `table` to each role. Returns `None` if no assignment is unambiguous.
 ///
 /// `may_be` restricts the columns for a role. `violations` counts the calls that contradict an assignment, or
 /// returns `None` if it is impossible. If `has_sender` is set, the sender's role needs no column.
@@ -29,125 +23,123 @@ pub(crate) fn assign_roles(
     roles: &[Role],
     has_sender: bool,
     may_be: &dyn Fn(usize, &Role) -> bool,
-    violations: &dyn Fn(&[Option<usize>]) -> Option<usize>,
+    violations: &dyn Fn(&Assignment) -> Option<usize>,
 ) -> Option<Assignment> {
-    let is_wanted = |role: &Role| !has_sender || role.meaning != FieldMeaning::Server;
-    let can_fill = |column: usize, role: &Role| {
-        may_be(column, role) && table.column(column).all(|cell| cell == Cell::Missing || (role.accepts)(cell))
-    };
-    let exact: Assignment = roles
-        .iter()
-        .map(|role| table.names.iter().take(table.columns()).position(|name| name_matches(name, role.name)))
-        .collect();
-    if exact.iter().zip(roles).all(|(field, role)| field.is_some() || !is_wanted(role)) {
+    let exact = Assignment::from_fn(roles, &|role| {
+        (0..table.columns()).find(|column| name_matches(&table.names[*column], role.name))
+    });
+    let is_required = |role: &Role| !has_sender || role.meaning != FieldMeaning::Server;
+    let open: Vec<_> = roles.iter().filter(|role| exact.get(role).is_none() && is_required(role)).collect();
+    if open.is_empty() {
         return Some(exact);
     }
-    // Violations among the fields named as in Figure 2 are bugs of the implementation, and do not count
-    // against other fields.
     let baseline = violations(&exact).unwrap_or(0);
-    let all = (0..table.len()).filter(|row| !table.is_empty_at(*row)).count();
-    let fits = |fields: &[Option<usize>], max_percent: usize| {
-        violations(fields)
-            .is_some_and(|violations| within_tolerance(violations.saturating_sub(baseline), all, max_percent))
-    };
-    let is_free = |column: &usize| {
-        !exact.contains(&Some(*column)) && table.column(*column).any(|cell| cell != Cell::Missing)
-    };
-    let free: Vec<usize> = (0..table.columns()).filter(is_free).collect();
-    let meaning_of = |column: usize| table.names.get(column).and_then(|name| field_meaning(name));
-    // Assign the roles that exactly one remaining field name suggests.
-    let suggested = exact.iter().zip(roles).map(|(known, role)| {
-        let mut candidates: Vec<usize> = free
-            .iter()
-            .copied()
-            .filter(|column| meaning_of(*column) == Some(role.meaning) && can_fill(*column, role))
-            .collect();
-        if candidates.len() > 1 {
-            candidates.retain(|column| !names_other_value(&table.names[*column]));
+    let rows = (0..table.len()).filter(|row| !table.is_empty_at(*row)).count();
+    let search = Search { table, roles, may_be, violations, exact, open, baseline, rows };
+    let suggested = Assignment::from_fn(roles, &|role| exact.get(role).or_else(|| search.suggestion(role)));
+    search.by_values(suggested).or_else(|| search.by_values(exact)).or_else(|| search.by_names(suggested))
+}
+
+struct Search<'a> {
+    table: &'a Table,
+    roles: &'a [Role],
+    may_be: &'a dyn Fn(usize, &Role) -> bool,
+    violations: &'a dyn Fn(&Assignment) -> Option<usize>,
+    /// The columns that have the names of Figure 2.
+    exact: Assignment,
+    /// The required roles that `exact` lacks.
+    open: Vec<&'a Role>,
+    /// Number of violations under `exact`. They are bugs, and do not count against other columns.
+    baseline: usize,
+    /// Number of rows that are not empty.
+    rows: usize,
+}
+
+impl Search<'_> {
+    /// Returns the only column whose name suggests `role`.
+    fn suggestion(&self, role: &Role) -> Option<usize> {
+        let mut columns = self.candidates(&self.exact, role);
+        columns.retain(|column| self.table.meaning(*column) == Some(role.meaning));
+        if columns.len() > 1 {
+            columns.retain(|column| !names_other_value(&self.table.names[*column]));
         }
-        // An implementation that counts commands separately from entries sends both numbers. Prefer the log
-        // index.
-        let refers_to_log = |column: &usize| table.names[*column].to_ascii_lowercase().contains("log");
-        if candidates.len() > 1 {
-            candidates.retain(refers_to_log);
+        // An implementation that counts commands separately from entries sends both numbers.
+        if columns.len() > 1 {
+            columns.retain(|column| mentions(&self.table.names[*column], &["log"]));
         }
-        known.or_else(|| candidates.first().copied().filter(|_| candidates.len() == 1))
-    });
-    let suggested: Assignment = suggested.collect();
-    // If every role has a suggestive name and no unrecognized field could fill it, violations are bugs of the
-    // implementation.
-    let is_sure = roles.iter().zip(&exact).zip(&suggested).all(|((role, exact), suggested)| {
-        let mut others = free.iter().filter(|column| meaning_of(**column).is_none());
-        exact.is_some()
-            || !is_wanted(role)
-            || suggested.is_some() && !others.any(|column| can_fill(*column, role))
-    });
-    let by_values = [&suggested, &exact].into_iter().find_map(|known| {
-        let mut assignments = vec![known.clone()];
-        let missing = roles.iter().enumerate().filter(|(_, role)| is_wanted(role));
-        for (position, role) in missing.filter(|(position, _)| known.get(*position) == Some(&None)) {
-            let more = assignments.iter().flat_map(|assignment| {
-                let candidates = free
-                    .iter()
-                    .filter(|column| !assignment.contains(&Some(**column)) && can_fill(**column, role));
-                candidates.map(|column| {
-                    let mut assignment = assignment.clone();
-                    assignment[position] = Some(*column);
-                    assignment
-                })
-            });
-            let more: Vec<Assignment> = more.take(MAX_ASSIGNMENTS).collect();
-            assignments.extend(more);
-        }
-        if assignments.len() > MAX_ASSIGNMENTS {
-            return None;
-        }
-        assignments.retain(|assignment| fits(assignment, MAX_VIOLATION_PERCENT));
-        let assignment = unique_best(table, assignments)?;
-        // A field with an unrecognized name may be the real holder of a role that another name only suggests.
-        let is_contested = roles
-            .iter()
-            .enumerate()
-            .filter(|(position, role)| exact[*position].is_none() && is_wanted(role))
-            .any(|(position, role)| {
-                let others = free
-                    .iter()
-                    .filter(|column| meaning_of(**column).is_none() && !assignment.contains(&Some(**column)));
-                // A constant field is no rival to one that varies.
-                let changes = assignment[position].is_some_and(|column| !table.is_constant(column));
-                let others = others.filter(|column| !changes || !table.is_constant(**column));
-                others.filter(|column| can_fill(**column, role)).any(|column| {
-                    let mut other = assignment.clone();
-                    other[position] = Some(*column);
-                    !table.are_equal(assignment[position], Some(*column))
-                        && fits(&other, MAX_VIOLATION_PERCENT)
-                })
-            });
-        // An unassigned role may be in any remaining field of the right type.
-        let is_left_out = roles.iter().zip(&assignment).any(|(role, field)| {
-            let mut others = free.iter().filter(|column| !assignment.contains(&Some(**column)));
-            field.is_none() && is_wanted(role) && others.any(|column| can_fill(*column, role))
+        columns.pop().filter(|_| columns.is_empty())
+    }
+
+    /// Returns the fullest extension of `known` that fits the values, unless it has an alternative.
+    fn by_values(&self, known: Assignment) -> Option<Assignment> {
+        let mut fitting = self.extensions(known)?;
+        fitting.retain(|assignment| self.fits(assignment, TOLERANCE_BY_VALUES));
+        let max_filled = fitting.iter().map(|assignment| assignment.values().count()).max()?;
+        let mut fullest = fitting.iter().filter(|assignment| assignment.values().count() == max_filled);
+        let best = fullest.next()?;
+        let is_unique = fullest.all(|other| {
+            self.roles.iter().all(|role| self.table.are_equal(*best.get(role), *other.get(role)))
         });
-        Some(assignment).filter(|_| !is_contested && !is_left_out)
-    });
-    by_values.or_else(|| {
-        Some(suggested).filter(|suggested| is_sure && fits(suggested, MAX_VIOLATION_PERCENT_NAMED))
-    })
-}
+        (is_unique && !self.open.iter().any(|role| self.has_rival(best, role))).then_some(*best)
+    }
 
-/// Returns the assignment that finds a column for the most fields of Figure 2. Returns `None` if there is
-/// none, or if equally complete ones yield different values.
-fn unique_best(table: &Table, mut assignments: Vec<Assignment>) -> Option<Assignment> {
-    let named = |assignment: &Assignment| assignment.iter().flatten().count();
-    let max_filled = assignments.iter().map(named).max()?;
-    assignments.retain(|assignment| named(assignment) == max_filled);
-    let (first, others) = assignments.split_first()?;
-    let is_same =
-        |other: &Assignment| first.iter().zip(other).all(|(one, other)| table.are_equal(*one, *other));
-    others.iter().all(is_same).then(|| first.clone())
-}
+    /// Returns `suggested` if it roughly fits, has every role, and no unrecognized field could have one.
+    fn by_names(&self, suggested: Assignment) -> Option<Assignment> {
+        let is_clear = self.open.iter().all(|role| {
+            let mut columns = self.candidates(&self.exact, role).into_iter();
+            suggested.get(role).is_some() && columns.all(|column| self.table.meaning(column).is_some())
+        });
+        (is_clear && self.fits(&suggested, TOLERANCE_BY_NAMES)).then_some(suggested)
+    }
 
-/// Returns whether `violations` is at most `max_percent` percent of `all`.
-fn within_tolerance(violations: usize, all: usize, max_percent: usize) -> bool {
-    violations * 100 <= all * max_percent
+    /// Returns all ways to fill any of the roles that `known` lacks; `None` if they exceed `MAX_ASSIGNMENTS`.
+    fn extensions(&self, known: Assignment) -> Option<Vec<Assignment>> {
+        let mut all = vec![known];
+        for role in self.open.iter().filter(|role| known.get(role).is_none()) {
+            let columns = self.candidates(&known, role);
+            for assignment in all.clone() {
+                let unused = columns.iter().filter(|column| !assignment.uses(**column));
+                all.extend(unused.map(|column| self.with(&assignment, role, *column)));
+                if all.len() > MAX_ASSIGNMENTS {
+                    return None;
+                }
+            }
+        }
+        Some(all)
+    }
+
+    /// Returns whether a column that `assignment` does not use may be the real holder of `role`.
+    fn has_rival(&self, assignment: &Assignment, role: &Role) -> bool {
+        let rivals = self.candidates(assignment, role);
+        let Some(holder) = *assignment.get(role) else { return !rivals.is_empty() };
+        rivals.into_iter().any(|rival| {
+            self.table.meaning(rival).is_none()
+                // A constant field is no rival to one that varies.
+                && (self.table.is_constant(holder) || !self.table.is_constant(rival))
+                && !self.table.are_equal(Some(holder), Some(rival))
+                && self.fits(&self.with(assignment, role, rival), TOLERANCE_BY_VALUES)
+        })
+    }
+
+    /// Returns the columns that `taken` does not use and that have values, all of which suit `role`.
+    fn candidates(&self, taken: &Assignment, role: &Role) -> Vec<usize> {
+        let can_fill = |column: usize| {
+            let mut values = self.table.column(column).filter(|cell| *cell != Cell::Missing).peekable();
+            values.peek().is_some() && (self.may_be)(column, role) && values.all(|cell| role.accepts(cell))
+        };
+        (0..self.table.columns()).filter(|column| !taken.uses(*column) && can_fill(*column)).collect()
+    }
+
+    /// Returns whether at most `tolerance` percent of the calls contradict `assignment`.
+    fn fits(&self, assignment: &Assignment, tolerance: usize) -> bool {
+        (self.violations)(assignment)
+            .is_some_and(|count| count.saturating_sub(self.baseline) * 100 <= self.rows * tolerance)
+    }
+
+    /// Returns a copy of `assignment` in which `column` has `role`.
+    fn with(&self, assignment: &Assignment, role: &Role, column: usize) -> Assignment {
+        Assignment::from_fn(self.roles, &|other| {
+            if other.meaning == role.meaning { Some(column) } else { *assignment.get(other) }
+        })
+    }
 }

@@ -1,23 +1,22 @@
 //! Finds the fields that only their values identify, and the faults that depend on such a guess.
 
-use super::roles::Role;
+use super::roles::{Assignment, Role};
 use super::samples::{Cell, Table};
-use super::unclear::paper_name;
 use crate::infer::rpc_and_field_names::{field_meaning, mentions, name_matches, names_other_value};
 use crate::model::{DependentStep, Fault, FieldMeaning, GuessedField, Test};
 
 /// Returns the guesses in `columns`, which has the column of `table` for each of `roles`.
-pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &[Option<usize>]) -> Vec<GuessedField> {
-    let guess = |(role, column): (&Role, &Option<usize>)| {
-        let mut unused = (0..table.columns()).filter(|other| !columns.contains(&Some(*other)));
+pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &Assignment) -> Vec<GuessedField> {
+    let guess = |role: &Role| {
+        let mut unused = (0..table.columns()).filter(|other| !columns.uses(*other));
         let name = |column: usize| table.names[column].as_str();
-        let guessed = match *column {
+        let guessed = match *columns.get(role) {
             Some(column) if name_matches(name(column), role.name) => None,
             Some(column) => {
                 let rank = |column| name_rank(name(column), role);
                 let is_rival = |other| {
                     rank(other) >= rank(column)
-                        && table.column(other).any(role.accepts)
+                        && table.column(other).any(|cell| role.accepts(cell))
                         && !table.are_equal(Some(column), Some(other))
                 };
                 (rank(column) == 0 || unused.any(is_rival)).then_some(column)
@@ -29,13 +28,9 @@ pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &[Option<us
                     && table.column(*other).any(|cell| cell != Cell::Missing && cell.number().is_none())
             }),
         };
-        Some(GuessedField {
-            name: name(guessed?).into(),
-            paper_name: paper_name(role),
-            meaning: role.meaning,
-        })
+        Some(GuessedField { name: name(guessed?).into(), paper_name: role.name, meaning: role.meaning })
     };
-    roles.iter().zip(columns).filter_map(guess).collect()
+    roles.iter().filter_map(guess).collect()
 }
 
 /// Returns how closely `name` describes `role`: 0 if it does not, and otherwise more for each word that they
@@ -52,7 +47,7 @@ fn name_rank(name: &str, role: &Role) -> usize {
         return 0;
     }
     let words = ["pre", "last", "log", "index", "leader", "candidate"];
-    1 + words.into_iter().filter(|word| role.name.contains(word) && mentions(name, &[word])).count()
+    1 + words.into_iter().filter(|word| mentions(role.name, &[word]) && mentions(name, &[word])).count()
 }
 
 /// Returns a guess if the column `term` of `entries` is neither named as a term nor the only field beside the

@@ -2,7 +2,8 @@
 //! of Figure 2, or an index is null.
 
 use crate::decode::json::{Field, Json};
-use crate::infer::rpc_and_field_names::{RpcKind, is_negated_result};
+use crate::infer::rpc_and_field_names::{RpcKind, field_meaning, is_negated_result};
+use crate::model::FieldMeaning;
 use std::collections::{BTreeMap, BTreeSet};
 use xxhash_rust::xxh64::xxh64;
 
@@ -127,6 +128,11 @@ impl Table {
     /// Returns whether two columns have equal values in every row.
     pub(crate) fn are_equal(&self, one: Option<usize>, other: Option<usize>) -> bool {
         one == other || (0..self.rows.len()).all(|row| self.cell(row, one) == self.cell(row, other))
+    }
+
+    /// Returns the meaning that the name of `column` suggests.
+    pub(crate) fn meaning(&self, column: usize) -> Option<FieldMeaning> {
+        field_meaning(self.names.get(column)?)
     }
 }
 

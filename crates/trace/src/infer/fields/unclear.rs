@@ -1,6 +1,6 @@
 //! Finds the fields that keep the calls of an RPC from being understood.
 
-use super::roles::{FieldNames, Role, roles};
+use super::roles::{FieldNames, roles};
 use crate::decode::json::{Field, Json};
 use crate::infer::rpc_and_field_names::{RpcKind, field_meaning, name_matches};
 use crate::model::{FieldForm, FieldMeaning, UnclearField};
@@ -26,18 +26,16 @@ impl FieldProblems {
         for (in_reply, roles, fields) in parts {
             let Some(fields) = fields else { continue };
             for (position, role) in roles.iter().enumerate() {
-                let inferred = names.and_then(|names| {
-                    if in_reply { &names.reply } else { &names.args }.get(position)?.as_ref()
-                });
+                let inferred = names
+                    .and_then(|names| if in_reply { &names.reply } else { &names.args }.get(role).as_ref());
                 let field = (fields.iter().find(|field| inferred.is_some_and(|name| *name == field.name)))
                     .or_else(|| fields.iter().find(|field| name_matches(&field.name, role.name)))
                     .or_else(|| fields.iter().find(|field| field_meaning(&field.name) == Some(role.meaning)));
-                let form = form_of(role);
+                let form = role.form();
                 let unclear = |name: &str, is_missing| {
                     Some(UnclearField { name: name.to_owned(), is_missing, in_reply, form })
                 };
-                let problem =
-                    self.0.entry((in_reply, position)).or_insert_with(|| unclear(paper_name(role), true));
+                let problem = self.0.entry((in_reply, position)).or_insert_with(|| unclear(role.name, true));
                 let is_known =
                     field.is_some() || inferred.is_some() || has_sender && form == FieldForm::Server;
                 match field.filter(|field| !has_form(&field.value, form, names)) {
@@ -53,32 +51,6 @@ impl FieldProblems {
     pub(crate) fn finish(self) -> Vec<UnclearField> {
         self.0.into_values().flatten().collect()
     }
-}
-
-fn form_of(role: &Role) -> FieldForm {
-    match role.meaning {
-        FieldMeaning::Server => FieldForm::Server,
-        FieldMeaning::Agreed => FieldForm::Boolean,
-        FieldMeaning::Entries => FieldForm::Entries,
-        _ => FieldForm::Number,
-    }
-}
-
-/// Returns the name of a field as Figure 2 spells it.
-pub(crate) fn paper_name(role: &Role) -> &'static str {
-    const NAMES: [&str; 10] = [
-        "candidateId",
-        "leaderId",
-        "lastLogIndex",
-        "lastLogTerm",
-        "prevLogIndex",
-        "prevLogTerm",
-        "leaderCommit",
-        "voteGranted",
-        "lastIncludedIndex",
-        "lastIncludedTerm",
-    ];
-    NAMES.into_iter().find(|name| name_matches(name, role.name)).unwrap_or(role.name)
 }
 
 fn has_form(value: &Json<'_>, form: FieldForm, names: Option<&FieldNames>) -> bool {

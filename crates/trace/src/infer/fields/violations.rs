@@ -1,7 +1,7 @@
 //! Counts the sampled calls that would violate an invariant of Raft under an assignment of roles.
 
+use super::roles::Assignment;
 use super::samples::{Cell, RpcSamples};
-use crate::infer::rpc_and_field_names::field_meaning;
 use crate::model::FieldMeaning;
 use std::collections::BTreeMap;
 
@@ -17,79 +17,73 @@ impl Dependency {
     }
 }
 
-/// Counts the sampled RequestVotes that no correct candidate could send if `fields` gives the right column
-/// for each argument of Figure 2.
-pub(crate) fn vote_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
-    let [term, candidate, index, last_term] = *fields else { return 0 };
-    let candidate = candidate.filter(|_| calls.lacks_sender);
+/// Returns whether the request in `row` is impossible by itself, whatever its kind.
+fn is_impossible(calls: &RpcSamples, row: usize, fields: &Assignment) -> bool {
+    let Assignment { term, sender, index, log_term, .. } = *fields;
+    let number = |column| calls.args.cell(row, column).number().unwrap_or(0);
+    term.is_some() && (number(term) < 1 || number(log_term) > number(term))
+        || calls.lacks_sender && sender.is_some() && calls.args.cell(row, sender) == calls.receivers[row].0
+        || log_term.is_some() && number(index) > 0 && number(log_term) < 1
+}
+
+/// Counts the sampled RequestVotes that no correct candidate could send.
+pub(crate) fn vote_violations(calls: &RpcSamples, fields: &Assignment) -> usize {
+    let Assignment { term, sender, index, log_term, .. } = *fields;
+    let candidate = sender.filter(|_| calls.lacks_sender);
     let (mut indexes, mut terms) = (Dependency::default(), Dependency::default());
-    let violations = calls.receivers.iter().enumerate().filter(|(row, (at, test))| {
+    let violations = calls.receivers.iter().enumerate().filter(|(row, (_, test))| {
         let cell = |column| calls.args.cell(*row, column);
         let number = |column| cell(column).number().unwrap_or(0);
         let election = (*test, cell(term), cell(candidate), Cell::Missing);
-        term.is_some() && number(term) < 1
-            || candidate.is_some() && cell(candidate) == *at
-            || term.is_some() && last_term.is_some() && number(last_term) >= number(term)
-            || index.is_some() && last_term.is_some() && number(index) > 0 && number(last_term) < 1
+        is_impossible(calls, *row, fields)
+            || term.is_some() && log_term.is_some() && number(log_term) == number(term)
             // A candidate sends the same last entry to all servers.
             || term.is_some() && candidate.is_some() && {
-                indexes.conflicts(election, cell(index)) || terms.conflicts(election, cell(last_term))
+                indexes.conflicts(election, cell(index)) || terms.conflicts(election, cell(log_term))
             }
     });
     violations.count()
 }
 
-/// Counts the sampled AppendEntries that no correct leader could send if `fields` gives the right column for
-/// each argument of Figure 2. Returns `None` if it assigns the wrong column to the list of entries.
-pub(crate) fn append_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> Option<usize> {
-    let [term, leader, index, prev_term, entries, commit] = *fields else { return None };
-    let leader = leader.filter(|_| calls.lacks_sender);
+/// Counts the sampled AppendEntries that no correct leader could send. Returns `None` if `fields` assigns
+/// the wrong column to the list of entries.
+pub(crate) fn append_violations(calls: &RpcSamples, fields: &Assignment) -> Option<usize> {
+    let Assignment { term, sender, index, log_term, entries, commit, .. } = *fields;
+    let leader = sender.filter(|_| calls.lacks_sender);
     let number = |row: usize, column| calls.args.cell(row, column).number().unwrap_or(0);
     let sent = calls.entry_positions.iter().map(|(row, position)| number(*row, index) + position);
     let longest = sent.chain((0..calls.receivers.len()).map(|row| number(row, index))).max().unwrap_or(0);
     let (mut leaders, mut terms) = (Dependency::default(), Dependency::default());
     // Unless its name identifies it, the commit index must never decrease within a term.
-    let is_named_commit =
-        commit.and_then(|column| calls.args.names.get(column)).map(|name| field_meaning(name));
-    let is_named_commit = is_named_commit == Some(Some(FieldMeaning::Commit));
+    let is_named_commit = commit.and_then(|column| calls.args.meaning(column)) == Some(FieldMeaning::Commit);
     let mut committed: BTreeMap<(usize, Cell), i64> = BTreeMap::new();
-    let violations = calls.receivers.iter().enumerate().filter(|(row, (at, test))| {
+    let violations = calls.receivers.iter().enumerate().filter(|(row, (_, test))| {
         let cell = |column| calls.args.cell(*row, column);
         let number = |column| number(*row, column);
         let before = committed.entry((*test, cell(term))).or_insert(i64::MIN);
         let decreases = !is_named_commit && number(commit) < *before;
         *before = number(commit).max(*before);
         let leader_key = (*test, cell(term), Cell::Missing, Cell::Missing);
-        term.is_some() && number(term) < 1
-            || leader.is_some() && cell(leader) == *at
-            || term.is_some() && prev_term.is_some() && number(prev_term) > number(term)
-            || index.is_some() && prev_term.is_some() && number(index) > 0 && number(prev_term) < 1
+        is_impossible(calls, *row, fields)
             || index.is_some() && commit.is_some() && (number(commit) > longest || decreases)
             || term.is_some() && leader.is_some() && leaders.conflicts(leader_key, cell(leader))
             // All requests of a leader describe the same log.
-            || term.is_some() && index.is_some() && prev_term.is_some() && {
-                terms.conflicts((*test, cell(term), cell(index), Cell::Missing), cell(prev_term))
+            || term.is_some() && index.is_some() && log_term.is_some() && {
+                terms.conflicts((*test, cell(term), cell(index), Cell::Missing), cell(log_term))
             }
     });
     (calls.entries_column.is_none() || entries == calls.entries_column).then(|| violations.count())
 }
 
-/// Counts the sampled InstallSnapshots that no correct leader could send if `fields` gives the right column
-/// for each argument.
-pub(crate) fn snapshot_violations(calls: &RpcSamples, fields: &[Option<usize>]) -> usize {
-    let [term, leader, index, last_term] = *fields else { return 0 };
-    let leader = leader.filter(|_| calls.lacks_sender);
+/// Counts the sampled InstallSnapshots that no correct leader could send.
+pub(crate) fn snapshot_violations(calls: &RpcSamples, fields: &Assignment) -> usize {
+    let (term, leader) = (fields.term, fields.sender.filter(|_| calls.lacks_sender));
     let mut leaders = Dependency::default();
-    let violations = calls.receivers.iter().enumerate().filter(|(row, (at, test))| {
+    let violations = calls.receivers.iter().enumerate().filter(|(row, (_, test))| {
         let cell = |column| calls.args.cell(*row, column);
-        let number = |column| cell(column).number().unwrap_or(0);
-        term.is_some() && number(term) < 1
-            || leader.is_some() && cell(leader) == *at
-            || term.is_some() && last_term.is_some() && number(last_term) > number(term)
-            || index.is_some() && last_term.is_some() && number(index) > 0 && number(last_term) < 1
-            || term.is_some()
-                && leader.is_some()
-                && leaders.conflicts((*test, cell(term), Cell::Missing, Cell::Missing), cell(leader))
+        let key = (*test, cell(term), Cell::Missing, Cell::Missing);
+        is_impossible(calls, *row, fields)
+            || term.is_some() && leader.is_some() && leaders.conflicts(key, cell(leader))
     });
     violations.count()
 }
@@ -104,9 +98,9 @@ pub(crate) fn reply_violations(
     calls: &RpcSamples,
     term_column: Option<usize>,
     prev_log: Option<usize>,
-    fields: &[Option<usize>],
+    fields: &Assignment,
 ) -> usize {
-    let (term, agreed) = (fields.first().copied().flatten(), fields.get(1).copied().flatten());
+    let Assignment { term, agreed, .. } = *fields;
     let (mut replies, mut same, mut positive, mut violations) = (0, 0, 0, 0);
     for row in 0..calls.receivers.len() {
         if calls.replies.is_empty_at(row) {
@@ -126,9 +120,7 @@ pub(crate) fn reply_violations(
         );
     }
     // A flag that describes a rejection, such as whether it has a conflicting term, is rarely set.
-    let is_unnamed = agreed
-        .and_then(|column| calls.replies.names.get(column))
-        .is_some_and(|name| field_meaning(name) != Some(FieldMeaning::Agreed));
+    let is_unnamed = agreed.is_some_and(|column| calls.replies.meaning(column) != Some(FieldMeaning::Agreed));
     if prev_log.is_some() && is_unnamed && positive * 4 < same {
         return replies;
     }
@@ -140,15 +132,15 @@ pub(crate) fn reply_violations(
 /// columns of the request's arguments. Returns `None` if `fields` has no column.
 pub(crate) fn entry_term_violations(
     calls: &RpcSamples,
-    args: &[Option<usize>],
-    fields: &[Option<usize>],
+    args: &Assignment,
+    fields: &Assignment,
 ) -> Option<usize> {
-    let (&[term, _, index, prev_term, ..], &[Some(entry_term)]) = (args, fields) else { return None };
+    let (Assignment { term, index, log_term, .. }, entry_term) = (*args, fields.term?);
     let mut terms = Dependency::default();
     for (row, (_, test)) in calls.receivers.iter().enumerate() {
         let cell = |column| calls.args.cell(row, column);
         if cell(index).number().is_some_and(|index| index > 0) {
-            terms.conflicts((*test, cell(term), cell(index), Cell::Missing), cell(prev_term));
+            terms.conflicts((*test, cell(term), cell(index), Cell::Missing), cell(log_term));
         }
     }
     let violations = calls.entry_positions.iter().enumerate().filter(|(entry, (row, position))| {
