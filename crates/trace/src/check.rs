@@ -131,7 +131,7 @@ impl Test {
             let strict = self.run_checks(&Facts::assuming_complete(self), pause).await;
             judgement.doubt = strict
                 .fault()
-                .filter(|(_, fault)| judgement.first.is_none() || !is_old_term(fault))
+                .filter(|(_, fault)| judgement.first.is_none() || !fault.is_harmless())
                 .map(|(event, fault)| (event, Box::new(fault.clone())))
                 .or(judgement.doubt)
                 .or(strict.doubt);
@@ -215,13 +215,9 @@ fn is_handled_call(event: &Event) -> bool {
     matches!(&event.what, EventKind::Call(call) if call.handled().is_some())
 }
 
-fn is_old_term(fault: &Fault) -> bool {
-    matches!(fault, Fault::OldTerm { .. })
-}
-
 /// Returns whether `verdict` is `Wrong` for another reason than a stale term.
 fn is_harmful(verdict: &Verdict) -> bool {
-    matches!(verdict, Verdict::Wrong(fault) if !is_old_term(fault))
+    matches!(verdict, Verdict::Wrong(fault) if !fault.is_harmless())
 }
 
 impl Judgement {
@@ -274,7 +270,7 @@ impl Judgement {
     fn select_first_fault(&mut self, test: &Test) {
         self.withdraw_guesses(test);
         let first = |old_term: bool| {
-            let is_match = |verdict: &Verdict| matches!(verdict, Verdict::Wrong(fault) if is_old_term(fault) == old_term);
+            let is_match = |verdict: &Verdict| matches!(verdict, Verdict::Wrong(fault) if fault.is_harmless() == old_term);
             self.verdicts.iter().position(is_match)
         };
         let (other, old_term) = (first(false), first(true));

@@ -7,7 +7,9 @@ mod missing_calls;
 mod stale_reply_terms;
 
 use crate::infer::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
-use crate::model::{Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test};
+use crate::model::{
+    Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test, earliest_times,
+};
 use leader_stickiness::may_ignore_candidates;
 use log_reconstruction::{MAX_LEADERS_SEARCHED, leader_logs, reconstruct_log};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
@@ -108,7 +110,10 @@ impl<'a> Facts<'a> {
         let sends_snapshots = calls().any(snapshot);
         let is_complete =
             starts_fresh && first_unparsed.is_none() && test.torn == 0 && (is_numbered || assume_complete);
-        let term_starts = term_starts(test);
+        let term_starts = earliest_times(calls().filter_map(|call| Some((call.parties()?.2, call.sent))));
+        let first_requests = earliest_times(test.calls().filter_map(|(event, call)| {
+            call.handled().and(call.parties()).map(|(_, to, term)| ((to, term), event.time))
+        }));
         // Reversed, so that the first of two states with the same key is kept.
         let recorded_starts = test.told.iter().rev().map(|(time, state)| ((state.server, *time), state));
         Facts {
@@ -120,7 +125,7 @@ impl<'a> Facts<'a> {
             highest_terms: highest_terms(&term_starts),
             term_starts,
             recorded_starts: recorded_starts.collect(),
-            first_requests: first_requests(test),
+            first_requests,
             starts_fresh,
             first_unparsed,
             handled_numbers: calls().filter(handled).filter_map(|call| call.number).collect(),
@@ -131,7 +136,7 @@ impl<'a> Facts<'a> {
             hidden_candidates: if is_numbered { hidden_candidates(test, members) } else { members },
             sends_snapshots,
             may_have_snapshots: sends_snapshots || !(test.rules_out_snapshots && is_complete),
-            has_starts: test.events.iter().any(|event| matches!(event.what, EventKind::Start(_))),
+            has_starts: test.has_starts(),
             blur: if assume_complete { 0 } else { test.blur },
             stale_term_in_vote_refusals: adopts_term_after_reply(test, true),
             stale_term_in_append_refusals: adopts_term_after_reply(test, false),
@@ -176,7 +181,7 @@ impl<'a> Facts<'a> {
 
     /// Returns whether any server may be in a term above `term` by the end of `call`.
     pub(crate) fn may_have_later_term(&self, term: Term, call: &Call) -> bool {
-        let end = call.handled().map_or(call.sent, |(end, _)| end).saturating_add(MAX_FIRST_REQUEST_DELAY);
+        let end = call.end().saturating_add(MAX_FIRST_REQUEST_DELAY);
         self.last_gap(call).is_some() || self.highest_term_at(end) > Some(term)
     }
 
@@ -243,7 +248,7 @@ impl<'a> Facts<'a> {
         if !self.starts_fresh {
             return Some(u64::MAX);
         }
-        let end = call.handled().map_or(call.sent, |(end, _)| end);
+        let end = call.end();
         if !self.knows_gaps && self.test.told.is_empty() {
             return Some(end);
         }
@@ -313,11 +318,8 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
     if !test.told.is_empty() {
         return has_starts;
     }
-    let messages = test.calls().filter_map(|(_, call)| match &call.request {
-        Request::Message(message) => Some((call, message)),
-        _ => None,
-    });
-    let Some((call, Message { term, body, .. })) = messages.min_by_key(|(call, _)| call.sent) else {
+    let Some((_, call, Message { term, body, .. })) = test.messages().min_by_key(|(_, call, _)| call.sent)
+    else {
         return has_starts;
     };
     let (last, is_vote_request) = match body {
@@ -360,7 +362,7 @@ fn election(call: &Call) -> Option<(ServerId, Term)> {
 /// Returns the candidate and term of every election in which a majority granted its vote.
 fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
     let mut votes: BTreeMap<(ServerId, Term), ServerSet> = BTreeMap::new();
-    for (_, call) in test.calls().filter(|(_, call)| call.handled().is_some_and(|(_, reply)| reply.agreed)) {
+    for (_, call) in test.calls().filter(|(_, call)| call.is_accepted()) {
         if let (Some(election), Some((_, voter, _))) = (election(call), call.parties()) {
             votes.entry(election).or_insert(ServerSet::EMPTY).insert(voter);
         }
@@ -368,18 +370,6 @@ fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
     // The candidate also votes for itself.
     votes.retain(|_, voters| voters.len() + 1 >= members.majority());
     votes.into_keys().collect()
-}
-
-/// Returns the earliest send time of a request of each term, in microseconds.
-fn term_starts(test: &Test) -> BTreeMap<Term, u64> {
-    let mut starts: BTreeMap<Term, u64> = BTreeMap::new();
-    for (_, call) in test.calls() {
-        if let Some((_, _, term)) = call.parties() {
-            let first = starts.entry(term).or_insert(call.sent);
-            *first = call.sent.min(*first);
-        }
-    }
-    starts
 }
 
 /// Returns the times in `term_starts` in ascending order, each with the highest term that had started by then.
@@ -392,20 +382,6 @@ fn highest_terms(term_starts: &BTreeMap<Term, u64>) -> Vec<(u64, Term)> {
         *term = highest;
     }
     starts
-}
-
-/// Returns the time, in microseconds, at which each server started to handle its first request of each term.
-fn first_requests(test: &Test) -> BTreeMap<(ServerId, Term), u64> {
-    let mut first: BTreeMap<(ServerId, Term), u64> = BTreeMap::new();
-    for event in &test.events {
-        if let Some((_, to, term)) =
-            event.call().filter(|call| call.handled().is_some()).and_then(Call::parties)
-        {
-            let time = first.entry((to, term)).or_insert(event.time);
-            *time = event.time.min(*time);
-        }
-    }
-    first
 }
 
 /// Returns, for each server and term, the start of the last handler that agreed to a request of that term.

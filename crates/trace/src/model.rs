@@ -10,7 +10,7 @@ mod verdict;
 
 pub use coverage::{Check, Coverage, SkipReason, Unchecked};
 pub use event::{Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Step, Waiting};
-pub(crate) use event::{MAX_FIRST_REQUEST_DELAY, last_entry_id};
+pub(crate) use event::{MAX_FIRST_REQUEST_DELAY, earliest_times, last_entry_id};
 pub(crate) use fields::FieldMeaning;
 pub use fields::{FieldForm, GuessedField, UnclearField};
 pub use hint::{Hint, Pace};

@@ -423,7 +423,7 @@ impl Reader {
                 .take()
                 .or_else(|| unjudgeable_reason(test, &self.trace.unknown, &self.trace.ambiguous))
                 .or(mixed);
-            let has_starts = test.events.iter().any(|event| matches!(event.what, EventKind::Start(_)));
+            let has_starts = test.has_starts();
             test.rules_out_snapshots =
                 has_starts && !test.events.iter().any(|event| self.snapshot_lines.contains(&event.line));
         }

@@ -128,7 +128,7 @@ pub(crate) fn premature_applies(
                     &call.request
                 {
                     leaders.remove(from);
-                    if call.handled().is_some_and(|(_, reply)| reply.agreed) {
+                    if call.is_accepted() {
                         leaders.insert(*to, (*from, *term));
                     }
                 }

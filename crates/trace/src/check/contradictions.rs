@@ -51,7 +51,7 @@ impl<'a> History<'a> {
     fn requests(&self) -> impl Iterator<Item = (u64, &'a Event, &'a Message)> {
         let requests = self.facts.test.calls().filter_map(|(event, call)| {
             let Request::Message(message) = &call.request else { return None };
-            let agreed = message.to == self.server && call.handled().is_some_and(|(_, reply)| reply.agreed);
+            let agreed = message.to == self.server && call.is_accepted();
             let agreed = agreed && !call.is_partly_acknowledged();
             let time = if message.from == self.server { call.sent } else { agreed.then_some(event.time)? };
             Some((time, event, message))
@@ -63,7 +63,7 @@ impl<'a> History<'a> {
     fn fault_time(&self) -> u64 {
         match self.fault.call() {
             Some(call) if call.parties().is_some_and(|(from, ..)| from == self.server) => call.sent,
-            call => call.and_then(|call| call.handled()).map_or(self.fault.time, |(end, _)| end),
+            _ => self.fault.end(),
         }
     }
 
@@ -143,7 +143,7 @@ impl<'a> History<'a> {
             let is_fault = std::ptr::eq(event, self.fault);
             let Some(((from, to, _), last)) = call.parties().zip(call.last_entry()) else { continue };
             let is_known = call.prev_log() != Some(last) && newest.get(&to) >= Some(&last);
-            let is_accepted = call.handled().is_some_and(|(_, reply)| reply.agreed);
+            let is_accepted = call.is_accepted();
             if is_fault || is_known && is_accepted {
                 return is_fault && is_known;
             }

@@ -12,7 +12,7 @@ pub(crate) fn check(test: &Test) -> Vec<(usize, Fault)> {
     // For each server, the highest term of a reply since its start, and the time of that reply.
     let mut reached: BTreeMap<ServerId, (Term, u64)> = BTreeMap::new();
     let mut faults = Vec::new();
-    if !test.events.iter().any(|event| matches!(event.what, EventKind::Start(_))) {
+    if !test.has_starts() {
         return faults;
     }
     let mut stopped = ServerSet::EMPTY;

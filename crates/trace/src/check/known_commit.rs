@@ -1,6 +1,6 @@
 //! Bounds the commit index that a server can know.
 
-use crate::model::{Call, Request, last_entry_id};
+use crate::model::{Call, Request};
 use raftglass_raft::{Body, Index, Message};
 use std::collections::BTreeMap;
 
@@ -38,13 +38,6 @@ pub(crate) fn declared_commit(request: &Request) -> Index {
 /// Returns the highest commit index that the sender of `call` can reach by it. A leader may commit an
 /// accepted entry, and be deposed before it sends that commit index.
 pub(crate) fn commit_as_leader(call: &Call) -> Index {
-    let accepted = match &call.request {
-        Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. })
-            if call.handled().is_some_and(|(_, reply)| reply.agreed) || call.delivered_after.is_some() =>
-        {
-            last_entry_id(*prev_log, entries).index
-        }
-        _ => Index::ZERO,
-    };
-    accepted.max(declared_commit(&call.request))
+    let accepted = call.last_entry().filter(|_| call.is_accepted() || call.delivered_after.is_some());
+    accepted.unwrap_or_default().index.max(declared_commit(&call.request))
 }

@@ -1,7 +1,7 @@
 //! Checks that a leader's requests are consistent with its own log: the position of the entries sent, and the
 //! term at each index.
 
-use crate::model::{Call, Check, Coverage, Fault, Misplaced, Request, SkipReason, Test, last_entry_id};
+use crate::model::{Call, Check, Coverage, Fault, Misplaced, SkipReason, Test, last_entry_id};
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
@@ -20,13 +20,6 @@ pub(crate) fn check(test: &Test, coverage: &mut Coverage) -> Vec<(usize, Fault)>
     faults
 }
 
-fn messages(test: &Test) -> impl Iterator<Item = (usize, &Call, &Message)> {
-    test.events.iter().enumerate().filter_map(|(event_index, event)| {
-        let call = event.call()?;
-        if let Request::Message(message) = &call.request { Some((event_index, call, message)) } else { None }
-    })
-}
-
 /// Finds AppendEntries whose entries do not follow `prevLogIndex`.
 ///
 /// "prevLogIndex: index of log entry immediately preceding new ones" (Figure 2, AppendEntries RPC), and the
@@ -34,7 +27,7 @@ fn messages(test: &Test) -> impl Iterator<Item = (usize, &Call, &Message)> {
 /// and the request either carries the placeholder entry or is rejected in its own term.
 fn misplaced_entries(test: &Test) -> Vec<(usize, Fault)> {
     let misplaced_requests = || {
-        messages(test)
+        test.messages()
             .filter_map(|(event_index, call, message)| Some((event_index, call, message, call.misplaced?)))
     };
     let is_convention = is_minus_1_convention(test);
@@ -54,10 +47,10 @@ fn misplaced_entries(test: &Test) -> Vec<(usize, Fault)> {
 /// heartbeats, all of them have it, and the test passed or some AppendEntries was accepted.
 fn is_minus_1_convention(test: &Test) -> bool {
     let (mut heartbeats, mut others, mut works) = (0, 0, test.failed == Some(false));
-    for (_, call, message) in messages(test) {
+    for (_, call, message) in test.messages() {
         let Body::AppendEntries { entries, .. } = &message.body else { continue };
         let is_minus_1 = call.misplaced.is_some_and(|misplaced| misplaced.prev < 0);
-        let is_accepted = call.handled().is_some_and(|(_, reply)| reply.agreed);
+        let is_accepted = call.is_accepted();
         if is_minus_1 && is_accepted {
             return true;
         }
@@ -77,7 +70,7 @@ fn changed_terms(test: &Test) -> Vec<(usize, Fault)> {
     // Last entries of the AppendEntries that each server has sent or accepted.
     let mut ends: BTreeSet<(ServerId, EntryId)> = BTreeSet::new();
     let mut faults = Vec::new();
-    for (event_index, call, Message { from, to, term, body }) in messages(test) {
+    for (event_index, call, Message { from, to, term, body }) in test.messages() {
         let (prev_log, entries) = match body {
             // Some implementations count indexes differently in RequestVote, so trust `last_log` only if the
             // server is known to have had that entry.
@@ -90,7 +83,7 @@ fn changed_terms(test: &Test) -> Vec<(usize, Fault)> {
         };
         let last = last_entry_id(*prev_log, entries);
         ends.insert((*from, last));
-        if call.handled().is_some_and(|(_, reply)| reply.agreed) {
+        if call.is_accepted() {
             ends.insert((*to, last));
         }
         let sent = iter::once(prev_log.term).chain(entries.iter().map(|entry| entry.term));

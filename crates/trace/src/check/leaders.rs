@@ -9,7 +9,7 @@ use super::known_commit::KnownCommit;
 use super::replies::possible_state::reference_output;
 use crate::facts::Facts;
 use crate::infer::rpc_kinds::may_acknowledge;
-use crate::model::{Call, Check, Coverage, EventKind, Fault, Reply, Request, SkipReason, Test};
+use crate::model::{Call, Check, Coverage, Fault, Reply, Request, SkipReason, Test};
 use raftglass_raft::{
     AppendReply, Body, Decision, Durable, EntryId, Index, Message, Options, Output, Payload, Raft, Role,
     Rules, ServerId, Term, Timer,
@@ -45,7 +45,7 @@ pub(crate) fn check(
         for (time, leader_event) in events {
             match leader_event {
                 LeaderEvent::ReplyArrives(event_index) => {
-                    if let Some(call) = call(facts.test, event_index) {
+                    if let Some(call) = facts.test.call(event_index) {
                         leader.receive_reply(call, matched.get(&event_index).copied().unwrap_or_default());
                     }
                     known.add(time, leader.raft.commit_index());
@@ -54,7 +54,7 @@ pub(crate) fn check(
                     }
                 }
                 LeaderEvent::SendsAppend(event_index) => {
-                    let Some(call) = call(facts.test, event_index) else { continue };
+                    let Some(call) = facts.test.call(event_index) else { continue };
                     let fault = leader.fault(call, known.known_at(time).max(shared.known_at(time)));
                     faults.extend(fault.map(|fault| (event_index, fault)));
                 }
@@ -65,7 +65,7 @@ pub(crate) fn check(
         shared.0.iter().for_each(|(time, index)| known.add(*time, *index));
     }
     faults.retain(|(event_index, fault)| {
-        let reason = call(facts.test, *event_index).and_then(|call| hidden_explanation(facts, fault, call));
+        let reason = facts.test.call(*event_index).and_then(|call| hidden_explanation(facts, fault, call));
         if let Some(reason) = reason {
             let line = Some(facts.test.events[*event_index].line);
             // The reference server commits nothing unless it is elected.
@@ -92,13 +92,6 @@ fn hidden_explanation(facts: &Facts<'_>, fault: &Fault, call: &Call) -> Option<S
     }
 }
 
-fn call(test: &Test, event_index: usize) -> Option<&Call> {
-    match &test.events.get(event_index)?.what {
-        EventKind::Call(call) => Some(call),
-        _ => None,
-    }
-}
-
 /// Returns, for each term and leader, the arrivals of replies and the sends of AppendEntries, unsorted and
 /// each with its time in microseconds.
 fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, LeaderEvent)>> {
@@ -107,8 +100,7 @@ fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, Lead
     let has_other_requests = facts.test.calls().any(|(_, call)| may_acknowledge(call));
     let mut leader_events: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (event_index, event) in facts.test.events.iter().enumerate() {
-        let EventKind::Call(call) = &event.what else { continue };
-        let Request::Message(Message { from, to, term, body }) = &call.request else { continue };
+        let Some((call, Message { from, to, term, body })) = event.message() else { continue };
         if from == to || !facts.leads(*from, *term) {
             continue;
         }
@@ -228,26 +220,14 @@ impl<'a> ReferenceLeader<'a> {
     }
 }
 
-/// Returns all AppendEntries requests, each with its event index.
-fn append_requests(test: &Test) -> impl Iterator<Item = (usize, &Message)> {
-    test.events.iter().enumerate().filter_map(|(event_index, event)| match &event.what {
-        EventKind::Call(call) => match &call.request {
-            Request::Message(message) if matches!(message.body, Body::AppendEntries { .. }) => {
-                Some((event_index, message))
-            }
-            _ => None,
-        },
-        _ => None,
-    })
-}
-
 /// Finds AppendEntries from a server other than the first one that sent any in that term.
 ///
 /// "At most one leader can be elected in a given term" (Figure 3, Election Safety).
 fn second_leaders(test: &Test) -> Vec<(usize, Fault)> {
+    let appends = test.messages().filter(|(_, call, _)| call.prev_log().is_some());
     let mut leaders = BTreeMap::new();
     let mut faults = Vec::new();
-    for (event_index, Message { from, term, .. }) in append_requests(test) {
+    for (event_index, _, Message { from, term, .. }) in appends {
         let leader = *leaders.entry(*term).or_insert(*from);
         if leader != *from {
             faults.push((event_index, Fault::SecondLeader { server: *from, leader, term: *term }));
@@ -262,7 +242,7 @@ fn second_leaders(test: &Test) -> Vec<(usize, Fault)> {
 fn changed_entries(test: &Test) -> Vec<(usize, Fault)> {
     let mut payloads: BTreeMap<EntryId, (&Payload, usize)> = BTreeMap::new();
     let mut faults = Vec::new();
-    for (event_index, Message { from, body, .. }) in append_requests(test) {
+    for (event_index, _, Message { from, body, .. }) in test.messages() {
         let Body::AppendEntries { prev_log, entries, .. } = body else { continue };
         for (entry, offset) in entries.iter().zip(1..) {
             let id = EntryId { index: prev_log.index.plus(offset), term: entry.term };

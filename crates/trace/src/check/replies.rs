@@ -16,10 +16,10 @@ mod transitions;
 
 use super::known_commit::{KnownCommit, commit_as_leader};
 use crate::facts::Facts;
-use crate::model::{Call, Condition, EventKind, Fault, Reply, Request, SkipReason, Verdict};
+use crate::model::{Call, Condition, Fault, Reply, Request, SkipReason, Verdict};
 use open_requests::OpenRequests;
 use possible_state::{PossibleState, StateKey};
-use raftglass_raft::{Body, Index, Log, Message, ServerId, Term};
+use raftglass_raft::{Index, Log, Message, ServerId, Term};
 use sender_state::{hidden_explanation, request_fault, state_after_sending};
 use server_timeline::{ServerEvent, server_events};
 use std::collections::{BTreeMap, BTreeSet};
@@ -224,10 +224,7 @@ impl<'a> ReplyChecker<'a> {
     }
 
     fn call(&self, event: usize) -> Option<&'a Call> {
-        match &self.facts.test.events.get(event)?.what {
-            EventKind::Call(call) => Some(call),
-            _ => None,
-        }
+        self.facts.test.call(event)
     }
 
     /// Records that the effect of `call` is unknown, unless the server has certainly left its term.
@@ -358,7 +355,7 @@ impl<'a> ReplyChecker<'a> {
         // Accepted entries are taken to reveal where the log ends, unless another handler may have changed it
         // since.
         let is_settled = is_verified && !was_down && self.running.is_empty();
-        self.lost_track &= !(is_settled && observed.agreed && has_entries(&call.request));
+        self.lost_track &= !(is_settled && observed.agreed && call.has_entries());
         self.record_commit(call, observed);
         let verdict = match self.stale_term_fault(call, observed).filter(|_| !was_down) {
             Some(fault) => Verdict::Wrong(Box::new(fault)),
@@ -487,8 +484,4 @@ impl<'a> ReplyChecker<'a> {
         }
         self.dedup();
     }
-}
-
-fn has_entries(request: &Request) -> bool {
-    matches!(request, Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) if !entries.is_empty())
 }

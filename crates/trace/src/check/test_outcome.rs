@@ -1,6 +1,6 @@
 //! Decides the overall outcome of a test, from its faults, its hangs and the way in which it ended.
 
-use crate::model::{Call, Event, EventKind, Hang, Judgement, Test};
+use crate::model::{Event, EventKind, Hang, Judgement, Test};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::slice;
@@ -113,7 +113,7 @@ impl Test {
     /// Returns the servers that `event` shows to be active during the test, each with the latest time of a
     /// hang, in microseconds, from which it has thus recovered.
     fn activity(&self, event: &Event) -> [Option<(ServerId, u64)>; 2] {
-        let end = event.call().and_then(Call::handled).map_or(event.time, |(end, _)| end);
+        let end = event.end();
         match &event.what {
             _ if end >= self.end.unwrap_or(u64::MAX) => [None, None],
             EventKind::Save(server) | EventKind::Apply { server, .. } => [Some((*server, end)), None],

@@ -23,8 +23,7 @@ pub(crate) fn strip_envelopes(bytes: &[u8]) -> Option<Vec<u8>> {
     let mut fragments = 0;
     for line in bytes.split(|byte| *byte == b'\n') {
         let line = String::from_utf8_lossy(line);
-        let (text, ends_line) = envelope_text(line.trim()).unwrap_or((None, true));
-        let text = text.unwrap_or_else(|| line.trim_end_matches('\r').to_owned());
+        let (text, ends_line) = envelope_text(line.trim()).unwrap_or_else(|| (line.into_owned(), true));
         lines.extend(text.trim_end_matches(['\r', '\n']).replace('\n', " ").into_bytes());
         fragments += 1;
         if ends_line {
@@ -36,7 +35,7 @@ pub(crate) fn strip_envelopes(bytes: &[u8]) -> Option<Vec<u8>> {
 
 /// Returns the text in an envelope (a JSON record that wraps printed output) and whether it completes a line,
 /// or `None` if `line` is not an envelope. A `go test` record without output yields an empty line.
-fn envelope_text(line: &str) -> Option<(Option<String>, bool)> {
+fn envelope_text(line: &str) -> Option<(String, bool)> {
     let (object, length) = Json::read(line).filter(|_| line.starts_with('{'))?;
     if length < line.len() || object.get("t").is_some() {
         return None;
@@ -44,12 +43,12 @@ fn envelope_text(line: &str) -> Option<(Option<String>, bool)> {
     let text = |name| object.get(name).and_then(Json::as_str);
     if text("Action").is_some() && object.get("Package").is_some() {
         let output = text("Output").unwrap_or("\n");
-        return Some((Some(output.to_owned()), output.ends_with('\n')));
+        return Some((output.to_owned(), output.ends_with('\n')));
     }
     if let Some(output) = text("log").filter(|_| object.get("stream").is_some()) {
-        return Some((Some(output.to_owned()), output.ends_with('\n')));
+        return Some((output.to_owned(), output.ends_with('\n')));
     }
     let texts = object.fields().iter().filter_map(|field| field.value.as_str());
     let mut traces = texts.filter(|text| text.contains("\"rpc\"") || text.contains("\"event\""));
-    Some((Some(traces.next()?.to_owned()), true))
+    Some((traces.next()?.to_owned(), true))
 }

@@ -3,8 +3,8 @@
 use crate::check::replies::ReplyChecker;
 use crate::check::replies::server_timeline::{ServerEvent, server_events};
 use crate::facts::Facts;
-use crate::model::{Condition, Event, EventKind, Request, ServerState, Test, last_entry_id};
-use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
+use crate::model::{Call, Condition, Event, Request, ServerState, Test, last_entry_id};
+use raftglass_raft::{Body, EntryId, Index, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 
 /// The inferred state of a server right after one of its events; see [`Test::visit_states`].
@@ -165,7 +165,7 @@ fn revealed_log_ends(test: &Test, events: &[(u64, ServerEvent)]) -> Vec<Option<E
                 continue;
             }
         };
-        let request = test.events.get(*event).and_then(Event::call).map(|call| &call.request);
+        let request = test.call(*event).map(|call| &call.request);
         next = match request {
             Some(Request::Message(Message { body, .. })) => match body {
                 Body::RequestVote { last_log } if sends => Some(*last_log),
@@ -192,13 +192,8 @@ fn revealed_log_ends(test: &Test, events: &[(u64, ServerEvent)]) -> Vec<Option<E
 /// entries.
 fn heartbeats_reveal_log_end(test: &Test) -> bool {
     let mut ends: BTreeMap<(ServerId, Term), Index> = BTreeMap::new();
-    test.calls().all(|(_, call)| {
-        let Request::Message(Message {
-            from, term, body: Body::AppendEntries { prev_log, entries, .. }, ..
-        }) = &call.request
-        else {
-            return true;
-        };
+    test.messages().all(|(.., Message { from, term, body, .. })| {
+        let Body::AppendEntries { prev_log, entries, .. } = body else { return true };
         let (last, end) = (last_entry_id(*prev_log, entries).index, ends.entry((*from, *term)).or_default());
         let holds_back = entries.is_empty() && last < *end;
         *end = last.max(*end);
@@ -210,10 +205,7 @@ fn heartbeats_reveal_log_end(test: &Test) -> bool {
 /// `event` takes effect: before all handler ends at its end time for a handled call, and otherwise before
 /// everything at its time.
 fn cut_before(event: &Event) -> (u64, ServerEvent) {
-    let handled = match &event.what {
-        EventKind::Call(call) => call.handled(),
-        _ => None,
-    };
+    let handled = event.call().and_then(Call::handled);
     handled.map_or((event.time, ServerEvent::Crash), |(end, _)| (end, ServerEvent::HandlerEnd(0)))
 }
 
@@ -226,15 +218,7 @@ fn merged_state(
 ) -> ServerState {
     let server = checker.server;
     let mut possible = checker.possible_states();
-    let unknown = ServerState {
-        server,
-        condition: Condition::Unknown,
-        term: Term::ZERO,
-        vote: None,
-        log: Log::default(),
-        may_have_more: true,
-        commit_index: Index::ZERO,
-    };
+    let unknown = ServerState::unknown(server);
     let Some(first) = possible.next() else { return unknown };
     let (term, vote, log) = (first.server.term(), first.server.voted_for(), first.log());
     let others: Vec<_> = possible.collect();
@@ -285,16 +269,14 @@ impl ObservedState {
             ServerEvent::Send(event) => (event, true),
             ServerEvent::HandlerEnd(event) => (event, false),
         };
-        let Some(EventKind::Call(call)) = test.events.get(event).map(|event| &event.what) else { return };
+        let Some(call) = test.call(event) else { return };
         let Request::Message(Message { term, body, .. }) = &call.request else { return };
         match body {
             Body::RequestVote { .. } if sends => self.candidate_term = Some(*term),
             Body::AppendEntries { leader_commit, .. } if sends => {
                 (self.leader_term, self.commit_index) = (Some(*term), self.commit_index.max(*leader_commit));
             }
-            Body::AppendEntries { prev_log, entries, leader_commit }
-                if call.handled().is_some_and(|(_, reply)| reply.agreed) =>
-            {
+            Body::AppendEntries { prev_log, entries, leader_commit } if call.is_accepted() => {
                 let committed = (*leader_commit).min(last_entry_id(*prev_log, entries).index);
                 self.commit_index = self.commit_index.max(committed);
             }

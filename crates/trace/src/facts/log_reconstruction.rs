@@ -1,6 +1,6 @@
 //! Reconstructs the leaders' logs from their requests.
 
-use crate::model::{Request, Test};
+use crate::model::Test;
 use raftglass_raft::{Body, Entries, Entry, EntryId, Log, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
@@ -15,14 +15,9 @@ pub(crate) const MAX_LEADERS_SEARCHED: usize = 64;
 /// far. If both fail, the request is skipped. Entries that the leader has sent are never discarded.
 pub(crate) fn leader_logs(test: &Test) -> BTreeMap<(Term, ServerId), Log> {
     let mut sent: Vec<(Term, ServerId, EntryId, &Entries)> = test
-        .calls()
-        .filter_map(|(_, call)| match &call.request {
-            Request::Message(Message {
-                from,
-                term,
-                body: Body::AppendEntries { prev_log, entries, .. },
-                ..
-            }) => Some((*term, *from, *prev_log, entries)),
+        .messages()
+        .filter_map(|(.., Message { from, term, body, .. })| match body {
+            Body::AppendEntries { prev_log, entries, .. } => Some((*term, *from, *prev_log, entries)),
             _ => None,
         })
         .collect();

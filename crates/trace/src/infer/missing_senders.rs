@@ -2,7 +2,7 @@
 //! given up on the call, or if its sender had crashed.
 
 use crate::model::{Call, EventKind, Outcome, Request, Test};
-use raftglass_raft::{Body, Message, ServerSet};
+use raftglass_raft::{Message, ServerSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The calls that are understood except for their sender, by line number and time in microseconds. In their
@@ -77,10 +77,7 @@ type Key = [u64; 5];
 /// Returns the key of a request and, if only a leader sends it, the key of all such requests in its term.
 fn keys(call: &Call) -> Option<(Key, Option<Key>)> {
     let (_, to, term) = call.parties()?;
-    let (last, is_vote) = match &call.request {
-        Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => (*last_log, true),
-        _ => (call.last_entry()?, false),
-    };
+    let (last, is_vote) = (call.last_entry().or(call.log_position())?, call.last_entry().is_none());
     let request = [term.0, to.number().into(), last.index.0, last.term.0, is_vote.into()];
     Some((request, (!is_vote).then_some([term.0, 0, 0, 0, 0])))
 }

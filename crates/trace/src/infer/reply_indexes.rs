@@ -69,7 +69,7 @@ impl ReplyIndexes {
             let value = raw.saturating_add(offset);
             field.values.push(((line, call.sent), value));
             field.highest = field.highest.max(value);
-            if call.handled().is_some_and(|(_, reply)| reply.agreed) {
+            if call.is_accepted() {
                 if !entries.is_empty() && Some(end) > field.accepted_end {
                     field.lead_on_new_entries =
                         field.lead_on_new_entries.max(Some(value.saturating_sub(end)));

@@ -1,6 +1,7 @@
 //! The events of a test: calls, applies, crashes, hangs and steps.
 
 use raftglass_raft::{Body, Command, Entry, EntryId, Index, Message, ServerId, Term};
+use std::collections::BTreeMap;
 
 /// Assumed maximum delay between an election timeout and the candidate's first request, in microseconds.
 pub(crate) const MAX_FIRST_REQUEST_DELAY: u64 = 5_000;
@@ -240,7 +241,8 @@ impl Call {
     }
 
     /// Returns the entry at which an AppendEntries or a snapshot ends.
-    pub(crate) fn last_entry(&self) -> Option<EntryId> {
+    #[doc(hidden)]
+    pub fn last_entry(&self) -> Option<EntryId> {
         match &self.request {
             Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) => {
                 Some(last_entry_id(*prev_log, entries))
@@ -284,6 +286,30 @@ impl Call {
     pub fn handled(&self) -> Option<(u64, Reply)> {
         if let Outcome::Handled { end, reply } = self.outcome { Some((end, reply)) } else { None }
     }
+
+    /// Returns whether the reply grants the vote or accepts the entries.
+    pub(crate) fn is_accepted(&self) -> bool {
+        self.handled().is_some_and(|(_, reply)| reply.agreed)
+    }
+
+    /// Returns the end of the handler or, if there is none, the send time, in microseconds.
+    pub(crate) fn end(&self) -> u64 {
+        self.handled().map_or(self.sent, |(end, _)| end)
+    }
+
+    /// Returns whether the request is an AppendEntries with at least one entry.
+    pub(crate) fn has_entries(&self) -> bool {
+        let Request::Message(message) = &self.request else { return false };
+        matches!(&message.body, Body::AppendEntries { entries, .. } if !entries.is_empty())
+    }
+
+    /// Returns the last entry of a RequestVote, or the entry before the new ones of an AppendEntries.
+    pub(crate) fn log_position(&self) -> Option<EntryId> {
+        match &self.request {
+            Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => Some(*last_log),
+            _ => self.prev_log(),
+        }
+    }
 }
 
 impl Event {
@@ -292,10 +318,31 @@ impl Event {
     pub fn call(&self) -> Option<&Call> {
         if let EventKind::Call(call) = &self.what { Some(call) } else { None }
     }
+
+    /// Returns the call with its request, if that is a RequestVote or an AppendEntries.
+    pub(crate) fn message(&self) -> Option<(&Call, &Message)> {
+        let call = self.call()?;
+        if let Request::Message(message) = &call.request { Some((call, message)) } else { None }
+    }
+
+    /// Returns the time at which the event's line was written, in microseconds. For a handler, this is its end.
+    pub(crate) fn end(&self) -> u64 {
+        self.call().and_then(Call::handled).map_or(self.time, |(end, _)| end)
+    }
 }
 
 /// Returns the ID of the last entry of an AppendEntries, or `prev_log` if it has no entries.
 pub(crate) fn last_entry_id(prev_log: EntryId, entries: &[Entry]) -> EntryId {
     let term = entries.last().map_or(prev_log.term, |entry| entry.term);
     EntryId { index: prev_log.index.plus(entries.len()), term }
+}
+
+/// Returns the earliest of the `times` of each key.
+pub(crate) fn earliest_times<K: Ord>(times: impl Iterator<Item = (K, u64)>) -> BTreeMap<K, u64> {
+    let mut earliest = BTreeMap::new();
+    for (key, time) in times {
+        let known = earliest.entry(key).or_insert(time);
+        *known = time.min(*known);
+    }
+    earliest
 }

@@ -37,6 +37,20 @@ pub struct ServerState {
     pub commit_index: Index,
 }
 
+impl ServerState {
+    pub(crate) fn unknown(server: ServerId) -> ServerState {
+        ServerState {
+            server,
+            condition: Condition::Unknown,
+            term: Term::ZERO,
+            vote: None,
+            log: Log::default(),
+            may_have_more: true,
+            commit_index: Index::ZERO,
+        }
+    }
+}
+
 /// The contents of a server's stable storage. The trace does not say which value is which.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SavedState {

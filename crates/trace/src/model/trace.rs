@@ -3,7 +3,7 @@
 use super::event::{Call, Event, EventKind, Hang, Outcome, Step};
 use super::fields::{GuessedField, UnclearField};
 use super::server_state::{SavedState, ServerState};
-use raftglass_raft::{ServerId, ServerSet};
+use raftglass_raft::{Message, ServerId, ServerSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A parsed trace file.
@@ -136,6 +136,16 @@ impl Test {
     /// Returns all calls with their events, in line order.
     pub fn calls(&self) -> impl Iterator<Item = (&Event, &Call)> {
         self.events.iter().filter_map(|event| Some((event, event.call()?)))
+    }
+
+    pub(crate) fn call(&self, event_index: usize) -> Option<&Call> {
+        self.events.get(event_index)?.call()
+    }
+
+    /// Returns the RequestVote and AppendEntries requests, each with its event index and its call.
+    pub(crate) fn messages(&self) -> impl Iterator<Item = (usize, &Call, &Message)> {
+        let events = self.events.iter().enumerate();
+        events.filter_map(|(index, event)| event.message().map(|(call, message)| (index, call, message)))
     }
 
     /// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or

@@ -186,18 +186,7 @@ impl EtcdReader {
         }
         server.starting = Some(self.test.told.len());
         self.test.events.push(Event { line, time: self.time, what: EventKind::Start(step.at) });
-        self.test.told.push((
-            self.time,
-            ServerState {
-                server: step.at,
-                condition: Condition::Unknown,
-                term: step.term,
-                vote: None,
-                log: Log::default(),
-                may_have_more: true,
-                commit_index: Index::ZERO,
-            },
-        ));
+        self.test.told.push((self.time, ServerState { term: step.term, ..ServerState::unknown(step.at) }));
     }
 
     /// Updates a server's term and log from `step`, its state in one line. `is_init_step` is whether that
@@ -347,15 +336,7 @@ impl EtcdReader {
 
 impl SentRequest {
     fn lost(self) -> Event {
-        let call = Call {
-            number: None,
-            sent: self.time,
-            request: self.request,
-            misplaced: None,
-            delivered_after: None,
-            acknowledged: None,
-            outcome: Outcome::NotDelivered,
-        };
+        let call = Call::new(self.time, self.request, Outcome::NotDelivered);
         Event { line: self.line, time: self.time, what: EventKind::Call(Box::new(call)) }
     }
 }

@@ -37,7 +37,7 @@ impl StepLines {
         let step = time.zip(server).filter(|_| event == "step");
         let step = step.and_then(|(time, server)| parse_step(object, line, time, server));
         self.lines.push(step.map_or(StepLine::End(line, time), StepLine::Step));
-        self.count += usize::from(object.get("event").and_then(Json::as_str) == Some("step"));
+        self.count += usize::from(event == "step");
         true
     }
 

@@ -26,12 +26,10 @@ pub(crate) fn unjudgeable_reason(
                 votes += 1;
                 had_empty_log |= *last_log == EntryId::default();
             }
-            Request::Message(Message { body, .. }) => {
+            Request::Message(_) => {
                 appends += 1;
-                log_grew |=
-                    matches!(body, Body::AppendEntries { prev_log, .. } if prev_log.index > Index::ZERO);
-                entries +=
-                    usize::from(matches!(body, Body::AppendEntries { entries, .. } if !entries.is_empty()));
+                log_grew |= call.prev_log().is_some_and(|prev| prev.index > Index::ZERO);
+                entries += usize::from(call.has_entries());
             }
             // If the receiver is unknown, the fields are not necessarily the problem.
             Request::Other { to: Some(_), name, .. } if !is_stateless_rpc(name) => {

@@ -243,9 +243,7 @@ impl TestSplitter {
             let max_term = self.max_terms.entry(server).or_default();
             *max_term = term.max(*max_term);
         }
-        let is_append =
-            matches!(&call.request, Request::Message(Message { body: Body::AppendEntries { .. }, .. }));
-        if is_append || self.last_call_end.is_some() {
+        if call.prev_log().is_some() || self.last_call_end.is_some() {
             self.last_call_end = self.last_call_end.max(Some(end));
         }
     }

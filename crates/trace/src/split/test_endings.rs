@@ -1,7 +1,7 @@
 //! Finds the tests whose end is not in the trace.
 
-use crate::model::{EventKind, Request, Test};
-use raftglass_raft::{Body, EntryId, Message};
+use crate::model::{EventKind, Test};
+use raftglass_raft::EntryId;
 
 /// Sets [`Test::unfinished`] and [`Test::truncated`] in the tests of one run.
 ///
@@ -22,11 +22,7 @@ pub(crate) fn mark_missing_ends(tests: &mut [Test], has_test_events: bool, is_tr
 
 /// Returns whether `test` begins with the start of a new cluster, as opposed to a restart between two phases.
 fn starts_cluster(test: &Test) -> bool {
-    let first_request = test.calls().find_map(|(_, call)| match &call.request {
-        Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => Some(*last_log),
-        Request::Message(Message { body: Body::AppendEntries { prev_log, .. }, .. }) => Some(*prev_log),
-        _ => None,
-    });
+    let first_request = test.calls().find_map(|(_, call)| call.log_position());
     test.events.first().is_some_and(|event| matches!(event.what, EventKind::Start(_)))
         && first_request.is_none_or(|last| last == EntryId::default())
 }

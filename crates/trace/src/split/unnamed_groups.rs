@@ -3,15 +3,14 @@
 //! Each group begins with an election among empty logs, so a server ID that belongs to two groups appears to
 //! begin twice. One faulty cluster can look the same, but only `start` lines could prove that it is one.
 
-use crate::model::{Call, EventKind, MAX_FIRST_REQUEST_DELAY, Request, Test, last_entry_id};
+use crate::model::{Call, MAX_FIRST_REQUEST_DELAY, Test, earliest_times, last_entry_id};
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns whether `test` has numbered calls but no start events. An earlier version of the hook wrote such
 /// traces for services, which may have several groups.
 pub(crate) fn may_hide_groups(test: &Test) -> bool {
-    test.calls().any(|(_, call)| call.number.is_some())
-        && !test.events.iter().any(|event| matches!(event.what, EventKind::Start(_)))
+    test.calls().any(|(_, call)| call.number.is_some()) && !test.has_starts()
 }
 
 /// Returns whether a server seems to take part in the first elections of two groups.
@@ -23,22 +22,14 @@ pub(crate) fn begins_twice(test: &Test) -> bool {
         || empties_log(test)
 }
 
-/// Returns the RequestVote and AppendEntries requests, each with its event index and its call.
-fn messages(test: &Test) -> impl Iterator<Item = (usize, &Call, &Message)> {
-    test.events.iter().enumerate().filter_map(|(event_index, event)| {
-        let call = event.call()?;
-        if let Request::Message(message) = &call.request { Some((event_index, call, message)) } else { None }
-    })
-}
-
 /// Returns the RequestVotes of candidates with an empty log.
 fn first_elections(test: &Test) -> impl Iterator<Item = (usize, &Call, &Message)> {
-    messages(test).filter(|(.., message)| message.body == Body::RequestVote { last_log: EntryId::default() })
+    test.messages().filter(|(.., message)| message.body == Body::RequestVote { last_log: EntryId::default() })
 }
 
 /// Returns the sender of `message` and, if it agreed, the receiver.
 fn supporters(call: &Call, message: &Message) -> impl Iterator<Item = ServerId> {
-    let agreed = call.handled().is_some_and(|(_, reply)| reply.agreed);
+    let agreed = call.is_accepted();
     [message.from].into_iter().chain(agreed.then_some(message.to))
 }
 
@@ -46,7 +37,7 @@ fn supporters(call: &Call, message: &Message) -> impl Iterator<Item = ServerId> 
 /// test, the sender of any request counts as such a candidate.
 fn votes_twice(test: &Test) -> bool {
     let first_term = first_elections(test).map(|(.., message)| message.term).min();
-    let in_first_term = messages(test).filter(|(.., message)| Some(message.term) == first_term);
+    let in_first_term = test.messages().filter(|(.., message)| Some(message.term) == first_term);
     let mut votes: BTreeMap<(ServerId, Term), ServerId> = BTreeMap::new();
     first_elections(test).chain(in_first_term).any(|(_, call, message)| {
         let is_vote = matches!(message.body, Body::RequestVote { .. });
@@ -75,7 +66,7 @@ fn repeats_election(test: &Test) -> bool {
 
 /// Returns whether a leader repeats a RequestVote with an empty log, in the term that it has already won.
 fn asks_again_as_leader(test: &Test) -> bool {
-    let mut requests: Vec<_> = messages(test).collect();
+    let mut requests: Vec<_> = test.messages().collect();
     requests.sort_by_key(|(_, call, _)| call.sent);
     let (mut leaders, mut asked) = (BTreeSet::new(), BTreeMap::new());
     requests.into_iter().any(|(_, call, Message { from, to, term, body })| match body {
@@ -92,13 +83,10 @@ fn asks_again_as_leader(test: &Test) -> bool {
 
 /// Returns whether a server with an empty log starts an election in a term whose leader it already follows.
 fn stands_after_following(test: &Test) -> bool {
-    let mut starts: BTreeMap<(ServerId, Term), u64> = BTreeMap::new();
-    for (_, call, Message { from, term, .. }) in first_elections(test) {
-        let start = starts.entry((*from, *term)).or_insert(call.sent);
-        *start = call.sent.min(*start);
-    }
+    let starts =
+        earliest_times(first_elections(test).map(|(_, call, vote)| ((vote.from, vote.term), call.sent)));
     let mut appends =
-        messages(test).filter(|(.., message)| matches!(message.body, Body::AppendEntries { .. }));
+        test.messages().filter(|(.., message)| matches!(message.body, Body::AppendEntries { .. }));
     appends.any(|(_, call, Message { to, term, .. })| {
         call.handled().zip(starts.get(&(*to, *term))).is_some_and(|((end, reply), start)| {
             reply.agreed && end.saturating_add(MAX_FIRST_REQUEST_DELAY) < *start
@@ -109,7 +97,7 @@ fn stands_after_following(test: &Test) -> bool {
 /// Returns whether a server asks for votes with an empty log, although it had an entry in an earlier term.
 fn empties_log(test: &Test) -> bool {
     let mut had_entries: BTreeSet<(ServerId, Term)> = BTreeSet::new();
-    for (_, call, message) in messages(test) {
+    for (_, call, message) in test.messages() {
         if let Body::AppendEntries { prev_log, entries, .. } = &message.body
             && last_entry_id(*prev_log, entries).index > Index::ZERO
         {

@@ -1,11 +1,10 @@
 //! Collects the replies, vote requests and commits that depend on persistent state. Times are in microseconds.
 
-use super::disks::{Disks, written_at};
+use super::disks::Disks;
 use super::layouts::Value;
-use super::save_before_reply::message;
 use crate::check::apply_order::own_events;
 use crate::facts::Facts;
-use crate::model::{DependentStep, EventKind};
+use crate::model::{DependentStep, Event, EventKind, earliest_times};
 use raftglass_raft::{Body, Index, Message, Payload, ServerId, Term};
 use std::collections::BTreeMap;
 
@@ -47,7 +46,7 @@ impl Requirements {
 
     fn add_replies(&mut self, facts: &Facts<'_>) {
         for (event_index, event) in facts.test.events.iter().enumerate() {
-            let Some((call, Message { from, to, term, body })) = message(event) else { continue };
+            let Some((call, Message { from, to, term, body })) = event.message() else { continue };
             let Some((until, reply)) = call.handled().filter(|_| from != to) else { continue };
             let since = event.time.saturating_sub(facts.blur);
             let requirement =
@@ -83,11 +82,11 @@ impl Requirements {
     }
 
     fn add_requests(&mut self, facts: &Facts<'_>) {
-        let trace_end = facts.test.events.last().map_or(0, written_at);
+        let trace_end = facts.test.events.last().map_or(0, Event::end);
         let leads_since = first_appends(facts);
         for (event_index, event) in facts.test.events.iter().enumerate() {
             // Among numbered calls, one without a number comes from a crashed process.
-            let own = message(event).filter(|(call, _)| call.number.is_some() || !facts.is_numbered);
+            let own = event.message().filter(|(call, _)| call.number.is_some() || !facts.is_numbered);
             let Some((call, &Message { from: server, term, ref body, .. })) = own else { continue };
             let since = call.sent;
             let requirement =
@@ -117,14 +116,8 @@ impl Requirements {
 
 /// Returns the time at which each leader sent its first AppendEntries of each term.
 fn first_appends(facts: &Facts<'_>) -> BTreeMap<(ServerId, Term), u64> {
-    let mut first = BTreeMap::new();
-    for (_, call) in facts.test.calls().filter(|(_, call)| call.prev_log().is_some()) {
-        if let Some((leader, _, term)) = call.parties() {
-            let time = first.entry((leader, term)).or_insert(call.sent);
-            *time = call.sent.min(*time);
-        }
-    }
-    first
+    let appends = facts.test.messages().filter(|(_, call, _)| call.prev_log().is_some());
+    earliest_times(appends.map(|(_, call, message)| ((message.from, message.term), call.sent)))
 }
 
 fn value(term: Term, number: u64) -> Value {

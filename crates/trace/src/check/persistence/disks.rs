@@ -1,6 +1,6 @@
 //! The history of each server's stable storage. Times are in microseconds.
 
-use crate::model::{Call, Event, EventKind, SavedState, SkipReason, Test};
+use crate::model::{Event, EventKind, SavedState, SkipReason, Test};
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::iter;
@@ -85,18 +85,13 @@ impl<'a> Disks<'a> {
     }
 }
 
-/// Returns the time at which the line of `event` was written. For a handler, this is its end.
-pub(crate) fn written_at(event: &Event) -> u64 {
-    event.call().and_then(Call::handled).map_or(event.time, |(end, _)| end)
-}
-
 /// Returns the latest and the earliest time of each torn line, from the lines around it. Both ascend.
 fn torn_times(test: &Test) -> Vec<(u64, u64)> {
     let times = |line: &usize| {
         let before = test.events.partition_point(|event| event.line < *line).checked_sub(1);
         let after = test.events.get(test.events.partition_point(|event| event.line <= *line));
         let earliest = before.map_or(0, |before| test.events[before].time);
-        let latest = after.map_or(u64::MAX, written_at);
+        let latest = after.map_or(u64::MAX, Event::end);
         (latest.max(earliest), latest.min(earliest))
     };
     let mut torn: Vec<(u64, u64)> = test.torn_lines.iter().map(times).collect();

@@ -1,11 +1,10 @@
 //! Checks that servers save before they reply, from the times of their saves alone: "Updated on stable storage
 //! before responding to RPCs" (Figure 2, State).
 
-use super::disks::{Disks, written_at};
+use super::disks::Disks;
 use crate::facts::Facts;
 use crate::model::{
-    Call, Check, Coverage, Event, EventKind, Fault, MAX_FIRST_REQUEST_DELAY, Request, SkipReason, Test,
-    last_entry_id,
+    Check, Coverage, Event, EventKind, Fault, MAX_FIRST_REQUEST_DELAY, SkipReason, Test, earliest_times,
 };
 use raftglass_raft::{Body, EntryId, Index, Message, ServerId, Term};
 use std::collections::BTreeMap;
@@ -19,14 +18,14 @@ use std::collections::BTreeMap;
 pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverage) -> Vec<(usize, Fault)> {
     let test = facts.test;
     // A handler's line is written when it ends, so its save may have come before the first line.
-    let trace_start = test.events.first().map_or(0, written_at);
+    let trace_start = test.events.first().map_or(0, Event::end);
     let evidence = log_evidence(facts);
     let entries = evidence.values().flat_map(|evidence| new_entries(evidence));
     let acknowledged = sole_votes(facts).into_values().flatten().chain(entries);
     let first_requests = first_requests(facts);
     let unsaved = acknowledged.filter_map(|event_index| {
         let event = test.events.get(event_index).filter(|event| event.time >= trace_start)?;
-        let (call, Message { from, to, term, .. }) = message(event)?;
+        let (call, Message { from, to, term, .. }) = event.message()?;
         let (end, _) = call.handled().filter(|(_, reply)| reply.agreed && !call.is_partly_acknowledged())?;
         // The reply of a server that is stopped mid-handler is never delivered.
         let disk = disks.of(*to).filter(|disk| disk.is_up(event.time, end))?;
@@ -56,15 +55,9 @@ pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverag
 
 /// Returns the time of the first delivered request, in microseconds, for each sender, receiver and term.
 fn first_requests(facts: &Facts<'_>) -> BTreeMap<(ServerId, ServerId, Term), u64> {
-    let mut first = BTreeMap::new();
-    for (event, call) in facts.test.calls() {
-        let delivered = call.handled().map(|_| event.time).or(facts.unrecorded_delivery(call));
-        if let Some((parties, time)) = call.parties().zip(delivered) {
-            let known = first.entry(parties).or_insert(time);
-            *known = time.min(*known);
-        }
-    }
-    first
+    earliest_times(facts.test.calls().filter_map(|(event, call)| {
+        call.parties().zip(call.handled().map(|_| event.time).or(facts.unrecorded_delivery(call)))
+    }))
 }
 
 /// Returns whether the implementation has persistence: some server saves a recorded state, or saves while it
@@ -73,7 +66,7 @@ pub(crate) fn persists(test: &Test, disks: &Disks<'_>) -> bool {
     let saves_between =
         |server, start, end| disks.of(server).is_some_and(|disk| disk.saves_between(start, end));
     let saves_for_call = |event: &Event| {
-        message(event).is_some_and(|(call, message)| {
+        event.message().is_some_and(|(call, message)| {
             let before = call.sent.saturating_sub(MAX_FIRST_REQUEST_DELAY);
             let after = call.sent.saturating_add(MAX_FIRST_REQUEST_DELAY);
             call.handled().is_some_and(|(end, _)| saves_between(message.to, event.time, end))
@@ -85,18 +78,13 @@ pub(crate) fn persists(test: &Test, disks: &Disks<'_>) -> bool {
         || test.events.iter().any(saves_for_call)
 }
 
-pub(crate) fn message(event: &Event) -> Option<(&Call, &Message)> {
-    let EventKind::Call(call) = &event.what else { return None };
-    if let Request::Message(message) = &call.request { Some((call, message)) } else { None }
-}
-
 /// Returns the event index of the vote that each server granted in each term, or `None` if it granted more
 /// than one. A repeated vote needs no save, so such terms are not checked.
 fn sole_votes(facts: &Facts<'_>) -> BTreeMap<(ServerId, Term), Option<usize>> {
     let mut votes = BTreeMap::new();
     for (event_index, event) in facts.test.events.iter().enumerate() {
-        if let Some((call, Message { to, term, body: Body::RequestVote { .. }, .. })) = message(event)
-            && call.handled().is_some_and(|(_, reply)| reply.agreed)
+        if let Some((call, Message { to, term, body: Body::RequestVote { .. }, .. })) = event.message()
+            && call.is_accepted()
             // A candidate has already saved its own vote, so a second vote is not a persistence fault.
             && !facts.elections.contains(&(*to, *term))
         {
@@ -116,16 +104,8 @@ fn log_evidence(facts: &Facts<'_>) -> BTreeMap<ServerId, Vec<LogEvidence>> {
     let mut evidence: BTreeMap<_, Vec<LogEvidence>> = BTreeMap::new();
     for (event_index, event) in facts.test.events.iter().enumerate() {
         let EventKind::Call(call) = &event.what else { continue };
-        let (from, to, last, has_entries) = match &call.request {
-            Request::Message(Message {
-                from,
-                to,
-                body: Body::AppendEntries { prev_log, entries, .. },
-                ..
-            }) => (*from, *to, last_entry_id(*prev_log, entries), !entries.is_empty()),
-            Request::Snapshot { from, to, last, .. } => (*from, *to, *last, false),
-            _ => continue,
-        };
+        let Some(((from, to, _), last)) = call.parties().zip(call.last_entry()) else { continue };
+        let has_entries = call.has_entries();
         evidence.entry(from).or_default().push((call.sent, call.sent, last, None));
         if let Some((end, _)) = call.handled() {
             evidence.entry(to).or_default().push((event.time, end, last, has_entries.then_some(event_index)));

@@ -6,7 +6,6 @@
 use super::dependent_steps::{Requirement, Requirements};
 use super::disks::{Disk, Disks, Version};
 use super::layouts::{Layout, Value};
-use super::save_before_reply::message;
 use crate::facts::Facts;
 use crate::model::{Check, Coverage, DependentStep, EventKind, Fault, SavedState, SkipReason};
 use raftglass_raft::{Body, Index, ServerId, Term};
@@ -64,7 +63,7 @@ pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverag
 
 /// Returns whether the indexes of requests count an entry of term 0.
 fn counts_dummy_entry(facts: &Facts<'_>) -> bool {
-    facts.test.events.iter().filter_map(message).any(|(_, message)| match &message.body {
+    facts.test.messages().any(|(.., message)| match &message.body {
         Body::AppendEntries { prev_log, entries, .. } => {
             (prev_log.index, prev_log.term) == (Index(1), Term::ZERO)
                 || entries.first().is_some_and(|entry| entry.term == Term::ZERO)

@@ -22,11 +22,8 @@ impl ReplyChecker<'_> {
     /// Returns the last index up to which the server's log may match that of the sender of `call`. Returns
     /// `None` if `call` is not an AppendEntries, its reply acknowledges nothing, or either log is unknown.
     pub(super) fn match_index(&self, call: &Call) -> Option<Index> {
-        let Request::Message(Message { from, term, body: Body::AppendEntries { .. }, .. }) = &call.request
-        else {
-            return None;
-        };
-        let leader_log = self.facts.log_of(*from, *term)?;
+        let (leader, _, term) = call.prev_log().and(call.parties())?;
+        let leader_log = self.facts.log_of(leader, term)?;
         call.handled().filter(|(_, reply)| reply.agreed || call.acknowledged.is_some())?;
         let claimed = call.acknowledged.filter(|_| self.lost_track || self.open.is_log_uncertain());
         self.hypotheses

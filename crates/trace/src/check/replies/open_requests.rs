@@ -28,7 +28,7 @@ impl OpenRequests {
     /// Ends the uncertainty about the log if the reply to `call` acknowledges all entries that it may have.
     pub(crate) fn settle(&mut self, call: &Call) {
         let Request::Message(message) = &call.request else { return };
-        if call.handled().is_some_and(|(_, reply)| reply.agreed) && !call.is_partly_acknowledged() {
+        if call.is_accepted() && !call.is_partly_acknowledged() {
             self.log.take_if(|(term, last)| message.term >= *term && call.last_entry() >= Some(*last));
         }
     }

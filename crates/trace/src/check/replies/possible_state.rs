@@ -64,18 +64,13 @@ impl PossibleState {
     /// Returns the state after a crash and restart: term, vote and log survive, and an unrecorded vote
     /// becomes possible.
     pub(crate) fn restarted(&self, facts: &Facts<'_>) -> PossibleState {
-        let (term, vote) = (self.server.term(), self.server.voted_for());
         // A killed process writes no line for the request that it was handling. Only call numbers rule that
         // out.
-        let interrupted_term = (!facts.is_numbered).then_some(term);
+        let interrupted_term = (!facts.is_numbered).then_some(self.server.term());
         // The tester disconnects a server shortly before it detaches the disk, so an unrecorded election may
         // have been persisted.
-        PossibleState {
-            hidden_entries_term: self.hidden_entries_term.max(interrupted_term),
-            hidden_vote: true,
-            pending_snapshot: self.pending_snapshot,
-            ..PossibleState::new(facts, self.server.id(), term, vote, self.log())
-        }
+        let hidden_entries_term = self.hidden_entries_term.max(interrupted_term);
+        PossibleState { hidden_vote: true, ..self.with_log(facts, self.log(), hidden_entries_term) }
     }
 
     pub(crate) fn log(&self) -> Log {
@@ -92,22 +87,13 @@ impl PossibleState {
     ) -> PossibleState {
         let (term, vote) = (self.server.term(), self.server.voted_for());
         let other = PossibleState::new(facts, self.server.id(), term, vote, log);
-        PossibleState {
-            hidden_entries_term,
-            hidden_vote: self.hidden_vote,
-            pending_snapshot: self.pending_snapshot,
-            ..other
-        }
+        PossibleState { server: other.server, hidden_entries_term, ..*self }
     }
 
     /// Returns this state after adopting `term` from a message, with no vote in that term.
     pub(crate) fn in_term(&self, facts: &Facts<'_>, term: Term) -> PossibleState {
         let other = PossibleState::new(facts, self.server.id(), term, None, self.log());
-        PossibleState {
-            hidden_entries_term: self.hidden_entries_term,
-            pending_snapshot: self.pending_snapshot,
-            ..other
-        }
+        PossibleState { server: other.server, hidden_vote: false, ..*self }
     }
 
     /// Returns this state after starting an election in `term`. If the server may have won it, unrecorded

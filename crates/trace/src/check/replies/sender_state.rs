@@ -31,7 +31,7 @@ pub(crate) fn request_fault(facts: &Facts<'_>, state: &PossibleState, call: &Cal
 
 /// Returns why a call that the trace lacks may explain the [`request_fault`] in `call`; `None` if none can.
 pub(crate) fn hidden_explanation(facts: &Facts<'_>, fault: &Fault, call: &Call) -> Option<SkipReason> {
-    let end = call.handled().map_or(call.sent, |(end, _)| end);
+    let end = call.end();
     match fault {
         // Only a request of the entry's term or a later one can have changed the end of the log.
         Fault::LostLog { server, had, .. } => {

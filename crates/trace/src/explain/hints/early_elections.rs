@@ -1,6 +1,6 @@
 //! Detects followers whose election timer is not reset by AppendEntries.
 
-use crate::model::{EventKind, Hint, Request, Test};
+use crate::model::{EventKind, Hint, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
@@ -19,8 +19,7 @@ pub(crate) fn find(test: &Test) -> Option<Hint> {
         if let EventKind::Start(server) = event.what {
             accepted.remove(&server);
         }
-        let Some(call) = event.call() else { continue };
-        let Request::Message(Message { from, to, term, body }) = &call.request else { continue };
+        let Some((call, Message { from, to, term, body })) = event.message() else { continue };
         match (body, call.handled()) {
             (Body::AppendEntries { .. }, Some((end, reply))) if reply.agreed => {
                 accepted.insert(*to, (*term, end));

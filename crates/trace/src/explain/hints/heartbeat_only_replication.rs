@@ -1,7 +1,7 @@
 //! Detects leaders that send new entries only with their heartbeats.
 
-use crate::model::{Call, Pace, Request, Test};
-use raftglass_raft::{Body, Message, ServerId, Term};
+use crate::model::{Pace, Test};
+use raftglass_raft::{Message, ServerId, Term};
 use std::collections::BTreeMap;
 
 /// Minimum number of consecutive commands from which a leader is considered to replicate only with its
@@ -19,23 +19,13 @@ impl Test {
     #[must_use]
     pub fn paced_by_heartbeats(&self) -> Option<Pace> {
         let mut sent: BTreeMap<(ServerId, ServerId, Term), Vec<(u64, u64)>> = BTreeMap::new();
-        for (_, call) in self.calls() {
-            if let Some((from, to, term, last)) = append_summary(call) {
-                sent.entry((from, to, term)).or_default().push((call.sent, last));
+        for (_, call, Message { from, to, term, .. }) in self.messages() {
+            if let Some(last) = call.last_entry() {
+                sent.entry((*from, *to, *term)).or_default().push((call.sent, last.index.0));
             }
         }
         let paces = sent.into_iter().filter_map(|((leader, ..), sent)| pace(leader, sent));
         paces.max_by_key(|pace| pace.commands)
-    }
-}
-
-/// Returns the leader, follower, term and last index of an AppendEntries.
-fn append_summary(call: &Call) -> Option<(ServerId, ServerId, Term, u64)> {
-    match &call.request {
-        Request::Message(Message { from, to, term, body: Body::AppendEntries { prev_log, entries, .. } }) => {
-            Some((*from, *to, *term, prev_log.index.plus(entries.len()).0))
-        }
-        _ => None,
     }
 }
 

@@ -1,27 +1,17 @@
 //! Detects tests in which no entry was ever replicated. This is not a fault, but may explain a failure.
 
 use crate::infer::rpc_kinds::is_unparsed_call;
-use crate::model::{Request, Test};
-use raftglass_raft::{Body, EntryId, Message};
+use crate::model::Test;
+use raftglass_raft::EntryId;
 
 impl Test {
     /// Returns whether a follower accepted an AppendEntries but no request shows any log entry. Returns
     /// `false` for an election-only test, or if a handled call could not be parsed.
     #[must_use]
     pub fn lacks_entries(&self) -> bool {
-        let has_leader = self.calls().any(|(_, call)| {
-            matches!(&call.request, Request::Message(Message { body: Body::AppendEntries { .. }, .. }))
-                && call.handled().is_some_and(|(_, reply)| reply.agreed)
-        });
-        let has_entry = self.calls().any(|(_, call)| match &call.request {
-            Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) => {
-                *prev_log != EntryId::default() || !entries.is_empty()
-            }
-            Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => {
-                *last_log != EntryId::default()
-            }
-            Request::Snapshot { last, .. } => *last != EntryId::default(),
-            _ => false,
+        let has_leader = self.calls().any(|(_, call)| call.prev_log().is_some() && call.is_accepted());
+        let has_entry = self.calls().any(|(_, call)| {
+            call.has_entries() || call.log_position().or(call.last_entry()) > Some(EntryId::default())
         });
         has_leader && !has_entry && !self.events.iter().any(is_unparsed_call) && !is_election_test(&self.name)
     }

@@ -1,6 +1,6 @@
 //! Detects committed entries that no server applies.
 
-use crate::model::{EventKind, Hint, Request, Test};
+use crate::model::{EventKind, Hint, Test};
 use raftglass_raft::{Body, Index, Message, Payload, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,16 +24,8 @@ pub(crate) fn find(test: &Test) -> Option<Hint> {
             }
             _ => {}
         }
-        let Some(call) = event.call() else { continue };
-        let Request::Message(Message {
-            from,
-            to,
-            term,
-            body: Body::AppendEntries { prev_log, entries, leader_commit },
-        }) = &call.request
-        else {
-            continue;
-        };
+        let Some((call, Message { from, to, term, body })) = event.message() else { continue };
+        let Body::AppendEntries { prev_log, entries, leader_commit } = body else { continue };
         for (entry, offset) in entries.iter().zip(1..) {
             let sent = log.entry(prev_log.index.plus(offset)).or_default();
             if sent.0 <= *term {

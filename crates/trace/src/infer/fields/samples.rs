@@ -101,12 +101,7 @@ impl Table {
     /// as `reject`; `None` if it is not a boolean.
     pub(crate) fn agrees(&self, row: usize, column: Option<usize>) -> Option<bool> {
         let value = self.cell(row, column).as_bool()?;
-        Some(
-            value
-                != column
-                    .and_then(|column| self.names.get(column))
-                    .is_some_and(|name| is_negated_result(name)),
-        )
+        Some(value != is_negated_result(self.names.get(column?)?))
     }
 
     pub(crate) fn column(&self, column: usize) -> impl Iterator<Item = Cell> {
