@@ -104,8 +104,8 @@ impl<'a> Evidence<'a> {
             Fault::OldTerm { .. } | Fault::NobodyLeads { .. } => Severity::Slow,
             Fault::NotSaved { .. } | Fault::OtherCommand { .. } => Severity::Unsafe,
             Fault::NotElected { server, term, .. } | Fault::SecondLeader { server, term, .. } => {
-                let request = event.call().and_then(append_request);
-                let received = request.and_then(|(_, last, _)| self.received.get(&(*server, *term, last)));
+                let last = event.call().and_then(Call::last_entry);
+                let received = last.and_then(|last| self.received.get(&(*server, *term, last)));
                 unsafe_unless(received.is_some_and(|time| *time <= sent), Severity::Extension)
             }
             Fault::NotCommitted { server, says, why, .. } => {
@@ -201,14 +201,6 @@ impl<'a> Evidence<'a> {
     }
 }
 
-/// Returns the request of an AppendEntries, its last entry and its commit index.
-fn append_request(call: &Call) -> Option<(&Message, EntryId, Index)> {
-    let Request::Message(message) = &call.request else { return None };
-    let Body::AppendEntries { prev_log, entries, leader_commit, .. } = &message.body else { return None };
-    let term = entries.last().map_or(prev_log.term, |entry| entry.term);
-    Some((message, EntryId { index: prev_log.index.plus(entries.len()), term }, *leader_commit))
-}
-
 fn is_heartbeat(call: &Call) -> bool {
     matches!(&call.request, Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) if entries.is_empty())
 }
@@ -219,7 +211,8 @@ fn delivered_appends(test: &Test) -> Vec<Append<'_>> {
         test.calls().filter_map(|(_, call)| call.handled().and(call.number)).collect();
     let appends = test.events.iter().enumerate().filter_map(|(index, event)| {
         let call = event.call()?;
-        let (message, last, commit) = append_request(call)?;
+        let Request::Message(message) = &call.request else { return None };
+        let Body::AppendEntries { leader_commit: commit, .. } = message.body else { return None };
         let (time, is_accepted) = match call.outcome {
             Outcome::Handled { reply, .. } => (event.time, Some(reply.agreed)),
             Outcome::ReplyLost if call.number.is_none_or(|number| !replied.contains(&number)) => {
@@ -227,7 +220,7 @@ fn delivered_appends(test: &Test) -> Vec<Append<'_>> {
             }
             _ => return None,
         };
-        Some(Append { event: index, time, message, last, commit, is_accepted })
+        Some(Append { event: index, time, message, last: call.last_entry()?, commit, is_accepted })
     });
     let mut appends: Vec<_> = appends.collect();
     appends.sort_unstable_by_key(|append| append.time);

@@ -110,8 +110,8 @@ impl Review {
             Some(call) if step.fault.place() == FaultPlace::Request => call.sent,
             _ => event.time,
         };
-        // The trace's reader numbers the servers anew.
-        let number = self.trace.name_of(step.fault.server()).strip_prefix('S')?.parse().ok()?;
+        // The trace's reader adds 1 to the number of each server.
+        let number = step.fault.server().number() - 1;
         Some((ServerId::new(number)?, Micros(time.checked_sub(TRACE_EPOCH)?)))
     }
 
