@@ -135,7 +135,7 @@ impl Palette {
     }
 
     /// Indexes the FAQ answers by other wordings of their questions, and repeats the search. In `file`, a line
-    /// `# NAME` names a [`Question`], and each line below it is one wording.
+    /// `# NAME` names an FAQ entry, and each line below it is one wording.
     pub fn add_questions(&mut self, file: &str, surroundings: &CompletionContext) {
         self.index.add_questions(file);
         // Keep the active row only if the user has picked it.
