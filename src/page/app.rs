@@ -5,12 +5,16 @@ pub mod empty_state;
 pub mod header;
 pub mod keyboard;
 mod lazy_loading;
+pub mod lesson_tools;
 mod navigation;
 pub mod notices;
 mod notices_and_dialog;
 mod open_requests;
 pub mod open_run;
+pub mod panel_tools;
+pub mod stage_tools;
 pub mod theme;
+pub mod tools;
 mod update;
 mod write_page;
 

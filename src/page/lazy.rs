@@ -16,8 +16,8 @@
 
 use super::app::dialogs::{self, DialogProps};
 use super::app::empty_state::EmptyState;
-use super::app::open_run::tools::Tools;
-use super::app::open_run::{lesson_tools, panel_tools, stage_tools};
+use super::app::tools::Tools;
+use super::app::{lesson_tools, panel_tools, stage_tools};
 use super::common::dom::style_sheet;
 use super::common::{opening, preferences};
 use super::embedding::host::{handle_calls_while_writing, handle_no_run};

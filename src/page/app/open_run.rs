@@ -3,13 +3,10 @@
 mod frame;
 mod introduction;
 mod layout;
-pub mod lesson_tools;
-pub mod panel_tools;
-pub mod stage_tools;
 mod tool_loading;
-pub mod tools;
 mod update;
 
+use super::tools::{RunEvent, Slot, Tools};
 use crate::page::common::browser::PageSession;
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::dom::measure::SizeObserver;
@@ -37,7 +34,6 @@ use raftglass_view::stage::narration::Narrator;
 use raftglass_view::stage::pace::AutomaticPace;
 use std::cell::Cell;
 use std::rc::Rc;
-use tools::{RunEvent, Slot, Tools};
 use yew::{Callback, Html, NodeRef};
 
 /// The open run with its view state: playback, selection, layout, timeline and tools.

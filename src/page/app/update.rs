@@ -1,7 +1,7 @@
 //! The root component's message handler. Messages that are not for the page are forwarded to the open run.
 
 use super::{App, AppMsg, spawn};
-use crate::page::app::open_run::tools::RunEvent;
+use crate::page::app::tools::RunEvent;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::dialog;

@@ -1,7 +1,7 @@
 //! One animation frame: advances the simulation, refreshes panels and paints messages and timers.
 
 use super::OpenRun;
-use crate::page::app::open_run::tools::{self, RunEvent};
+use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;

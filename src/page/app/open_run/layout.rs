@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use crate::page::app::header::Header;
-use crate::page::app::open_run::tools::Slot;
+use crate::page::app::tools::Slot;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::target;
 use crate::page::common::message::{Msg, Selection};

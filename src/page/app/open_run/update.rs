@@ -1,7 +1,7 @@
 //! The open run's message handler: actions, commands, playback, selection and keyboard shortcuts.
 
 use super::{OpenRun, ShownReason};
-use crate::page::app::open_run::tools::{self, RunEvent};
+use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::{Msg, Selection, ToolMsg};
 use crate::page::stage::command_input;
 use crate::page::stage::last_command::{CommandError, LastCommand, refusal_message};

@@ -46,7 +46,7 @@ pub trait Tools: Any {
 }
 
 /// Returns the tools of a lower level as their own type, for the next level to wrap.
-pub(super) fn downcast<T: Tools>(tools: Box<dyn Any>) -> Option<T> {
+pub fn downcast<T: Tools>(tools: Box<dyn Any>) -> Option<T> {
     tools.downcast().ok().map(|tools| *tools)
 }
 

@@ -1,7 +1,7 @@
 //! The methods of the embedding API: applies each call of the host page to the run.
 
 use super::{LessonTools, Tools as _};
-use crate::page::app::open_run::tools;
+use crate::page::app::tools;
 use crate::page::common::dom::clock::now_ms;
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
