@@ -33,8 +33,8 @@ pub(crate) mod test_outcome;
 
 use crate::cooperative_yield::{Pause, block_on};
 use crate::facts::Facts;
-use crate::infer::rpc_and_field_names::{RpcKind, rpc_kind};
-use crate::infer::rpc_kinds::is_unparsed_call;
+use crate::infer_rpcs::rpc_and_field_names::{RpcKind, rpc_kind};
+use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
 use crate::model::{
     Call, Check, Coverage, Event, EventKind, Fault, FaultPlace, Judgement, Reply, Request, SkipReason, Test,
     Unread, Verdict,

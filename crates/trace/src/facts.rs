@@ -6,7 +6,7 @@ mod log_reconstruction;
 mod missing_calls;
 mod stale_reply_terms;
 
-use crate::infer::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
+use crate::infer_rpcs::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
 use crate::model::{
     Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test, earliest_times,
 };

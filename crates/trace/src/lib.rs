@@ -13,7 +13,7 @@
 //! harness that starts, stops and disconnects the servers, and the *hook* is the code that writes the trace.
 //!
 //! The folders form a pipeline, in which each imports only from earlier ones. `model` has the data types.
-//! `decode` turns bytes into JSON, `infer` maps a program's names and numbering to Figure 2, and `split` divides
+//! `file_formats` turns bytes into JSON, `infer_rpcs` maps a program's names and numbering to Figure 2, and `split` divides
 //! events into tests; `read` runs these three to build a [`Trace`]. `facts` summarizes a whole test, `check`
 //! judges its events, and `explain` adds hints.
 
@@ -21,10 +21,10 @@
 
 mod check;
 mod cooperative_yield;
-mod decode;
 mod explain;
 mod facts;
-mod infer;
+mod file_formats;
+mod infer_rpcs;
 mod model;
 mod read;
 mod split;
@@ -32,13 +32,13 @@ pub mod write;
 
 pub use check::test_outcome::TestOutcome;
 pub use cooperative_yield::Pause;
-pub use decode::MAX_TRACE_BYTES;
-#[doc(hidden)]
-pub use decode::json::{Field, Json, quoted};
-#[doc(hidden)]
-pub use decode::packed_lists::MAX_EXPANDED_BYTES;
 pub use explain::server_states::{StateCause, StateChange};
 pub use explain::stale_vote_counting::{OldVote, old_vote};
+pub use file_formats::MAX_TRACE_BYTES;
+#[doc(hidden)]
+pub use file_formats::json::{Field, Json, quoted};
+#[doc(hidden)]
+pub use file_formats::packed_lists::MAX_EXPANDED_BYTES;
 pub use model::*;
 pub use read::maelstrom_logs::is_maelstrom_log;
 pub use read::test_output::notes::{Note, Notes, Source};

@@ -14,12 +14,12 @@ pub(crate) mod test_output;
 mod unjudgeable;
 
 use crate::cooperative_yield::{Pause, block_on};
-use crate::decode::json::{self, Json};
-use crate::decode::json_scan::scan_objects;
-use crate::decode::packed_lists::PackedLists;
-use crate::decode::{decode, plain_text};
-use crate::infer::clock::{Clock, TimestampStats, time_of};
-use crate::infer::survey::Survey;
+use crate::file_formats::json::{self, Json};
+use crate::file_formats::json_scan::scan_objects;
+use crate::file_formats::packed_lists::PackedLists;
+use crate::file_formats::{decode, plain_text};
+use crate::infer_rpcs::clock::{Clock, TimestampStats, time_of};
+use crate::infer_rpcs::survey::Survey;
 use crate::model::{Event, EventKind, Trace, Unread};
 use crate::split::groups::Groups;
 use crate::split::runs::RunFilter;

@@ -1,6 +1,6 @@
 //! Formats this project's Raft messages as JSON, for programs that write a trace.
 
-use crate::decode::json::quoted;
+use crate::file_formats::json::quoted;
 use raftglass_raft::{AppendReply, Body, Entry, Message, Payload};
 
 /// Returns the RPC name and the JSON arguments of a request; `None` unless it is a RequestVote or an

@@ -8,7 +8,7 @@
 use super::known_commit::KnownCommit;
 use super::replies::possible_state::reference_output;
 use crate::facts::Facts;
-use crate::infer::rpc_kinds::may_acknowledge;
+use crate::infer_rpcs::rpc_kinds::may_acknowledge;
 use crate::model::{Call, Check, Coverage, Fault, Reply, Request, SkipReason, Test};
 use raftglass_raft::{
     AppendReply, Body, Decision, Durable, EntryId, Index, Message, Options, Output, Payload, Raft, Role,

@@ -1,7 +1,7 @@
 //! Detects a livelock in which a candidate keeps losing while the server that refuses it never starts an
 //! election.
 
-use crate::infer::rpc_kinds::is_unparsed_call;
+use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
 use crate::model::{Call, Check, Coverage, Event, EventKind, Fault, Reply, Request, SkipReason, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};

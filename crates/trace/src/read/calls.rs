@@ -2,21 +2,21 @@
 
 use super::recent_entries::RecentEntries;
 use super::server_ids::{NameStyle, ServerIds};
-use crate::decode::json::{Field, Json};
-use crate::infer::call_fields::{
+use crate::file_formats::json::{Field, Json};
+use crate::infer_rpcs::call_fields::{
     args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, reply_of,
 };
-use crate::infer::clock::CallTimes;
-use crate::infer::fields::roles::{ByRole, FieldNames, Role, roles};
-use crate::infer::fields::unclear::FieldProblems;
-use crate::infer::index_base::{IndexBase, is_null, number};
-use crate::infer::missing_senders::MissingSenders;
-use crate::infer::reply_indexes::ReplyIndexes;
-use crate::infer::rpc_and_field_names::{
+use crate::infer_rpcs::clock::CallTimes;
+use crate::infer_rpcs::fields::roles::{ByRole, FieldNames, Role, roles};
+use crate::infer_rpcs::fields::unclear::FieldProblems;
+use crate::infer_rpcs::index_base::{IndexBase, is_null, number};
+use crate::infer_rpcs::missing_senders::MissingSenders;
+use crate::infer_rpcs::reply_indexes::ReplyIndexes;
+use crate::infer_rpcs::rpc_and_field_names::{
     RpcKind, is_negated_result, kind_by_name, mentions, name_matches, rpc_kind,
 };
-use crate::infer::rpc_kinds::{Rpc, identify};
-use crate::infer::survey::{Survey, counts_from_zero};
+use crate::infer_rpcs::rpc_kinds::{Rpc, identify};
+use crate::infer_rpcs::survey::{Survey, counts_from_zero};
 use crate::model::{Call, GuessedField, Misplaced, Outcome, Reply, Request};
 use raftglass_raft::{Body, Command, Entry, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};

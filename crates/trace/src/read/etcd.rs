@@ -5,9 +5,9 @@
 
 use super::server_ids::ServerIds;
 use super::test_output::line_attribution;
-use crate::decode::json::Json;
-use crate::decode::json_scan::scan_objects;
-use crate::infer::clock::Clock;
+use crate::file_formats::json::Json;
+use crate::file_formats::json_scan::scan_objects;
+use crate::infer_rpcs::clock::Clock;
 use crate::model::{
     Call, Condition, Event, EventKind, Outcome, Reply, Request, ServerState, Skipped, Test, Trace, Unread,
     last_entry_id,

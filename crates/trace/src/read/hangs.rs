@@ -1,6 +1,6 @@
 //! Parses `hang` events, which list the blocked goroutines of a server.
 
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use crate::model::{Hang, Waiting};
 use raftglass_raft::ServerId;
 

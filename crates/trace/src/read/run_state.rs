@@ -2,8 +2,8 @@
 
 use super::calls::TestNumbering;
 use super::steps::StepLines;
-use crate::decode::json::Json;
-use crate::infer::clock::Clock;
+use crate::file_formats::json::Json;
+use crate::infer_rpcs::clock::Clock;
 use crate::model::Trace;
 use crate::split::test_boundaries::TestSplitter;
 use crate::split::test_endings::mark_missing_ends;

@@ -1,6 +1,6 @@
 //! Parses the values that a server has saved, as the hook decodes them.
 
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use crate::model::{Event, EventKind, SavedList, SavedState, Test};
 
 /// Maximum number of values of a state, and of integer fields of a list's element.

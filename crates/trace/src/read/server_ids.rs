@@ -1,6 +1,6 @@
 //! Maps the names of servers in a trace to IDs.
 
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use raftglass_raft::{ServerId, ServerSet};
 use std::borrow::Cow;
 use std::collections::BTreeMap;

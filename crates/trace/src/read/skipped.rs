@@ -1,6 +1,6 @@
 //! Tells malformed trace lines from other JSON output of the program.
 
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 
 /// The values of `event` that the reader knows, apart from steps.
 const EVENTS: [&str; 10] =

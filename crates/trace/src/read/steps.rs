@@ -3,7 +3,7 @@
 //! Steps are only for display. They are kept apart from all other state of the reader, so that they cannot
 //! change a verdict.
 
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use crate::model::{Step, Test};
 use raftglass_raft::{ServerId, Term};
 

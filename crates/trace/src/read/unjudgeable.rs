@@ -1,7 +1,7 @@
 //! Detects tests that cannot be judged, because they have no reply or an essential RPC is not understood.
 
-use crate::infer::rpc_and_field_names::{RpcKind, rpc_kind};
-use crate::infer::rpc_kinds::is_stateless_rpc;
+use crate::infer_rpcs::rpc_and_field_names::{RpcKind, rpc_kind};
+use crate::infer_rpcs::rpc_kinds::is_stateless_rpc;
 use crate::model::{Request, Test, Unread};
 use raftglass_raft::{Body, EntryId, Index, Message, Term};
 use std::collections::BTreeMap;

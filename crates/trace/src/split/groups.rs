@@ -2,7 +2,7 @@
 
 use super::test_boundaries::line_count;
 use super::unnamed_groups::{begins_twice, may_hide_groups};
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use crate::model::{Skipped, Test, Unread};
 use std::collections::BTreeMap;
 

@@ -1,8 +1,8 @@
 //! Assigns lines to runs. Servers of an earlier run may outlive their tester and keep writing to the trace.
 
-use crate::decode::json::Json;
-use crate::decode::json_scan::scan_objects;
-use crate::infer::clock::time_of;
+use crate::file_formats::json::Json;
+use crate::file_formats::json_scan::scan_objects;
+use crate::infer_rpcs::clock::time_of;
 use std::collections::BTreeMap;
 
 /// Maximum number of leading lines that are searched for the first run.

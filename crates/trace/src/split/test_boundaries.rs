@@ -3,7 +3,7 @@
 //! Boundaries come from `test` and `end` events, from test names that `go test` prints or, if the tester
 //! records nothing, from servers that appear to have lost all state.
 
-use crate::infer::rpc_kinds::is_unparsed_call;
+use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
 use crate::model::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Skipped, Test};
 use raftglass_raft::{Body, EntryId, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;

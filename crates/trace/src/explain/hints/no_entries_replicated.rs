@@ -1,6 +1,6 @@
 //! Detects tests in which no entry was ever replicated. This is not a fault, but may explain a failure.
 
-use crate::infer::rpc_kinds::is_unparsed_call;
+use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
 use crate::model::Test;
 use raftglass_raft::EntryId;
 

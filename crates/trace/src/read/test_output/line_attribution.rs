@@ -1,8 +1,8 @@
 //! Heuristics that extract the timestamp and the printing server from a line of free-form program output.
 
 use super::server_id_column::{self, Columns, MAX_SERVERS};
-use crate::decode::json::Json;
-use crate::infer::clock::{Clock, logger_time, parse_digit_timestamp, parse_time_of_day};
+use crate::file_formats::json::Json;
+use crate::infer_rpcs::clock::{Clock, logger_time, parse_digit_timestamp, parse_time_of_day};
 use raftglass_raft::ServerId;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -228,7 +228,7 @@ fn leading_number(text: &str) -> Option<(u64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::infer::clock::parse_rfc3339;
+    use crate::infer_rpcs::clock::parse_rfc3339;
 
     /// Returns the server to which each line is attributed.
     fn attribute(lines: &[&str]) -> Vec<Option<u8>> {

@@ -5,7 +5,7 @@
 
 use super::line_attribution::{self, LineAttributor};
 use crate::cooperative_yield::Pause;
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use raftglass_input as typed;
 use raftglass_raft::{ServerId, ServerSet};
 

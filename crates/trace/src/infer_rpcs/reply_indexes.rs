@@ -4,7 +4,7 @@
 
 use super::rpc_and_field_names::{field_meaning, mentions};
 use super::rpc_kinds::may_acknowledge;
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use crate::model::{Call, EventKind, Outcome, Request, Test};
 use raftglass_raft::{Body, Index, Message};
 

@@ -2,7 +2,7 @@
 
 use super::roles::{Assignment, Role};
 use super::samples::{Cell, Table};
-use crate::infer::rpc_and_field_names::{mentions, name_matches, names_other_value};
+use crate::infer_rpcs::rpc_and_field_names::{mentions, name_matches, names_other_value};
 use crate::model::FieldMeaning;
 
 /// Maximum number of assignments of traced fields to those of Figure 2 that are tried for one struct. With

@@ -5,7 +5,7 @@
 //! shown. If a test turns out to count from 0 only after an index was converted, it is read again.
 
 use super::rpc_and_field_names::name_matches;
-use crate::decode::json::{Field, Json};
+use crate::file_formats::json::{Field, Json};
 use crate::model::Misplaced;
 use raftglass_raft::{EntryId, Index, Term};
 use std::collections::BTreeSet;

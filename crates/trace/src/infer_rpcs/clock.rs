@@ -1,6 +1,6 @@
 //! Parses timestamps, infers the unit and resolution of a trace's clock, and orders lines within one tick.
 
-use crate::decode::json::{Field, Json};
+use crate::file_formats::json::{Field, Json};
 
 /// Assumed range of calls per second in a cluster, used to infer the unit of relative timestamps.
 const PLAUSIBLE_CALLS_PER_SECOND: std::ops::Range<f64> = 0.2..20_000.0;

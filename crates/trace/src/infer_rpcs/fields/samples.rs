@@ -1,8 +1,8 @@
 //! Tables of the field values in an RPC's calls. They are collected only if the field names differ from those
 //! of Figure 2, or an index is null.
 
-use crate::decode::json::{Field, Json};
-use crate::infer::rpc_and_field_names::{RpcKind, field_meaning, is_negated_result};
+use crate::file_formats::json::{Field, Json};
+use crate::infer_rpcs::rpc_and_field_names::{RpcKind, field_meaning, is_negated_result};
 use crate::model::FieldMeaning;
 use std::collections::{BTreeMap, BTreeSet};
 use xxhash_rust::xxh64::xxh64;

@@ -4,7 +4,7 @@ use super::call_fields::{args_of, flattened_fields, is_pre_vote, is_response, ki
 use super::fields::roles::FieldNames;
 use super::fields::samples::{Cell, RpcSamples};
 use super::rpc_and_field_names::{RpcKind, kind_by_name};
-use crate::decode::json::Json;
+use crate::file_formats::json::Json;
 use std::collections::BTreeMap;
 
 /// Raw field values of each RPC's calls, from which the meaning of the fields is inferred.

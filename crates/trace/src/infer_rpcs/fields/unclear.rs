@@ -1,8 +1,8 @@
 //! Finds the fields that keep the calls of an RPC from being understood.
 
 use super::roles::{FieldNames, roles};
-use crate::decode::json::{Field, Json};
-use crate::infer::rpc_and_field_names::{RpcKind, field_meaning, name_matches};
+use crate::file_formats::json::{Field, Json};
+use crate::infer_rpcs::rpc_and_field_names::{RpcKind, field_meaning, name_matches};
 use crate::model::{FieldForm, FieldMeaning, UnclearField};
 use std::collections::BTreeMap;
 

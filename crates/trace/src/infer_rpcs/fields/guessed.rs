@@ -2,7 +2,7 @@
 
 use super::roles::{Assignment, Role};
 use super::samples::{Cell, Table};
-use crate::infer::rpc_and_field_names::{field_meaning, mentions, name_matches, names_other_value};
+use crate::infer_rpcs::rpc_and_field_names::{field_meaning, mentions, name_matches, names_other_value};
 use crate::model::{DependentStep, Fault, FieldMeaning, GuessedField, Test};
 
 /// Returns the guesses in `columns`, which has the column of `table` for each of `roles`.

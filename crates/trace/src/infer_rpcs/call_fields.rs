@@ -3,7 +3,7 @@
 use super::rpc_and_field_names::{
     RpcKind, is_pre_vote_flag, is_response_rpc, kind_by_args, mentions, name_matches,
 };
-use crate::decode::json::{Field, Json, items};
+use crate::file_formats::json::{Field, Json, items};
 use std::borrow::Cow;
 
 /// Returns the arguments of a call.

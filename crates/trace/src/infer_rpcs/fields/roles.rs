@@ -1,7 +1,7 @@
 //! The fields of Figure 2, as roles that the fields of a traced RPC can have.
 
 use super::samples::Cell;
-use crate::infer::rpc_and_field_names::RpcKind;
+use crate::infer_rpcs::rpc_and_field_names::RpcKind;
 use crate::model::{FieldForm, FieldMeaning, GuessedField};
 
 /// A field that Figure 2 defines for a request, a reply or an entry.
