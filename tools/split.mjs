@@ -11,8 +11,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
-import { optimize } from "./wasm-opt.mjs";
+import { findSection, leb128, optimize } from "./wasm-opt.mjs";
 
+const IMPORT_SECTION = 2;
 const LINK = "__wasm_split.js";
 
 const run = promisify(execFile);
@@ -26,17 +27,19 @@ function rename(text, file, name) {
 
 /**
  * The program and its glue with numbers in place of the 350 names that they share, which end in random digits: 7 kB less to
- * fetch, compressed. A number is as long as its name, so that nothing in the program moves.
+ * fetch, compressed.
  */
 function number(program, glue) {
-  let bytes = program.toString("latin1");
+  const { sizeAt, start, end } = findSection(program, IMPORT_SECTION);
+  const withLength = (name) => String.fromCharCode(...leb128(name.length)) + name;
+  let section = program.toString("latin1", start, end);
   const imports = WebAssembly.Module.imports(new WebAssembly.Module(program)).filter(({ module }) => !module.endsWith(LINK));
   for (const [place, { name }] of imports.entries()) {
-    const number = `_${place}`.padEnd(name.length, "_");
-    bytes = bytes.replaceAll(name, number);
-    glue = glue.replaceAll(name, number);
+    section = section.replaceAll(withLength(name), withLength(`_${place}`));
+    glue = glue.replaceAll(name, `_${place}`);
   }
-  return { program: Buffer.from(bytes, "latin1"), glue };
+  const resized = [Buffer.from(leb128(section.length)), Buffer.from(section, "latin1")];
+  return { program: Buffer.concat([program.subarray(0, sizeAt), ...resized, program.subarray(end)]), glue };
 }
 
 /** The split files are compiled while they arrive, whatever type a host gives them, as the program is. */

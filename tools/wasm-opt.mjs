@@ -34,7 +34,36 @@ export async function optimize(from, to) {
   const imported = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter(({ kind }) => kind === "function").length;
   // wasm-opt can order functions by name, so each is named after its position.
   await fs.appendFile(to, nameSection(orderBySimilarity(functionBodies(module)), imported));
-  await run("wasm-opt", [...FEATURES, "--reorder-functions-by-name", "--strip-debug", to, "-o", to]);
+  await run("wasm-opt", [...FEATURES, "--reorder-functions-by-name", "--strip-debug", "--strip-target-features", to, "-o", to]);
+}
+
+/** @type {(number: number) => number[]} */
+export const leb128 = (number) => (number < 0x80 ? [number] : [(number & 0x7f) | 0x80, ...leb128(number >> 7)]);
+
+/**
+ * Reads the LEB128 number at `offset`, and returns it with the offset after it.
+ * @param {Buffer} module
+ * @param {number} offset
+ */
+function readNumber(module, offset) {
+  for (let number = 0, shift = 0; ; shift += 7) {
+    const byte = module[offset++];
+    number |= (byte & 0x7f) << shift;
+    if (byte < 0x80) return [number, offset];
+  }
+}
+
+/**
+ * Returns the offsets of a section's size and of its contents, if the module has that section.
+ * @param {Buffer} module
+ * @param {number} id
+ */
+export function findSection(module, id) {
+  for (let offset = 8; offset < module.length; ) {
+    const [length, start] = readNumber(module, offset + 1);
+    if (module[offset] === id) return { sizeAt: offset + 1, start, end: start + length };
+    offset = start + length;
+  }
 }
 
 /**
@@ -42,26 +71,12 @@ export async function optimize(from, to) {
  * @param {Buffer} module
  */
 function functionBodies(module) {
-  let offset = 8;
-  const readNumber = () => {
-    for (let number = 0, shift = 0; ; shift += 7) {
-      const byte = module[offset++];
-      number |= (byte & 0x7f) << shift;
-      if (byte < 0x80) return number;
-    }
-  };
-  while (offset < module.length) {
-    const section = module[offset++];
-    const length = readNumber();
-    if (section === CODE_SECTION) {
-      return Array.from({ length: readNumber() }, () => {
-        const size = readNumber();
-        return module.toString("latin1", offset, (offset += size));
-      });
-    }
-    offset += length;
-  }
-  return [];
+  const code = findSection(module, CODE_SECTION);
+  let [length, offset] = code ? readNumber(module, code.start) : [0, 0];
+  return Array.from({ length }, () => {
+    const [size, start] = readNumber(module, offset);
+    return module.toString("latin1", start, (offset = start + size));
+  });
 }
 
 /**
@@ -104,8 +119,6 @@ function orderBySimilarity(bodies) {
  * @param {number} imported how many functions are imported; their indexes come first
  */
 function nameSection(positions, imported) {
-  /** @type {(number: number) => number[]} */
-  const leb128 = (number) => (number < 0x80 ? [number] : [(number & 0x7f) | 0x80, ...leb128(number >> 7)]);
   const sized = (/** @type {number[]} */ bytes) => leb128(bytes.length).concat(bytes);
   const name = (/** @type {string} */ text) => sized([...Buffer.from(text)]);
   const names = positions.flatMap((position, index) => [...leb128(imported + index), ...name(`f${String(position).padStart(7, "0")}`)]);
