@@ -120,10 +120,18 @@ fn idle_clients_do_not_block_peers() {
     let mut text = String::new();
     BufReader::new(&peer).read_line(&mut text).unwrap();
     assert_eq!(text, "welcome\n");
+    // While the surplus clients hold the reserved connections, a new one is closed without a reply.
+    silent.iter().for_each(|stream| stream.set_nonblocking(true).unwrap());
+    let is_open = |stream: &&TcpStream| {
+        stream.peek(&mut [0]).is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
+    };
+    wait_for("the surplus to be closed", || (silent.iter().filter(is_open).count() <= 448).then_some(()));
     // Idle connections are closed to make room for active clients.
     let status = Client::new(ClientId(1), vec![server.address.to_string()]).status();
     wait_for("room", || Client::new(ClientId(1), vec![server.address.to_string()]).status().ok());
-    assert!(status.is_ok() || status.is_err_and(|error| error.to_string() == "busy 448"), "it is told why");
+    if let Err(error) = status {
+        assert_eq!(error.to_string(), "busy 448");
+    }
     drop(silent);
 }
 
