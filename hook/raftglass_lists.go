@@ -1,4 +1,4 @@
-// Raftglass: replaces log entries that this process has already recorded with references. docs/trace.md describes the format.
+// Raftglass: replaces log entries that this process has already recorded with references. docs/reference/trace-format.md describes the format.
 
 package labrpc
 

@@ -4,7 +4,7 @@
 //! implementations, and `searchRuns` searches for a run that violates a safety property.
 //!
 //! The logic is in [`Run`] and [`setup`], which are independent of JavaScript and tested natively.
-//! `bindings.rs` and its helper modules expose it to JavaScript. The user documentation is `docs/api.md`, and
+//! `bindings.rs` and its helper modules expose it to JavaScript. The user documentation is `docs/reference/javascript-api.md`, and
 //! the type declarations are in `www/api/`.
 
 mod open;

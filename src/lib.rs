@@ -105,5 +105,5 @@ pub use {raftglass_lab as lab, raftglass_sim as sim};
 
 /// Placeholder type that runs the examples in the package's README as doctests.
 #[cfg(all(doctest, feature = "simulator"))]
-#[doc = include_str!("../docs/crate.md")]
+#[doc = include_str!("../docs/tutorials/build-a-service.md")]
 pub struct ReadmeDoctests;

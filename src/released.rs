@@ -35,7 +35,7 @@ pub mod run {
 pub mod embed {
     pub use raftglass_embed::*;
 
-    /// The JavaScript API, which `docs/api.md` describes.
+    /// The JavaScript API, which `docs/reference/javascript-api.md` describes.
     #[cfg(any(feature = "api", test))]
     pub mod api {
         pub use crate::api::*;

@@ -8,8 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Component, Path, PathBuf};
 
-const FOLDERS: [&str; 6] =
-    ["docs", "docs/dev", "examples/autograder", "examples/kv_server", "benches", "tests/released"];
+const FOLDERS: [&str; 9] = [
+    "docs",
+    "docs/dev",
+    "docs/guides",
+    "docs/reference",
+    "docs/tutorials",
+    "examples/autograder",
+    "examples/kv_server",
+    "benches",
+    "tests/released",
+];
 
 /// Returns the text of each Markdown page, without code blocks.
 fn pages() -> BTreeMap<PathBuf, String> {
@@ -47,7 +56,7 @@ fn anchors(page: &str) -> BTreeSet<String> {
     headings.map(anchor).collect()
 }
 
-/// Resolves `..` components, so that `docs/dev/../page.md` becomes `docs/page.md`.
+/// Resolves `..` components, so that `docs/dev/../page.md` becomes `docs/guides/web-app.md`.
 fn normalize(path: &Path) -> PathBuf {
     path.components().fold(PathBuf::new(), |mut normalized, part| {
         if part == Component::ParentDir {
@@ -82,7 +91,7 @@ fn all_links_resolve() {
 
 #[test]
 fn the_readme_has_the_measured_figures() {
-    let speed = include_str!("../docs/speed.md");
+    let speed = include_str!("../docs/reference/speed.md");
     let (_, table) = speed.split_once("| × raft 0.7 | × raft-io 1.0 |\n").expect("the table of commits");
     let rows = table.lines().skip(1).take_while(|line| line.starts_with('|'));
     let cells: Vec<Vec<&str>> = rows.map(|row| row.split('|').map(str::trim).collect()).collect();
@@ -108,7 +117,9 @@ fn crate_docs_match_kv_server_measurements() {
     let measured = cells("examples/kv_server/README.md", "| 5 million, of 1,000 clients |");
     let megabytes: f64 = measured[3].strip_suffix(" MB").expect("memory").parse().expect("a number");
     let days = 5e6 * 4000.0 / megabytes / 86_400.0;
-    for (stated, rate) in cells("docs/crate.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0]) {
+    for (stated, rate) in
+        cells("docs/tutorials/build-a-service.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0])
+    {
         let stated: f64 = stated.parse().expect("a number");
         assert!(
             (stated * rate / days - 1.0).abs() < 0.05,

@@ -85,7 +85,7 @@ async function make(program, folder) {
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
   await fs.cp("hook", join(folder, "hook"), { recursive: true });
-  await fs.copyFile("docs/api.md", join(folder, "README.md"));
+  await fs.copyFile("docs/reference/javascript-api.md", join(folder, "README.md"));
   await fs.writeFile(join(folder, "package.json"), await manifest());
 }
 

@@ -1,4 +1,4 @@
-// `./dev bench page --against FOLDER`: compares two built sites. docs/speed.md describes the method.
+// `./dev bench page --against FOLDER`: compares two built sites. docs/reference/speed.md describes the method.
 
 import { frameCost, idleFrames } from "./bench-compare-frames.mjs";
 import { startHost } from "./bench-compare-host.mjs";

@@ -148,7 +148,7 @@ speed_heading() {
   node tools/speed-doc.mjs "$(rustc --version)" "$@"
 }
 
-# Writes docs/speed.md from the output of core, service, sim, history, scripts and lab. The last section needs a build of
+# Writes docs/reference/speed.md from the output of core, service, sim, history, scripts and lab. The last section needs a build of
 # another version, so it is copied.
 bench_doc() {
   local new
@@ -163,8 +163,8 @@ bench_doc() {
       speed_heading history 'The past of a run' && measure_history &&
       speed_heading scripts 'Long scripts' && measure_scripts &&
       speed_heading lab 'The Raft lab' && measure_lab &&
-      echo && sed -n '/^## The web app$/,$p' docs/speed.md
+      echo && sed -n '/^## The web app$/,$p' docs/reference/speed.md
   } >"$new" || give_up "A benchmark failed; its message is above."
-  mv "$new" docs/speed.md
-  say "Wrote docs/speed.md."
+  mv "$new" docs/reference/speed.md
+  say "Wrote docs/reference/speed.md."
 }

@@ -1,4 +1,4 @@
-// Prints the introduction of docs/speed.md or, with arguments, the heading of a section with its command and machine.
+// Prints the introduction of docs/reference/speed.md or, with arguments, the heading of a section with its command and machine.
 //
 // speed-doc.mjs [RUSTC_VERSION PART TITLE]
 

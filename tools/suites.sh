@@ -25,7 +25,7 @@ kind_of() {
 
 # ---- Static checks --------------------------------------------------------------------------------------------
 
-# The lab's adapter for raft-rs is a workspace of its own. The step `examples` builds and tests it, through docs/library.md.
+# The lab's adapter for raft-rs is a workspace of its own. The step `examples` builds and tests it, through docs/guides/testing-a-library.md.
 ADAPTER=examples/raft_rs/Cargo.toml
 
 run_format() { cargo fmt --all --check -- --color never && cargo fmt --manifest-path "$ADAPTER" --check -- --color never; }

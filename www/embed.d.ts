@@ -1,4 +1,4 @@
-/** Types of embed.js. What everything means is described in docs/embedding.md. */
+/** Types of embed.js. What everything means is described in docs/tutorials/embed-a-figure.md. */
 
 /** A server's name. */
 export type ServerName = `S${number}`;

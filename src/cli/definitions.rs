@@ -1,4 +1,4 @@
-//! The commands and their options, from which the parser, the help, shell completions and `docs/cli.md` are built.
+//! The commands and their options, from which the parser, the help, shell completions and `docs/reference/cli.md` are built.
 
 use clap::{Arg, ArgAction, ValueHint, value_parser};
 use clap_complete::Shell;

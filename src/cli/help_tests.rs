@@ -1,4 +1,4 @@
-//! Generates `docs/cli.md` from the definitions of the commands, and tests the help.
+//! Generates `docs/reference/cli.md` from the definitions of the commands, and tests the help.
 
 use super::arguments::Subcommand;
 use super::definitions::{self, Definition};
@@ -71,7 +71,7 @@ fn parse_example(example: &str) -> Subcommand {
 #[test]
 fn reference_is_up_to_date() {
     let sections: String = definitions::all().iter().map(section).collect();
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/cli.md");
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/cli.md");
     expect_test::expect_file![file].assert_eq(&format!("{INTRODUCTION}{sections}"));
 }
 

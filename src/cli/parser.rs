@@ -21,7 +21,7 @@ pub(super) fn command() -> Command {
         .after_help(format!(
             "{}\n\n{}",
             section(&text::EXAMPLES, EXAMPLES),
-            text::documentation("docs/cli.md")
+            text::documentation("docs/reference/cli.md")
         ))
         .subcommand_help_heading(text::COMMANDS.as_str())
         .disable_help_flag(true)

@@ -15,7 +15,7 @@ const TARGET = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? "target");
 const PROGRAMS = process.env.RAFTGLASS_PROGRAMS ?? join(TARGET, "debug");
 const PYTHON = execFileSync("python3", ["-c", "import sys; print(sys.executable)"], { encoding: "utf8" }).trim();
 
-const pages = ["", "docs", "docs/dev", "examples/autograder", "examples/kv_server"]
+const pages = ["", "docs", "docs/dev", "docs/guides", "docs/reference", "docs/tutorials", "examples/autograder", "examples/kv_server"]
   .flatMap((folder) => fs.readdirSync(join(ROOT, folder)).map((file) => join(folder, file)))
   .filter((file) => file.endsWith(".md"));
 

@@ -8,7 +8,8 @@ use raftglass_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES};
 
 /// Returns the numbers in the limit column of the row that starts with `input`.
 fn stated(input: &str) -> Vec<usize> {
-    let mut rows = include_str!("../../docs/limits.md").lines().filter_map(|line| line.strip_prefix("| "));
+    let mut rows =
+        include_str!("../../docs/reference/limits.md").lines().filter_map(|line| line.strip_prefix("| "));
     let row = rows.find(|row| row.starts_with(input)).unwrap_or_else(|| panic!("no row for {input}"));
     let limit = row.split('|').nth(1).expect("a limit").replace(',', "");
     limit.split(' ').filter_map(|word| word.parse().ok()).collect()

@@ -1,4 +1,4 @@
-//! Checks the tables of lessons and challenges in `docs/lessons.md` against their scripts. `UPDATE_EXPECT=1`
+//! Checks the tables of lessons and challenges in `docs/guides/lessons-and-challenges.md` against their scripts. `UPDATE_EXPECT=1`
 //! regenerates them.
 
 use expect_test::expect_file;
@@ -55,8 +55,8 @@ fn lessons_page_lists_every_lesson_and_challenge() {
         let lab = card.part.lab().unwrap_or_default();
         format!("| `{name}` | {title} | {lab} | {difficulty} | {} |\n", citations(&script))
     });
-    let page = text("docs/lessons.md");
+    let page = text("docs/guides/lessons-and-challenges.md");
     let page = with_rows(&page, LESSONS_HEAD, &lessons.collect::<Vec<_>>());
     let page = with_rows(&page, CHALLENGES_HEAD, &challenges.collect::<Vec<_>>());
-    expect_file!["../../docs/lessons.md"].assert_eq(&page);
+    expect_file!["../../docs/guides/lessons-and-challenges.md"].assert_eq(&page);
 }

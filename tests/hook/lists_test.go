@@ -29,7 +29,7 @@ func parse(text string) (value interface{}) {
 	return value
 }
 
-// Expands packed lists as docs/trace.md describes.
+// Expands packed lists as docs/reference/trace-format.md describes.
 func expand(value interface{}, lists map[interface{}][]interface{}) interface{} {
 	object, _ := value.(map[string]interface{})
 	parts, isPacked := object["$parts"].([]interface{})

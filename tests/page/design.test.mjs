@@ -1,5 +1,5 @@
 // The colours of www/styles/common/tokens.css, measured: contrast as WCAG 2.2 has it, and differences as they look to eyes without
-// one of the three kinds of cones (culori simulates them). docs/dev/design.md says what each colour is for.
+// one of the three kinds of cones (culori simulates them). docs/dev/visual-design.md says what each colour is for.
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";

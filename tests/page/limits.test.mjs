@@ -1,4 +1,4 @@
-// Inputs beyond the limits in docs/limits.md are refused without blocking the page or growing its memory.
+// Inputs beyond the limits in docs/reference/limits.md are refused without blocking the page or growing its memory.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-// Raftglass: a real Raft on virtual time. docs/api.md of the project explains it with examples.
+// Raftglass: a real Raft on virtual time. docs/reference/javascript-api.md of the project explains it with examples.
 
 import type { ClusterEvent } from "./events.js";
 import type { Trace } from "./trace.js";
@@ -225,7 +225,7 @@ export class Cluster {
 
 /**
  * Reads what another Raft did, and holds it against the paper: a text, or the bytes of a file, gzipped or not. The project's
- * `docs/trace.md` has the format. Throws a `TraceError` if there is no trace in it.
+ * `docs/reference/trace-format.md` has the format. Throws a `TraceError` if there is no trace in it.
  */
 export function readTrace(source: string | Uint8Array): Trace;
 

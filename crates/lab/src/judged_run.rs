@@ -21,7 +21,7 @@ const CUT_MARGINS: [u64; 5] = [1_000, 100_000, 1_000_000, 4_000_000, 16_000_000]
 pub struct JudgedRun {
     /// The result of the scenario, which does not depend on `review`.
     pub report: Report,
-    /// The trace, in the format of `docs/trace.md`. If the scenario failed or a step is unsafe, it ends
+    /// The trace, in the format of `docs/reference/trace-format.md`. If the scenario failed or a step is unsafe, it ends
     /// shortly after the first wrong step, if there is one.
     pub trace: String,
     /// The events that the servers were given until the end of `trace`, with their answers and prints.

@@ -54,7 +54,7 @@ pub struct Run {
     pub records: Vec<StepRecord>,
     /// The violation of Figure 3, the stall or the error of a program, that ended the run.
     pub failure: Option<Failure>,
-    /// The run in the format of `docs/trace.md`.
+    /// The run in the format of `docs/reference/trace-format.md`.
     pub trace: String,
     /// The events that the servers were given, with their answers and prints. One step of the schedule can have
     /// several, such as a server's start and its timers.

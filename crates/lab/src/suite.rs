@@ -80,7 +80,7 @@ impl Test {
     }
 
     /// Runs the test with servers whose messages are JSON, and returns its report and a trace in the format
-    /// of `docs/trace.md`. The trace is `None` if the test passed and `if_passed` is `false`.
+    /// of `docs/reference/trace-format.md`. The trace is `None` if the test passed and `if_passed` is `false`.
     #[must_use]
     pub fn run_with_trace(
         &self,

@@ -1,4 +1,4 @@
-//! Writes a run as a trace in the format of `docs/trace.md`, for the checker in [`trace`](raftglass_trace).
+//! Writes a run as a trace in the format of `docs/reference/trace-format.md`, for the checker in [`trace`](raftglass_trace).
 
 use super::event_log::{EventLog, TraceEvent};
 use super::servers::{Applied, Call};

@@ -49,7 +49,7 @@
 //!
 //! A [`Script`] is the handwritten form: actions need no position, and lines can wait for conditions or
 //! assert them. [`run`] runs a script to its end, a [`Runner`] executes it step by step, and a
-//! [`ScriptPlayer`] plays it interactively. `docs/script.md` describes the whole language.
+//! [`ScriptPlayer`] plays it interactively. `docs/reference/script-language.md` describes the whole language.
 //!
 //! ```
 //! # mod raftglass { pub use raftglass_script::script; }

@@ -134,7 +134,7 @@ pub fn unreadable(why: Unreadable) -> String {
         Unreadable::NoTrace => {
             t!(
                 "no Raft messages found: no line has {begin} and {rpc}, as written by the hook, and no printed line \
-                 names a server. See docs/debug.md to record a trace",
+                 names a server. See docs/tutorials/debug-your-raft.md to record a trace",
                 begin = "\"t\":",
                 rpc = "\"rpc\":"
             )
@@ -158,7 +158,7 @@ pub fn found(notes: &Notes) -> String {
 /// messages.
 pub fn no_messages(notes: &Notes) -> String {
     t!(
-        "the file has {found}, but no messages between servers; see docs/debug.md to record them",
+        "the file has {found}, but no messages between servers; see docs/tutorials/debug-your-raft.md to record them",
         found = found(notes)
     )
 }

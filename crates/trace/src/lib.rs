@@ -1,6 +1,6 @@
 //! Reads traces of other Raft implementations and checks them against Figure 2 of the paper.
 //!
-//! A trace has one line for each RPC that a server handled, in the format of `docs/trace.md`. Each reply,
+//! A trace has one line for each RPC that a server handled, in the format of `docs/reference/trace-format.md`. Each reply,
 //! request and applied command is compared with the behavior of a reference server, which is an instance of
 //! [`raft`](raftglass_raft). Behavior that an event missing from the trace could explain is never reported as
 //! a fault.

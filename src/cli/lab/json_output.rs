@@ -1,4 +1,4 @@
-//! Formats the results of the lab's tests as one line of JSON. `docs/lab.md` lists the keys.
+//! Formats the results of the lab's tests as one line of JSON. `docs/tutorials/test-your-raft.md` lists the keys.
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use raftglass_exam::JsonObject;

@@ -67,7 +67,7 @@ function read(parts) {
     if (outside(box)) faults.push(`${name} is outside the window`);
   }
 
-  // Controls: in the window, whole, not over one another, of the heights that docs/dev/design.md names.
+  // Controls: in the window, whole, not over one another, of the heights that docs/dev/visual-design.md names.
   const HEIGHTS = [24, 28, 32, 36, 40, 44, 48];
   const controls = [];
   for (const element of top.querySelectorAll("button, input:not([type=file]), select, textarea, summary, a[href], [role=tab]")) {

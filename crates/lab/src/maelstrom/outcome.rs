@@ -86,7 +86,7 @@ pub struct Outcome {
     pub ignored_reply: Option<ServerId>,
     /// The first malformed reply to a client, preferably to a command of the type `never_succeeded`.
     pub malformed_reply: Option<MalformedReply>,
-    /// Trace of the messages between the nodes, as JSON lines in the format of `docs/trace.md`.
+    /// Trace of the messages between the nodes, as JSON lines in the format of `docs/reference/trace-format.md`.
     pub trace: String,
     /// Whether a reply between nodes matched several requests, so that the trace may pair it with the wrong
     /// one.

@@ -1,8 +1,8 @@
-//! Checks that every example in `docs/script.md` is a valid script, and that every command has an example.
+//! Checks that every example in `docs/reference/script-language.md` is a valid script, and that every command has an example.
 
 use raftglass_script::script::{self, Expected, Line, Script};
 
-const SCRIPT_DOCS: &str = include_str!("../../../../docs/script.md");
+const SCRIPT_DOCS: &str = include_str!("../../../../docs/reference/script-language.md");
 
 fn examples() -> Vec<&'static str> {
     let blocks = SCRIPT_DOCS.split("```raftglass\n").skip(1);

@@ -576,7 +576,7 @@ pub const QUESTIONS: &[Question] = &[
         "Figure 2",
         label!("How can I check my own Raft?"),
         label!(
-            "Record the messages of your servers and drop the file on this page. It shows the first step that breaks Figure 2. The folder raftglass/hook does this for the lab of MIT 6.5840, and docs/debug.md has the commands."
+            "Record the messages of your servers and drop the file on this page. It shows the first step that breaks Figure 2. The folder raftglass/hook does this for the lab of MIT 6.5840, and docs/tutorials/debug-your-raft.md has the commands."
         ),
     ),
     question(

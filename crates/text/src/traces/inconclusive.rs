@@ -30,7 +30,7 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
                 ),
                 _ => t!(
                     "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were \
-                     reordered. To be sure, record times in microseconds (t in docs/trace.md). {sentence}",
+                     reordered. To be sure, record times in microseconds (t in docs/reference/trace-format.md). {sentence}",
                     line,
                     sentence
                 ),
@@ -39,14 +39,14 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
         if test.blur > 0 {
             return Some(t!(
                 "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were reordered. To be \
-                 sure, number your calls and record times in microseconds (n and t in docs/trace.md). {sentence}",
+                 sure, number your calls and record times in microseconds (n and t in docs/reference/trace-format.md). {sentence}",
                 line,
                 sentence
             ));
         }
         Some(t!(
             "line {line} is wrong, unless an earlier call is missing or could not be parsed. To be sure, number your calls \
-             (n in docs/trace.md). {sentence}",
+             (n in docs/reference/trace-format.md). {sentence}",
             line,
             sentence
         ))
@@ -125,7 +125,7 @@ fn unreadable_reason(trace: &Trace, test: &Test, judgement: &Judgement, why: &Un
         .to_owned(),
         Unread::SeveralGroups => t!(
             "the trace appears to have several groups, but its lines do not name their group. Record it again with the \
-             current hook, or see \"group\" in docs/trace.md"
+             current hook, or see \"group\" in docs/reference/trace-format.md"
         )
         .to_owned(),
         Unread::TermZero => t!(
@@ -134,7 +134,7 @@ fn unreadable_reason(trace: &Trace, test: &Test, judgement: &Judgement, why: &Un
         )
         .to_owned(),
         Unread::Rpc { name, fields } if fields.is_empty() => t!(
-            "the arguments and reply of {name} are missing: see \"args\" and \"reply\" in docs/trace.md",
+            "the arguments and reply of {name} are missing: see \"args\" and \"reply\" in docs/reference/trace-format.md",
             name
         ),
         Unread::Rpc { name, .. } if trace.ambiguous.binary_search(name).is_ok() => t!(

@@ -3,7 +3,7 @@ use crate::script::line_error::FoundText;
 use crate::script::{LineError, Script, run};
 use proptest::prelude::*;
 
-const SCRIPT_DOCS: &str = include_str!("../../../../../docs/script.md");
+const SCRIPT_DOCS: &str = include_str!("../../../../../docs/reference/script-language.md");
 
 /// Returns the context of a three-server cluster whose leader S1 has messages in flight.
 fn context() -> CompletionContext {
@@ -100,7 +100,7 @@ fn ignores_text_after_cursor() {
     assert_eq!(complete("é", 1, &context()), []);
 }
 
-/// At the start of each word of each command in `docs/script.md`, completion offers that word or an example
+/// At the start of each word of each command in `docs/reference/script-language.md`, completion offers that word or an example
 /// value of the same kind.
 #[test]
 fn completes_every_documented_line() {

@@ -1,4 +1,4 @@
-//! Writes the events of a run as the Go hook does, in the format of `docs/trace.md`.
+//! Writes the events of a run as the Go hook does, in the format of `docs/reference/trace-format.md`.
 
 use super::log::{Entry, EntryId};
 use super::server::{Body, Reply, Request};
