@@ -100,8 +100,8 @@ test("Figure 2 and the protocol are beside the editor, in each language and them
   assert.deepEqual([await violations(page), await faultsOf(page)], [[], []]);
 
   await editor.press("Protocol");
-  const manual = await readFile(new URL("../../docs/tutorials/test-your-raft.md", import.meta.url), "utf8");
-  const tables = manual.slice(manual.indexOf("### Events"), manual.indexOf("### RPC names"));
+  const manual = await readFile(new URL("../../docs/reference/lab-protocol.md", import.meta.url), "utf8");
+  const tables = manual.slice(manual.indexOf("## Events"), manual.indexOf("## RPC names"));
   const documented = [...tables.matchAll(/^\| ([^|]*)/gm)].flatMap(([, cell]) => cell.match(/(?<=`)\w+(?=`)/g) ?? []);
   // A program on the page can always continue from its disk.
   await soon(() => editor.root.getByRole("term").allInnerTexts(), documented.filter((name) => name !== "disk"));

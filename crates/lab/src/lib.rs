@@ -14,7 +14,7 @@
 //! | the API for scenarios | `harness.rs`, `tasks.rs` |
 //! | the interface that a Raft implements | `servers.rs` |
 //! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs`, `storm.rs` |
-//! | external programs as servers: the protocol of `docs/tutorials/test-your-raft.md` | `program.rs`, `answer.rs`, `command_origin.rs` |
+//! | external programs as servers: the protocol of `docs/reference/lab-protocol.md` | `program.rs`, `answer.rs`, `command_origin.rs` |
 //! | Maelstrom programs, in real time | `maelstrom.rs` |
 //! | recording a run and exporting it as a trace | `event_log.rs`, `step_log.rs`, `trace.rs` |
 //! | safety checks at each applied entry and election | `safety.rs` |

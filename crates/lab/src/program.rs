@@ -1,4 +1,4 @@
-//! Runs external programs as servers. Each event and each answer is one line of JSON; `docs/tutorials/test-your-raft.md` describes
+//! Runs external programs as servers. Each event and each answer is one line of JSON; `docs/reference/lab-protocol.md` describes
 //! the protocol.
 
 use super::answer::{Answer, AnswerError};

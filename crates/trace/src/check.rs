@@ -8,7 +8,7 @@
 //!
 //! # Assumptions
 //!
-//! `docs/reference/trace-format.md` lists every assumption. The main ones follow.
+//! `docs/reference/trace-checks.md` lists the assumptions. The main ones follow.
 //!
 //! All servers run the same implementation, so a deviation inferred for one is allowed for all. Membership is
 //! fixed, and consists of the servers that appear in the test. A handler takes effect atomically between its

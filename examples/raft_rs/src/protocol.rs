@@ -1,4 +1,4 @@
-//! The lab's events and answers, as `docs/tutorials/test-your-raft.md` describes them.
+//! The lab's events and answers, as `docs/reference/lab-protocol.md` describes them.
 
 use crate::message::{Entry, HardState, Message, MessageTypeDef};
 use raft::eraftpb::MessageType;

@@ -1,4 +1,4 @@
-//! The file format of a schedule: a header, and one step a line. `docs/tutorials/test-your-raft.md` describes it.
+//! The file format of a schedule: a header, and one step a line. `docs/reference/lab-tests.md` describes it.
 
 use super::step::{Action, Address, Schedule, Step};
 use raftglass_raft::{ServerId, ServerSet};

@@ -153,7 +153,7 @@ pub static FIGURE_2: [Section; 7] = [
     },
 ];
 
-/// The events and answers, as in `docs/tutorials/test-your-raft.md`.
+/// The events and answers, as in `docs/reference/lab-protocol.md`.
 pub static PROTOCOL: [Section; 3] = [
     Section {
         title: label!("Events that a server gets"),

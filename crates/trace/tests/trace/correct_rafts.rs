@@ -96,7 +96,7 @@ fn the_judge_accuses_no_correct_raft() {
     for seed in 0..seeds() {
         let Sample { scenario, text, covered: cases } = Sample::new(seed);
         covered.extend(cases);
-        // Without the first elections, only a server's name shows an unnamed group (docs/reference/trace-format.md).
+        // Without the first elections, only a server's name shows an unnamed group (docs/reference/trace-checks.md).
         let names_group =
             scenario.is_current_hook || text.contains("server-1-") || text.contains("server-2-");
         if scenario.groups > 1 && scenario.starts_late && !names_group {

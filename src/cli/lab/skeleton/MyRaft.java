@@ -10,7 +10,7 @@
 //     answer.add("send", Json.of("to", 2, "rpc", "RequestVote", "args", Json.of("term", 1)))
 //     answer.add("apply", Json.of("index", 1, "command", "x"))
 //
-// docs/tutorials/test-your-raft.md of Raftglass has all events and answers. Print to System.err, not to System.out.
+// docs/reference/lab-protocol.md of Raftglass has all events and answers. Print to System.err, not to System.out.
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

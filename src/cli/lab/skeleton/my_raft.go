@@ -2,7 +2,7 @@
 //
 //	go build my_raft.go && raftglass lab elections -- ./my_raft
 //
-// docs/tutorials/test-your-raft.md of Raftglass has all events and answers. Print with log.Printf, not to standard output.
+// docs/reference/lab-protocol.md of Raftglass has all events and answers. Print with log.Printf, not to standard output.
 // No goroutines or locks are needed. Ranging over a map has a random order, so runs would not repeat.
 package main
 

@@ -2,7 +2,7 @@
 
     raftglass lab elections -- python3 my_raft.py
 
-docs/tutorials/test-your-raft.md of Raftglass has all events and answers. Print to sys.stderr, not to standard output.
+docs/reference/lab-protocol.md of Raftglass has all events and answers. Print to sys.stderr, not to standard output.
 """
 import json
 import sys

@@ -10,7 +10,7 @@
 //!     answer["send"].push(object! { "to": 2, "rpc": "RequestVote", "args": object! { "term": 1 } })
 //!     answer["apply"].push(object! { "index": 1, "command": "x" })
 //!
-//! docs/tutorials/test-your-raft.md of Raftglass has all events and answers. Print with eprintln!, not with println!.
+//! docs/reference/lab-protocol.md of Raftglass has all events and answers. Print with eprintln!, not with println!.
 //! A HashMap or HashSet iterates in a random order, so runs would not repeat: use a BTreeMap.
 
 // Remove this line when the handlers are written.
