@@ -103,7 +103,8 @@ pub use {
 #[doc(inline)]
 pub use {raftglass_lab as lab, raftglass_sim as sim};
 
-/// Placeholder type that runs the examples in the package's README as doctests.
+/// Placeholder type that runs the Rust examples of the manual as doctests.
 #[cfg(all(doctest, feature = "simulator"))]
 #[doc = include_str!("../docs/tutorials/build-a-service.md")]
+#[doc = include_str!("../docs/guides/operating-a-service.md")]
 pub struct ReadmeDoctests;

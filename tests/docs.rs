@@ -118,7 +118,7 @@ fn crate_docs_match_kv_server_measurements() {
     let megabytes: f64 = measured[3].strip_suffix(" MB").expect("memory").parse().expect("a number");
     let days = 5e6 * 4000.0 / megabytes / 86_400.0;
     for (stated, rate) in
-        cells("docs/tutorials/build-a-service.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0])
+        cells("docs/guides/operating-a-service.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0])
     {
         let stated: f64 = stated.parse().expect("a number");
         assert!(

@@ -1,4 +1,4 @@
-// Runs cargo-semver-checks on the stable modules, and fails on each change that docs/tutorials/build-a-service.md does not allow.
+// Runs cargo-semver-checks on the stable modules, and fails on each change that docs/reference/compatibility.md does not allow.
 //
 // Usage: node tools/semver.mjs WORKSPACE_JSON_FOLDER RELEASE_JSON...
 

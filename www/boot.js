@@ -152,7 +152,7 @@ function folded(summary, text) {
   return element("details", {}, element("summary", { textContent: summary }), element("pre", { textContent: text }));
 }
 
-/** Tells the page in whose frame this one stands why its calls are not answered, or only those before the next (docs/tutorials/embed-a-figure.md). */
+/** Tells the page in whose frame this one stands why its calls are not answered, or only those before the next (docs/reference/embedding-api.md). */
 function cannotAnswer(message, answers = false) {
   if (parent !== window) parent.postMessage({ raftglass: 1, event: "error", answers, detail: { message } }, "*");
   globalThis.raftglassEarly?.splice(0);

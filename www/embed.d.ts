@@ -1,4 +1,4 @@
-/** Types of embed.js. What everything means is described in docs/tutorials/embed-a-figure.md. */
+/** Types of embed.js. What everything means is described in docs/reference/embedding-api.md. */
 
 /** A server's name. */
 export type ServerName = `S${number}`;

@@ -1,5 +1,5 @@
 // The element <raft-glass>: a Raft cluster in a frame, for any page. It is all that a host page loads; what it can do is
-// described in docs/tutorials/embed-a-figure.md, and its types in embed.d.ts.
+// described in docs/reference/embedding-api.md, and its types in embed.d.ts.
 
 import { availableHeight, columnHeight, scaleToFit } from "./embedding/fit.js";
 import { course, observePage, pageLanguage, pageTheme } from "./embedding/host-page.js";

@@ -1,4 +1,4 @@
-# Publishes the page with GitHub Pages. A fork has to switch both on first: docs/guides/installation.md says where.
+# Publishes the page with GitHub Pages. A fork has to switch both on first: docs/guides/hosting.md says where.
 name: Page
 
 on:

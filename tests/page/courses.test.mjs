@@ -1,4 +1,4 @@
-// The snippets of docs/tutorials/embed-a-figure.md and of released manuals: built by the tools that make course pages, and played by the element.
+// The snippets of docs/guides/embedding.md and of released manuals: built by the tools that make course pages, and played by the element.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -18,7 +18,7 @@ import { openAt } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 
 const run = promisify(execFile);
-const DOCS = await readFile(new URL("../../docs/tutorials/embed-a-figure.md", import.meta.url), "utf8");
+const DOCS = await readFile(new URL("../../docs/guides/embedding.md", import.meta.url), "utf8");
 const RELEASED = await readFile(new URL("fixtures/inline-recipes.md", import.meta.url), "utf8");
 
 /** The blocks of code in the section with this heading, in this language or all, without their fences. */

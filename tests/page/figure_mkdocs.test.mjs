@@ -16,7 +16,7 @@ import { PATIENCE, soon, until } from "./harness/soon.mjs";
 import { card, press, shows } from "./harness/tasks.mjs";
 
 // The site uses the manual's own line and setting.
-const MANUAL = await readFile(new URL("../../docs/tutorials/embed-a-figure.md", import.meta.url), "utf8");
+const MANUAL = await readFile(new URL("../../docs/guides/embedding.md", import.meta.url), "utf8");
 const [ONE_LINE] = /^<raft-glass src="figure8.raft">.*$/m.exec(MANUAL);
 const [, SETTING] = /^\| MkDocs \| `mkdocs.yml`: `(.*?)`/m.exec(MANUAL);
 

@@ -1,7 +1,7 @@
 //! Validation of the calls that a host page sends to the embedded frame.
 //!
 //! The host page is untrusted. Each field of a message is read as a plain [`Value`], and the message becomes
-//! a [`Call`], becomes an [`InvalidCall`] that is reported to the host, or is ignored. `docs/tutorials/embed-a-figure.md`
+//! a [`Call`], becomes an [`InvalidCall`] that is reported to the host, or is ignored. `docs/reference/embedding-api.md`
 //! describes the whole protocol, including replies and events.
 //!
 //! ```

@@ -18,7 +18,8 @@ pub trait TypedStateMachine {
     type Command: Serialize + DeserializeOwned;
     /// A read-only query. Use `()` if there is only one kind of query, or none.
     type Query: Serialize + DeserializeOwned;
-    /// The reply to a command or a query.
+    /// The reply to a command or a query. Use `BTreeMap` and `BTreeSet`: a `HashMap` or `HashSet` is serialized
+    /// in a different order on each server, which the simulator reports as nondeterminism.
     type Reply: Serialize + DeserializeOwned;
 
     /// Executes a committed command. See [`StateMachine::run`].
@@ -59,6 +60,9 @@ pub trait TypedStateMachine {
 ///
 /// If the log contains a command from another version that this version cannot parse, `run` panics and the
 /// server stops, instead of serving a state that lacks the command.
+///
+/// JSON encodes NaN and infinity as `null`, which does not parse as a float. Such a command is rejected. Such a
+/// reply gives [`TypedError::Reply`], although the command was executed. In an `Option`, they arrive as `None`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Json<M>(pub M);
 
