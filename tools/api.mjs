@@ -89,6 +89,17 @@ async function make(program, folder) {
   await fs.writeFile(join(folder, "package.json"), await manifest());
 }
 
+/**
+ * Writes only the API, without optimizing it.
+ * @param {string} program
+ * @param {string} folder
+ */
+async function makeForTests(program, folder) {
+  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", "raftglass", "--out-dir", folder, program]);
+  await fs.cp("www/api", folder, { recursive: true });
+  await fs.writeFile(join(folder, "package.json"), await manifest());
+}
+
 const [program, folder] = process.argv.slice(-2);
-const step = { "--cli": addCli, "--still": optimizeStill }[process.argv[2]] ?? make;
+const step = { "--cli": addCli, "--still": optimizeStill, "--test": makeForTests }[process.argv[2]] ?? make;
 await step(program, folder);

@@ -22,7 +22,7 @@ build_parts() {
 
 build_page() {
   need_build
-  say "Building the page: about 2 minutes the first time, 15 seconds after."
+  say "Building the web app: several minutes."
   build_site --config profile.dev.debug=false || give_up "The page could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }

@@ -6,10 +6,10 @@
 
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
-SUITES=(native digest chromium firefox hook bare build size page api examples packed released services semver in-firefox)
-QUICK_STEPS=("${STATIC_STEPS[@]}" native digest chromium build size page released)
+SUITES=(native digest chromium firefox hook bare build size page api examples packed released services semver in-firefox install)
+QUICK_STEPS=(format lint clippy clippy-wasm native digest chromium build size page released)
 
-# Whether `clippy`, `native` and `page` run in their short form.
+# Whether `clippy`, `native`, `build` and `page` run in their short form.
 QUICK=no
 # The packages that `clippy` and `native` cover, as options of cargo.
 PACKAGES=(--workspace)
@@ -131,7 +131,16 @@ run_bare() { tests/prebuilt.sh && tests/bare.sh; }
 
 set_up_build() { need_build; }
 # As releases have it: without an address. With an example in its build, `learn_pages` reuses the crates of the native tests.
-run_build() { RAFTGLASS_SITE_URL='' build_site --profile test --example digest && build_package; }
+run_build() {
+  RAFTGLASS_SITE_URL='' build_site --profile test --example digest || return
+  if [ "$QUICK" = yes ]; then build_test_api; else build_package; fi
+}
+
+# The JavaScript API for the quick round, from the crates that the step `chromium` compiles too.
+build_test_api() {
+  for_wasm cargo rustc --quiet --locked --package raftglass --profile test --target "$WASM" --lib --crate-type cdylib --features page,api &&
+    node tools/api.mjs --test "$(wasm_target_folder)/$WASM/debug/raftglass.wasm" "$(target_folder)/test-api"
+}
 
 set_up_size() { need_node_modules; }
 run_size() { node tools/size.mjs dist; }
@@ -155,7 +164,7 @@ set_up_api() { need_node_modules && need_chromium; }
 run_api() { node --test --test-concurrency=1 --test-reporter=spec tests/api/*.test.mjs; }
 
 # The commands and scripts of the documentation.
-set_up_examples() { need_node && need_python && need_go && need_java && need_unzip; }
+set_up_examples() { need_node && need_python && need_go && need_java && need_unzip && need_mkdocs; }
 run_examples() {
   cargo build --locked --features serve,kv_server --bins && node --test --test-reporter=spec tests/docs/*.test.mjs
 }
@@ -166,7 +175,11 @@ run_packed() { pack_site && try_site; }
 
 # What the first release stored, linked, ran and answered.
 set_up_released() { set_up_api; }
-run_released() { node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs; }
+run_released() (
+  RAFTGLASS_API=$(target_folder)/test-api
+  [ "$QUICK" = no ] || export RAFTGLASS_API
+  node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs
+)
 
 # The services of each release, built with today's crate, on directories that the release has written.
 set_up_services() { need_node && need_released_commits; }
@@ -175,6 +188,14 @@ run_services() { node --test --test-reporter=spec tests/released/services/*.test
 # The same site in Firefox: the page, the element and the API.
 set_up_in_firefox() { set_up_api && need_firefox && need_geckodriver; }
 run_in_firefox() { GECKODRIVER=$GECKODRIVER node --test --test-reporter=spec tests/firefox/*.test.mjs; }
+
+# `./dev install` with the site in dist/. A debug build reuses the crates of the step `examples`.
+set_up_install() { need_build; }
+run_install() {
+  local root
+  root=$(target_folder)/installed
+  install_with_site --debug --root "$root" && try_program "$root/bin/raftglass"
+}
 
 # ---- Rounds ---------------------------------------------------------------------------------------------------
 
@@ -244,7 +265,7 @@ round() {
 is_pointless() {
   local name=$1 keep_going=$2 static
   case $name in
-    size | page | api | examples | packed | released | in-firefox) has_failed build && return ;;
+    size | page | api | examples | packed | released | in-firefox | install) has_failed build && return ;;
   esac
   [ "$keep_going" = no ] || return 1
   case " ${STATIC_STEPS[*]} " in *" $name "*) return 1 ;; esac

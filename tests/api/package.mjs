@@ -1,13 +1,12 @@
 // The package as `./dev build api` has made it, and the project's scripts.
 
 import { readFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
-import { Cluster, checkResult, readTrace, searchRuns } from "../../dist/api/node.js";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
-export { Cluster, checkResult, readTrace, searchRuns };
+/** The folder of the package. The quick round names an unoptimized one. */
+export const PACKAGE = process.env.RAFTGLASS_API ?? fileURLToPath(new URL("../../dist/api/", import.meta.url));
 
-/** The folder of the package. */
-export const PACKAGE = fileURLToPath(new URL("../../dist/api/", import.meta.url));
+export const { Cluster, checkResult, readTrace, searchRuns } = await import(pathToFileURL(`${PACKAGE}/node.js`).href);
 
 /** A script of tests/scripts. */
 export function script(name) {
