@@ -105,8 +105,8 @@ const results = [["native", measureNative()], ["Chromium", await measureBrowser(
 console.log(`Memory and seek time of a run with its whole history. Five servers get two requests per second, and all invariants are
 checked after every event.
 
-* *In use* is allocated memory. *Heap* is the browser's \`WebAssembly.Memory\`, which never shrinks.
-* A *keyframe* is a copy of the cluster from which a seek replays.
+* **In use** is allocated memory. **Heap** is the browser's \`WebAssembly.Memory\`, which never shrinks.
+* A **keyframe** is a copy of the cluster from which a seek replays.
 * The bytes per entry cover all five logs and disks, and the invariant checker. The bytes per action cover its place in
   the record and its line of text.
 * Times are the median and the maximum of ${TIMES} jumps to random positions, and of as many single steps back. Each is the

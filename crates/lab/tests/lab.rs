@@ -2,7 +2,7 @@
 //!
 //! Each test runs with 100 seeds, both with instant disks and with disks that take up to 10 ms per write.
 //! `RAFTGLASS_SEEDS=1000 cargo test lab::` runs more; a failure prints the command that reproduces it.
-//! `docs/dev/tests.md` compares the results with MIT's; its table is printed by
+//! A table that compares the results with MIT's is printed by
 //! `cargo test lab::table_of_run_statistics -- --ignored --nocapture`.
 
 mod harness;

@@ -32,15 +32,17 @@ fn cells(figures: &Figures) -> [String; 5] {
 /// The suite and its documentation name the same tests.
 #[test]
 fn docs_list_every_test() {
-    let docs = include_str!("../../../../docs/dev/tests.md");
-    let rows: Vec<&str> = docs.lines().filter(|line| line.starts_with("| 2")).collect();
-    assert_eq!(rows.len(), ALL.len());
-    for (row, test) in rows.iter().zip(ALL) {
-        assert!(row.starts_with(&format!("| {} | {} |", title(test), test.servers)), "{row}");
-    }
+    let docs = include_str!("../../../../docs/reference/lab-tests.md");
+    let rows =
+        docs.lines().filter_map(|line| line.strip_prefix("| 3")?.strip_suffix(" |")?.split_once(" | "));
+    let listed: Vec<String> =
+        rows.flat_map(|(part, tests)| tests.split(", ").map(move |test| format!("2{part} {test}"))).collect();
+    let expected: Vec<String> =
+        ALL.iter().map(|test| format!("{} ({})", title(test), test.servers)).collect();
+    assert_eq!(listed, expected);
 }
 
-/// Prints the table of `docs/dev/tests.md`.
+/// Prints the figures of each test beside those of MIT's solution.
 #[test]
 #[ignore = "prints a table, and tests nothing that the suite does not"]
 fn table() {
