@@ -47,6 +47,21 @@ test("Figure 8 without the rule of §5.4.2: what S1 has committed is overwritten
   assert.equal(servers[1].log.entries[1].command, "c");
 });
 
+test("Figure 8 from (b), with the rule switched off by an option, violates exactly two invariants", () => {
+  const cluster = new Cluster({ commitOnlyCurrentTerm: false, noop: false, electionTimeout: 60_000, heartbeat: 60_000 });
+  cluster.run(`
+    disk S1 holds term 3 log 1:a 2:b
+    disk S2 holds term 3 log 1:a 2:b
+    disk S5 holds term 4 log 1:a 3:c
+    cut S1 S5
+    elect S1
+    wait until S1 commit 2
+    crash S1
+    elect S5
+  `);
+  assert.deepEqual(cluster.view().violations.map(({ invariant }) => invariant), ["CommitOwnTerm", "LeaderCompleteness"]);
+});
+
 test("every event comes once, in order, and right when it happens", async () => {
   for (const [name, least] of [["figure_8", 10_000], ["figure_8_without_its_rule", 300]]) {
     const cluster = new Cluster();
