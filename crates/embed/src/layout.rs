@@ -265,6 +265,13 @@ mod tests {
     }
 
     #[test]
+    fn safety_is_read_and_promises_is_written() {
+        let parse = |text: &str| text.parse::<Layout>().map(|layout| layout.to_string());
+        assert_eq!(parse("details,safety*;logs"), Ok("details,promises*;logs".to_owned()));
+        assert_eq!(parse("safety;promises"), Err(NotALayout::Repeated(Panel::Promises)));
+    }
+
+    #[test]
     fn reports_parse_errors() {
         let parse = |text: &str| text.parse::<Layout>();
         assert_eq!(parse("details,loggs"), Err(NotALayout::Unknown("loggs".to_owned())));

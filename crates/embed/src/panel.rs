@@ -153,9 +153,12 @@ impl Panel {
         self.entry().word
     }
 
-    /// Returns the panel with this URL name, if any.
+    /// Returns the panel with this URL name, if any. `safety`, after the title, is an alias of `promises`.
     #[must_use]
     pub fn named(name: &str) -> Option<Panel> {
+        if name == "safety" {
+            return Some(Panel::Promises);
+        }
         Panel::EVERY.into_iter().find(|panel| panel.name() == name)
     }
 
