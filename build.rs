@@ -9,7 +9,7 @@ use std::{env, fs, io};
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     if let Err(error) = embed_lessons() {
-        println!("cargo::error=The lessons and challenges of the folder www cannot be taken: {error}");
+        println!("cargo::error=The lessons and challenges of the folder www cannot be read: {error}");
     }
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         // `tools/split.mjs` uses the linker's relocations to find dependencies between functions.
@@ -19,8 +19,8 @@ fn main() {
         println!("cargo::rerun-if-changed=dist");
         if let Err(error) = embed_site() {
             println!(
-                "cargo::error=The feature `serve` takes the built page from the folder dist, which is not there \
-                 ({error}). In a clone of Raftglass, say `./dev build page` first."
+                "cargo::error=The feature `serve` needs the built web app in the folder dist ({error}). \
+                 Run `./dev install` in a clone of Raftglass, which builds it and installs the CLI."
             );
         }
     }

@@ -9,6 +9,7 @@
 
 mod arguments;
 mod check;
+mod completions;
 mod definitions;
 mod error_formatting;
 mod exam;
@@ -22,11 +23,13 @@ mod lesson_names;
 mod outcome;
 mod parser;
 mod picture;
+mod question_kinds;
 mod result;
 mod run_script;
 #[cfg(any(feature = "npm_cli", feature = "serve"))]
 mod scorm;
 mod search;
+mod suggestions;
 mod usage_errors;
 mod verdict;
 
@@ -44,18 +47,19 @@ pub use native_host::main;
 pub use outcome::Outcome;
 
 use arguments::Subcommand;
+use error_formatting::fail;
 use raftglass_text::cli as text;
 use run_script::RunArgs;
 
 /// Runs the CLI with the arguments that follow the program name.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
     match Subcommand::parse(arguments) {
-        Ok(Subcommand::Help(help)) => host.print(&help),
-        Ok(Subcommand::Completions(shell)) => {
-            let mut script = Vec::new();
-            clap_complete::generate(shell, &mut parser::command(), "raftglass", &mut script);
-            host.print(String::from_utf8_lossy(&script).trim_end());
+        Ok(Subcommand::Help(topic)) => host.print(&parser::help(&topic, host.has_site())),
+        Ok(Subcommand::Missing) => {
+            host.print_error(&parser::help("", host.has_site()));
+            return Outcome::INVALID_INPUT;
         }
+        Ok(Subcommand::Completions(shell)) => host.print(completions::script(shell).trim_end()),
         Ok(Subcommand::Version) => host.print(concat!("raftglass ", env!("CARGO_PKG_VERSION"))),
         Ok(Subcommand::Run(args)) => return run_scripts(&args, host),
         Ok(Subcommand::Check(check)) => return check::run(&check, host),
@@ -63,24 +67,15 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         #[cfg(any(feature = "npm_cli", feature = "serve"))]
         Ok(Subcommand::Scorm(package)) => return scorm::run(&package, host),
         #[cfg(not(any(feature = "npm_cli", feature = "serve")))]
-        Ok(Subcommand::Scorm(_)) => {
-            host.print_error(&text::NO_PAGE);
-            return Outcome::INVALID_INPUT;
-        }
+        Ok(Subcommand::Scorm(_)) => return fail(&text::NO_PAGE, host),
         Ok(Subcommand::Exam(exam)) => return exam.run(host),
         Ok(Subcommand::Picture(picture)) => return picture.run(host),
         Ok(Subcommand::Search(search)) => return search.run(host),
         Ok(Subcommand::Lab(lab)) => return lab.run(host),
         Ok(Subcommand::Serve(port)) => {
-            return host.serve(port).unwrap_or_else(|| {
-                host.print_error(&text::NO_PAGE);
-                Outcome::INVALID_INPUT
-            });
+            return host.serve(port).unwrap_or_else(|| fail(&text::NO_PAGE, host));
         }
-        Err(error) => {
-            host.print_error(&error);
-            return Outcome::INVALID_INPUT;
-        }
+        Err(error) => return fail(&error, host),
     }
     Outcome::Passed
 }

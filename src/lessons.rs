@@ -36,6 +36,10 @@ fn scripts(name: &str) -> impl Iterator<Item = Script> {
 
 /// Returns the built-in script with a path such as `lessons/figure-8`.
 pub(crate) fn script(path: &str) -> Option<Script> {
-    let (_, text) = LESSONS.iter().find(|(known, _)| *known == path)?;
-    Script::parse(text).ok()
+    Script::parse(source(path)?).ok()
+}
+
+/// Returns the text of the built-in script with this path.
+pub(crate) fn source(path: &str) -> Option<&'static str> {
+    LESSONS.iter().find(|(known, _)| *known == path).map(|(_, text)| *text)
 }

@@ -6,16 +6,19 @@ use super::lab::LabCommand;
 use super::parser::{self, Values};
 use super::run_script::RunArgs;
 use super::search::SearchArgs;
-use super::{picture, usage_errors};
+use super::{definitions, picture, usage_errors};
 use clap::{Arg, ArgMatches};
 use clap_complete::Shell;
+use raftglass_run::student_result::is_code;
 use raftglass_text::cli as text;
 
 /// A subcommand with its parsed arguments.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Subcommand {
-    /// Print this help text.
+    /// Print the help of the subcommand with this name, or else the general help.
     Help(String),
+    /// The command line has no subcommand.
+    Missing,
     Version,
     Run(RunArgs),
     Check(CheckArgs),
@@ -62,7 +65,14 @@ impl Subcommand {
         let is_help = |word: &&str| ["-h", "--help"].contains(word);
         if words.first() == Some(&"help") || options.iter().any(is_help) {
             let topic = options.iter().find(|word| **word != "help" && !is_help(word));
-            return Ok(Subcommand::Help(parser::help(topic.unwrap_or(&""))));
+            let topic = topic
+                .copied()
+                .filter(|word| !word.starts_with('-') && *word != "version")
+                .unwrap_or_default();
+            if words.first() == Some(&"help") && !topic.is_empty() && !definitions::names().contains(&topic) {
+                return Err(usage_errors::unknown_command(topic, None));
+            }
+            return Ok(Subcommand::Help(topic.to_owned()));
         }
         match (words.as_slice(), Subcommand::parse_words(&words)) {
             (["version"], _) => Ok(Subcommand::Version),
@@ -100,7 +110,7 @@ impl Subcommand {
     fn from_matches(matches: &ArgMatches) -> Result<Subcommand, String> {
         let (name, values) = match (matches.subcommand(), matches.get_flag("version")) {
             (None, true) => return Ok(Subcommand::Version),
-            (None, false) => return Err(parser::help("")),
+            (None, false) => return Ok(Subcommand::Missing),
             (Some((name, _)), true) => return Err(usage_errors::unknown_argument(name, "")),
             (Some((name, matches)), false) => (name, Values(matches)),
         };
@@ -159,8 +169,9 @@ impl ResultArgs {
     fn parse(values: Values<'_>) -> Result<ResultArgs, String> {
         let (codes, output) =
             ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
+        let is_table = matches!(codes.as_slice(), [file] if !is_code(file));
         match values.string("NAME") {
-            Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
+            Some(target) if !codes.is_empty() && (output.is_none() || is_table) => {
                 Ok(ResultArgs { target, codes, output })
             }
             _ => Err(text::NO_CODE.to_string()),

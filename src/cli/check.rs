@@ -2,7 +2,7 @@
 
 mod json_output;
 
-use super::error_formatting::{escape_control, read_error_message};
+use super::error_formatting::{escape_control, fail, fail_at, read_error_message};
 use super::host::{Host, ReadError};
 use super::http_settings::TRACE;
 use super::outcome::Outcome;
@@ -16,8 +16,7 @@ use raftglass_trace::{
 /// Checks each trace, and opens it in the page if requested. Returns the worst outcome.
 pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
     if args.open && !host.has_site() {
-        host.print_error(&NO_PAGE);
-        return Outcome::INVALID_INPUT;
+        return fail(&NO_PAGE, host);
     }
     let mut trace_bytes = Vec::new();
     let outcomes = args.files.iter().map(|file| {
@@ -33,10 +32,7 @@ pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
         let bytes = bytes.map_err(|error| read_error_message(&error, text::unreadable(Unreadable::TooLarge)));
         match bytes.and_then(|bytes| parse_trace(&bytes)) {
             Ok(trace) => judge(name, &trace, args.json, host),
-            Err(error) => {
-                host.print_error(&escape_control(&format!("{name}: error: {error}")));
-                Outcome::INVALID_INPUT
-            }
+            Err(error) => fail_at(name, &error, host),
         }
     });
     let outcome = outcomes.max().unwrap_or(Outcome::Passed);
@@ -44,10 +40,7 @@ pub(super) fn run(args: &CheckArgs, host: &mut dyn Host) -> Outcome {
         return outcome;
     };
     let (name, grows) = if file == "-" { (TRACE, false) } else { (file.as_str(), args.watch) };
-    host.show(name, trace_bytes, grows).unwrap_or_else(|| {
-        host.print_error(&NO_PAGE);
-        Outcome::INVALID_INPUT
-    })
+    host.show(name, trace_bytes, grows).unwrap_or_else(|| fail(&NO_PAGE, host))
 }
 
 /// Parses a trace. The error is a message for the user.

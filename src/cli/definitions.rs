@@ -26,6 +26,16 @@ pub(super) fn all() -> [Definition; 10] {
     [serve(), run(), check(), lab(), search(), picture(), exam(), result(), scorm(), completions()]
 }
 
+/// Returns the names of all subcommands.
+pub(super) fn names() -> Vec<&'static str> {
+    all().iter().map(|definition| definition.name).collect()
+}
+
+/// Returns whether the subcommand or option with this name needs the web app.
+pub(super) fn needs_web_app(name: &str) -> bool {
+    ["serve", "scorm", "open", "watch"].contains(&name)
+}
+
 fn serve() -> Definition {
     Definition {
         name: "serve",
@@ -37,7 +47,7 @@ fn serve() -> Definition {
         ],
         examples: &["raftglass serve", "raftglass serve --port 0"],
         statuses: text::SERVE_STATUSES,
-        pages: &["install.md"],
+        pages: &["guides/web-app.md"],
     }
 }
 
@@ -48,12 +58,13 @@ fn run() -> Definition {
         usage: &["[OPTIONS] <FILE>..."],
         arguments: vec![positionals("FILE", text::RUN_FILE), flag("quiet", text::RUN_QUIET).short('q')],
         examples: &[
+            "raftglass run figure-8",
             "raftglass run lesson.raft",
             "raftglass run --quiet submissions/*.raft",
             r"printf 'elect S1\ncrash S1\nwait until leader within 2s\n' | raftglass run -",
         ],
         statuses: text::RUN_STATUSES,
-        pages: &["script.md"],
+        pages: &["reference/script-language.md"],
     }
 }
 
@@ -74,7 +85,7 @@ fn check() -> Definition {
             "raftglass check --open trace.txt",
         ],
         statuses: text::CHECK_STATUSES,
-        pages: &["debug.md", "trace.md"],
+        pages: &["tutorials/debug-your-raft.md", "reference/trace-format.md", "reference/trace-checks.md"],
     }
 }
 
@@ -104,7 +115,12 @@ fn lab() -> Definition {
             "raftglass lab ReElection --runs 3 --strict --json -- python3 raft.py",
         ],
         statuses: text::LAB_STATUSES,
-        pages: &["lab.md"],
+        pages: &[
+            "tutorials/test-your-raft.md",
+            "reference/lab-tests.md",
+            "reference/lab-protocol.md",
+            "guides/maelstrom.md",
+        ],
     }
 }
 
@@ -127,7 +143,7 @@ fn search() -> Definition {
             "raftglass search --ask 'elect S1; crash S1; wait until leader within 300ms' --runs 100",
         ],
         statuses: text::SEARCH_STATUSES,
-        pages: &["rules.md"],
+        pages: &["guides/rules-of-raft.md"],
     }
 }
 
@@ -151,13 +167,11 @@ fn picture() -> Definition {
             "raftglass picture figure-8 --still",
         ],
         statuses: text::PICTURE_STATUSES,
-        pages: &["embedding.md"],
+        pages: &["guides/embedding.md"],
     }
 }
 
 fn exam() -> Definition {
-    // The last format on the command line applies.
-    let format = |name, help| flag(name, help).overrides_with_all(["moodle", "gift", "json"]);
     Definition {
         name: "exam",
         about: text::EXAM,
@@ -168,9 +182,9 @@ fn exam() -> Definition {
             option("level", "N", text::EXAM_LEVEL),
             option("kinds", "KINDS", text::EXAM_KINDS),
             option("seed", "N", text::EXAM_SEED),
-            format("moodle", text::EXAM_MOODLE),
-            format("gift", text::EXAM_GIFT),
-            format("json", text::EXAM_JSON),
+            flag("moodle", text::EXAM_MOODLE),
+            flag("gift", text::EXAM_GIFT),
+            flag("json", text::EXAM_JSON),
             option("trace", "FILE", text::EXAM_TRACE),
             flag("study", text::EXAM_STUDY),
             option("solve", "FILE", text::EXAM_SOLVE),
@@ -182,7 +196,7 @@ fn exam() -> Definition {
             "raftglass exam --solve questions.json",
         ],
         statuses: text::EXAM_STATUSES,
-        pages: &["practice.md"],
+        pages: &["guides/exams.md", "reference/question-format.md"],
     }
 }
 
@@ -200,7 +214,7 @@ fn result() -> Definition {
         ],
         examples: &["raftglass result figure-8 answers.csv -o grades.csv"],
         statuses: text::RESULT_STATUSES,
-        pages: &["marks.md"],
+        pages: &["guides/grades.md"],
     }
 }
 
@@ -219,7 +233,7 @@ fn scorm() -> Definition {
             "raftglass scorm 'practice=elected*5' --first-result -o quiz.zip",
         ],
         statuses: text::SCORM_STATUSES,
-        pages: &["marks.md"],
+        pages: &["guides/grades.md"],
     }
 }
 
@@ -232,7 +246,7 @@ fn completions() -> Definition {
         arguments: vec![shell.value_parser(value_parser!(Shell)).hide_possible_values(true)],
         examples: &["source <(raftglass completions bash)", "raftglass completions fish > raftglass.fish"],
         statuses: text::COMPLETIONS_STATUSES,
-        pages: &["cli.md"],
+        pages: &["reference/cli.md"],
     }
 }
 

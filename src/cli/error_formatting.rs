@@ -1,7 +1,25 @@
-//! Formats file errors and escapes control characters, for the output of several subcommands.
+//! Prints errors in one form, `[LOCATION: ]error: MESSAGE`, and escapes control characters.
 
-use super::host::ReadError;
+use super::host::{Host, ReadError};
+use super::outcome::Outcome;
 use raftglass_text::cli as text;
+
+/// Formats an error that has no location.
+pub(super) fn error_line(message: &str) -> String {
+    format!("error: {}", escape_control(message))
+}
+
+/// Prints an error that has no location, and returns the outcome of a command that ends with it.
+pub(super) fn fail(message: &str, host: &mut dyn Host) -> Outcome {
+    host.print_error(&error_line(message));
+    Outcome::INVALID_INPUT
+}
+
+/// Prints an error like [`fail`], after a `location` such as `FILE` or `FILE:LINE`.
+pub(super) fn fail_at(location: &str, message: &str, host: &mut dyn Host) -> Outcome {
+    host.print_error(&format!("{}: {}", escape_control(location), error_line(message)));
+    Outcome::INVALID_INPUT
+}
 
 /// Returns the message for a read error, which is `too_long` if the file exceeds the size limit.
 pub(super) fn read_error_message(error: &ReadError, too_long: String) -> String {

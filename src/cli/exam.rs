@@ -2,12 +2,13 @@
 //! GIFT.
 
 use super::check::parse_trace;
-use super::error_formatting::{escape_control, read_error_message};
+use super::error_formatting::{escape_control, fail, fail_at, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::parser::Values;
+use super::question_kinds::parse_kinds;
 use raftglass_exam::{self as exam, Exam};
-use raftglass_practice::{Kind, Level, Seed, Traced};
+use raftglass_practice::{Level, Seed, Traced};
 use raftglass_text::learn::{exam_solver, exams as labels};
 use raftglass_text::{cli as text, traces};
 use raftglass_trace::{MAX_TRACE_BYTES, Unreadable};
@@ -61,8 +62,11 @@ impl ExamArgs {
         }
         let seed = values.number("seed")?.map(|seed| Seed::new(seed).ok_or_else(|| labels::newer_seed(seed)));
         let seed = seed.transpose()?;
-        check_exclusive(values, "study", &["output"])?;
-        check_exclusive(values, "trace", &["output", "questions", "seed"])?;
+        values.check_exclusive("study", &["output"])?;
+        values.check_exclusive("trace", &["output", "questions", "seed"])?;
+        values.check_exclusive("solve", &["output", "json"])?;
+        values.check_conflicts("moodle", &["gift", "json"])?;
+        values.check_conflicts("gift", &["json"])?;
         let formats = [("json", Format::Json), ("moodle", Format::Moodle), ("gift", Format::Gift)];
         Ok(ExamArgs {
             solve: values.string("solve"),
@@ -95,15 +99,14 @@ impl ExamArgs {
         }
         let random_seed = || host.random().and_then(|number| Seed::new(number % Seed::LIMIT));
         let Some(seed) = self.seed.or_else(random_seed) else {
-            host.print_error(&labels::NO_SEED);
-            return Outcome::INVALID_INPUT;
+            return fail(&labels::NO_SEED, host);
         };
         let exam = Exam { seed, ..self.exam };
         if let Some(file) = &self.trace {
             return write_trace_exam(file, &exam, output.unwrap_or("exam.html"), host);
         }
         if exam.repeats_questions() {
-            host.print_error(&labels::REPEATS);
+            host.print_error(&format!("note: {}", labels::REPEATS));
         }
         let text = match self.format {
             Format::Paper => {
@@ -159,12 +162,11 @@ fn write(files: &[(&str, &str)], host: &mut dyn Host) -> Outcome {
         })
     });
     let Err(error) = written else { return Outcome::Passed };
-    host.print_error(&error);
-    Outcome::INVALID_INPUT
+    fail(&error, host)
 }
 
 /// Returns an error if `file` is an answer key with a seed that `text` does not have. The key is the only record
-/// of a random seed, so a printed exam could no longer be marked.
+/// of a random seed, so a printed exam could no longer be graded.
 fn check_replaceable(file: &str, text: &str, host: &mut dyn Host) -> Result<(), String> {
     // Other files are not read, because they may be pipes or terminals.
     if !file.ends_with(KEY_SUFFIX) {
@@ -190,18 +192,14 @@ fn write_trace_exam(file: &str, exam: &Exam, output: &str, host: &mut dyn Host) 
     let bytes = bytes.map_err(|error| read_error_message(&error, traces::unreadable(Unreadable::TooLarge)));
     let trace = match bytes.and_then(|bytes| parse_trace(&bytes)) {
         Ok(trace) => trace,
-        Err(error) => {
-            host.print_error(&escape_control(&format!("{file}: error: {error}")));
-            return Outcome::INVALID_INPUT;
-        }
+        Err(error) => return fail_at(file, &error, host),
     };
     if let Some(lines) = trace.truncated_at {
         host.print_error(&escape_control(&format!("{file}: note: {}", traces::read_up_to(lines))));
     }
     let questions = Traced::draw(&trace, exam.seed, exam.questions, |test| test.members().iter().collect());
     if questions.is_empty() {
-        host.print_error(&escape_control(&format!("{file}: error: {}", labels::NO_MOMENT)));
-        return Outcome::INVALID_INPUT;
+        return fail_at(file, &labels::NO_MOMENT, host);
     }
     if questions.len() < exam.questions {
         host.print_error(&escape_control(&format!("{file}: note: {}", labels::few_moments(questions.len()))));
@@ -215,10 +213,7 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
     let read = host.read(file).map_err(|error| read_error_message(&error, text::too_long(MAX_SCRIPT_BYTES)));
     let solutions = match read.and_then(|bytes| exam::solve(&bytes)) {
         Ok(solutions) => solutions,
-        Err(error) => {
-            host.print_error(&escape_control(&format!("{file}: {error}")));
-            return (String::new(), Outcome::INVALID_INPUT);
-        }
+        Err(error) => return (String::new(), fail_at(file, &error, host)),
     };
     let mut text = String::new();
     let outcomes = solutions.into_iter().zip(1..).map(|(solved, number)| match solved {
@@ -235,13 +230,7 @@ fn solve(file: &str, as_json: bool, host: &mut dyn Host) -> (String, Outcome) {
             }
             if solved.wrong.is_some() { Outcome::Failed } else { Outcome::Passed }
         }
-        Err(error) => {
-            host.print_error(&escape_control(&format!(
-                "{file}: {}: {error}",
-                exam_solver::question(number, "")
-            )));
-            Outcome::INVALID_INPUT
-        }
+        Err(error) => fail_at(&format!("{file}: {}", exam_solver::question(number, "")), &error, host),
     });
     let outcome = outcomes.max().unwrap_or(Outcome::INVALID_INPUT);
     (text, outcome)
@@ -276,19 +265,4 @@ fn parse_count(values: Values<'_>, id: &str, max: usize) -> Result<Option<usize>
     let in_range = |number| usize::try_from(number).ok().filter(|count| (1..=max).contains(count));
     let count = |number| in_range(number).ok_or_else(|| labels::out_of_range(&format!("--{id}"), max));
     values.number(id)?.map(count).transpose()
-}
-
-/// Returns an error if the option `exclusive` is combined with one that is not in `compatible`.
-fn check_exclusive(values: Values<'_>, exclusive: &str, compatible: &[&str]) -> Result<(), String> {
-    let mut given = values.0.ids().map(|id| id.as_str()).filter(|id| values.has(id));
-    match given.find(|id| values.has(exclusive) && *id != exclusive && !compatible.contains(id)) {
-        Some(other) => Err(labels::not_together(&format!("--{other}"), &format!("--{exclusive}"))),
-        None => Ok(()),
-    }
-}
-
-/// Parses a comma-separated list of question kinds, such as `elected,committed`.
-fn parse_kinds(names: &str) -> Result<Vec<Kind>, String> {
-    let kind = |name: &str| Kind::named(name.trim()).ok_or_else(|| labels::no_kind(name));
-    names.split(',').map(kind).collect()
 }

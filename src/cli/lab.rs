@@ -51,13 +51,17 @@ mod transcript;
 #[cfg(not(target_arch = "wasm32"))]
 mod watchdog;
 
-use super::error_formatting::escape_control;
+pub(super) use selection::names as test_names;
+pub(super) use skeleton::LANGUAGES;
+
+use super::error_formatting::{escape_control, fail};
 use super::host::Host;
 use super::outcome::Outcome;
 use super::parser::Values;
 use raftglass_exam::JsonObject;
 use raftglass_lab::{ALL, schedules};
 use raftglass_text::lab as text;
+use raftglass_text::learn::exams::not_together;
 use selection::select_tests;
 #[cfg(not(target_arch = "wasm32"))]
 use shell::shell_words;
@@ -112,21 +116,26 @@ impl LabCommand {
         values: Values<'_>,
         has_separator: bool,
     ) -> Result<Option<LabCommand>, String> {
-        let list = values.0.index_of("list").filter(|_| values.has("list"));
-        let is_before_list =
-            |id| values.0.index_of(id).is_some_and(|index| list.is_none_or(|list| index < list));
-        if let Some(language) = values.text("new").filter(|_| is_before_list("new")) {
+        values.check_exclusive("list", &["TEST", "PROGRAM"])?;
+        values.check_exclusive("new", &["TEST", "PROGRAM"])?;
+        if let [language, others @ ..] = values.strings("new").as_slice() {
+            if let Some(other) = others.iter().find(|other| !other.eq_ignore_ascii_case(language)) {
+                return Err(not_together(&format!("--new {other}"), &format!("--new {language}")));
+            }
             return Skeleton::for_language(language).map(|skeleton| Some(LabCommand::New(skeleton)));
         }
-        if list.is_some() {
+        if values.has("list") {
             return Ok(Some(LabCommand::List));
         }
         let is_unknown = |name: &&String| !selection::is_safety(name) && select_tests(name).is_empty();
         match values.strings("TEST").iter().find(is_unknown) {
             None => Ok(None),
             Some(name) if selection::is_snapshot_test(name) => Err(text::NO_SNAPSHOTS.to_string()),
-            Some(name) if has_separator => Err(text::no_test(name)),
-            Some(name) => Err(text::no_separator(name)),
+            Some(name) => Err(match selection::similar_names(name) {
+                Some(similar) => raftglass_text::cli::misspelled_name(name, &similar),
+                None if has_separator => text::no_test(name),
+                None => text::no_separator(name),
+            }),
         }
     }
 
@@ -154,6 +163,10 @@ impl LabCommand {
         }
         if safety && nodes.is_some_and(|nodes| !(1..=u64::from(schedules::MAX_SERVERS)).contains(&nodes)) {
             return Err(text::invalid_node_count(schedules::MAX_SERVERS));
+        }
+        // A schedule has its own seed, and runs once.
+        if tests.is_empty() {
+            values.check_conflicts("replay", &["seed", "runs"])?;
         }
         if program.is_empty() {
             return Err(text::NO_PROGRAM.to_string());
@@ -185,7 +198,8 @@ impl LabCommand {
         match self {
             LabCommand::List => {
                 for test in ALL {
-                    host.print(&format!("{} {:20} {}", test.part.label(), test.name, text::about(test.name)));
+                    let label = selection::label(test.part);
+                    host.print(&format!("{label} {:20} {}", test.name, text::about(test.name)));
                 }
                 host.print(&format!("{:23} {}", schedules::NAME, text::ABOUT_SAFETY));
                 host.print(&text::NO_SNAPSHOTS);
@@ -196,7 +210,7 @@ impl LabCommand {
                 let outcome = skeleton.write(host);
                 // The message about the new file suggests a command that the npm package cannot run.
                 if cfg!(target_arch = "wasm32") && outcome == Outcome::Passed {
-                    host.print_error(&text::NO_PROCESSES);
+                    host.print_error(&format!("note: {}", text::NO_PROCESSES));
                 }
                 outcome
             }
@@ -252,12 +266,28 @@ impl TestArgs {
 /// Reports an error that prevents any test from running. If `json` is set, also prints a result without
 /// tests.
 fn report_error(lines: &[String], json: bool, host: &mut dyn Host) -> Outcome {
-    lines.iter().for_each(|line| host.print_error(&escape_control(line)));
+    if let [message, details @ ..] = lines {
+        fail(message, host);
+        details.iter().for_each(|line| host.print_error(&escape_control(line)));
+    }
     if json {
-        let empty = JsonObject::default().with("tests", [(); 0]).with("leftOut", [(); 0]);
-        host.print(&empty.with("error", lines.join("\n")).to_string());
+        print_json_error(&lines.join("\n"), host);
     }
     Outcome::INVALID_INPUT
+}
+
+/// Reports an error in a file, like [`report_error`].
+#[cfg(not(target_arch = "wasm32"))]
+fn report_error_at(location: &str, message: &str, json: bool, host: &mut dyn Host) -> Outcome {
+    if json {
+        print_json_error(&format!("{location}: {message}"), host);
+    }
+    super::error_formatting::fail_at(location, message, host)
+}
+
+fn print_json_error(error: &str, host: &mut dyn Host) {
+    let empty = JsonObject::default().with("tests", [(); 0]).with("leftOut", [(); 0]);
+    host.print(&empty.with("error", error).to_string());
 }
 
 /// Parses the value of an option that must be at least 1.

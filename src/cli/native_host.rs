@@ -1,5 +1,6 @@
 //! The native CLI: its entry point, and a [`Host`] for the local file system and terminal.
 
+use super::error_formatting::fail;
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use anstream::{AutoStream, ColorChoice};
@@ -20,8 +21,7 @@ pub fn main() -> ExitCode {
     let mut terminal = Terminal { arguments, has_colour, write_error: None };
     let outcome = super::run(&words, &mut terminal);
     let Some(error) = terminal.write_error.take() else { return ExitCode::from(outcome.status()) };
-    terminal.print_error(&text::cli::output_lost(&error.to_string()));
-    ExitCode::from(Outcome::INVALID_INPUT.status())
+    ExitCode::from(fail(&text::cli::output_lost(&error.to_string()), &mut terminal).status())
 }
 
 /// Returns the language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set. For example,

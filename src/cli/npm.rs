@@ -1,5 +1,6 @@
 //! Bindings for the CLI of the npm package, whose host is `www/api/cli.js`.
 
+use super::error_formatting::error_line;
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::http_settings;
 use super::outcome::Outcome;
@@ -186,7 +187,7 @@ pub fn opened(file: &str, address: &str) -> String {
 #[wasm_bindgen(js_name = outputLost)]
 #[must_use]
 pub fn output_lost(why: &str) -> String {
-    text::cli::output_lost(why)
+    error_line(&text::cli::output_lost(why))
 }
 
 /// Returns the error message for a port on which the page cannot be served: it is in use if `taken` is set,
@@ -194,5 +195,5 @@ pub fn output_lost(why: &str) -> String {
 #[wasm_bindgen(js_name = notServed)]
 #[must_use]
 pub fn not_served(port: u16, taken: bool, why: &str) -> String {
-    text::cli::not_served(port, taken, why)
+    error_line(&text::cli::not_served(port, taken, why))
 }

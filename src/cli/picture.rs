@@ -1,18 +1,15 @@
 //! `raftglass picture`: draws part of a run as an animated SVG, or one moment as a still SVG.
 
-use super::error_formatting::escape_control;
-use super::host::{Host, ReadError};
-use super::lesson_names::strip_kind_prefix;
+use super::error_formatting::{escape_control, fail_at};
+use super::host::Host;
+use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
 use super::parser::Values;
 use super::run_script;
-use crate::lessons;
 use raftglass_embed::Speed;
 use raftglass_run::share::{FromFile, Reopening, ShareError, SharedRun};
 use raftglass_script::script::{self, Challenge, Script};
 use raftglass_sim::{Micros, ReplayEnd, World};
-use raftglass_text::learn::challenges::ChallengeCard;
-use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::share::picture as labels;
 use raftglass_text::{self as text, Label, cli};
 use raftglass_view::share::picture::{self, Clip, Picture};
@@ -45,7 +42,7 @@ impl PictureArgs {
         let speed =
             values.text("speed").map(|text| Speed::parse(text).ok_or_else(|| labels::NO_SPEED.to_string()));
         if let Some(file) = values.text("output").filter(|file| names_other_format(file)) {
-            return Err(escape_control(&labels::only_svg(file)));
+            return Err(labels::only_svg(file));
         }
         if values.has("still") && (values.has("from") || values.has("speed")) {
             return Err(labels::STILL_HAS_NO_RANGE.to_string());
@@ -63,11 +60,10 @@ impl PictureArgs {
 
     /// Draws the picture and writes it to the output file.
     pub(super) fn run(mut self, host: &mut dyn Host) -> Outcome {
-        let has_no_file =
-            |_: &_| matches!(host.read(&self.file), Err(ReadError::Missing | ReadError::Folder));
-        let (source, is_built_in) = match built_in(&self.file).filter(has_no_file) {
-            Some((script, title)) => {
-                self.file = strip_kind_prefix(&self.file).to_owned();
+        let built_in = BuiltIn::find(&self.file, host);
+        let (source, is_built_in) = match built_in.zip(built_in.and_then(script_and_title)) {
+            Some((built_in, (script, title))) => {
+                self.file = built_in.name().to_owned();
                 self.title.get_or_insert_with(|| title.to_string());
                 (Some(FromFile::Script(script)), true)
             }
@@ -86,13 +82,7 @@ impl PictureArgs {
             },
             Some(FromFile::Run(shared)) => match replay(*shared) {
                 Ok(world) => world,
-                Err(error) => {
-                    host.print_error(&escape_control(&format!(
-                        "{name}: error: {}",
-                        text::share_error(&error)
-                    )));
-                    return Outcome::INVALID_INPUT;
-                }
+                Err(error) => return fail_at(name, &text::share_error(&error), host),
             },
         };
         // Some challenges start at time 0, so there is nothing to animate.
@@ -100,10 +90,7 @@ impl PictureArgs {
         let drawn = if is_still { self.draw_still(end) } else { self.draw(end, is_built_in) };
         match drawn.and_then(|picture| self.write(&picture, host)) {
             Ok(()) => Outcome::Passed,
-            Err(message) => {
-                host.print_error(&escape_control(&format!("{name}: error: {message}")));
-                Outcome::INVALID_INPUT
-            }
+            Err(message) => fail_at(name, &message, host),
         }
     }
 
@@ -166,13 +153,12 @@ fn names_other_format(file: &str) -> bool {
 }
 
 /// Returns the script and title of a built-in lesson, or of a challenge without its solution.
-fn built_in(target: &str) -> Option<(Script, Label)> {
-    let name = strip_kind_prefix(target);
-    if let Some(lesson) = Lesson::named(name).filter(|_| !target.starts_with("challenge=")) {
-        return Some((lessons::script(&format!("lessons/{name}"))?, lesson.title));
+fn script_and_title(built_in: BuiltIn) -> Option<(Script, Label)> {
+    let script = Script::parse(built_in.source()?).ok()?;
+    match built_in {
+        BuiltIn::Lesson(lesson) => Some((script, lesson.title)),
+        BuiltIn::Challenge(card) => Some((Challenge::of(&script)?.start(), card.title)),
     }
-    let challenge = Challenge::of(&lessons::script(&format!("challenges/{name}"))?)?;
-    Some((challenge.start(), ChallengeCard::named(name)?.title))
 }
 
 /// Replays the active branch of a saved run, and returns the simulated cluster at its end.

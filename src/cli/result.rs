@@ -5,7 +5,7 @@ mod grading;
 mod table;
 
 use super::arguments::ResultArgs;
-use super::error_formatting::{escape_control, read_error_message};
+use super::error_formatting::{escape_control, fail_at, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::verdict::print_verdict;
@@ -22,18 +22,12 @@ const BINARY_SPREADSHEETS: [&str; 3] = ["xlsx", "ods", "numbers"];
 pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
     let assignment = match Assignment::load(&args.target, host) {
         Ok(assignment) => assignment,
-        Err(error) => {
-            error.iter().for_each(|line| host.print_error(&escape_control(line)));
-            return Outcome::INVALID_INPUT;
-        }
+        Err(outcome) => return outcome,
     };
     let outcome = match args.codes.as_slice() {
         [file] if !is_code(file) => {
             let outcome = check_table(&assignment, file, args.output.as_deref(), host);
-            outcome.unwrap_or_else(|error| {
-                host.print_error(&escape_control(&format!("{file}: error: {error}")));
-                Outcome::INVALID_INPUT
-            })
+            outcome.unwrap_or_else(|error| fail_at(file, &error, host))
         }
         codes => {
             let outcomes =
@@ -63,10 +57,7 @@ fn check_one(assignment: &Assignment, code: &str, number: usize, host: &mut dyn 
             }
             grade.outcome()
         }
-        Err(error) => {
-            host.print_error(&escape_control(&format!("{location}: error: {error}")));
-            Outcome::INVALID_INPUT
-        }
+        Err(error) => fail_at(&location, &error, host),
     }
 }
 

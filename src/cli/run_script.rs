@@ -1,9 +1,9 @@
 //! `raftglass run`: runs a script or replays a saved run, and reports its expectations and invariant
 //! violations.
 
-use super::error_formatting::{escape_control, read_error_message};
-use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
-use super::lesson_names::not_found_message;
+use super::error_formatting::{escape_control, fail_at};
+use super::host::Host;
+use super::lesson_names::{BuiltIn, report_unreadable};
 use super::outcome::Outcome;
 use super::verdict::print_verdict;
 use raftglass_input as typed;
@@ -22,13 +22,14 @@ const MAX_ERRORS: usize = 20;
 /// of real time.
 pub(super) const MAX_EVENTS: u64 = 5_000_000;
 
-/// Runs the script or saved run in `file`, and prints the results.
+/// Runs the script or saved run in `file`, or else the lesson or challenge of that name, and prints the results.
 pub(super) fn run_file(file: &str, args: &RunArgs, host: &mut dyn Host) -> Outcome {
     let name = if file == "-" { "<stdin>" } else { file };
     let mut checker = Checker { name, only_failures: args.only_failures, host, reported: Vec::new() };
-    let outcome = match checker.host.read(file) {
+    let built_in = BuiltIn::find(file, checker.host).and_then(BuiltIn::source);
+    let outcome = match built_in.map_or_else(|| checker.host.read(file), |source| Ok(source.into())) {
         Ok(bytes) => checker.check_bytes(&bytes),
-        Err(error) => checker.report_read_error(&error),
+        Err(error) => report_unreadable(name, &error, checker.host),
     };
     // The errors went to standard error, but the list on standard output should still include every file.
     if outcome == Outcome::INVALID_INPUT && args.files.len() > 1 {
@@ -44,7 +45,7 @@ pub(super) fn open(file: &str, host: &mut dyn Host) -> Option<FromFile> {
     match checker.host.read(file) {
         Ok(bytes) => from_file(&bytes).map_err(|error| checker.report_open_error(&bytes, &error)).ok(),
         Err(error) => {
-            not_found_message(name, &error).iter().for_each(|line| host.print_error(&escape_control(line)));
+            report_unreadable(name, &error, host);
             None
         }
     }
@@ -60,10 +61,6 @@ struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    fn report_read_error(&mut self, error: &ReadError) -> Outcome {
-        self.report_file_error(&read_error_message(error, cli::too_long(MAX_SCRIPT_BYTES)))
-    }
-
     fn check_bytes(&mut self, bytes: &[u8]) -> Outcome {
         match from_file(bytes) {
             Ok(FromFile::Script(script)) => {
@@ -225,8 +222,7 @@ impl Checker<'_> {
 
     /// Prints an error that concerns the whole file.
     fn report_file_error(&mut self, error: &str) -> Outcome {
-        self.host.print_error(&escape_control(&format!("{}: error: {error}", self.name)));
-        Outcome::INVALID_INPUT
+        fail_at(self.name, error, self.host)
     }
 
     /// Prints the first `MAX_ERRORS` parse errors. A file that is not a script has one on every line.
@@ -240,7 +236,7 @@ impl Checker<'_> {
                 message = format!("{message} ({}: {alternatives})", text::panels::scripts::ALL_THAT_FITS);
             }
             let location = format!("{}:{}:{}", self.name, error.line, error.error.column);
-            self.host.print_error(&escape_control(&format!("{location}: error: {message}")));
+            fail_at(&location, &message, self.host);
         }
         if errors.len() > MAX_ERRORS {
             self.report_file_error(&text::panels::scripts::mistakes(errors.len()));
@@ -256,8 +252,7 @@ impl Checker<'_> {
             Some(server) => text::refused(&ActionError::NoSuchServer { server }),
             None => text::panels::scripts::failure(failure),
         };
-        self.host.print_error(&escape_control(&format!("{}:{line}:1: error: {error}", self.name)));
-        Outcome::INVALID_INPUT
+        fail_at(&format!("{}:{line}:1", self.name), &error, self.host)
     }
 }
 
@@ -300,7 +295,7 @@ fn missing_server(failure: &Failure) -> Option<ServerId> {
 /// Arguments of `raftglass run`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct RunArgs {
-    /// One or more files. `-` is standard input.
+    /// One or more files, or names of lessons or challenges. `-` is standard input.
     pub(super) files: Vec<String>,
     /// Whether to omit the expectations that were met (`--quiet`).
     pub(super) only_failures: bool,

@@ -3,18 +3,18 @@
 //! A learning platform displays the package and receives the student's score.
 
 use super::arguments::ScormArgs;
-use super::error_formatting::escape_control;
+use super::error_formatting::{escape_control, fail, fail_at};
 use super::host::Host;
-use super::lesson_names::{not_found_message, strip_kind_prefix};
+use super::lesson_names::{BuiltIn, report_unreadable};
 use super::outcome::Outcome;
-use raftglass_practice::QuestionFilter;
+use super::question_kinds::parse_filter;
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::common::html_escaping::escaped;
 use raftglass_text::embedding::scorm;
-use raftglass_text::learn::challenges::{self, ChallengeCard};
-use raftglass_text::learn::lessons::{Lesson, address_of, packed};
-use raftglass_text::learn::{exams, practice, practice_ui};
+use raftglass_text::learn::challenges;
+use raftglass_text::learn::lessons::{address_of, packed};
+use raftglass_text::learn::{practice, practice_ui};
 use raftglass_text::{self as text, cli};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter, crc32};
@@ -43,29 +43,20 @@ const CHALLENGE: &str = "challenge";
 
 /// Builds the SCORM package of a lesson, challenge or practice questions, and writes it to a zip file.
 pub(super) fn run(args: &ScormArgs, host: &mut dyn Host) -> Outcome {
-    let Some(site) = host.site() else {
-        host.print_error(&cli::NO_PAGE);
-        return Outcome::INVALID_INPUT;
+    let Some(site) = host.site() else { return fail(&cli::NO_PAGE, host) };
+    let unit = match Unit::load(&args.target, &site, host) {
+        Ok(unit) => unit,
+        Err(outcome) => return outcome,
     };
-    let result = Unit::load(&args.target, &site, host).and_then(|unit| {
-        if args.first_result && unit.result_id.0 == CHALLENGE {
-            return Err(vec![scorm::NO_FIRST_RESULT.to_string()]);
-        }
-        let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
-        let package = unit.package(site, args.first_result);
-        host.write(&file, &package).map_err(|error| vec![cli::not_written(&file, &error)])?;
-        Ok(cli::packed(&file, &unit.title))
-    });
-    match result {
-        Ok(message) => {
-            host.print(&escape_control(&message));
-            Outcome::Passed
-        }
-        Err(messages) => {
-            messages.iter().for_each(|message| host.print_error(&escape_control(message)));
-            Outcome::INVALID_INPUT
-        }
+    if args.first_result && unit.result_id.0 == CHALLENGE {
+        return fail(&scorm::NO_FIRST_RESULT, host);
     }
+    let file = args.output.clone().unwrap_or_else(|| format!("{}.zip", unit.name));
+    if let Err(error) = host.write(&file, &unit.package(site, args.first_result)) {
+        return fail(&cli::not_written(&file, &error), host);
+    }
+    host.print(&escape_control(&cli::packed(&file, &unit.title)));
+    Outcome::Passed
 }
 
 type File = (String, Vec<u8>);
@@ -84,23 +75,23 @@ struct Unit {
 }
 
 impl Unit {
-    /// Loads the practice questions, built-in lesson or challenge named `target`, or else the script in that
-    /// file. The error is the lines of a message.
-    fn load(target: &str, site: &[File], host: &mut dyn Host) -> Result<Unit, Vec<String>> {
+    /// Loads the practice questions, script file, lesson or challenge named `target`. Prints an error on failure.
+    fn load(target: &str, site: &[File], host: &mut dyn Host) -> Result<Unit, Outcome> {
         if let Some(filter) =
             target.strip_prefix(PRACTICE).filter(|rest| rest.is_empty() || rest.starts_with([':', '=']))
         {
-            return Unit::practice(filter.trim_start_matches([':', '='])).map_err(|error| vec![error]);
+            return Unit::practice(filter.trim_start_matches([':', '=']))
+                .map_err(|error| fail_at(target, &error, host));
         }
-        let name = strip_kind_prefix(target);
-        // A lesson and a challenge may have the same name.
-        let lesson = Lesson::named(name).filter(|_| !target.starts_with("challenge="));
-        let lesson = lesson.map(|lesson| (LESSON, lesson.title, lesson.path(), address_of(name)));
-        let challenge = || {
-            let card = ChallengeCard::named(name)?;
-            Some((CHALLENGE, card.title, card.path(), challenges::address_of(name)))
-        };
-        if let Some((kind, title, path, script)) = lesson.or_else(challenge)
+        let built_in = BuiltIn::find(target, host).map(|built_in| match built_in {
+            BuiltIn::Lesson(lesson) => {
+                (LESSON, lesson.name, lesson.title, lesson.path(), address_of(lesson.name))
+            }
+            BuiltIn::Challenge(card) => {
+                (CHALLENGE, card.name, card.title, card.path(), challenges::address_of(card.name))
+            }
+        });
+        if let Some((kind, name, title, path, script)) = built_in
             && site.iter().any(|(file, _)| *file == path)
         {
             let (folder, file) = script.rsplit_once('/').unwrap_or_default();
@@ -110,7 +101,7 @@ impl Unit {
             let (name, result_id) = (name.to_owned(), (kind, name.to_owned()));
             return Ok(Unit { name, title: title.to_string(), result_id, script: packed(&script), scripts });
         }
-        let bytes = host.read(target).map_err(|error| not_found_message(target, &error))?;
+        let bytes = host.read(target).map_err(|error| report_unreadable(target, &error, host))?;
         let file = target.rsplit(['/', '\\']).next().unwrap_or(target);
         let name = file.strip_suffix(".raft").unwrap_or(file).to_owned();
         match from_file(&bytes) {
@@ -120,15 +111,15 @@ impl Unit {
                 let (script, result_id) = (CUSTOM_SCRIPT_PATH.to_owned(), (kind, String::new()));
                 Ok(Unit { name, title, result_id, scripts: vec![(script.clone(), bytes)], script })
             }
-            Ok(FromFile::Script(_)) => Err(vec![format!("{target}: {}", cli::NO_MARK)]),
-            _ => Err(vec![format!("{target}: {}", cli::NOT_A_SCRIPT)]),
+            Ok(FromFile::Script(_)) => Err(fail_at(target, &cli::NO_MARK, host)),
+            _ => Err(fail_at(target, &cli::NOT_A_SCRIPT, host)),
         }
     }
 
     /// Creates the content of a package of practice questions from a filter such as `elected*5`, with an
     /// optional kind and count.
     fn practice(filter: &str) -> Result<Unit, String> {
-        let filter: QuestionFilter = filter.parse().map_err(|error| exams::unwanted(&error))?;
+        let filter = parse_filter(filter)?;
         let about = filter.kind.map(|kind| practice::kind(kind).to_string());
         let title = [practice_ui::TITLE.to_string()].into_iter().chain(about).collect::<Vec<_>>().join(": ");
         let name = format!("{PRACTICE}-{filter}").replace('*', "-x").trim_end_matches('-').to_owned();

@@ -1,9 +1,11 @@
 //! `raftglass search`: searches for a run that violates a safety property, or evaluates a question in many
 //! runs.
 
+use super::error_formatting::fail;
 use super::host::Host;
 use super::outcome::Outcome;
 use super::parser::{Values, parse_number};
+use super::suggestions::misspelled;
 use super::usage_errors;
 use raftglass_script::script::{Line, Script, ScriptError};
 use raftglass_script::search::{self, Answer, Breach, Goal, Question, Sample, SearchProgress, SearchRequest};
@@ -70,10 +72,7 @@ impl SearchArgs {
                 print_answers(&samples, host)
             }),
         };
-        outcome.unwrap_or_else(|error| {
-            host.print_error(&error.to_string());
-            Outcome::INVALID_INPUT
-        })
+        outcome.unwrap_or_else(|error| fail(&error.to_string(), host))
     }
 }
 
@@ -144,10 +143,16 @@ fn first_error_message(errors: &[ScriptError]) -> String {
     errors.first().map(text::panels::scripts::mistake).unwrap_or_default()
 }
 
+/// Returns the names of the rules that `--off` accepts.
+pub(super) fn rule_names() -> Vec<&'static str> {
+    rules::RULES.iter().map(|rule| rule.setting).collect()
+}
+
 /// Converts the value of `--off`, a rule's name or a setting in script syntax, to the setting that disables
 /// the rule.
 fn rule_off(word: &str) -> Result<String, String> {
     let name = word.split('=').next().unwrap_or(word);
-    let rule = rules::RULES.iter().find(|rule| rule.setting == name).ok_or_else(|| rules::no_rule(word))?;
+    let unknown = || misspelled(name, &rule_names()).unwrap_or_else(|| rules::no_rule(word));
+    let rule = rules::RULES.iter().find(|rule| rule.setting == name).ok_or_else(unknown)?;
     Ok(if name == word { format!("{name}={}", rule.off) } else { word.to_owned() })
 }

@@ -1,5 +1,6 @@
 //! A minimal HTTP server for the embedded page, which listens on localhost only.
 
+use super::error_formatting::fail;
 use super::host::Host;
 use super::http_settings::{TRACE, file_of, headers, ports, trace_fragment, trace_headers};
 use super::outcome::Outcome;
@@ -7,7 +8,6 @@ use raftglass_text::cli as text;
 use raftglass_trace::LARGEST;
 use std::borrow::Cow;
 use std::ffi::OsString;
-use std::hash::{DefaultHasher, Hasher};
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::process::{Command, Stdio};
@@ -59,8 +59,7 @@ pub(super) fn serve(port: Option<u16>, shown: Option<ServedTrace>, host: &mut dy
         Ok(listening) => listening,
         Err((port, error)) => {
             let taken = error.kind() == ErrorKind::AddrInUse;
-            host.print_error(&text::not_served(port, taken, &error.to_string()));
-            return Outcome::INVALID_INPUT;
+            return fail(&text::not_served(port, taken, &error.to_string()), host);
         }
     };
     let address = format!("http://127.0.0.1:{port}/");
@@ -149,9 +148,7 @@ fn handle_connection(mut connection: &TcpStream, shown: Option<&ServedTrace>) ->
 
 /// Returns the `ETag` of a file with these contents.
 fn entity_tag(bytes: &[u8]) -> String {
-    let mut hasher = DefaultHasher::new();
-    hasher.write(bytes);
-    format!("\"{:x}\"", hasher.finish())
+    format!("\"{:x}-{:08x}\"", bytes.len(), rawzip::crc32(bytes))
 }
 
 type Headers = Vec<(&'static str, &'static str)>;

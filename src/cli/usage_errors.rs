@@ -1,9 +1,8 @@
 //! Formats clap's errors in the current language, because its own messages are always English.
 
-use super::definitions;
 use super::error_formatting::escape_control;
+use super::{completions, definitions, suggestions};
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
-use raftglass_input::edit_distance;
 use raftglass_text::learn::{exam_solver, exams};
 use raftglass_text::panels::rules;
 use raftglass_text::share::picture;
@@ -21,7 +20,10 @@ pub(super) fn message(error: &Error, command: &str) -> String {
         }
         (ErrorKind::UnknownArgument, Some(similar)) => text::misspelled_option(&argument, &similar),
         (ErrorKind::UnknownArgument, None) => unknown_argument(&argument, command),
-        (ErrorKind::InvalidValue, _) if command == "completions" => text::NO_SHELL.to_string(),
+        (ErrorKind::InvalidValue, _) if command == "completions" => {
+            suggestions::misspelled(&get(ContextKind::InvalidValue), &completions::SHELLS)
+                .unwrap_or_else(|| text::NO_SHELL.to_string())
+        }
         (ErrorKind::InvalidValue, _) => missing_value(option, value_name, command),
         (ErrorKind::TooManyValues, _) => text::takes_no_value(option),
         _ => text::invalid_arguments(&invocation(command)),
@@ -30,12 +32,13 @@ pub(super) fn message(error: &Error, command: &str) -> String {
 }
 
 /// Returns the message for the unknown subcommand `word`. Clap suggests nothing for swapped letters in a short name,
-/// so this also looks for a name that is one edit away.
-fn unknown_command(word: &str, similar: Option<String>) -> String {
-    let names = definitions::all().map(|definition| definition.name);
-    let similar =
-        similar.as_deref().or_else(|| names.into_iter().find(|name| edit_distance(word, name) == 1));
-    similar.map_or_else(|| text::no_command(word), |similar| text::misspelled_command(word, similar))
+/// so this also looks for typos.
+pub(super) fn unknown_command(word: &str, similar: Option<String>) -> String {
+    let similar = match word {
+        "test" | "tests" => Some("lab".to_owned()),
+        _ => similar.or_else(|| suggestions::similar(word, &definitions::names())),
+    };
+    similar.map_or_else(|| text::no_command(word), |similar| text::misspelled_command(word, &similar))
 }
 
 /// Returns the command or option that is most similar to a misspelled one.

@@ -45,6 +45,6 @@ test("what the package cannot do names a build that can", async () => {
   for (const words of [["lab", "--", "node"], ["lab", "--new", "go"]]) {
     const { printed, ended } = start(words);
     assert.deepEqual([await ended, printed.output], [2, ""]);
-    assert.match(printed.errors, /^The npm package .* Use a release binary, or run cargo install/);
+    assert.match(printed.errors, /^error: The npm package .* Run \.\/dev install in a clone/);
   }
 });

@@ -84,7 +84,7 @@ test("lessons and challenges of the page are packed by their names, and what giv
   await fs.writeFile(join(folder, "plain.raft"), "raftglass servers=3\nelect S1\n");
   const refused = await run("scorm", "plain.raft");
   assert.equal(refused.status, 2);
-  assert.match(refused.errors, /nothing to mark/);
+  assert.match(refused.errors, /: error: nothing to grade/);
 });
 
 test("exam questions are packed, too, and their code is checked by making them again", async () => {

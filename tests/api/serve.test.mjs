@@ -162,7 +162,7 @@ for (const [origin, start] of [
       const { port } = new URL(first.address);
       const third = start(["serve", port]);
       assert.equal(await third.ended, 2);
-      assert.match(third.printed.errors, new RegExp(`^Port ${port} is in use\\.`));
+      assert.match(third.printed.errors, new RegExp(`^error: Port ${port} is in use\\.`));
     });
   });
 }

@@ -1,4 +1,4 @@
-//! Tests of the command-line syntax, the help, shell completions and colour.
+//! Tests of the command-line syntax, the help, errors and colour.
 
 use super::harness::TestDir;
 
@@ -18,6 +18,7 @@ fn each_way_to_ask_for_help_describes_the_command() {
         assert_eq!(folder.run(&words(line), ""), help, "{line}");
     }
     let (overview, empty) = (folder.run(&["help"], ""), folder.run(&[], ""));
+    assert_eq!(overview.output.contains("./dev install"), !cfg!(feature = "serve"));
     assert_eq!((empty.errors, empty.status), (overview.output, Some(2)));
 }
 
@@ -28,7 +29,7 @@ fn equivalent_command_lines_have_the_same_result() {
         ("--version", "version"),
         ("--version", "-V"),
         ("run -q a.raft", "run --quiet a.raft -q"),
-        ("exam --seed 3 --gift", "exam --seed=4 --json --gift --seed=3"),
+        ("exam --seed 3 --gift", "exam --seed=4 --gift --gift --seed=3"),
         ("search --off persist-vote=off --runs 5 --seed 2", "search persist-vote=off --runs=5 --seed=2"),
         ("picture a.raft --to 9ms --title -x -o -", "picture --output=- --title=-x --to=9ms -- a.raft"),
         ("result figure-8 -a.csv -o b.csv", "result --output b.csv figure-8 ./-a.csv"),
@@ -56,9 +57,12 @@ fn usage_errors_name_the_mistake() {
         ("lab --runs=0 -- python3", "--runs must be at least 1."),
         ("lab --replay -- python3", "--replay needs a file"),
         ("completions cmd", "Expected a shell"),
+        ("help foo", "Unknown command “foo”."),
+        ("result figure-8 answers=2.2.2 -o a.csv", "Expected a lesson or challenge, then"),
+        ("search --off \x1b[31m", "Unknown rule “\\u{1b}[31m”."),
     ] {
         let printed = folder.run(&words(line), "");
-        assert!(printed.errors.starts_with(message), "{line}: {printed:?}");
+        assert!(printed.errors.starts_with(&format!("error: {message}")), "{line}: {printed:?}");
         assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)), "{line}");
     }
     let printed = folder.run(&words("lab --stict --json -- python3"), "");
@@ -66,11 +70,94 @@ fn usage_errors_name_the_mistake() {
 }
 
 #[test]
-fn completions_know_the_options() {
-    for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
-        let printed = TestDir::new().run(&["completions", shell], "");
-        assert!(printed.output.contains("first-result") && printed.status == Some(0), "{shell}");
+fn misspelled_names_get_a_suggestion() {
+    let folder = TestDir::new();
+    for (line, similar) in [
+        ("test", "lab"),
+        ("help test", "lab"),
+        ("help serach", "search"),
+        ("lab electoins", "elections"),
+        ("lab TestBakup3B -- raft", "Backup"),
+        ("lab Persist -- raft", "Persist1, Persist2 or Persist3"),
+        ("lab --new pyhton", "python"),
+        ("search --off persist", "persist-vote or persist-entries"),
+        ("exam --kinds elected,comitted", "committed"),
+        ("result practice=electd*5 a.csv", "elected"),
+        ("run Figure8", "figure-8"),
+        ("picture challenge=elect-3", "elect-s3"),
+        ("completions zhs", "zsh"),
+    ] {
+        let printed = folder.run(&words(line), "");
+        assert!(printed.errors.contains(&format!(". Did you mean {similar}?\n")), "{line}: {printed:?}");
+        assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)), "{line}");
     }
+    for line in ["lab --new ruby", "lab node a.js", "run x", "run 图八", "result practice=Elected*0 a.csv"]
+    {
+        let printed = folder.run(&words(line), "");
+        assert!(!printed.errors.contains("Did you mean") && printed.status == Some(2), "{printed:?}");
+    }
+}
+
+#[test]
+fn conflicting_options_are_an_error() {
+    let folder = TestDir::new();
+    for (command, one, other) in [
+        ("exam", "--moodle", "--gift"),
+        ("exam", "--moodle", "--json"),
+        ("exam", "--gift", "--json"),
+        ("exam", "--solve a.json", "--moodle"),
+        ("exam", "--solve a.json", "--questions 3"),
+        ("lab", "--list", "--new python"),
+        ("lab", "--list", "--json"),
+        ("lab", "--new python", "--maelstrom"),
+        ("lab", "--new python", "--new go"),
+        ("lab", "--replay a", "--runs 2"),
+        ("lab", "--replay a", "--seed 2"),
+    ] {
+        for line in [format!("{command} {one} {other}"), format!("{command} {other} {one}")] {
+            let printed = folder.run(&words(&line), "");
+            assert!(printed.errors.contains(" cannot be used together with --"), "{line}: {printed:?}");
+            assert_eq!(printed.status, Some(2), "{line}");
+        }
+    }
+    assert_eq!(std::fs::read_dir(&folder.0).expect("the folder").count(), 0);
+}
+
+#[test]
+fn errors_about_files_have_the_same_form() {
+    let folder = TestDir::new().with_file("a.json", "{}");
+    for (line, beginning) in [
+        ("exam --solve b.json", "b.json: error: this file"),
+        ("exam --solve a.json", "a.json: Question 1: error: "),
+        ("lab --replay a -- raft", "a: error: this file"),
+        ("exam --gift -o none/a", "error: cannot write none/a: "),
+    ] {
+        let printed = folder.run(&words(line), "");
+        assert!(printed.errors.starts_with(beginning) && printed.status == Some(2), "{printed:?}");
+    }
+}
+
+#[test]
+fn lesson_name_stands_for_a_script_unless_a_file_has_that_name() {
+    let folder = TestDir::new().with_file("figure-8", SCRIPT);
+    std::fs::create_dir(folder.0.join("figure-7")).expect("a folder");
+    for (name, source) in [
+        ("figure-7", include_str!("../../www/lessons/figure-7.raft")),
+        ("challenge=figure-7", include_str!("../../www/challenges/figure-7.raft")),
+        ("lesson=figure-8", include_str!("../../www/lessons/figure-8.raft")),
+        ("figure-8", SCRIPT),
+    ] {
+        let expected = folder.run(&["run", "-"], source).output.replace("<stdin>", name);
+        assert_eq!(folder.run(&["run", name], "").output, expected);
+    }
+    let status = |name| folder.run(&["result", name, "answers=figure-8-2.2.2-2724"], "").status;
+    assert_eq!((status("figure-8"), status("lesson=figure-8")), (Some(2), Some(0)));
+}
+
+#[test]
+fn lab_lists_the_current_labels() {
+    let list = TestDir::new().run(&["lab", "--list"], "").output;
+    assert!(["3A ReElection", "3B Backup", "3C Persist1"].iter().all(|test| list.contains(test)), "{list}");
 }
 
 #[test]
@@ -88,7 +175,7 @@ fn verdicts_are_coloured_in_a_pipe_only_on_request() {
 fn build_without_the_web_app_refuses_before_any_work() {
     for line in ["serve", "scorm figure-8", "check --open none", "check --watch none", "lab --open -- none"] {
         let printed = TestDir::new().run(&words(line), "");
-        assert_eq!(printed.errors, format!("{}\n", raftglass::text::cli::NO_PAGE), "{line}");
+        assert_eq!(printed.errors, format!("error: {}\n", raftglass::text::cli::NO_PAGE), "{line}");
         assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)), "{line}");
     }
 }

@@ -71,7 +71,7 @@ fn does_not_overwrite_the_key_to_another_exam() {
         let refused = run(options);
         assert_eq!((refused.status, refused.output.as_str()), (Some(2), ""), "{options:?}");
         assert!(
-            refused.errors.starts_with("exam-key.html is the key to another exam, with seed 71,"),
+            refused.errors.starts_with("error: exam-key.html is the key to another exam, with seed 71,"),
             "{refused:?}"
         );
         assert!(read() == written && !folder.0.join("exam-A.html").exists(), "{options:?}");

@@ -29,7 +29,7 @@ fn latin(text: &str) -> Vec<u8> {
 fn assert_graded_as(codes: impl AsRef<[u8]>, encode: fn(&str) -> Vec<u8>) {
     let folder = TestDir::new().with_file("codes.csv", codes);
     let printed = folder.run(&["result", "figure-8", "codes.csv", "-o", "marks.csv"], "");
-    let output = "marks.csv: marks for 2 of 2 students\n".to_owned();
+    let output = "marks.csv: grades for 2 of 2 students\n".to_owned();
     assert_eq!(printed, CliOutput { output, errors: String::new(), status: Some(1) });
     let written = fs::read(folder.0.join("marks.csv")).expect("the marks");
     assert_eq!(written, encode(GRADED), "{}", String::from_utf8_lossy(&written));
@@ -94,7 +94,9 @@ fn rejects_ungradable_file_with_a_reason() {
 fn unknown_lesson_lists_valid_names() {
     let printed = TestDir::new().run(&["result", "figure-9", "answers=2"], "");
     assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
-    assert!(printed.errors.starts_with("figure-9: error: no such lesson, challenge or file\n"));
+    assert!(printed.errors.starts_with(
+        "figure-9: error: no such lesson, challenge or file. Did you mean figure-7 or figure-8?\n"
+    ));
     assert!(printed.errors.contains("figure-7, figure-8, figure-8-e") && printed.errors.contains("elect-s3"));
 }
 

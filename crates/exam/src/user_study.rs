@@ -1,5 +1,5 @@
 //! Renders the quiz of the Raft user study for written answers, as in the study, and its answer key with the
-//! authors' marking rules.
+//! authors' grading rules.
 
 use super::print::{answer_html, numbered, page};
 use super::table::state;
@@ -29,7 +29,7 @@ pub fn study_sheet() -> String {
     )
 }
 
-/// Renders the answer key of the Raft user study's quiz as an HTML document, with marking rules and the
+/// Renders the answer key of the Raft user study's quiz as an HTML document, with grading rules and the
 /// participants' results.
 #[must_use]
 pub fn study_key() -> String {

@@ -17,8 +17,8 @@ pub const NO_TRACE: Label = label!("No trace given. Usage: raftglass check FILE,
 pub const ONE_TRACE: Label = label!("--open and --watch accept only one trace file.");
 /// Error for a command that needs the web app, in a build without it.
 pub const NO_PAGE: Label = label!(
-    "This build of raftglass does not include the web app, which serve, scorm, --open and --watch need. Use a release binary. \
-     Or, in a clone and with Node installed, run ./dev build page, then cargo install --locked --path . --features serve."
+    "This build of raftglass does not include the web app, which serve, scorm, --open and --watch need. \
+     Run ./dev install in a clone of Raftglass."
 );
 pub const TWO_PORTS: Label = label!("Give the port only once, with or without --port.");
 pub const NO_SHELL: Label = label!("Expected a shell: bash, zsh, fish, powershell or elvish.");
@@ -62,7 +62,7 @@ pub fn endless(events: u64) -> String {
 /// Returns the error for an unknown subcommand.
 pub fn no_command(word: &str) -> String {
     t!(
-        "Unknown command “{word}”. Use raftglass run FILE to run a script, raftglass serve to serve the page, or see raftglass --help.",
+        "Unknown command “{word}”. Use raftglass run FILE to run a script, raftglass serve to serve the web app, or see raftglass --help.",
         word
     )
 }
@@ -75,6 +75,21 @@ pub fn misspelled_command(word: &str, similar: &str) -> String {
 /// Returns the error for an unknown option that resembles `similar`.
 pub fn misspelled_option(word: &str, similar: &str) -> String {
     t!("Unknown option “{word}”. Did you mean {similar}?", word, similar)
+}
+
+/// Returns the error for an unknown test, rule, language, question kind or shell that resembles `similar`.
+pub fn misspelled_name(word: &str, similar: &str) -> String {
+    t!("Unknown name “{word}”. Did you mean {similar}?", word, similar)
+}
+
+/// Returns the error for an unknown lesson or challenge that resembles `similar`, printed after its name.
+pub fn misspelled_lesson(similar: &str) -> String {
+    t!("no such lesson, challenge or file. Did you mean {similar}?", similar)
+}
+
+/// Joins two suggestions.
+pub fn either(first: &str, second: &str) -> String {
+    t!("{first} or {second}", first, second)
 }
 
 /// Returns the error for an unknown option of a command that accepts file names.
@@ -148,7 +163,7 @@ pub fn served(address: &str) -> String {
 
 /// Returns the message that the page shows `file` at a URL.
 pub fn opened(file: &str, address: &str) -> String {
-    t!("The page shows {file} at {address} - press Ctrl-C to stop it.", file, address)
+    t!("The web app shows {file} at {address} - press Ctrl-C to stop it.", file, address)
 }
 
 /// Returns the error for a port that cannot be bound: it is in use if `in_use` is set, and otherwise `why` is
@@ -157,7 +172,7 @@ pub fn not_served(port: u16, in_use: bool, why: &str) -> String {
     if in_use {
         t!("Port {port} is in use. Choose another port, or omit it to use the next free one.", port)
     } else {
-        t!("Cannot serve the page on port {port}: {why}", port, why)
+        t!("Cannot serve the web app on port {port}: {why}", port, why)
     }
 }
 
@@ -168,7 +183,7 @@ pub fn packed(file: &str, title: &str) -> String {
 
 /// Returns the error for a file that cannot be written.
 pub fn not_written(file: &str, why: &str) -> String {
-    t!("{file}: cannot write the file: {why}", file, why)
+    t!("cannot write {file}: {why}", file, why)
 }
 
 pub fn goals_reached(points: usize, of: usize) -> String {
@@ -184,7 +199,7 @@ pub fn solved_with(actions: usize) -> String {
 }
 
 pub const NOT_A_SCRIPT: Label = label!("not a valid script. Use raftglass run to list its errors");
-pub const NO_MARK: Label = label!("nothing to mark: the script has no questions with answers and no goals");
+pub const NO_MARK: Label = label!("nothing to grade: the script has no questions with answers and no goals");
 pub const NO_SUCH_NAME: Label = label!("no such lesson, challenge or file");
 pub const NEITHER_CODE_NOR_FILE: Label =
     label!("not a result code or an existing file. Codes begin with answers=, run= or practice=");
@@ -209,7 +224,7 @@ pub const OF: Label = label!("of");
 pub const REMARK: Label = label!("remark");
 /// Remark in a graded CSV file for a student who submitted no result code.
 pub const WITHOUT_CODE: Label = label!("no code");
-pub const OUTPUT_IS_CSV: Label = label!("the marks can only be written as CSV. Use -o FILE.csv");
+pub const OUTPUT_IS_CSV: Label = label!("the grades can only be written as CSV. Use -o FILE.csv");
 pub const LESSON_UNCHECKED: Label = label!("the code names no lesson, so it could belong to another one");
 pub const QUESTIONS_UNCHECKED: Label = label!(
     "the kind and number of questions were not checked. To check them, write practice=elected*5, for example"
@@ -229,7 +244,7 @@ pub fn other_question(name: &str) -> String {
 
 /// Returns the message that the grades of `marked` of `all` students were written to `file`.
 pub fn marks_written(file: &str, marked: usize, all: usize) -> String {
-    t!("{file}: marks for {marked} of {all} students", file, marked, all)
+    t!("{file}: grades for {marked} of {all} students", file, marked, all)
 }
 
 pub const DAMAGED_CODE: Label =

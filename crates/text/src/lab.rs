@@ -168,9 +168,8 @@ pub const NO_PROGRAM: Label = label!(
 /// Error for options of `raftglass lab` that do not go together.
 pub const OPTION_OF_OTHER_MODE: Label =
     label!("--nodes is only for safety alone, or for --maelstrom, which takes no tests, --jobs or --replay.");
-pub const NO_PROCESSES: Label = label!(
-    "The npm package cannot run the lab's tests. Use a release binary, or run cargo install --path . in a clone of Raftglass."
-);
+pub const NO_PROCESSES: Label =
+    label!("The npm package cannot run the lab's tests. Run ./dev install in a clone of Raftglass.");
 pub const NO_MESSAGES: Label = label!("the servers sent no messages");
 /// Note for a failed lab test whose messages all follow Figure 2.
 pub const NOTHING_WRONG: Label = label!(
@@ -191,10 +190,7 @@ pub const NO_SNAPSHOTS: Label = label!("MIT's snapshot tests (part 3D, formerly 
 
 /// Returns the error for a skeleton that only the native CLI has.
 pub fn skeleton_not_in_npm(language: &str) -> String {
-    t!(
-        "The npm package has no skeleton for {language}. Use a release binary, or run cargo install --path . in a clone of Raftglass.",
-        language
-    )
+    t!("The npm package has no skeleton for {language}. Run ./dev install in a clone of Raftglass.", language)
 }
 
 /// Returns the error for an unknown test name on a command line without `--`.

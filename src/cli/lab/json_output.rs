@@ -1,7 +1,8 @@
-//! Formats the results of the lab's tests as one line of JSON. `docs/tutorials/test-your-raft.md` lists the keys.
+//! Formats the results of the lab's tests as one line of JSON. `docs/reference/lab-tests.md` lists the keys.
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
 use raftglass_exam::JsonObject;
+use raftglass_lab::Part;
 use raftglass_text::lab::{self as text, FaultyStep};
 
 /// Formats all results.
@@ -12,7 +13,7 @@ pub(super) fn format(results: &Results) -> String {
 
 fn format_test(test: &TestResult, results: &Results) -> JsonObject {
     let mut object = JsonObject::default()
-        .with("part", test.part)
+        .with("part", test.part.map_or(test.name, Part::label))
         .with("name", test.name)
         .with("runs", test.runs)
         .with("failed", test.failed)

@@ -5,6 +5,7 @@ mod nodes;
 mod report;
 
 use super::{TestArgs, report_error};
+use crate::cli::error_formatting::fail;
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::maelstrom::NodeFailure;
@@ -49,7 +50,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
 
 /// Writes a file, and returns whether that succeeded.
 fn save(file: &str, text: &str, host: &mut dyn Host) -> bool {
-    host.write(file, text.as_bytes()).inspect_err(|error| host.print_error(&not_written(file, error))).is_ok()
+    host.write(file, text.as_bytes()).map_err(|error| fail(&not_written(file, &error), host)).is_ok()
 }
 
 /// Opens the last run in the page if that was requested, and returns the outcome of the command.
@@ -64,8 +65,5 @@ fn finish(run: Run<'_>, host: &mut dyn Host) -> Outcome {
     if !run.args.open {
         return if run.findings.failure.is_some() { Outcome::Failed } else { Outcome::Passed };
     }
-    host.show(TRACE_FILE, run.outcome.trace.into_bytes(), false).unwrap_or_else(|| {
-        host.print_error(&NO_PAGE);
-        Outcome::INVALID_INPUT
-    })
+    host.show(TRACE_FILE, run.outcome.trace.into_bytes(), false).unwrap_or_else(|| fail(&NO_PAGE, host))
 }

@@ -1,7 +1,7 @@
 //! The results of the lab's tests, independent of how the tests ran and of the output format.
 
 use super::debugging::Debugging;
-use raftglass_lab::{Status, StepLog};
+use raftglass_lab::{Part, Status, StepLog};
 use raftglass_sim::Micros;
 use raftglass_text::lab::Findings;
 
@@ -23,8 +23,8 @@ pub(super) struct Results {
 /// The aggregated result of all runs of one test.
 #[derive(Default)]
 pub(super) struct TestResult {
-    /// Label of the test's part, such as `2A`. May be empty.
-    pub(super) part: &'static str,
+    /// The part of MIT's lab, or `None` for `safety`.
+    pub(super) part: Option<Part>,
     /// The name that selects the test on the command line.
     pub(super) name: &'static str,
     pub(super) runs: u64,
@@ -95,7 +95,7 @@ impl Results {
 
 impl TestResult {
     /// Creates the result of a test without runs.
-    pub(super) fn new(part: &'static str, name: &'static str) -> TestResult {
+    pub(super) fn new(part: Option<Part>, name: &'static str) -> TestResult {
         TestResult { part, name, ..TestResult::default() }
     }
 
@@ -132,7 +132,7 @@ mod tests {
             ..RunResult::default()
         };
         for seeds in [[1, 2, 3, 4], [4, 3, 2, 1], [2, 4, 1, 3]] {
-            let mut test = TestResult::new("2A", "ReElection");
+            let mut test = TestResult::new(Some(Part::Elections), "ReElection");
             seeds.into_iter().for_each(|seed| test.add(run(seed)));
             let seed = test.reported.map(|run| run.seed);
             assert_eq!((test.runs, test.failed, test.unjudged, seed), (4, 2, 1, Some(3)));

@@ -3,7 +3,10 @@
 use super::processes::{Processes, stop_spares};
 use super::program_errors::program_failure_details;
 use super::results::TRACE_FILE;
-use super::{TestArgs, json_output, report_error, safety, scenarios, shell, start_error, text_output};
+use super::{
+    TestArgs, json_output, report_error, report_error_at, safety, scenarios, shell, start_error, text_output,
+};
+use crate::cli::error_formatting::fail;
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
 use raftglass_lab::{Failure, ProgramFault, Programs};
@@ -14,7 +17,7 @@ use raftglass_text::lab as text;
 pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     let schedule = match args.replay.as_deref().map(|file| safety::read_schedule(file, host)).transpose() {
         Ok(schedule) => schedule,
-        Err(error) => return report_error(&[error], args.json, host),
+        Err((location, error)) => return report_error_at(&location, &error, args.json, host),
     };
     // Discard the error of an earlier command in this process.
     start_error::take();
@@ -38,12 +41,14 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         .transpose()
     {
         Ok(files) => results.files = files,
-        Err(message) => host.print_error(&message),
+        Err(message) => {
+            fail(&message, host);
+        }
     }
     let trace = results.traced().and_then(|run| run.trace.as_ref());
     let trace = trace.map(|(trace, steps)| steps.appended_to(trace));
     if let Some(Err(message)) = trace.as_ref().map(|text| host.write(TRACE_FILE, text.as_bytes())) {
-        host.print_error(&not_written(TRACE_FILE, &message));
+        fail(&not_written(TRACE_FILE, &message), host);
     }
     if args.json {
         host.print(&json_output::format(&results));
@@ -53,10 +58,7 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
     let Some(trace) = trace.filter(|_| args.open) else {
         return if results.has_failed() { Outcome::Failed } else { Outcome::Passed };
     };
-    host.show(TRACE_FILE, trace.into_bytes(), false).unwrap_or_else(|| {
-        host.print_error(&NO_PAGE);
-        Outcome::INVALID_INPUT
-    })
+    host.show(TRACE_FILE, trace.into_bytes(), false).unwrap_or_else(|| fail(&NO_PAGE, host))
 }
 
 /// Starts the program once to check that it responds. Returns whether it supports persistence, or the lines

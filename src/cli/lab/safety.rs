@@ -6,7 +6,7 @@ use super::program_errors::program_failure_details;
 use super::results::{RunResult, TestResult};
 use super::transcript::Transcript;
 use super::{TestArgs, parallel, start_error};
-use crate::cli::error_formatting::read_error_message;
+use crate::cli::error_formatting::{fail, read_error_message};
 use crate::cli::host::{Host, MAX_SCRIPT_BYTES};
 use raftglass_lab::schedules::{
     self, InvalidLine, NAME, NewServers, Recorded, Run, SCHEDULES, Schedule, Search,
@@ -21,7 +21,7 @@ const SCHEDULE_FILE: &str = "lab.schedule";
 
 /// Runs the schedules of each seed, and writes the one that is reported to [`SCHEDULE_FILE`].
 pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestResult {
-    let mut test = TestResult::new(NAME, NAME);
+    let mut test = TestResult::new(None, NAME);
     let (first_seed, seeds) = args.seeds;
     let selection = args.nodes.map_or_else(|| NAME.to_owned(), |nodes| format!("{NAME} --nodes {nodes}"));
     for position in 0..seeds {
@@ -63,15 +63,15 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
     host.progress("");
     let schedule = test.reported.as_ref().and_then(|run| run.schedule.as_ref());
     if let Some(Err(message)) = schedule.map(|text| host.write(SCHEDULE_FILE, text.as_bytes())) {
-        host.print_error(&not_written(SCHEDULE_FILE, &message));
+        fail(&not_written(SCHEDULE_FILE, &message), host);
     }
     test
 }
 
-/// Reads the file of a schedule, or returns an error message.
-pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule, String> {
-    let invalid = |line| text::invalid_schedule(file, line);
-    let unreadable = |error| format!("{file}: {}", read_error_message(&error, too_long(MAX_SCRIPT_BYTES)));
+/// Reads the file of a schedule, or returns the location and message of an error.
+pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule, (String, String)> {
+    let invalid = |InvalidLine(line)| (format!("{file}:{line}"), text::NOT_A_SCHEDULE.to_string());
+    let unreadable = |error| (file.to_owned(), read_error_message(&error, too_long(MAX_SCRIPT_BYTES)));
     let bytes = host.read(file).map_err(unreadable)?;
     let text = raftglass_input::decode(&bytes).map_err(|_| invalid(InvalidLine(1)))?;
     raftglass_input::normalize_line_endings(&text).parse().map_err(invalid)
@@ -79,7 +79,7 @@ pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule,
 
 /// Runs one schedule, and continues it after a suspicious step.
 pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> TestResult {
-    let mut test = TestResult::new(NAME, NAME);
+    let mut test = TestResult::new(None, NAME);
     let Some(recorded) = record(args, |new_servers| Some(schedules::replay(schedule, new_servers))) else {
         return test;
     };

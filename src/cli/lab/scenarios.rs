@@ -14,7 +14,7 @@ use raftglass_text::lab::{self as text, Findings, Status};
 pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> Results {
     let selected = || args.tests.iter().filter_map(|index| ALL.get(*index));
     let (tests, skipped): (Vec<&Test>, Vec<&Test>) = selected().partition(|test| has_disk || !test.restarts);
-    let empty_result = |test: &&Test| TestResult::new(test.part.label(), test.name);
+    let empty_result = |test: &&Test| TestResult::new(Some(test.part), test.name);
     let mut results: Vec<TestResult> = tests.iter().map(empty_result).collect();
     let total = args.seeds.1.saturating_mul(tests.len() as u64);
     let keeps_trace = |index, seed| total == 1 || (args.open && (index, seed) == (0, args.seeds.0));

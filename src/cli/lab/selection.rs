@@ -1,19 +1,51 @@
 //! Selects the lab's tests by the names on the command line.
 
+use crate::cli::suggestions;
 use raftglass_lab::{ALL, Part, Test, schedules};
+
+/// Returns MIT's current label of a part. JSON has the former one, [`Part::label`].
+pub(super) fn label(part: Part) -> &'static str {
+    match part {
+        Part::Elections => "3A",
+        Part::Agreement => "3B",
+        Part::Persistence => "3C",
+    }
+}
+
+fn part_name(part: Part) -> &'static str {
+    match part {
+        Part::Elections => "elections",
+        Part::Agreement => "agreement",
+        Part::Persistence => "persistence",
+    }
+}
+
+/// Returns the current and the former label of a part, normalized.
+fn labels(part: Part) -> [String; 2] {
+    [label(part), part.label()].map(normalize)
+}
+
+/// Returns the names of all parts and tests.
+pub(in crate::cli) fn names() -> Vec<&'static str> {
+    let parts = Part::ALL.map(part_name).into_iter().chain([schedules::NAME]);
+    parts.chain(ALL.iter().map(|test| test.name)).collect()
+}
+
+/// Returns the names that resemble the unknown `word`, which may have MIT's prefix and suffix.
+pub(super) fn similar_names(word: &str) -> Option<String> {
+    let word = normalize(word);
+    let name = Part::ALL.into_iter().flat_map(labels).find_map(|label| word.strip_suffix(&label));
+    suggestions::similar(name.unwrap_or(&word), &names())
+}
 
 /// Returns the indices in [`ALL`] of the tests that `word` selects: one test by its name (`Backup`, or
 /// `TestBackup3B` as MIT spells it), or a part (`elections`, `3A`). Empty if it matches none.
 pub(super) fn select_tests(word: &str) -> Vec<usize> {
     let word = normalize(word);
     let is_selected = |test: &Test| {
-        let (part, labels) = match test.part {
-            Part::Elections => ("elections", ["2a", "3a"]),
-            Part::Agreement => ("agreement", ["2b", "3b"]),
-            Part::Persistence => ("persistence", ["2c", "3c"]),
-        };
         let suffix = word.strip_prefix(&normalize(test.name));
-        word == part || suffix == Some("") || labels.contains(&suffix.unwrap_or(&word))
+        let has_label = labels(test.part).iter().any(|label| label == suffix.unwrap_or(&word));
+        word == part_name(test.part) || suffix == Some("") || has_label
     };
     (0..ALL.len()).filter(|index| ALL.get(*index).is_some_and(is_selected)).collect()
 }

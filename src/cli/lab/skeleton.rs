@@ -1,8 +1,13 @@
 //! Skeleton programs for `raftglass lab --new`, with the main loop and empty handlers.
 
+use crate::cli::error_formatting::fail;
 use crate::cli::host::{Host, ReadError};
 use crate::cli::outcome::Outcome;
+use crate::cli::suggestions::misspelled;
 use raftglass_text::{cli, lab as text};
+
+/// The languages that have a skeleton.
+pub(in crate::cli) const LANGUAGES: [&str; 5] = ["python", "javascript", "go", "rust", "java"];
 
 /// A starter program for a user's own Raft, in one programming language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,7 +63,7 @@ impl Skeleton {
             #[cfg(target_arch = "wasm32")]
             "go" | "rust" | "java" => return Err(text::skeleton_not_in_npm(language)),
             other if other.is_empty() || other.starts_with('-') => return Err(text::NO_LANGUAGE.to_string()),
-            _ => return Err(text::no_skeleton(language)),
+            _ => return Err(misspelled(language, &LANGUAGES).unwrap_or_else(|| text::no_skeleton(language))),
         };
         Ok(Skeleton { file, toolchain, text })
     }
@@ -66,12 +71,10 @@ impl Skeleton {
     /// Writes the starter program to the current directory. Reports an error if its file already exists.
     pub(super) fn write(self, host: &mut dyn Host) -> Outcome {
         if host.read(self.file) != Err(ReadError::Missing) {
-            host.print_error(&text::exists(self.file));
-            return Outcome::INVALID_INPUT;
+            return fail(&text::exists(self.file), host);
         }
         if let Err(error) = host.write(self.file, self.text.as_bytes()) {
-            host.print_error(&cli::not_written(self.file, &error));
-            return Outcome::INVALID_INPUT;
+            return fail(&cli::not_written(self.file, &error), host);
         }
         host.print(&match self.toolchain {
             Toolchain::Interpreter(interpreter) => text::begun(self.file, interpreter),

@@ -1,6 +1,7 @@
 //! Prints the results of the lab's tests as text.
 
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
+use super::selection;
 use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
 use crate::cli::verdict::print_verdict;
@@ -12,18 +13,15 @@ use std::collections::BTreeSet;
 pub(super) fn print(results: &Results, host: &mut dyn Host) {
     let mut printer = Printer { host, printed: BTreeSet::new() };
     for test in &results.tests {
-        let name = if test.part == test.name {
-            test.name.to_owned()
-        } else {
-            format!("{} {}", test.part, test.name)
+        let name = match test.part {
+            Some(part) => format!("{} {}", selection::label(part), test.name),
+            None => test.name.to_owned(),
         };
         match &test.reported {
-            None => {
-                print_verdict(None, "failed", &format!("{}: {}", name.trim(), text::NEEDS_DISK), printer.host)
-            }
+            None => print_verdict(None, "failed", &format!("{name}: {}", text::NEEDS_DISK), printer.host),
             Some(run) => {
                 let verdict = if run.findings.status == Status::Failed { "failed" } else { "ok" };
-                print_verdict(None, verdict, &headline(name.trim(), test, run), printer.host);
+                print_verdict(None, verdict, &headline(&name, test, run), printer.host);
                 printer.print_run(test, run, results.is_traced(run));
                 if let Some(files) = results.files.as_ref().filter(|_| results.is_traced(run)) {
                     printer.print_indented(files);

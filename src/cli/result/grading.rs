@@ -1,15 +1,16 @@
 //! Grades result codes for a lesson, a challenge, practice questions or a teacher's own script.
 
 use super::codes;
+use crate::cli::error_formatting::fail_at;
 use crate::cli::host::Host;
-use crate::cli::lesson_names::{not_found_message, strip_kind_prefix};
+use crate::cli::lesson_names::{BuiltIn, report_unreadable};
 use crate::cli::outcome::Outcome;
+use crate::cli::question_kinds::parse_filter;
 use crate::lessons;
 use raftglass_practice::{Kind, QuestionFilter, Series};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
-use raftglass_text::learn::exams;
 use raftglass_text::learn::lessons::questions_right;
 use raftglass_text::{self as text, cli};
 
@@ -53,23 +54,20 @@ impl Grade {
 }
 
 impl Assignment {
-    /// Returns the built-in lesson or challenge named `target`, or else reads the script in that file.
-    ///
-    /// # Errors
-    /// Returns the lines of an error message if there is neither.
-    pub(super) fn load(target: &str, host: &mut dyn Host) -> Result<Assignment, Vec<String>> {
+    /// Reads the script in the file `target`, or else returns the lesson or challenge of that name. Prints an error
+    /// if there is neither.
+    pub(super) fn load(target: &str, host: &mut dyn Host) -> Result<Assignment, Outcome> {
         if target == PRACTICE {
             return Ok(Assignment::Practice(None));
         }
         if let Some(filter) = target.strip_prefix(PRACTICE).and_then(|rest| rest.strip_prefix([':', '='])) {
-            let unknown = |error| vec![format!("{target}: error: {}", exams::unwanted(&error))];
-            return Ok(Assignment::Practice(Some(filter.parse().map_err(unknown)?)));
+            let filter = parse_filter(filter).map_err(|error| fail_at(target, &error, host))?;
+            return Ok(Assignment::Practice(Some(filter)));
         }
-        let name = strip_kind_prefix(target);
-        if lessons::has(name) {
+        if let Some(name) = BuiltIn::find(target, host).map(BuiltIn::name).filter(|name| lessons::has(name)) {
             return Ok(Assignment::BuiltIn(name.to_owned()));
         }
-        let bytes = host.read(target).map_err(|error| not_found_message(target, &error))?;
+        let bytes = host.read(target).map_err(|error| report_unreadable(target, &error, host))?;
         let error = match from_file(&bytes) {
             Ok(FromFile::Script(script)) => {
                 let (file, script) = (target.to_owned(), Box::new(script));
@@ -78,7 +76,7 @@ impl Assignment {
             Ok(FromFile::Run(_)) => cli::NO_MARK.to_string(),
             Err(error) => text::share_error(&error),
         };
-        Err(vec![format!("{target}: error: {error}")])
+        Err(fail_at(target, &error, host))
     }
 
     pub(super) fn name(&self) -> &str {

@@ -35,7 +35,7 @@ fn safe_extension_only_departs_from_figure_2() {
     let early = format!("last_new if self.log[last_new][0] == self.current_term else {commit}");
     let printed = lab(&["BasicAgree", "FailNoAgree"], &with_bug(commit, &early));
     let (three, five) =
-        printed.output.split_once("failed: 2B FailNoAgree").expect("a failure on five servers");
+        printed.output.split_once("failed: 3B FailNoAgree").expect("a failure on five servers");
     assert!(three.starts_with("ok: ") && three.contains("This departs from Figure 2"), "{three}");
     assert!(!three.contains("cannot know") && five.contains("cannot know"), "{printed:?}");
 }

@@ -76,7 +76,10 @@ fn a_program_that_never_answers_stops_the_lab_at_once() {
     assert!(printed.errors.contains("the program of S1 ended (exit status: 1)\n"), "{printed:?}");
     assert!(printed.errors.contains("    cannot open my_raft.conf\n"), "{printed:?}");
     let missing = TestDir::new().run(&["lab", "--", "./no-such-program"], "");
-    assert!(missing.errors.starts_with("cannot start the program: ./no-such-program: "), "{missing:?}");
+    assert!(
+        missing.errors.starts_with("error: cannot start the program: ./no-such-program: "),
+        "{missing:?}"
+    );
 }
 
 /// Returns the correct Raft, changed to keep `encode(command)` in its log and to apply `decode(entry)`.

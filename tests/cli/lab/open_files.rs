@@ -32,7 +32,7 @@ fn jobs_are_lowered_to_fit_the_hard_limit() {
 #[ignore = "needs Python"]
 fn running_out_is_an_error_and_not_a_failed_test() {
     let (status, output) = many_elections("-n 24");
-    assert!(output.starts_with("cannot start the program: python3: Too many open files"), "{output}");
+    assert!(output.starts_with("error: cannot start the program: python3: Too many open files"), "{output}");
     assert!(output.ends_with("Raise the limit of open files (ulimit -n).\n"), "{output}");
     assert_eq!(status, Some(2));
 }

@@ -127,7 +127,7 @@ fn unsafe_step_after_a_warning_fails_the_test() {
             "        self.commit()\n        self.answer[\"index\"] =",
         ),
     );
-    assert!(printed.output.contains("failed: 2B BasicAgree"), "{printed:?}");
+    assert!(printed.output.contains("failed: 3B BasicAgree"), "{printed:?}");
     assert!(printed.output.contains("It cannot know that yet"), "{printed:?}");
 }
 
@@ -136,7 +136,7 @@ fn invalid_schedule_names_its_line() {
     let folder =
         TestDir::new().with_file("lab.schedule", "\u{feff}schedule servers 3 seed 1\r\n1 timer S9\r\n");
     let printed = folder.run(&["lab", "--replay", "lab.schedule", "--", "./raft"], "");
-    assert!(printed.errors.starts_with("lab.schedule:2: not a line of a schedule."), "{printed:?}");
+    assert!(printed.errors.starts_with("lab.schedule:2: error: not a line of a schedule."), "{printed:?}");
     assert_eq!(printed.status, Some(2));
 }
 
@@ -145,7 +145,7 @@ fn oversized_schedule_names_the_limit() {
     let folder = TestDir::new()
         .with_file("lab.schedule", "schedule servers 3 seed 1".to_owned() + &"\n".repeat(4 << 20));
     let printed = folder.run(&["lab", "--replay", "lab.schedule", "--", "./raft"], "");
-    let expected = "lab.schedule: the file exceeds the size limit of 4 MB\n";
+    let expected = "lab.schedule: error: the file exceeds the size limit of 4 MB\n";
     assert_eq!((printed.errors.as_str(), printed.status), (expected, Some(2)));
 }
 

@@ -22,7 +22,8 @@ pub const SERVE_PORT_OPTION: Label = label!("Same as PORT");
 pub const SERVE_STATUSES: Label = label!("2  The port is not available");
 
 pub const RUN: Label = label!("Run scripts, and print which expectations are met");
-pub const RUN_FILE: Label = label!("Scripts or saved runs; - is standard input");
+pub const RUN_FILE: Label =
+    label!("Scripts, saved runs, or names of lessons or challenges; - is standard input");
 pub const RUN_QUIET: Label = label!("Print only failures, and one line per script");
 pub const RUN_STATUSES: Label = label!(
     "0  All expectations are met
@@ -133,14 +134,19 @@ pub const SCORM_STATUSES: Label = label!(
 2  NAME is unknown or has nothing to grade, or the file cannot be written"
 );
 
-pub const COMPLETIONS: Label = label!("Print a script that completes commands and options in your shell");
+pub const COMPLETIONS: Label =
+    label!("Print a script that completes commands, options and names in your shell");
 pub const COMPLETIONS_SHELL: Label = label!("One of bash, zsh, fish, powershell and elvish");
 pub const COMPLETIONS_STATUSES: Label = label!(
     "0  The script was printed
 2  The shell is unknown"
 );
 
-/// Returns the last line of the help, which names the pages of the documentation.
+/// Footnote on the commands and options that a build without the web app cannot run.
+pub const NEEDS_WEB_APP: Label =
+    label!("Not in this build, which lacks the web app. Run ./dev install in a clone of Raftglass.");
+
+/// Returns the last section of the help. `pages` has one page of the documentation per line.
 pub fn documentation(pages: &str) -> String {
-    t!("Documentation: {pages} in the Raftglass repository", pages)
+    format!("{}:\n  {}", t!("Documentation in the Raftglass repository"), pages.replace('\n', "\n  "))
 }

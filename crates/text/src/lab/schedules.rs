@@ -53,12 +53,12 @@ pub fn schedules_not_judged(schedules: u64) -> String {
 
 /// Returns the error for a schedule's file that is not understood.
 pub fn invalid_schedule(file: &str, InvalidLine(line): InvalidLine) -> String {
-    t!(
-        "{file}:{line}: not a line of a schedule. --replay takes the lab.schedule of a failed safety test",
-        file,
-        line
-    )
+    format!("{file}:{line}: {NOT_A_SCHEDULE}")
 }
+
+/// Error for an invalid line of a schedule, printed after its location.
+pub const NOT_A_SCHEDULE: Label =
+    label!("not a line of a schedule. --replay takes the lab.schedule of a failed safety test");
 
 /// Returns the note for a replay in which some steps had no effect.
 pub fn steps_skipped(skipped: usize, steps: usize) -> String {

@@ -9,7 +9,7 @@ pub const NO_LANGUAGE: Label = label!("--new needs a language: python, javascrip
 pub fn no_skeleton(language: &str) -> String {
     t!(
         "There is no skeleton for {language}, only for python, javascript, go, rust and java. Any program that reads and prints \
-         lines will do: see docs/tutorials/test-your-raft.md.",
+         lines will do: see docs/reference/lab-protocol.md.",
         language
     )
 }

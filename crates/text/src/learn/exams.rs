@@ -126,7 +126,7 @@ pub fn written(sheet: &str, key: &str) -> String {
 }
 
 pub fn written_quiz(sheet: &str, key: &str) -> String {
-    t!("{sheet}: the quiz to print. {key}: the key, with the marking rules.", sheet, key)
+    t!("{sheet}: the quiz to print. {key}: the key, with the grading rules.", sheet, key)
 }
 
 /// Returns the message that lists the files of the exam's versions.

@@ -1,4 +1,4 @@
-//! The quiz of the Raft user study: questions, answers and marking rules by Diego Ongaro and John Ousterhout (2013), CC BY 4.0,
+//! The quiz of the Raft user study: questions, answers and grading rules by Diego Ongaro and John Ousterhout (2013), CC BY 4.0,
 //! <https://github.com/ongardie/dissertation>. Questions are shortened where the page shows their figures, and the answers to choose
 //! from are added.
 
@@ -12,7 +12,7 @@ pub const CREDIT: Label = label!(
 );
 /// Attribution on the printed quiz of the Raft user study, which has no answers to choose from.
 pub const PRINTED_CREDIT: Label = label!(
-    "Questions and marking rules by Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0, github.com/ongardie/dissertation). Shortened, without the eighth question, which is about membership changes."
+    "Questions and grading rules by Diego Ongaro and John Ousterhout, 2013 (CC BY 4.0, github.com/ongardie/dissertation). Shortened, without the eighth question, which is about membership changes."
 );
 
 pub const EXPLAIN: Label = label!("Explain each answer briefly.");
