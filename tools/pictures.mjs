@@ -1,7 +1,10 @@
 // The pictures in README.md and in docs/, taken from the page in dist/ and set in fonts of the tests' own:
 // `./dev pictures`. The words on them are written down, and tests/page/pictures.test.mjs holds them against the page.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import assert from "node:assert/strict";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fontsAreThere, withTestFonts } from "../tests/page/harness/fonts.mjs";
 import { raftglass } from "../tests/page/harness/native.mjs";
@@ -12,9 +15,9 @@ import { launchChromium } from "./chromium.mjs";
 import { FILM, film } from "./film.mjs";
 
 /** @import { Browser, Page } from "playwright-core" */
-/** @typedef {{ size: [width: number, height: number], query: string, bring: (page: Page) => Promise<void> }} Picture */
+/** @typedef {{ size: [width: number, height: number], query: string, host?: boolean, bring: (page: Page) => Promise<void> }} Picture */
 
-const DOCS = new URL("../docs/", import.meta.url);
+const DOCS = new URL("../docs/pictures/", import.meta.url);
 const WORDS = new URL("../tests/page/pictures.json", import.meta.url);
 
 /** A leader copies a command, and one server is cut off: the reason for the last commit stands beside it. */
@@ -29,6 +32,26 @@ propose S2 "set name raft"
 wait 9ms
 propose S2 "incr x"
 wait until S2 commit 4`;
+
+/** Runs the test that the program of the lab's tutorial fails, and returns the trace. */
+async function tutorialTrace() {
+  const [, program] = readFileSync(new URL("../tutorials/test-your-raft.md", DOCS), "utf8").split(/^```python\n([^]*?)^```/m);
+  const folder = mkdtempSync(join(tmpdir(), "raftglass-picture-"));
+  try {
+    writeFileSync(join(folder, "my_raft.py"), program);
+    await assert.rejects(raftglass(["lab", "ManyElections", "--", "python3", "my_raft.py"], "", folder));
+    return readFileSync(join(folder, "lab.trace"), "utf8");
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** A course page with a figure. */
+const NOTES = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="stylesheet" href="examples/examples.css">
+<script type="module" src="embed.js"></script><h1>Lecture 5: Raft</h1><raft-glass lesson="figure-8"></raft-glass>`;
+
+/** @param {string} file */
+const respondInstead = (file) => (file === "notes.html" ? { headers: { "content-type": "text/html" }, body: NOTES } : withTestFonts(file));
 
 /**
  * Each picture: how large the window is, the page's address, and what is done there.
@@ -47,6 +70,25 @@ export const PICTURES = {
     query: `?paused&panels=details,events*,clients,network,script,promises;logs*,diagram&theme=light&at=end&script=${encodeURIComponent(BUSY)}`,
     bring: async (page) => {
       await page.getByText("S2 commits entry 4").first().waitFor();
+    },
+  },
+  "lesson.png": {
+    size: [1280, 720],
+    query: "?lesson=figure-8&speed=10&theme=light",
+    bring: (page) => page.locator(".lesson-card:not(.passing) .main:enabled").waitFor(),
+  },
+  "figure.png": {
+    size: [900, 760],
+    query: "notes.html",
+    host: true,
+    bring: (page) => page.frameLocator("iframe").locator(".lesson-card:not(.passing) .main:enabled").waitFor(),
+  },
+  "lab.png": {
+    size: [1280, 896],
+    query: "?paused&seed=5&theme=light",
+    bring: async (page) => {
+      await dropTrace(page, await tutorialTrace(), "lab.trace");
+      await page.getByRole("region", { name: "Playback" }).waitFor();
     },
   },
   "debug.png": {
@@ -82,17 +124,18 @@ export const draw = ({ script, options }) => raftglass(["picture", "-", "-o", "-
  * @param {string} url
  * @param {Picture} picture
  */
-export async function take(browser, url, { size: [width, height], query, bring }) {
+export async function take(browser, url, { size: [width, height], query, host, bring }) {
   const context = await browser.newContext({ viewport: { width, height }, reducedMotion: "reduce", serviceWorkers: "block" });
   try {
     const page = await context.newPage();
     await page.goto(url + query);
-    await page.locator("[data-digest]").waitFor({ state: "attached" });
+    if (!host) await page.locator("[data-digest]").waitFor({ state: "attached" });
     await bring(page);
-    await fontsAreThere(page);
+    const app = page.frames()[host ? 1 : 0];
+    await fontsAreThere(app);
     await page.evaluate(() => /** @type {HTMLElement} */ (document.activeElement).blur());
     const shot = await page.screenshot({ animations: "disabled" });
-    const words = await page.evaluate(() => {
+    const words = await app.evaluate(() => {
       const inFront = /** @type {HTMLElement} */ (document.querySelector("dialog[open]") ?? document.body);
       // What a screen reader says last depends on when it could say it.
       const heard = /** @type {HTMLElement | null} */ (document.querySelector(".unseen[role=log]"))?.innerText.trim();
@@ -110,7 +153,7 @@ export async function take(browser, url, { size: [width, height], query, bring }
  */
 async function withPage(use) {
   // The inferred type of the options lacks those that have no default value.
-  const server = await serve(/** @type {object} */ ({ respondInstead: withTestFonts }));
+  const server = await serve(/** @type {object} */ ({ respondInstead }));
   const browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text"]);
   try {
     await use(browser, server.url);
@@ -139,13 +182,13 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   await takeAll((name, taken) => {
     writeFileSync(new URL(name, DOCS), taken.shot);
     words[name] = taken.words;
-    console.log(`docs/${name}`);
+    console.log(`docs/pictures/${name}`);
   });
   for (const [name, picture] of Object.entries(MOVING)) {
     writeFileSync(new URL(name, DOCS), await draw(picture));
-    console.log(`docs/${name}`);
+    console.log(`docs/pictures/${name}`);
   }
   await withPage(async (browser, url) => writeFileSync(new URL(FILM, DOCS), await film(browser, url)));
-  console.log(`docs/${FILM}`);
+  console.log(`docs/pictures/${FILM}`);
   writeFileSync(WORDS, `${JSON.stringify(words, null, 1)}\n`);
 }

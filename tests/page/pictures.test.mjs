@@ -11,18 +11,18 @@ const ROOT = new URL("../../", import.meta.url);
 
 test("the pictures say what the page says", async () => {
   const before = written();
-  await takeAll((name, { words }) => assert.deepEqual(words, before[name], `docs/${name} is out of date: run ./dev pictures`));
+  await takeAll((name, { words }) => assert.deepEqual(words, before[name], `docs/pictures/${name} is out of date: run ./dev pictures`));
 });
 
 test("the moving pictures are those that the program draws", async () => {
   for (const [name, picture] of Object.entries(MOVING)) {
-    const kept = readFileSync(new URL(`docs/${name}`, ROOT), "utf8");
-    assert.ok((await draw(picture)) === kept, `docs/${name} is out of date: run ./dev pictures`);
+    const kept = readFileSync(new URL(`docs/pictures/${name}`, ROOT), "utf8");
+    assert.ok((await draw(picture)) === kept, `docs/pictures/${name} is out of date: run ./dev pictures`);
   }
 });
 
 test("each picture in the documentation is one that is taken", () => {
-  const pages = ["README.md", ...readdirSync(new URL("docs/", ROOT)).filter((file) => file.endsWith(".md")).map((file) => `docs/${file}`)];
-  const shown = pages.flatMap((page) => [...readFileSync(new URL(page, ROOT), "utf8").matchAll(/!\[[^\]]*\]\((?:docs\/)?([^)]+)\)/g)].map(([, name]) => name));
+  const pages = ["README.md", ...readdirSync(new URL("docs/", ROOT), { recursive: true }).filter((file) => file.endsWith(".md")).map((file) => `docs/${file}`)];
+  const shown = pages.flatMap((page) => [...readFileSync(new URL(page, ROOT), "utf8").matchAll(/!\[[^\]]*\]\((?:[^)]*pictures\/)?([^)]+)\)/g)].map(([, name]) => name));
   assert.deepEqual([...new Set(shown)].sort(), [...Object.keys(PICTURES), ...Object.keys(MOVING), FILM].sort());
 });
