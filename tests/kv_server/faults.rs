@@ -82,11 +82,12 @@ fn killed_server_gives_not_done() {
 #[test]
 fn error_names_leader_whose_address_is_unknown() {
     let cluster = Cluster::start("elsewhere", 3);
-    let leader = cluster.leader();
-    let follower = cluster.addresses().remove(leader % 3);
-    let outcome = Client::new(ClientId(1), vec![follower]).ask(set(1), Duration::from_millis(500));
-    let text = outcome.expect_err("a follower takes no command").to_string();
-    assert!(text.contains("cannot reach the leader, S"), "{text}");
+    // The follower may not know the leader yet, or may win the next election.
+    wait_for("an error that names the leader", || {
+        let follower = cluster.addresses().remove(cluster.leader() % 3);
+        let outcome = Client::new(ClientId(1), vec![follower]).ask(set(1), Duration::from_millis(500));
+        outcome.err().filter(|error| error.to_string().contains("cannot reach the leader, S"))
+    });
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::client::Client;
 use super::cluster::Cluster;
 use super::process::{Process, program};
 use super::startup::{SingleServer, client, set};
-use super::waiting::PATIENCE;
+use super::waiting::{PATIENCE, wait_for};
 use raftglass::kv::{ClientId, Command};
 use std::fs;
 use std::path::Path;
@@ -88,23 +88,37 @@ fn a_server_does_not_start_with_the_log_of_another() {
 fn a_leader_notices_that_a_follower_has_an_older_copy_of_its_disk() {
     let mut cluster = Cluster::start("forgetful", 3);
     let mut connection = Client::new(ClientId(1), cluster.addresses());
-    connection.ask(set(1), PATIENCE).expect("an answer");
-    cluster.converged();
-    let leader = cluster.leader();
-    let follower = leader % 3 + 1;
-    let copied = cluster.disk(follower).with_extension("older");
-    cluster.kill(follower);
-    copy(&cluster.disk(follower), &copied);
-    cluster.restart(follower);
-    connection.ask(set(2), PATIENCE).expect("an answer");
-    cluster.converged();
-    let lost = format!("S{leader}: S{follower} has lost entries that it had acknowledged");
-    assert!(!cluster.process(leader).server_log().contains(&lost), "it has its disk");
-    cluster.kill(follower);
-    copy(&copied, &cluster.disk(follower));
-    cluster.restart(follower);
-    cluster.process(leader).wait_for_log(&lost);
-    cluster.converged();
+    // A new leader does not know what was acknowledged before its term, so an election restarts the scenario.
+    wait_for("a term that lasts", || {
+        connection.ask(set(1), PATIENCE).expect("an answer");
+        cluster.converged();
+        let leader = cluster.leader();
+        let term = cluster.status(leader).filter(|status| status.is_leader)?.term;
+        let (follower, other) = (leader % 3 + 1, (leader + 1) % 3 + 1);
+        let lost = format!("S{leader}: S{follower} has lost entries that it had acknowledged");
+        let copied = cluster.disk(follower).with_extension("older");
+        cluster.kill(follower);
+        copy(&cluster.disk(follower), &copied);
+        cluster.restart(follower);
+        cluster.converged();
+        // Without the third server, the reply shows that the leader has the follower's acknowledgement.
+        cluster.kill(other);
+        connection.ask(set(2), PATIENCE).expect("an answer");
+        cluster.restart(other);
+        cluster.converged();
+        assert!(!cluster.process(leader).server_log().contains(&lost), "it has its disk");
+        let is_deposed = |cluster: &Cluster| cluster.status(leader).is_some_and(|status| status.term > term);
+        if is_deposed(&cluster) {
+            return None;
+        }
+        cluster.kill(follower);
+        copy(&copied, &cluster.disk(follower));
+        cluster.restart(follower);
+        let is_logged = || cluster.process(leader).server_log().contains(&lost);
+        wait_for(&lost, || (is_logged() || is_deposed(&cluster)).then_some(()));
+        cluster.converged();
+        is_logged().then_some(())
+    });
 }
 
 /// Together with a lagging server, it would form a majority that lacks the entries that the other two
