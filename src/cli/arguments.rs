@@ -9,7 +9,6 @@ use super::search::SearchArgs;
 use super::{definitions, picture, usage_errors};
 use clap::{Arg, ArgMatches};
 use clap_complete::Shell;
-use raftglass_run::student_result::is_code;
 use raftglass_text::cli as text;
 
 /// A subcommand with its parsed arguments.
@@ -169,9 +168,8 @@ impl ResultArgs {
     fn parse(values: Values<'_>) -> Result<ResultArgs, String> {
         let (codes, output) =
             ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
-        let is_table = matches!(codes.as_slice(), [file] if !is_code(file));
         match values.string("NAME") {
-            Some(target) if !codes.is_empty() && (output.is_none() || is_table) => {
+            Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
                 Ok(ResultArgs { target, codes, output })
             }
             _ => Err(text::NO_CODE.to_string()),

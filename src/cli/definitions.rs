@@ -184,7 +184,8 @@ fn exam() -> Definition {
             option("seed", "N", text::EXAM_SEED),
             flag("moodle", text::EXAM_MOODLE),
             flag("gift", text::EXAM_GIFT),
-            flag("json", text::EXAM_JSON),
+            // Released command lines combine `--json` with another format. The last one applies.
+            flag("json", text::EXAM_JSON).overrides_with_all(["moodle", "gift"]),
             option("trace", "FILE", text::EXAM_TRACE),
             flag("study", text::EXAM_STUDY),
             option("solve", "FILE", text::EXAM_SOLVE),

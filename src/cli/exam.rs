@@ -64,9 +64,8 @@ impl ExamArgs {
         let seed = seed.transpose()?;
         values.check_exclusive("study", &["output"])?;
         values.check_exclusive("trace", &["output", "questions", "seed"])?;
-        values.check_exclusive("solve", &["output", "json"])?;
-        values.check_conflicts("moodle", &["gift", "json"])?;
-        values.check_conflicts("gift", &["json"])?;
+        values.check_conflicts("solve", &["moodle", "gift"])?;
+        values.check_conflicts("moodle", &["gift"])?;
         let formats = [("json", Format::Json), ("moodle", Format::Moodle), ("gift", Format::Gift)];
         Ok(ExamArgs {
             solve: values.string("solve"),

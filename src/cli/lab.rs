@@ -116,8 +116,7 @@ impl LabCommand {
         values: Values<'_>,
         has_separator: bool,
     ) -> Result<Option<LabCommand>, String> {
-        values.check_exclusive("list", &["TEST", "PROGRAM"])?;
-        values.check_exclusive("new", &["TEST", "PROGRAM"])?;
+        values.check_conflicts("list", &["new"])?;
         if let [language, others @ ..] = values.strings("new").as_slice() {
             if let Some(other) = others.iter().find(|other| !other.eq_ignore_ascii_case(language)) {
                 return Err(not_together(&format!("--new {other}"), &format!("--new {language}")));
@@ -163,10 +162,6 @@ impl LabCommand {
         }
         if safety && nodes.is_some_and(|nodes| !(1..=u64::from(schedules::MAX_SERVERS)).contains(&nodes)) {
             return Err(text::invalid_node_count(schedules::MAX_SERVERS));
-        }
-        // A schedule has its own seed, and runs once.
-        if tests.is_empty() {
-            values.check_conflicts("replay", &["seed", "runs"])?;
         }
         if program.is_empty() {
             return Err(text::NO_PROGRAM.to_string());

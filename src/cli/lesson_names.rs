@@ -16,14 +16,18 @@ pub(super) enum BuiltIn {
 }
 
 impl BuiltIn {
-    /// Returns the lesson or challenge that `target` names, unless a file has that name.
-    pub(super) fn find(target: &str, host: &mut dyn Host) -> Option<BuiltIn> {
+    /// Returns the lesson or challenge that `target` names.
+    pub(super) fn named(target: &str) -> Option<BuiltIn> {
         let name = strip_kind_prefix(target);
         // A lesson and a challenge may have the same name.
         let lesson = Lesson::named(name).filter(|_| !target.starts_with("challenge="));
-        let found =
-            lesson.map(BuiltIn::Lesson).or_else(|| ChallengeCard::named(name).map(BuiltIn::Challenge));
-        found.filter(|_| matches!(host.read(target), Err(ReadError::Missing | ReadError::Folder)))
+        lesson.map(BuiltIn::Lesson).or_else(|| ChallengeCard::named(name).map(BuiltIn::Challenge))
+    }
+
+    /// Returns the lesson or challenge that `target` names, unless a file has that name.
+    pub(super) fn unless_file(target: &str, host: &mut dyn Host) -> Option<BuiltIn> {
+        BuiltIn::named(target)
+            .filter(|_| matches!(host.read(target), Err(ReadError::Missing | ReadError::Folder)))
     }
 
     pub(super) fn name(self) -> &'static str {

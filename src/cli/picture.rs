@@ -60,7 +60,7 @@ impl PictureArgs {
 
     /// Draws the picture and writes it to the output file.
     pub(super) fn run(mut self, host: &mut dyn Host) -> Outcome {
-        let built_in = BuiltIn::find(&self.file, host);
+        let built_in = BuiltIn::unless_file(&self.file, host);
         let (source, is_built_in) = match built_in.zip(built_in.and_then(script_and_title)) {
             Some((built_in, (script, title))) => {
                 self.file = built_in.name().to_owned();

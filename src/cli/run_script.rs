@@ -26,7 +26,7 @@ pub(super) const MAX_EVENTS: u64 = 5_000_000;
 pub(super) fn run_file(file: &str, args: &RunArgs, host: &mut dyn Host) -> Outcome {
     let name = if file == "-" { "<stdin>" } else { file };
     let mut checker = Checker { name, only_failures: args.only_failures, host, reported: Vec::new() };
-    let built_in = BuiltIn::find(file, checker.host).and_then(BuiltIn::source);
+    let built_in = BuiltIn::unless_file(file, checker.host).and_then(BuiltIn::source);
     let outcome = match built_in.map_or_else(|| checker.host.read(file), |source| Ok(source.into())) {
         Ok(bytes) => checker.check_bytes(&bytes),
         Err(error) => report_unreadable(name, &error, checker.host),

@@ -83,7 +83,7 @@ impl Unit {
             return Unit::practice(filter.trim_start_matches([':', '=']))
                 .map_err(|error| fail_at(target, &error, host));
         }
-        let built_in = BuiltIn::find(target, host).map(|built_in| match built_in {
+        let built_in = BuiltIn::named(target).map(|built_in| match built_in {
             BuiltIn::Lesson(lesson) => {
                 (LESSON, lesson.name, lesson.title, lesson.path(), address_of(lesson.name))
             }

@@ -29,7 +29,8 @@ fn equivalent_command_lines_have_the_same_result() {
         ("--version", "version"),
         ("--version", "-V"),
         ("run -q a.raft", "run --quiet a.raft -q"),
-        ("exam --seed 3 --gift", "exam --seed=4 --gift --gift --seed=3"),
+        ("lab --list", "lab --runs 2 --list"),
+        ("exam --seed 3 --gift", "exam --seed=4 --json --gift --seed=3"),
         ("search --off persist-vote=off --runs 5 --seed 2", "search persist-vote=off --runs=5 --seed=2"),
         ("picture a.raft --to 9ms --title -x -o -", "picture --output=- --title=-x --to=9ms -- a.raft"),
         ("result figure-8 -a.csv -o b.csv", "result --output b.csv figure-8 ./-a.csv"),
@@ -58,7 +59,6 @@ fn usage_errors_name_the_mistake() {
         ("lab --replay -- python3", "--replay needs a file"),
         ("completions cmd", "Expected a shell"),
         ("help foo", "Unknown command “foo”."),
-        ("result figure-8 answers=2.2.2 -o a.csv", "Expected a lesson or challenge, then"),
         ("search --off \x1b[31m", "Unknown rule “\\u{1b}[31m”."),
     ] {
         let printed = folder.run(&words(line), "");
@@ -103,16 +103,9 @@ fn conflicting_options_are_an_error() {
     let folder = TestDir::new();
     for (command, one, other) in [
         ("exam", "--moodle", "--gift"),
-        ("exam", "--moodle", "--json"),
-        ("exam", "--gift", "--json"),
         ("exam", "--solve a.json", "--moodle"),
-        ("exam", "--solve a.json", "--questions 3"),
         ("lab", "--list", "--new python"),
-        ("lab", "--list", "--json"),
-        ("lab", "--new python", "--maelstrom"),
         ("lab", "--new python", "--new go"),
-        ("lab", "--replay a", "--runs 2"),
-        ("lab", "--replay a", "--seed 2"),
     ] {
         for line in [format!("{command} {one} {other}"), format!("{command} {other} {one}")] {
             let printed = folder.run(&words(&line), "");
@@ -138,7 +131,7 @@ fn errors_about_files_have_the_same_form() {
 }
 
 #[test]
-fn lesson_name_stands_for_a_script_unless_a_file_has_that_name() {
+fn lesson_name_stands_for_a_script() {
     let folder = TestDir::new().with_file("figure-8", SCRIPT);
     std::fs::create_dir(folder.0.join("figure-7")).expect("a folder");
     for (name, source) in [
@@ -151,7 +144,7 @@ fn lesson_name_stands_for_a_script_unless_a_file_has_that_name() {
         assert_eq!(folder.run(&["run", name], "").output, expected);
     }
     let status = |name| folder.run(&["result", name, "answers=figure-8-2.2.2-2724"], "").status;
-    assert_eq!((status("figure-8"), status("lesson=figure-8")), (Some(2), Some(0)));
+    assert_eq!((status("./figure-8"), status("figure-8")), (Some(2), Some(0)));
 }
 
 #[test]

@@ -54,7 +54,7 @@ impl Grade {
 }
 
 impl Assignment {
-    /// Reads the script in the file `target`, or else returns the lesson or challenge of that name. Prints an error
+    /// Returns the lesson or challenge named `target`, or else reads the script in that file. Prints an error
     /// if there is neither.
     pub(super) fn load(target: &str, host: &mut dyn Host) -> Result<Assignment, Outcome> {
         if target == PRACTICE {
@@ -64,7 +64,7 @@ impl Assignment {
             let filter = parse_filter(filter).map_err(|error| fail_at(target, &error, host))?;
             return Ok(Assignment::Practice(Some(filter)));
         }
-        if let Some(name) = BuiltIn::find(target, host).map(BuiltIn::name).filter(|name| lessons::has(name)) {
+        if let Some(name) = BuiltIn::named(target).map(BuiltIn::name).filter(|name| lessons::has(name)) {
             return Ok(Assignment::BuiltIn(name.to_owned()));
         }
         let bytes = host.read(target).map_err(|error| report_unreadable(target, &error, host))?;
