@@ -13,6 +13,8 @@ QUICK_STEPS=(format lint clippy clippy-wasm native digest chromium build size pa
 QUICK=no
 # The packages that `clippy` and `native` cover, as options of cargo.
 PACKAGES=(--workspace)
+# The options that all test builds for wasm32 share. Browsers and Node do not use debug information for backtraces.
+WASM_TEST=(--target "$WASM" --profile test --config profile.test.debug=false)
 
 # How a step's output is counted: as tests of libtest or node, else the step counts as one.
 kind_of() {
@@ -73,6 +75,7 @@ run_native() (
   status=0
   if [ "$QUICK" = yes ]; then
     export RAFTGLASS_SWARM_SEEDS=${RAFTGLASS_SWARM_SEEDS:-0..300} RAFTGLASS_SEEDS=${RAFTGLASS_SEEDS:-10}
+    export RAFTGLASS_FUZZ=${RAFTGLASS_FUZZ:-0.1}
   else
     export RAFTGLASS_MODEL_DEPTH=${RAFTGLASS_MODEL_DEPTH:-0}
     [ ! -d ../shared/traces ] || export RAFTGLASS_TRACES=${RAFTGLASS_TRACES:-$PWD/../shared/traces}
@@ -106,7 +109,7 @@ run_digest() {
   digests=$(log_folder)/digests
   module=$(wasm_target_folder)/wasm32-unknown-unknown/debug/examples/digest.wasm
   cargo run --locked --profile test --example digest -- "$digests" 100 60 &&
-    for_wasm cargo build --locked --package raftglass --profile test --target "$WASM" --no-default-features --features sim \
+    for_wasm cargo build --locked --package raftglass "${WASM_TEST[@]}" --no-default-features --features sim \
       --example digest &&
     RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
       node --test --test-reporter=spec tests/digest/*.test.mjs
@@ -116,7 +119,7 @@ run_digest() {
 # are far too short for a loaded machine.
 in_browser() {
   for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$1" WASM_BINDGEN_TEST_TIMEOUT=600 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
-    cargo test --locked --package raftglass --no-fail-fast --target "$WASM" --features page --test web
+    cargo test --locked --package raftglass --no-fail-fast "${WASM_TEST[@]}" --features page --test web
 }
 
 set_up_chromium() { need_wasm && need_wasm_bindgen && need_chromium; }
@@ -138,7 +141,7 @@ run_build() {
 
 # The JavaScript API for the quick round, from the crates that the step `chromium` compiles too.
 build_test_api() {
-  for_wasm cargo rustc --quiet --locked --package raftglass --profile test --target "$WASM" --lib --crate-type cdylib --features page,api &&
+  for_wasm cargo rustc --quiet --locked --package raftglass "${WASM_TEST[@]}" --lib --crate-type cdylib --features page,api &&
     node tools/api.mjs --test "$(wasm_target_folder)/$WASM/debug/raftglass.wasm" "$(target_folder)/test-api"
 }
 

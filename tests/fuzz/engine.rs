@@ -7,6 +7,7 @@ use bolero::{Engine, Test};
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::Rng;
 use std::fmt::Debug;
+use std::str::FromStr;
 
 /// An engine that runs `cases` cases, each generated from its number, so that every run is identical.
 pub struct Numbered {
@@ -24,9 +25,9 @@ where
     type Output = ();
 
     fn run(self, mut test: T, options: Options) {
-        let cases = match env_number("RAFTGLASS_FUZZ_CASE") {
+        let cases = match env_number::<u64>("RAFTGLASS_FUZZ_CASE") {
             Some(number) => number..number + 1,
-            None => 0..self.cases * env_number("RAFTGLASS_FUZZ").unwrap_or(1),
+            None => 0..(self.cases as f64 * env_number("RAFTGLASS_FUZZ").unwrap_or(1.0)) as u64,
         };
         for number in cases {
             let bytes = bytes(number);
@@ -39,7 +40,7 @@ where
     }
 }
 
-fn env_number(name: &str) -> Option<u64> {
+fn env_number<T: FromStr>(name: &str) -> Option<T> {
     let text = std::env::var(name).ok()?;
     Some(text.parse().unwrap_or_else(|_| panic!("{name} is a number, not {text:?}")))
 }
