@@ -78,7 +78,7 @@ export const PICTURES = {
     bring: (page) => page.locator(".lesson-card:not(.passing) .main:enabled").waitFor(),
   },
   "figure.png": {
-    size: [900, 760],
+    size: [900, 700],
     query: "notes.html",
     host: true,
     bring: (page) => page.frameLocator("iframe").locator(".lesson-card:not(.passing) .main:enabled").waitFor(),
@@ -153,7 +153,7 @@ export async function take(browser, url, { size: [width, height], query, host, b
  */
 async function withPage(use) {
   // The inferred type of the options lacks those that have no default value.
-  const server = await serve(/** @type {object} */ ({ respondInstead }));
+  const server = await serve(/** @type {object} */ ({ respondInstead, policy: { "frame-src": "'self'" } }));
   const browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text"]);
   try {
     await use(browser, server.url);
