@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The README's first command where the project has never been built: a clone of what is committed, an empty CARGO_HOME
+# `./dev serve` where the project has never been built: a clone of what is committed, an empty CARGO_HOME
 # with its configuration, and the tools that are there. Passes when the page and its program are served.
 set -euo pipefail
 project=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

@@ -59,13 +59,13 @@ build_package() {
 # tools/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing
 # the page's program keeps one core busy. The arguments are cargo's options for that build.
 build_site() {
-  local status=0 texts
-  fetch_crates
+  local status=0 texts site=${RAFTGLASS_DIST:-dist}
+  mkdir -p "$site" && fetch_crates
   build_texts "$@" &
   texts=$!
-  for_wasm "${TRUNK[@]}" build --release --features split || status=$?
+  for_wasm "${TRUNK[@]}" build --release --features split --dist "$site" || status=$?
   wait "$texts" && [ "$status" -eq 0 ] &&
-    node tools/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" dist
+    node tools/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" "$site"
 }
 
 build_texts() {

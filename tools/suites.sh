@@ -7,14 +7,14 @@
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
 SUITES=(native digest chromium firefox hook bare build size page api examples packed released services semver in-firefox install)
-QUICK_STEPS=(format lint clippy clippy-wasm native digest chromium build size page released)
+QUICK_STEPS=(format lint clippy clippy-wasm native chromium build page released)
 
-# Whether `clippy`, `native`, `build` and `page` run in their short form.
+# Whether `clippy`, `native` and `page` run in their short form.
 QUICK=no
+# Whether `build` writes the complete site to dist/. Otherwise it skips wasm-opt and the npm package, and leaves dist/ alone.
+RELEASE_BUILD=no
 # The packages that `clippy` and `native` cover, as options of cargo.
 PACKAGES=(--workspace)
-# The options that all test builds for wasm32 share. Browsers and Node do not use debug information for backtraces.
-WASM_TEST=(--target "$WASM" --profile test --config profile.test.debug=false)
 
 # How a step's output is counted: as tests of libtest or node, else the step counts as one.
 kind_of() {
@@ -72,8 +72,9 @@ set_up_native() {
   [ "$QUICK" = yes ] || { need_go && need_java; }
 }
 run_native() (
-  status=0
+  status=0 skipped=()
   if [ "$QUICK" = yes ]; then
+    while read -r name; do skipped+=(--skip "$name"); done <tests/slow.txt
     export RAFTGLASS_SWARM_SEEDS=${RAFTGLASS_SWARM_SEEDS:-0..300} RAFTGLASS_SEEDS=${RAFTGLASS_SEEDS:-10}
     export RAFTGLASS_FUZZ=${RAFTGLASS_FUZZ:-0.1}
   else
@@ -86,11 +87,11 @@ run_native() (
   PATH=$python_folder:$PATH
   # Plain `cargo test` ignores these: they need Python and Node, Go and Java, or recorded traces.
   ignored=(cli::lab::)
-  if [ "$QUICK" = yes ]; then ignored+=(--skip ::slow_); else ignored+=(cli::skeletons::); fi
+  if [ "$QUICK" = yes ]; then ignored+=(--skip ::slow_ "${skipped[@]}"); else ignored+=(cli::skeletons::); fi
   [ -z "${RAFTGLASS_TRACES:-}" ] || ignored+=(trace::recorded:: practice::trace_questions::)
   # The programs that the tests start. Other examples are compiled by clippy alone.
   cargo build --locked "${PACKAGES[@]}" --profile test --example counter --example digest --example kv_server || exit
-  libtest || status=$?
+  libtest ${skipped[@]+"${skipped[@]}"} || status=$?
   libtest --ignored "${ignored[@]}" || status=$?
   cargo test --locked "${PACKAGES[@]}" --no-fail-fast --doc || status=$?
   exit "$status"
@@ -109,7 +110,7 @@ run_digest() {
   digests=$(log_folder)/digests
   module=$(wasm_target_folder)/wasm32-unknown-unknown/debug/examples/digest.wasm
   cargo run --locked --profile test --example digest -- "$digests" 100 60 &&
-    for_wasm cargo build --locked --package raftglass "${WASM_TEST[@]}" --no-default-features --features sim \
+    for_wasm cargo build --locked --package raftglass --profile test --target "$WASM" --no-default-features --features sim \
       --example digest &&
     RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
       node --test --test-reporter=spec tests/digest/*.test.mjs
@@ -119,7 +120,7 @@ run_digest() {
 # are far too short for a loaded machine.
 in_browser() {
   for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$1" WASM_BINDGEN_TEST_TIMEOUT=600 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
-    cargo test --locked --package raftglass --no-fail-fast "${WASM_TEST[@]}" --features page --test web
+    cargo test --locked --package raftglass --no-fail-fast --target "$WASM" --features page,api --test web
 }
 
 set_up_chromium() { need_wasm && need_wasm_bindgen && need_chromium; }
@@ -135,14 +136,17 @@ run_bare() { tests/prebuilt.sh && tests/bare.sh; }
 set_up_build() { need_build; }
 # As releases have it: without an address. With an example in its build, `learn_pages` reuses the crates of the native tests.
 run_build() {
-  RAFTGLASS_SITE_URL='' build_site --profile test --example digest || return
-  if [ "$QUICK" = yes ]; then build_test_api; else build_package; fi
+  if [ "$RELEASE_BUILD" = yes ]; then
+    RAFTGLASS_SITE_URL='' build_site --profile test --example digest && build_package
+  else
+    RAFTGLASS_SITE_URL='' RAFTGLASS_WASM_OPT=off build_site --profile test --example digest && build_test_api
+  fi
 }
 
-# The JavaScript API for the quick round, from the crates that the step `chromium` compiles too.
+# The JavaScript API for the quick round, from the library that the step `chromium` compiles too.
 build_test_api() {
-  for_wasm cargo rustc --quiet --locked --package raftglass "${WASM_TEST[@]}" --lib --crate-type cdylib --features page,api &&
-    node tools/api.mjs --test "$(wasm_target_folder)/$WASM/debug/raftglass.wasm" "$(target_folder)/test-api"
+  for_wasm cargo build --quiet --locked --package raftglass --profile test --target "$WASM" --features page,api --example test_api &&
+    node tools/api.mjs --test "$(wasm_target_folder)/$WASM/debug/examples/test_api.wasm" "$RAFTGLASS_API"
 }
 
 set_up_size() { need_node_modules; }
@@ -178,11 +182,7 @@ run_packed() { pack_site && try_site; }
 
 # What the first release stored, linked, ran and answered.
 set_up_released() { set_up_api; }
-run_released() (
-  RAFTGLASS_API=$(target_folder)/test-api
-  [ "$QUICK" = no ] || export RAFTGLASS_API
-  node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs
-)
+run_released() { node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs; }
 
 # The services of each release, built with today's crate, on directories that the release has written.
 set_up_services() { need_node && need_released_commits; }
@@ -240,8 +240,21 @@ test_all() {
     '  ') if [ "$QUICK" = yes ]; then chosen=("${QUICK_STEPS[@]}"); else chosen=("${STATIC_STEPS[@]}" "${SUITES[@]}"); fi ;;
     *' build '*) ;;
     # What is tested is the page as it is now, not one built before.
-    *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '*) chosen=(build "${chosen[@]}") ;;
+    *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '* | *' install '*)
+      chosen=(build "${chosen[@]}")
+      ;;
   esac
+  if [ "$QUICK" = yes ]; then
+    for argument in "${chosen[@]}"; do
+      case $argument in size | api | examples | packed | in-firefox | install) RELEASE_BUILD=yes ;; esac
+    done
+  else
+    RELEASE_BUILD=yes
+  fi
+  if [ "$RELEASE_BUILD" = no ]; then
+    RAFTGLASS_DIST=$(target_folder)/test-site RAFTGLASS_API=$(target_folder)/test-api
+    export RAFTGLASS_DIST RAFTGLASS_API
+  fi
   round "$keep_going" "${chosen[@]}"
 }
 

@@ -24,11 +24,12 @@ const LEVEL = ["-O2", "--low-memory-unused"];
 const NO_INLINING = ["always-inline", "flexible-inline", "one-caller-inline"].flatMap((kind) => [`--${kind}-max-function-size`, "0"]);
 
 /**
- * Optimizes the module `from` into the file `to`.
+ * Optimizes the module `from` into the file `to`. With `RAFTGLASS_WASM_OPT=off`, only copies it.
  * @param {string} from
  * @param {string} to
  */
 export async function optimize(from, to) {
+  if (process.env.RAFTGLASS_WASM_OPT === "off") return fs.copyFile(from, to);
   await run("wasm-opt", [...LEVEL, ...FEATURES, ...NO_INLINING, "--strip-debug", "--strip-producers", from, "-o", to]);
   const module = await fs.readFile(to);
   const imported = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter(({ kind }) => kind === "function").length;

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { chances } from "./chance.mjs";
 
 /** The built page. */
-export const DIST = fileURLToPath(new URL("../../../dist/", import.meta.url));
+export const DIST = process.env.RAFTGLASS_DIST?.concat("/") ?? fileURLToPath(new URL("../../../dist/", import.meta.url));
 
 /** Where on the host the page lies: deep, so that a path from the root would not be found. */
 export const SUB_PATH = "/courses/systems/raftglass/";
