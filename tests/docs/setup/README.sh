@@ -1,3 +1,3 @@
-# A Raft that votes more than once in a term.
+# The tutorial's Raft, which votes more than once in a term.
 # shellcheck shell=bash
-sed 's/self.voted_for in (None, args\["candidateId"\])/True/' "$REPOSITORY/tests/programs/raft.py" >my_raft.py
+awk '/^```/ { copying = /python/; next } copying' "$REPOSITORY/docs/tutorials/test-your-raft.md" >my_raft.py
