@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const [command, rounds = "5"] = process.argv.slice(2);
+const [command, rounds = "3"] = process.argv.slice(2);
 /** The default run may take at most so many times as long as MIT's tests alone. */
 const AIM = 3;
 const MIT_PARTS = ["elections", "agreement", "persistence"];

@@ -128,7 +128,7 @@ measure_scripts() {
 # bench_lab [ROUNDS]
 bench_lab() {
   build_command
-  say "Measuring the lab's tests: about a minute."
+  say "Measuring the lab's tests: several minutes."
   measure_lab "$@"
 }
 
@@ -154,7 +154,7 @@ bench_doc() {
   local new
   new=$(target_folder)/speed.md
   build_peers && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
-  say "Measuring core, service, simulator, history, long scripts and lab: about 6 minutes."
+  say "Measuring core, service, simulator, history, long scripts and lab: about 15 minutes."
   {
     node tools/speed-doc.mjs &&
       speed_heading core 'The core beside other libraries' && "$(peers_folder)/release/examples/peers" &&
