@@ -2,6 +2,7 @@
 // it for wasm32 with the feature `api`. FOLDER is then an npm package with the page of dist/, if one is there, and an ES
 // module for browsers as it stands. `node tools/api.mjs --cli PROGRAM FOLDER` then adds the CLI's module, the program `npm_cli`.
 // `node tools/api.mjs --still PROGRAM FOLDER` optimizes the program `still`, which is built with it but belongs to the site.
+// `node tools/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
 
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
