@@ -217,7 +217,11 @@ test("the reader's theme overrides the page", async (t) => {
 test("every figure prints on one sheet with its title and link, whether or not it was seen", async (t) => {
   const { page, frameOf } = await open(t, "handout/");
   await page.locator("#seen").scrollIntoViewIfNeeded();
-  await shows(await frameOf("#seen"), "(a) S1 leads term 2.");
+  const frame = await frameOf("#seen");
+  await shows(frame, "(a) S1 leads term 2.");
+  // The ring appears after the text, once the stage has been measured.
+  await soon(() => frame.locator(".stage .server-name:visible").count(), 5);
+  await rendered(frame);
   assert.equal(await page.locator("iframe").count(), 1, "distant figures have loaded");
   const sheets = await printSheets(page, { format: "A4" });
   assertPrinted(sheets, { title: "Seen figure", servers: 5 });
