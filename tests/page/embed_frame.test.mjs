@@ -183,12 +183,12 @@ test("in the lowest frames nothing lies over the servers", async (t) => {
   for (const [width, height, shown] of [[640, 200, false], [800, 240, false], [640, 300, true], [800, 400, true]]) {
     await page.setViewportSize({ width, height });
     await button.waitFor({ state: shown ? "visible" : "hidden" });
-    const covered = await page.evaluate(() => [...document.querySelectorAll("[data-server] .disc")].filter((disc) => {
+    const covered = await atRest(page, () => page.evaluate(() => [...document.querySelectorAll("[data-server] .disc")].filter((disc) => {
       const { left, right, top, bottom } = disc.getBoundingClientRect();
       const [x, y, radius] = [(left + right) / 2, (top + bottom) / 2, (right - left) / 2 - 2];
       const around = Array.from({ length: 12 }, (_, at) => (at * Math.PI) / 6);
       return around.some((angle) => document.elementFromPoint(x + radius * Math.cos(angle), y + radius * Math.sin(angle))?.closest(".stage-tools"));
-    }).length);
+    }).length));
     assert.equal(covered, 0, `${width}×${height}`);
   }
 });
