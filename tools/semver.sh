@@ -2,7 +2,10 @@
 # shellcheck shell=bash
 
 # Each released commit, with the features that add to its native API.
-RELEASED_COMMITS=(e872fd2:serde 732b579:serde d56feac:serde 'becd950:serde,json,tracing' '3784daf0:serde,json,tracing')
+RELEASED_COMMITS=(
+  e872fd2:serde 732b579:serde d56feac:serde
+  'becd950:serde,json,tracing' '3784daf0:serde,json,tracing' '3181b768:serde,json,tracing'
+)
 
 need_released_commits() {
   local release

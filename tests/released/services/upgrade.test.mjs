@@ -12,8 +12,9 @@ const RELEASES = {
   d56feac: buildService("d56feac", ["before_0_2", "before_0_3"]),
   "0.2.0": buildService("becd950", ["before_0_3"]),
   "0.3.0": buildService("3784daf0", []),
+  "0.4.0": buildService("3181b768", []),
 };
-const { "0.2.0": V2, "0.3.0": V3 } = RELEASES;
+const { "0.2.0": V2, "0.3.0": V3, "0.4.0": V4 } = RELEASES;
 
 const STOPS_WITH_ADVICE = /cannot apply entry .*`continues_after_panic`/;
 
@@ -147,6 +148,22 @@ test("0.3.0: a cluster that has stopped at a panic stops again", async (t) => {
   client.kill("SIGKILL");
   await cluster.kill(...SERVERS);
   await cluster.startAll(V3.upgraded, "sum");
+  assert.match(await cluster.failure(...SERVERS), STOPS_WITH_ADVICE);
+});
+
+// The command is the last one and no peer runs 0.2.0, so only the `upgrade` files show that it was skipped.
+test("0.4.0: a panic that the release has recorded as old is skipped, and a newer one is not", async (t) => {
+  const cluster = await Cluster.create(t);
+  await startSum(cluster, V2.old, ["5", "five"]);
+  for (const number of SERVERS) {
+    await cluster.start(number, V4.old, "sum");
+    assert.equal(await cluster.askServer(number, V4.old, "line", "sum"), "5");
+    assert.match(await readFile(join(cluster.folder, `S${number}`, "upgrade"), "utf8"), /^index \d+ term \d+\nskips panics\n$/);
+  }
+  await cluster.kill(...SERVERS);
+  await cluster.startAll(V4.upgraded, "sum");
+  assert.deepEqual(await sums(cluster, V4.upgraded), ["5", "5", "5"]);
+  cluster.sendLine(t, V4.upgraded, "six");
   assert.match(await cluster.failure(...SERVERS), STOPS_WITH_ADVICE);
 });
 
