@@ -37,6 +37,13 @@ fn assert_goes_on(name: &str) {
     cluster.converged();
     let member = fs::read_to_string(cluster.disk(1).join("member")).unwrap();
     assert!(member.contains("\ncluster "), "its cluster has a name now: {member}");
+    // The file marks the end of the entries of earlier versions, so it must not follow the growing log.
+    for server in 1..=3 {
+        if let Ok(upgrade) = fs::read_to_string(released.join(format!("S{server}/upgrade"))) {
+            let current = fs::read_to_string(cluster.disk(server).join("upgrade")).unwrap();
+            assert_eq!(current, upgrade, "{name}: S{server}");
+        }
+    }
 }
 
 #[test]
@@ -65,6 +72,12 @@ fn directories_of_a_named_cluster_open() {
 #[test]
 fn directories_of_release_0_2_open() {
     assert_goes_on("met-peers");
+}
+
+/// The directories of release 0.2.0 after release 0.4.0 has served them, and added the file `upgrade`.
+#[test]
+fn directories_upgraded_by_release_0_4_open() {
+    assert_goes_on("upgraded");
 }
 
 /// They have been started and have neither voted nor stood for election.

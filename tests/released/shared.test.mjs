@@ -29,7 +29,8 @@ describe("what was shared opens", { concurrency: 2 }, () => {
       const { page, cluster, replay } = await opened(t, name, shared);
       const shown = await still(cluster);
       const way = page.getByRole("button", { name: /^Branches: / });
-      const branches = await way.getAttribute("aria-label");
+      // The outcomes hold the branch's name and the count in the wording of their release.
+      const branches = (await way.getAttribute("aria-label")).replace(/(\d+) in total, viewing (.*)$/, "$2, of $1");
       const found = { shown, branches, replay, ...state(Cluster.from(shared)) };
       if (/of 2$/.test(branches)) {
         // The other way on has come, too.

@@ -8,12 +8,13 @@ import { openPage } from "../../page/harness/open.mjs";
  * @param {Record<string, string>} local
  * @param {string} query
  * @param {string | null} run the run that the tab's history entry names
+ * @param {object} options further options of `openPage`
  */
-export function openStored(t, local, query, run = null) {
+export function openStored(t, local, query, run = null, options = {}) {
   const restore = ([items, state]) => {
     if (localStorage.length) return;
     for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
     history.replaceState(state, "");
   };
-  return openPage(t, { query, before: (page) => page.addInitScript(restore, [local, run]) });
+  return openPage(t, { ...options, query, before: (page) => page.addInitScript(restore, [local, run]) });
 }
