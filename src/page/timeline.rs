@@ -58,6 +58,10 @@ pub struct Timeline {
     announcement: AttrValue,
     /// The active branch as last read from the run's history, to detect changes.
     active: BranchId,
+    /// The viewed branch as last read from the run's history, to detect changes.
+    viewed: BranchId,
+    /// Whether a jump has led to another branch since the last call of [`Timeline::take_branch_jump`].
+    branch_jump: bool,
     /// The number of seeks and other discontinuities as last read from the run's history, to detect new ones.
     jumps: u64,
     /// Whether the run was playing before the user moved into the past.
@@ -88,6 +92,8 @@ impl Timeline {
             notice: None,
             announcement: AttrValue::default(),
             active: BranchId(1),
+            viewed: BranchId(1),
+            branch_jump: false,
             jumps: 0,
             was_playing: false,
             work_scheduled: false,

@@ -223,8 +223,12 @@ impl OpenRun {
         result
     }
 
-    /// Resets the state that assumes that time moves forward, after a seek or an undo.
+    /// Resets the state that assumes that time moves forward, after a seek or an undo. After a jump to another
+    /// branch, also resets the state that belongs to the previous one.
     fn reset_after_jump(&mut self) {
+        if self.timeline.take_branch_jump() {
+            self.painter.iter_mut().for_each(Painter::clear_messages);
+        }
         self.snapshot = Snapshot::new(self.session.world());
         (self.narrator, self.pace) = Default::default();
         self.refresh_now();

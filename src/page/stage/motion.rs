@@ -68,6 +68,11 @@ impl Painter {
         self.reduced_motion.as_ref().is_some_and(MediaQueryList::matches)
     }
 
+    /// Discards the drawn messages. They are cached by ID, and branches reuse IDs.
+    pub fn clear_messages(&mut self) {
+        self.flights.clear();
+    }
+
     pub fn paint(&mut self, input: &PaintInput) {
         let now = input.motion.time();
         if self.painted_time.replace(now) != Some(now) {

@@ -32,6 +32,12 @@ impl Timeline {
         switch.is_some()
     }
 
+    /// Returns whether the run has jumped to another branch since the last call. Message IDs and log indexes
+    /// then have other meanings. An action in the past is not a jump, since it continues the shown state.
+    pub fn take_branch_jump(&mut self) -> bool {
+        std::mem::take(&mut self.branch_jump)
+    }
+
     /// Shows a notification if the run has switched to another branch.
     pub(super) fn on_switch(&mut self, run: &mut RunState, switch: Option<BranchSwitch>) {
         let Some(switch) = switch else { return };
@@ -71,6 +77,8 @@ impl Timeline {
         }
         self.tracks.keep(|branch| history.branch(branch).is_some());
         let viewed = travel.viewed();
+        self.branch_jump |= viewed != self.viewed && travel.jumps() != self.jumps;
+        self.viewed = viewed;
         let others = history.branches().map(|branch| branch.id()).filter(|branch| *branch != viewed);
         let divergence = |other: BranchId| {
             let end = Place::of(travel.head(run.session, other)?);

@@ -9,7 +9,7 @@ use raftglass_view::common::views::term_colour;
 use raftglass_view::stage::motion::{MessageIcon, MessageLabel, MovingMessage};
 use raftglass_view::stage::moving::Cargo;
 use std::fmt::Write as _;
-use std::mem::replace;
+use std::mem::{replace, take};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Document, Element};
 
@@ -87,6 +87,13 @@ impl Flights {
             }
             in_flight
         });
+    }
+
+    /// Recycles all sprites, so that the next frame builds each message's label again.
+    pub fn clear(&mut self) {
+        for sprite in &take(&mut self.sprites) {
+            recycle(&mut self.pools, sprite);
+        }
     }
 
     /// Returns the index of the pool for an icon, and creates the pool on first use.
