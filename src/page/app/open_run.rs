@@ -228,6 +228,12 @@ impl OpenRun {
     fn reset_after_jump(&mut self) {
         if self.timeline.take_branch_jump() {
             self.painter.iter_mut().for_each(Painter::clear_messages);
+            let world = self.session.world();
+            if let Selection::Message(id) = self.selection
+                && !world.in_flight().any(|flight| flight.id == id)
+            {
+                (self.selection, self.resumes_after_card) = (Selection::Nothing, false);
+            }
         }
         self.snapshot = Snapshot::new(self.session.world());
         (self.narrator, self.pace) = Default::default();

@@ -44,8 +44,9 @@ impl InspectorContent {
                 Self::Server(Rc::new(detail), Rc::new(changes))
             }
             Selection::Message(id) => Self::Message(Rc::new(match self {
-                // A message stays in the inspector after it was delivered or lost.
-                Self::Message(old) if old.id == id => old.followed(world),
+                // A message stays in the inspector after it was delivered or lost. Before it was sent, an action
+                // may start a branch in which it never exists.
+                Self::Message(old) if old.id == id && old.sent <= world.now() => old.followed(world),
                 _ => MessageDetail::new(world.in_flight().find(|flight| flight.id == id)?, world),
             })),
             Selection::Entry(server, index) => {

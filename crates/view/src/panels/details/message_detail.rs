@@ -1,13 +1,15 @@
 //! The view model of a message in the inspector. It stays selected after it has arrived or was lost.
 
 use super::dry_run::Expected;
-use raftglass_sim::{InFlight, MessageId, NotificationKind, World};
+use raftglass_sim::{InFlight, MessageId, Micros, NotificationKind, World};
 use raftglass_text as text;
 
 /// The inspector's view of a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageDetail {
     pub id: MessageId,
+    /// Virtual time of sending.
+    pub sent: Micros,
     pub title: &'static str,
     /// Names of the sender and the receiver.
     pub ends: (String, String),
@@ -30,6 +32,7 @@ impl MessageDetail {
         let message = &flight.message;
         MessageDetail {
             id: flight.id,
+            sent: flight.sent,
             title: text::message_title(message),
             ends: (message.from.to_string(), message.to.to_string()),
             fields: text::fields(message),
@@ -45,9 +48,8 @@ impl MessageDetail {
     #[must_use]
     pub fn followed(&self, world: &World) -> MessageDetail {
         if let Some(flight) = world.in_flight().find(|flight| flight.id == self.id) {
-            let (journey, held) = (text::journey(flight, world.now()), flight.held.is_some());
-            let expected = Expected::of(&flight.message, world);
-            return MessageDetail { journey, held, expected, ..self.clone() };
+            // In another branch, the ID may belong to a different message.
+            return MessageDetail::new(flight, world);
         }
         if !self.in_flight {
             return self.clone();
