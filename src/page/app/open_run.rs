@@ -234,6 +234,9 @@ impl OpenRun {
             {
                 (self.selection, self.resumes_after_card) = (Selection::Nothing, false);
             }
+            if self.safety.violation().is_some_and(|violation| !world.violations().contains(violation)) {
+                self.safety = SafetyStop::default();
+            }
         }
         self.snapshot = Snapshot::new(self.session.world());
         (self.narrator, self.pace) = Default::default();
