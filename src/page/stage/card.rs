@@ -11,7 +11,6 @@ use raftglass_embed::Panel;
 use raftglass_script::script::print_action;
 use raftglass_sim::{Action, World};
 use raftglass_text::stage as text;
-use raftglass_view::common::views::KvView;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::panels::details::ServerDetail;
@@ -27,8 +26,6 @@ const MARGINS: f64 = 16.0;
 pub struct SelectionCard {
     selection: Selection,
     content: InspectorContent,
-    /// Cached key-value state of the selected server.
-    key_values: Option<KvView>,
     node: NodeRef,
     /// The selection whose card was last placed, and its position.
     placed: Option<(Selection, MenuPlace)>,
@@ -37,7 +34,7 @@ pub struct SelectionCard {
 impl SelectionCard {
     pub fn refresh(&mut self, world: &World, selection: Selection) {
         self.selection = selection;
-        self.content = self.content.updated(world, selection, &mut self.key_values).unwrap_or_default();
+        self.content = self.content.updated(world, selection).unwrap_or_default();
     }
 
     pub fn view(&self, scene: Option<&Scene>, prompted: Option<&PromptedAction>, on: &Callback<Msg>) -> Html {

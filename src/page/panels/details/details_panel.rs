@@ -7,26 +7,22 @@ use crate::page::common::widgets::memoized_component::part;
 use crate::page::panels::panel::{PanelContext, PanelState};
 use raftglass_sim::{ENGINE, Setup, World};
 use raftglass_text as text;
-use raftglass_view::common::views::KvView;
 use yew::{Callback, Html, html};
 
 pub struct DetailsPanel {
     inspected: InspectorContent,
-    /// Cached key-value state of the most recently selected server.
-    key_values: Option<KvView>,
     setup: Setup,
 }
 
 impl PanelState for DetailsPanel {
     fn new(world: &World) -> DetailsPanel {
-        DetailsPanel { inspected: InspectorContent::Nothing, key_values: None, setup: world.setup().clone() }
+        DetailsPanel { inspected: InspectorContent::Nothing, setup: world.setup().clone() }
     }
 
     fn refresh(&mut self, context: &mut PanelContext, visible: bool) {
         if visible {
             let (world, selection) = (context.run.session.world(), *context.run.selection);
-            self.inspected =
-                self.inspected.updated(world, selection, &mut self.key_values).unwrap_or_default();
+            self.inspected = self.inspected.updated(world, selection).unwrap_or_default();
         }
     }
 

@@ -26,17 +26,14 @@ pub enum InspectorContent {
 
 impl InspectorContent {
     /// Returns the updated content for `selection`, or `None` if the selected item does not exist in `world`.
-    /// `cache` keeps a server's key-value state between calls.
-    pub fn updated(&self, world: &World, selection: Selection, cache: &mut Option<KvView>) -> Option<Self> {
+    pub fn updated(&self, world: &World, selection: Selection) -> Option<Self> {
         Some(match selection {
             Selection::Nothing => Self::Nothing,
             Selection::Server(id) => {
                 let server = world.server(id)?;
-                let same_server = matches!(self, Self::Server(old, _) if old.view.id == id);
-                cache.take_if(|cached| !same_server || !cached.is_of(server.incarnation(), server.kv()));
-                let key_values = cache.get_or_insert_with(|| KvView::new(server.incarnation(), server.kv()));
+                let key_values = KvView::new(server.incarnation(), server.kv());
                 let view = views::on_the_ring(world).nth(id.position())?;
-                let detail = ServerDetail::new(server, world, view, key_values.clone());
+                let detail = ServerDetail::new(server, world, view, key_values);
                 let changes = match self {
                     Self::Server(old, changes) if old.view.id == id => changes.followed(old, &detail, world),
                     _ => Changes::new(world),

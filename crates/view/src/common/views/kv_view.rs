@@ -14,7 +14,7 @@ const MAX_SUMMARY_PAIRS: usize = 8;
 /// A snapshot of the first pairs in a server's key-value store.
 #[derive(Clone, Debug)]
 pub struct KvView {
-    /// The cache key: the server's incarnation and lastApplied, which together determine the state.
+    /// The cache key: the server's incarnation and lastApplied, which determine the state within a branch.
     key: (u32, Index),
     /// The first `MAX_PAIRS` pairs, sorted by key.
     pub pairs: Rc<[(String, String)]>,
@@ -25,8 +25,11 @@ pub struct KvView {
 }
 
 impl PartialEq for KvView {
+    /// Also compares the pairs, because two branches may apply different commands at the same index.
     fn eq(&self, other: &KvView) -> bool {
         self.key == other.key
+            && self.count == other.count
+            && (Rc::ptr_eq(&self.pairs, &other.pairs) || self.pairs == other.pairs)
     }
 }
 

@@ -43,14 +43,14 @@ pub struct LogView {
 }
 
 impl PartialEq for LogView {
-    /// Compares logs by their last entry only (Log Matching, Figure 3), so that the cost is independent of
-    /// their length.
+    /// Also compares the entries, because Log Matching (Figure 3) does not hold between branches. Entries
+    /// that the logs share are skipped.
     fn eq(&self, other: &LogView) -> bool {
         let key = |view: &LogView| {
             let marks = (view.commit_index, view.last_applied, view.marks);
             (view.id, view.incarnation, view.last(), view.on_disk, view.agrees, marks)
         };
-        key(self) == key(other)
+        key(self) == key(other) && self.log == other.log
     }
 }
 
