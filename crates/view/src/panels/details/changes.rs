@@ -2,7 +2,7 @@
 
 use super::server_detail::{FollowerLine, MemoryAndDisk, ServerDetail};
 use raftglass_raft::ServerId;
-use raftglass_sim::World;
+use raftglass_sim::{Actions, World};
 use raftglass_text::Label;
 
 /// The previous values of a server's recently changed state variables.
@@ -13,6 +13,8 @@ pub struct Changes {
     followers: Vec<(ServerId, Option<u64>, Option<u64>)>,
     /// Position in the run at the last refresh: the numbers of events and of actions.
     position: (u64, usize),
+    /// The run's actions at the last refresh, to detect a switch to another branch.
+    actions: Actions,
     /// Number of view refreshes for which the changes have been highlighted.
     age: u32,
 }
@@ -31,13 +33,19 @@ const MAX_AGE: u32 = 10;
 impl Changes {
     #[must_use]
     pub fn new(world: &World) -> Changes {
-        Changes { lines: Vec::new(), followers: Vec::new(), position: position(world), age: 0 }
+        let actions = world.record().actions().clone();
+        Changes { lines: Vec::new(), followers: Vec::new(), position: position(world), actions, age: 0 }
     }
 
     /// Returns the changes to highlight after a refresh from `before` to `now`: those of the last step when
-    /// stepping, the most recent ones during playback.
+    /// stepping, the most recent ones during playback, and none if `world` has other actions.
     #[must_use]
     pub fn followed(&self, before: &ServerDetail, now: &ServerDetail, world: &World) -> Changes {
+        let actions = world.record().actions();
+        let common = actions.len().min(self.actions.len());
+        if actions.first_difference(&self.actions).is_some_and(|index| index < common) {
+            return Changes::new(world);
+        }
         let position = position(world);
         if position == self.position {
             return self.clone();
@@ -53,9 +61,9 @@ impl Changes {
         let single_step =
             position.0.abs_diff(self.position.0) + position.1.abs_diff(self.position.1) as u64 <= 1;
         if single_step || !lines.is_empty() || !followers.is_empty() || self.age >= MAX_AGE {
-            return Changes { lines, followers, position, age: 0 };
+            return Changes { lines, followers, position, actions: actions.clone(), age: 0 };
         }
-        Changes { position, age: self.age + 1, ..self.clone() }
+        Changes { position, actions: actions.clone(), age: self.age + 1, ..self.clone() }
     }
 
     /// Returns the previous in-memory value of a state variable, if it has changed.
