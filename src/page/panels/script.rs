@@ -85,7 +85,7 @@ impl PanelState for ScriptPanel {
         let world = context.run.session.world();
         let actions = world.record().actions();
         match &mut self.record {
-            Some((_, cached)) if cached.len() == actions.len() && cached.last() == actions.last() => {}
+            Some((_, cached)) if cached.first_difference(actions).is_none() => {}
             Some((_, cached)) => *cached = actions.clone(),
             None => self.record = Some((Rc::new(world.setup().clone()), actions.clone())),
         }

@@ -22,10 +22,7 @@ pub enum Source {
 impl PartialEq for Source {
     fn eq(&self, other: &Source) -> bool {
         match (self, other) {
-            // Records are only appended to, or truncated and then appended to.
-            (Source::Record(_, one), Source::Record(_, other)) => {
-                one.len() == other.len() && one.last() == other.last()
-            }
+            (Source::Record(_, one), Source::Record(_, other)) => one.first_difference(other).is_none(),
             (Source::Script(one, shown), Source::Script(other, other_shown)) => {
                 Arc::ptr_eq(one, other) && shown == other_shown
             }
