@@ -197,6 +197,9 @@ impl EventsPanel {
     fn sync_windows(&mut self, session: &PageSession, past: Past<'_>) {
         let other_branch = self.branch != past.branch;
         self.branch = past.branch;
+        if other_branch {
+            (self.selected_row, self.selected_decision) = (None, None);
+        }
         let now = session.world().notification_count();
         let mut restarted = false;
         for (list, load) in
