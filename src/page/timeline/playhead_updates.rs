@@ -9,6 +9,7 @@ use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::stage::motion::set_style;
 use gloo_events::EventListener;
+use raftglass_raft::Term;
 use raftglass_text::timeline as text;
 use raftglass_view::common::views;
 use wasm_bindgen::JsCast as _;
@@ -31,8 +32,9 @@ pub struct Painter {
     elements: Option<StripElements>,
     /// Last drawn x of the playhead and of the branch's end, in CSS pixels, and whether the past was shown.
     drawn: Option<(i64, i64, bool)>,
-    /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds of virtual time.
-    pub aria_values: Option<(u64, u64)>,
+    /// `aria-valuenow` and `aria-valuemax` as last set, in milliseconds of virtual time, and the term in
+    /// `aria-valuetext`.
+    pub aria_values: Option<((u64, u64), Term)>,
 }
 
 struct StripElements {
@@ -56,10 +58,10 @@ impl Painter {
             elements.draw(drawn);
         }
         let millis = (now.0 / 1_000, end.0 / 1_000);
-        let second = |millis: &(u64, u64)| millis.0 / 1_000;
-        let due = !run.playback.playing || self.aria_values.as_ref().map(second) != Some(second(&millis));
-        if due && self.aria_values.replace(millis) != Some(millis) {
-            let term = views::latest_term(run.session.world());
+        let term = views::latest_term(run.session.world());
+        let second = self.aria_values.map(|((position, _), _)| position / 1_000);
+        let due = !run.playback.playing || second != Some(millis.0 / 1_000);
+        if due && self.aria_values.replace((millis, term)) != Some((millis, term)) {
             elements.set_aria_values(millis, &text::place(now, end, term, past));
         }
     }
