@@ -70,6 +70,13 @@ impl Journal {
     /// Maximum number of replays in progress, so that concurrent readers do not reset each other's progress.
     const MAX_CURSORS: usize = 3;
 
+    /// Returns the branch of the last call of [`follow`](Journal::follow), or `None` before the first call.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn branch(&self) -> Option<BranchId> {
+        self.branch
+    }
+
     /// Returns the sequence number of the latest notification in the branch.
     #[must_use]
     pub fn last(&self) -> u64 {

@@ -3,7 +3,7 @@
 
 use crate::stage::narration::{LATELY, weightiest};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet, Term};
-use raftglass_sim::{Journal, Notification, NotificationKind};
+use raftglass_sim::{BranchId, Journal, Notification, NotificationKind};
 use std::mem;
 
 /// Minimum interval between announcements during playback, in milliseconds of real time. It is about the time
@@ -90,6 +90,8 @@ pub enum Utterance {
 /// Decides which events to announce to screen readers, and when.
 #[derive(Clone, Debug)]
 pub struct Speaker {
+    /// The branch that `summary` describes.
+    branch: Option<BranchId>,
     last_notification: u64,
     /// Playback time since the last announcement, in milliseconds of real time.
     since_announcement_ms: f64,
@@ -101,6 +103,7 @@ pub struct Speaker {
 impl Default for Speaker {
     fn default() -> Speaker {
         Speaker {
+            branch: None,
             last_notification: 0,
             since_announcement_ms: EVERY,
             has_played: false,
@@ -117,11 +120,12 @@ impl Speaker {
     }
 
     /// Processes the notifications up to the sequence number `now`, and returns an announcement if one is
-    /// due. When playback stops `running`, the pending summary is announced at once; going back in time
-    /// discards it.
+    /// due. When playback stops `running`, the pending summary is announced at once; going back in time or
+    /// to another branch discards it.
     pub fn speak(&mut self, running: bool, journal: &Journal, now: u64) -> Option<Utterance> {
         let last_notification = mem::replace(&mut self.last_notification, now);
-        if now < last_notification {
+        let last_branch = mem::replace(&mut self.branch, journal.branch());
+        if now < last_notification || last_branch != self.branch {
             self.summary = EventSummary::default();
         }
         let new_notifications =
