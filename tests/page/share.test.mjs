@@ -106,14 +106,14 @@ test("the branches come along, and the place that is looked at", async (t) => {
   await pastOpen(page);
   await goBack(page, cluster, 0.6);
   await cluster.act("S1", "Crash S1");
-  await page.getByRole("button", { name: /^Branches: .*, of 2$/ }).waitFor();
+  await page.getByRole("button", { name: /^Branches: 2 in total,/ }).waitFor();
   // Far enough to the left to be another place on every scale that the strip may have by now.
   const past = await goBack(page, cluster, 0.25);
   const second = await secondPage(context, await linkOf(page));
   const other = await arrived(second);
   const view = await other.until(({ digest }) => digest === past.digest, "the place that was looked at");
   assert.equal(view.timeUs, past.timeUs);
-  await second.getByRole("button", { name: /^Branches: .*, of 2$/ }).waitFor();
+  await second.getByRole("button", { name: /^Branches: 2 in total,/ }).waitFor();
   // Kept is the run, as far as it has come, and looked at is what was looked at.
   await second.getByRole("button", { name: "Save it" }).click();
   await banner(second).waitFor({ state: "detached" });

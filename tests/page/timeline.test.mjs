@@ -156,7 +156,7 @@ test("something done in the past begins a branch, and both are kept and compared
   await dialog.getByRole("button", { name: "Open branch 1" }).waitFor({ state: "detached" });
   await closeMenu(page, dialog);
   // With one branch left there is nothing to choose from.
-  await page.getByRole("button", { name: /^Branches: .*, of 1$/ }).waitFor();
+  await page.getByRole("button", { name: /^Branches: 1 in total,/ }).waitFor();
 });
 
 test("a reload of the page brings back the branches that were left", async (t) => {
@@ -186,7 +186,7 @@ test("a branch that has begun can be left at once", async (t) => {
   await page.keyboard.press("c");
   await page.getByRole("button", { name: "Undo this" }).click();
   assert.equal((await cluster.until(({ timeUs }) => timeUs === head.timeUs, "the present")).digest, head.digest);
-  await page.getByRole("button", { name: /^Branches: .*, of 1$/ }).waitFor();
+  await page.getByRole("button", { name: /^Branches: 1 in total,/ }).waitFor();
   assert.equal(await page.getByRole("alert").count(), 0);
 });
 

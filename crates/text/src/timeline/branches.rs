@@ -17,8 +17,10 @@ pub fn branch_name(name: &str, number: u32) -> String {
     if name.is_empty() { t!("branch {number}", number) } else { name.to_string() }
 }
 
+/// Returns the label of the button that opens the branches. The number in `name` may exceed `count`, because
+/// branches keep their numbers when others are deleted or lost.
 pub fn branches_button(name: &str, count: usize) -> String {
-    t!("Branches: {name}, of {count}", name, count)
+    t!("Branches: {count} in total, viewing {name}", count, name)
 }
 
 /// Describes when a branch of the run forks from `parent` (`None`: the start of the run), and when it ends.
