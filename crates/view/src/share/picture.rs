@@ -7,6 +7,10 @@
 mod animation;
 mod attributes;
 mod clip;
+#[cfg(test)]
+#[cfg(not(target_arch = "wasm32"))]
+mod cost_tests;
+mod interner;
 mod moment;
 mod printout;
 mod recording;

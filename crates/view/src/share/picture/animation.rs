@@ -3,6 +3,7 @@
 //! All animations start together and last as long as the picture. If animations are disabled, the elements
 //! show the still frame.
 
+use super::interner::Interner;
 use std::fmt::Write as _;
 use std::iter;
 use std::ops::Range;
@@ -15,43 +16,41 @@ pub struct Animations {
     /// Index of the frame that is shown when animations are disabled.
     still: usize,
     /// The CSS keyframes of each animation, without duplicates: many elements share one.
-    keyframes: Vec<String>,
+    keyframes: Interner<String>,
 }
 
 /// SVG fragments, each visible in some ranges of frames.
 #[derive(Default)]
-pub struct Layer(Vec<LayerPart>);
-
-struct LayerPart {
-    class: String,
-    svg: String,
-    frames: Vec<Range<usize>>,
+pub struct Layer {
+    /// The CSS class and markup of each fragment.
+    fragments: Interner<(String, String)>,
+    /// The frames in which each fragment is visible, indexed by its number.
+    frames: Vec<Vec<Range<usize>>>,
 }
 
 impl Layer {
     /// Makes an SVG fragment visible in a frame. Frames must be passed in ascending order.
     pub fn show(&mut self, frame: usize, class: &str, svg: String) {
-        let Some(known) = self.0.iter_mut().find(|part| part.class == class && part.svg == svg) else {
-            let frames = iter::once(frame..frame + 1).collect();
-            return self.0.push(LayerPart { class: class.to_owned(), svg, frames });
+        let Some(frames) = self.frames.get_mut(self.fragments.intern((class.to_owned(), svg))) else {
+            return self.frames.push(iter::once(frame..frame + 1).collect());
         };
-        match known.frames.last_mut() {
+        match frames.last_mut() {
             Some(last) if last.end == frame => last.end += 1,
-            _ => known.frames.push(frame..frame + 1),
+            _ => frames.push(frame..frame + 1),
         }
     }
 }
 
 impl Animations {
     pub fn new(last_frame: usize, pause: usize, still: usize) -> Animations {
-        Animations { last_frame, frames: last_frame + pause, still, keyframes: Vec::new() }
+        Animations { last_frame, frames: last_frame + pause, still, keyframes: Interner::default() }
     }
 
     /// Renders a layer (SVG fragments with the frames in which each is visible) as animated SVG. The last
     /// frame stays visible during the final pause.
     pub fn layer(&mut self, layer: &Layer) -> String {
         let mut svg = String::new();
-        for LayerPart { class, svg: inside, frames } in &layer.0 {
+        for ((class, inside), frames) in layer.fragments.values().zip(&layer.frames) {
             let (class, style) = self.visibility(class, frames);
             // Writing to a string never fails.
             let _ = write!(svg, "<g{class}{style}>{inside}</g>");
@@ -95,11 +94,7 @@ impl Animations {
 
     /// Registers CSS keyframes, and returns the `style` attribute that applies them to an element.
     pub fn animation(&mut self, keyframes: String) -> String {
-        let known = self.keyframes.iter().position(|known| *known == keyframes);
-        let number = known.unwrap_or_else(|| {
-            self.keyframes.push(keyframes);
-            self.keyframes.len() - 1
-        });
+        let number = self.keyframes.intern(keyframes);
         format!(" style=\"animation-name:a{number}\"")
     }
 
@@ -126,7 +121,7 @@ impl Animations {
             "@media(prefers-reduced-motion:no-preference){{.k,.m{{animation:{millis}ms step-end infinite}}\
              .m{{animation-timing-function:linear}}}}"
         );
-        for (number, keyframes) in self.keyframes.iter().enumerate() {
+        for (number, keyframes) in self.keyframes.values().enumerate() {
             let _ = write!(rules, "@keyframes a{number}{{{keyframes}}}");
         }
         rules
@@ -134,16 +129,23 @@ impl Animations {
 }
 
 /// Approximates a curve by line segments within `tolerance`, and returns the indexes of their end points.
-pub fn simplify_curve(values: &[f64], tolerance: f64) -> Vec<usize> {
+pub fn simplify_curve(values: &[impl Copy + Into<f64>], tolerance: f64) -> Vec<usize> {
     let mut corners = vec![0];
     let mut from = 0;
-    let at = |index: usize| values.get(index).copied().unwrap_or_default();
+    let at = |index: usize| values.get(index).map_or(0.0, |value| (*value).into());
+    // A line from `from` with one of these slopes fits all points so far, so they need not be read again. The
+    // margin keeps rounding errors from changing the result.
+    let (mut min_slope, mut max_slope) = (f64::MIN, f64::MAX);
+    let safe_tolerance = 0.999 * tolerance;
     for to in 2..values.len() {
+        let (rise, run) = (at(to - 1) - at(from), (to - 1 - from) as f64);
+        min_slope = min_slope.max((rise - safe_tolerance) / run);
+        max_slope = max_slope.min((rise + safe_tolerance) / run);
         let slope = (at(to) - at(from)) / (to - from) as f64;
-        let straight = (from + 1..to)
-            .all(|index| (at(from) + slope * (index - from) as f64 - at(index)).abs() <= tolerance);
+        let fits = |index: usize| (at(from) + slope * (index - from) as f64 - at(index)).abs() <= tolerance;
+        let straight = (min_slope..=max_slope).contains(&slope) || (from + 1..to).all(fits);
         if !straight {
-            from = to - 1;
+            (from, min_slope, max_slope) = (to - 1, f64::MIN, f64::MAX);
             corners.push(from);
         }
     }

@@ -1,12 +1,13 @@
 //! Replays a part of a run, and records the page's view models for each frame.
 
 use super::clip::{Clip, FPS, Refusal};
+use super::interner::Interner;
 use crate::common::views::{self, LogView, ServerView};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{InFlight, MessageId, Micros, Notification, Record, ReplayEnd, Weight, World, weight};
+use raftglass_sim::{InFlight, Micros, Notification, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
@@ -32,7 +33,6 @@ pub struct Frame {
 
 /// A message's movement across the frames of a clip.
 pub struct Flight {
-    id: MessageId,
     pub glyph: Glyph,
     /// The zero-based indexes of sender and receiver among the servers.
     pub ends: (usize, usize),
@@ -67,7 +67,6 @@ impl Flight {
     /// Captures a message in the first frame in which it is visible.
     pub fn new(flight: &InFlight, frame: usize, now: Micros) -> Flight {
         Flight {
-            id: flight.id,
             glyph: Glyph::of(&flight.message),
             ends: (flight.message.from.position(), flight.message.to.position()),
             weight: moving::weight(&flight.message),
@@ -85,6 +84,7 @@ impl Recording {
     pub fn new(mut world: World, record: &Record, clip: &Clip) -> Result<Recording, Refusal> {
         let mut recording = Recording { frames: Vec::new(), flights: Vec::new(), still: 0 };
         let (mut narrator, mut best, mut before) = (Narrator::default(), None, None);
+        let mut flight_ids = Interner::default();
         for (number, moment) in clip.frames()?.into_iter().enumerate() {
             record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
             let known = narrator.current().map(|current| current.number);
@@ -100,18 +100,13 @@ impl Recording {
             }
             before = Some(moment);
             for flight in world.in_flight() {
-                recording.record_flight(flight, number, world.now());
+                match recording.flights.get_mut(flight_ids.intern(flight.id)) {
+                    Some(known) => known.steps.push(step(flight, world.now())),
+                    None => recording.flights.push(Flight::new(flight, number, world.now())),
+                }
             }
             recording.frames.push(Frame::new(&world, current));
         }
         Ok(recording)
-    }
-
-    fn record_flight(&mut self, flight: &InFlight, frame: usize, now: Micros) {
-        // Search backward, since recent messages are at the end.
-        match self.flights.iter_mut().rev().find(|known| known.id == flight.id) {
-            Some(known) => known.steps.push(step(flight, now)),
-            None => self.flights.push(Flight::new(flight, frame, now)),
-        }
     }
 }
