@@ -73,6 +73,9 @@ impl PictureArgs {
         let end = match source {
             None => return Outcome::INVALID_INPUT,
             Some(FromFile::Script(script)) => match picture::play(&script, self.to, run_script::MAX_EVENTS) {
+                Ok(world) if world.events() >= run_script::MAX_EVENTS => {
+                    return fail_at(name, &cli::endless(run_script::MAX_EVENTS), host);
+                }
                 Ok(world) => world,
                 Err(failure) => {
                     let message = text::panels::scripts::failure(&failure);

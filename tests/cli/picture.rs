@@ -52,3 +52,12 @@ fn refuses_the_extension_of_another_format() {
         assert_eq!(folder.run(&["picture", "a.raft", "-o", file], "").status, Some(0), "{file}");
     }
 }
+
+#[test]
+fn reports_the_event_limit_instead_of_a_partial_run() {
+    let folder = TestDir::new().with_file("a.raft", "wait 1000000s");
+    let refused = folder.run(&["picture", "a.raft"], "");
+    assert!(refused.errors.starts_with("a.raft: error: The script did not finish within 5"), "{refused:?}");
+    assert_eq!(refused.status, Some(2));
+    assert!(draw(&folder, &["a.raft", "--to=100ms"]).contains("@keyframes"));
+}
