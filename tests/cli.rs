@@ -4,6 +4,7 @@
 
 mod cargo_packages;
 mod cases;
+mod check;
 mod completions;
 mod conventions;
 mod exam;

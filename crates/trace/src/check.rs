@@ -329,5 +329,8 @@ impl Coverage {
         for check in Check::ALL.iter().filter(|_| test.truncated) {
             self.limit(*check, SkipReason::Truncated, test.events.last().map(|event| event.line + 1));
         }
+        for check in Check::ALL.iter().filter(|_| test.has_too_many_servers) {
+            self.limit(*check, SkipReason::TooManyServers, None);
+        }
     }
 }

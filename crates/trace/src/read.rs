@@ -417,6 +417,7 @@ impl Reader {
             self.saved.assign(test);
             test.guessed.clone_from(&guessed);
             test.shares_commit_index = self.parser.shares_commit_index;
+            test.has_too_many_servers = self.trace.has_too_many_servers;
             let mixed = mixes_names.then_some(Unread::MixedNames);
             test.unread = test
                 .unread

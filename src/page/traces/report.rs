@@ -299,6 +299,10 @@ impl TraceView {
                 if let Some(lines) = self.trace.truncated_at {
                     <p class="hint">{ text::read_up_to(lines) }</p>
                 }
+                // An inconclusive verdict already gives this reason.
+                if test.has_too_many_servers && !test.is_inconclusive(judgement) {
+                    <p class="hint">{ text::too_many_servers() }</p>
+                }
                 { for text::skipped(&self.trace).into_iter().map(|note| html! { <p class="hint">{ note }</p> }) }
                 if test.missing > 0 {
                     <p class="hint">{ text::missing(test.missing) }</p>

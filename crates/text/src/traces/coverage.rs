@@ -55,7 +55,7 @@ pub fn skip_reason(item: &Unchecked) -> String {
         SkipReason::Unnumbered => t!("calls have no numbers"),
         SkipReason::NoStart => t!("the first start is not recorded"),
         SkipReason::TornLine => t!("a line is unreadable"),
-        SkipReason::Truncated => t!("the trace exceeds a limit"),
+        SkipReason::Truncated | SkipReason::TooManyServers => t!("the trace exceeds a limit"),
         SkipReason::UncertainState => t!("a server's state is uncertain"),
         SkipReason::Snapshot => t!("snapshots are not followed"),
         SkipReason::NoEntries => t!("entries are not recorded"),

@@ -1,6 +1,6 @@
 //! Explains why the check of a test in a trace is inconclusive.
 
-use super::fault;
+use super::{fault, too_many_servers};
 use crate::{Label, Sentence};
 use raftglass_trace::{FieldForm, Judgement, Test, Trace, UnclearField, Unread};
 
@@ -16,6 +16,9 @@ const TRUNCATED: Label =
 pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     if !test.is_inconclusive(judgement) {
         return None;
+    }
+    if test.has_too_many_servers {
+        return Some(too_many_servers());
     }
     let nothing = (judgement.judged == 0).then(|| NOTHING_JUDGED.to_string());
     let doubt = || {

@@ -65,8 +65,11 @@ impl Test {
     /// fault.
     #[must_use]
     pub fn is_inconclusive(&self, judgement: &Judgement) -> bool {
-        let is_open =
-            self.unread.is_some() || self.truncated || judgement.judged == 0 || judgement.doubt.is_some();
+        let is_open = self.unread.is_some()
+            || self.truncated
+            || self.has_too_many_servers
+            || judgement.judged == 0
+            || judgement.doubt.is_some();
         is_open && !has_harmful_fault(judgement) && !self.has_lasting_hang()
     }
 

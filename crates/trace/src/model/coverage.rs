@@ -83,6 +83,8 @@ pub enum SkipReason {
     PossibleNoOp,
     /// Another fault was found, after which the check is meaningless.
     OtherFault,
+    /// The trace has more servers than can be checked.
+    TooManyServers,
 }
 
 impl SkipReason {
@@ -107,6 +109,7 @@ impl SkipReason {
             SkipReason::NoApplies => "noApplies",
             SkipReason::PossibleNoOp => "possibleNoOp",
             SkipReason::OtherFault => "otherFault",
+            SkipReason::TooManyServers => "tooManyServers",
         }
     }
 }

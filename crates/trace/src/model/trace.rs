@@ -33,7 +33,7 @@ pub struct Trace {
     pub other_lines: usize,
     /// Whether the trace records only the number of entries (etcd), so that commands are not compared.
     pub lacks_commands: bool,
-    /// Whether the trace has more than [`ServerId::MAX`] servers, so that not all of them can be told apart.
+    /// Whether the trace has more than [`ServerId::MAX`] servers, so that the others are not checked.
     pub has_too_many_servers: bool,
 }
 
@@ -110,6 +110,8 @@ pub struct Test {
     pub guessed: Vec<GuessedField>,
     /// Whether a RequestVote or a reply carries a commit index, so that a server may learn it from any other.
     pub shares_commit_index: bool,
+    /// Whether lines of this test may have been skipped because of [`Trace::has_too_many_servers`].
+    pub has_too_many_servers: bool,
 }
 
 /// The reason why a test cannot be checked against Figure 2.

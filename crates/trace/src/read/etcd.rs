@@ -321,6 +321,7 @@ impl EtcdReader {
 
     pub(crate) fn finish(mut self) -> Trace {
         self.finish_test();
+        self.tests.iter_mut().for_each(|test| test.has_too_many_servers = self.ids.has_too_many_servers);
         Trace {
             tests: self.tests,
             names: self.ids.names,

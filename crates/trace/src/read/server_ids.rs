@@ -7,26 +7,27 @@ use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub(crate) struct ServerIds {
-    /// Names of the servers that the trace identifies by text or by a number too large for a `ServerId`.
+    /// Names of the servers that the trace identifies by text, or by a number whose ID is too large or taken.
     pub(crate) names: BTreeMap<ServerId, String>,
     /// The servers that have got an ID.
     servers: ServerSet,
-    /// Whether a server has got no ID of its own, because all were taken.
+    /// Whether a server has got no ID, because all were taken.
     pub(crate) has_too_many_servers: bool,
 }
 
 impl ServerIds {
-    /// Returns the ID for a server's name in the trace. A small number `n` becomes ID `n + 1`. Other names
-    /// get IDs from `ServerId::MAX` downward, in order of appearance. Returns `None` if `name` is neither
-    /// text nor a number, or no ID is left.
+    /// Returns the ID for a server's name in the trace. A small number `n` becomes ID `n + 1`, unless another
+    /// server has that ID. Other names get the highest free ID. Returns `None` if `name` is neither text nor a
+    /// number, or no ID is left.
     pub(crate) fn server_id(&mut self, name: &Json<'_>) -> Option<ServerId> {
         if let Some(server) = self.known_server(name) {
             self.servers.insert(server);
             return Some(server);
         }
         let text = server_name(name)?.into_owned();
-        self.has_too_many_servers |= self.servers.len() == usize::from(ServerId::MAX);
-        let server = ServerId::new(ServerId::MAX.checked_sub(u8::try_from(self.names.len()).ok()?)?)?;
+        let free = (1..=ServerId::MAX).rev().filter_map(ServerId::new).find(|id| !self.servers.contains(*id));
+        self.has_too_many_servers |= free.is_none();
+        let server = free?;
         self.servers.insert(server);
         self.names.insert(server, text);
         Some(server)
@@ -38,6 +39,7 @@ impl ServerIds {
         // The lab's network writes "2", or "server-0-2" if there are groups.
         let number = text.strip_prefix("server-").and_then(|rest| rest.rsplit('-').next()).unwrap_or(text);
         let numbered = number.parse().ok().and_then(|number: u8| ServerId::new(number.checked_add(1)?));
+        let numbered = numbered.filter(|id| !self.names.contains_key(id));
         numbered.or_else(|| self.names.iter().find(|(_, name)| *name == text).map(|(known, _)| *known))
     }
 }

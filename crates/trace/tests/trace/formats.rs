@@ -253,11 +253,15 @@ fn a_surrogate_pair_is_one_character() {
 #[test]
 fn more_than_63_servers_are_reported() {
     for prefix in ["", "node"] {
-        let has_too_many = |servers| {
-            let start = |at| format!("{{\"t\":1,\"event\":\"start\",\"at\":\"{prefix}{at}\"}}\n");
-            let text: String = (0..servers).map(start).collect();
-            Trace::read(text.as_bytes()).expect("a trace").has_too_many_servers
-        };
-        assert_eq!([63, 64].map(has_too_many), [false, true], "{prefix}");
+        for (first, count) in [(0, 63), (0, 64), (1, 63), (1, 64), (62, 3), (30, 100)] {
+            let ascending: Vec<usize> = (first..first + count).collect();
+            for numbers in [ascending.iter().rev().copied().collect(), ascending] {
+                let start = |at| format!("{{\"t\":1,\"event\":\"start\",\"at\":\"{prefix}{at}\"}}\n");
+                let text: String = numbers.iter().map(start).collect();
+                let trace = Trace::read(text.as_bytes()).expect("a trace");
+                let found = (trace.tests[0].members().len(), trace.has_too_many_servers);
+                assert_eq!(found, (count.min(63), count > 63), "{prefix} {numbers:?}");
+            }
+        }
     }
 }

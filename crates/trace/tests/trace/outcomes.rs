@@ -101,6 +101,20 @@ fn hang_before_any_rpc_is_conclusive() {
 }
 
 #[test]
+fn trace_with_too_many_servers_is_never_ok() {
+    let with_servers = |servers, votes_twice| {
+        let mut lines = TraceBuilder::new("large");
+        (3..servers).for_each(|server| lines.event("start", server));
+        lines.vote(0, 1, 1, (0, 0), (1, true));
+        lines.vote(2, 1, 1, (0, 0), (1, votes_twice));
+        ended(lines, false)
+    };
+    assert_eq!(with_servers(63, false), [TestOutcome::Ok]);
+    assert_eq!(with_servers(64, false), [TestOutcome::NotJudged]);
+    assert_eq!(with_servers(64, true), [TestOutcome::Wrong]);
+}
+
+#[test]
 fn trace_is_judged_up_to_the_line_limit() {
     let mut lines = TraceBuilder::replicated("long", 1);
     lines.text += &"\n".repeat(MAX_TRACE_LINES);
