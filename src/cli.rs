@@ -18,6 +18,7 @@ mod exam;
 mod help_tests;
 mod host;
 mod http_settings;
+mod ignored_options;
 mod lab;
 mod lesson_names;
 mod outcome;
@@ -47,13 +48,17 @@ pub use native_host::main;
 pub use outcome::Outcome;
 
 use arguments::Subcommand;
-use error_formatting::fail;
+use error_formatting::{fail, warn};
 use raftglass_text::cli as text;
 use run_script::RunArgs;
 
 /// Runs the CLI with the arguments that follow the program name.
 pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
-    match Subcommand::parse(arguments) {
+    let subcommand = Subcommand::parse(arguments);
+    if subcommand.as_ref().is_ok_and(Subcommand::uses_options) {
+        ignored_options::messages(arguments).iter().for_each(|message| warn(message, host));
+    }
+    match subcommand {
         Ok(Subcommand::Help(topic)) => host.print(&parser::help(&topic, host.has_site())),
         Ok(Subcommand::Missing) => {
             host.print_error(&parser::help("", host.has_site()));

@@ -82,6 +82,11 @@ impl Subcommand {
         }
     }
 
+    /// Returns `false` if the subcommand only prints help or a usage error.
+    pub(super) fn uses_options(&self) -> bool {
+        !matches!(self, Subcommand::Help(_) | Subcommand::Lab(LabCommand::InvalidWithJson(_)))
+    }
+
     fn parse_words(words: &[&str]) -> Result<Subcommand, String> {
         let mut command = parser::command().no_binary_name(true);
         let name = words.first().copied().filter(|name| command.find_subcommand(name).is_some());

@@ -21,6 +21,11 @@ pub(super) fn fail_at(location: &str, message: &str, host: &mut dyn Host) -> Out
     Outcome::INVALID_INPUT
 }
 
+/// Prints a warning, which does not affect the outcome.
+pub(super) fn warn(message: &str, host: &mut dyn Host) {
+    host.print_error(&format!("warning: {}", escape_control(message)));
+}
+
 /// Returns the message for a read error, which is `too_long` if the file exceeds the size limit.
 pub(super) fn read_error_message(error: &ReadError, too_long: String) -> String {
     match error {

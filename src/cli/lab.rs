@@ -51,7 +51,7 @@ mod transcript;
 #[cfg(not(target_arch = "wasm32"))]
 mod watchdog;
 
-pub(super) use selection::names as test_names;
+pub(super) use selection::{is_safety, names as test_names};
 pub(super) use skeleton::LANGUAGES;
 
 use super::error_formatting::{escape_control, fail};

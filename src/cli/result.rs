@@ -5,7 +5,7 @@ mod grading;
 mod table;
 
 use super::arguments::ResultArgs;
-use super::error_formatting::{escape_control, fail_at, read_error_message};
+use super::error_formatting::{escape_control, fail_at, read_error_message, warn};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::verdict::print_verdict;
@@ -30,6 +30,9 @@ pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
             outcome.unwrap_or_else(|error| fail_at(file, &error, host))
         }
         codes => {
+            if args.output.is_some() {
+                warn(&cli::OUTPUT_IGNORED, host);
+            }
             let outcomes =
                 codes.iter().zip(1..).map(|(code, number)| check_one(&assignment, code, number, host));
             outcomes.max().unwrap_or(Outcome::INVALID_INPUT)

@@ -29,8 +29,7 @@ fn equivalent_command_lines_have_the_same_result() {
         ("--version", "version"),
         ("--version", "-V"),
         ("run -q a.raft", "run --quiet a.raft -q"),
-        ("lab --list", "lab --runs 2 --list"),
-        ("exam --seed 3 --gift", "exam --seed=4 --json --gift --seed=3"),
+        ("exam --seed 3 --gift", "exam --seed=3 --gift --gift --seed 3"),
         ("search --off persist-vote=off --runs 5 --seed 2", "search persist-vote=off --runs=5 --seed=2"),
         ("picture a.raft --to 9ms --title -x -o -", "picture --output=- --title=-x --to=9ms -- a.raft"),
         ("result figure-8 -a.csv -o b.csv", "result --output b.csv figure-8 ./-a.csv"),
@@ -114,6 +113,43 @@ fn conflicting_options_are_an_error() {
         }
     }
     assert_eq!(std::fs::read_dir(&folder.0).expect("the folder").count(), 0);
+}
+
+#[test]
+fn ignored_options_get_a_warning_and_change_nothing_else() {
+    let folder = TestDir::new().with_file("a.raft", SCRIPT);
+    for (line, same, ignored) in [
+        ("exam --seed 3 --json --moodle", "exam --seed 3 --moodle", &[("--json", "--moodle")][..]),
+        ("exam --seed 3 --gift --json", "exam --seed 3 --json", &[("--gift", "--json")]),
+        ("exam --json --gift --json --seed 3", "exam --seed 3 --json", &[("--gift", "--json")]),
+        (
+            "exam --seed=4 --moodle --json --gift --seed=3",
+            "exam --seed 3 --gift",
+            &[("--seed 4", "--seed 3"), ("--moodle", "--gift"), ("--json", "--gift")],
+        ),
+        ("exam --level 2 --solve none", "exam --solve none", &[("--level", "--solve")]),
+        ("picture a.raft -o a.svg --output=-", "picture a.raft -o -", &[("--output a.svg", "--output -")]),
+        ("lab --runs 2 --list", "lab --list", &[("--runs", "--list")]),
+        ("lab --list --json --unknown", "lab --list", &[("--json", "--list")]),
+        ("lab --replay none --seed 2 -- raft", "lab --replay none -- raft", &[("--seed", "--replay")]),
+        ("lab elections --replay none --seed 2 -- raft", "lab elections --replay none -- raft", &[]),
+        ("exam --json --gift --help", "exam --help", &[]),
+    ] {
+        let mut expected = folder.run(&words(same), "");
+        let warning = |(ignored, used): &(_, _)| {
+            format!("warning: {ignored} is ignored, because {used} takes precedence.\n")
+        };
+        expected.errors.insert_str(0, &ignored.iter().map(warning).collect::<String>());
+        assert_eq!(folder.run(&words(line), ""), expected, "{line}");
+    }
+    let created = folder.run(&words("lab --new python --strict"), "");
+    assert_eq!(created.errors, "warning: --strict is ignored, because --new takes precedence.\n");
+
+    let graded = folder.run(&words("result figure-8 answers=figure-8-2.2.2-2724 -o a.csv"), "");
+    assert!(
+        graded.errors.starts_with("warning: --output is ignored") && graded.status == Some(0),
+        "{graded:?}"
+    );
 }
 
 #[test]

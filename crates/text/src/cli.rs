@@ -77,6 +77,14 @@ pub fn misspelled_option(word: &str, similar: &str) -> String {
     t!("Unknown option “{word}”. Did you mean {similar}?", word, similar)
 }
 
+/// Returns the warning for an option that has no effect because of the option `used`.
+pub fn ignored_option(ignored: &str, used: &str) -> String {
+    t!("{ignored} is ignored, because {used} takes precedence.", ignored, used)
+}
+
+/// Warning for `raftglass result --output` with a result code in place of a file.
+pub const OUTPUT_IGNORED: Label = label!("--output is ignored, because it is only for a CSV file of codes.");
+
 /// Returns the error for an unknown test, rule, language, question kind or shell that resembles `similar`.
 pub fn misspelled_name(word: &str, similar: &str) -> String {
     t!("Unknown name “{word}”. Did you mean {similar}?", word, similar)

@@ -51,7 +51,7 @@ pub(super) fn select_tests(word: &str) -> Vec<usize> {
 }
 
 /// Returns whether `word` names the `safety` part.
-pub(super) fn is_safety(word: &str) -> bool {
+pub(in crate::cli) fn is_safety(word: &str) -> bool {
     normalize(word) == schedules::NAME
 }
 
