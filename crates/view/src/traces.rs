@@ -2,6 +2,7 @@
 
 mod event_conversion;
 mod event_view;
+mod oversized_file;
 mod player;
 mod readable_json;
 mod replay;
@@ -9,6 +10,7 @@ mod timeline_svg;
 mod to_simulator_actions;
 
 pub use event_view::{Moment, is_listed, message_fields, message_fields_in};
+pub use oversized_file::oversized_file_error;
 pub use player::{Caption, Frame, Logs, Mistake, Playback, Position, RoleChange, ServerActivity};
 pub use readable_json::readable_json;
 pub use replay::{Divergence, ReplayScript, first_renamed, members, names_on_page};

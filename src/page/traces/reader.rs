@@ -7,8 +7,8 @@ use crate::page::common::message::imports::ParsedFile;
 use crate::page::lazy;
 use js_sys::{Date, Uint8Array};
 use raftglass_run::share::is_foreign;
-use raftglass_text::traces as text;
 use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
+use raftglass_view::traces::oversized_file_error;
 use std::cell::Cell;
 use std::future::poll_fn;
 use std::pin::{Pin, pin};
@@ -61,7 +61,7 @@ pub fn read(
             }
             Some(Err(Unreadable::NoTrace)) if is_foreign(&bytes) => ParsedFile::UnknownFormat,
             Some(Err(Unreadable::NoTrace)) => ParsedFile::NotATrace,
-            Some(Err(error)) => ParsedFile::Unreadable(text::not_read(error)),
+            Some(Err(error)) => ParsedFile::Unreadable(oversized_file_error(&name, &bytes, error)),
         }
     })
 }

@@ -103,18 +103,45 @@ fn parse_lines(text: &str, format: TextFormat, resolve_base: BaseResolver) -> Re
 /// leading lines are valid or nearly valid script lines.
 #[must_use]
 pub fn is_foreign(bytes: &[u8]) -> bool {
+    matches!(sniff(bytes), Beginning::Lines { known, total } if total > 0 && known * 10 <= total)
+}
+
+/// Returns whether a file begins with a run or a link, or mostly with valid or nearly valid script lines.
+#[doc(hidden)]
+#[must_use]
+pub fn resembles_script(bytes: &[u8]) -> bool {
+    match sniff(bytes) {
+        Beginning::NotText => false,
+        Beginning::Run => true,
+        Beginning::Lines { known, total } => known * 2 > total,
+    }
+}
+
+/// The contents of the first [`SNIFF_BYTES`] of a file.
+enum Beginning {
+    NotText,
+    /// A saved run or a link.
+    Run,
+    /// `total` lines other than comments and narration, of which `known` are valid or nearly valid in a script.
+    Lines {
+        known: usize,
+        total: usize,
+    },
+}
+
+fn sniff(bytes: &[u8]) -> Beginning {
     let beginning = bytes.get(..SNIFF_BYTES).unwrap_or(bytes);
     let whole_lines =
         beginning.iter().rposition(|byte| *byte == b'\n').filter(|_| beginning.len() < bytes.len());
     let Ok(decoded) =
         typed::decode(beginning.get(..whole_lines.unwrap_or(beginning.len())).unwrap_or_default())
     else {
-        return false;
+        return Beginning::NotText;
     };
     let normalized = script::strip_paste_artifacts(&decoded);
     let text = normalized.as_ref();
     if is_saved_run(text) || from_text(text).is_some() {
-        return false;
+        return Beginning::Run;
     }
     let (mut total, mut known) = (0, 0);
     for line in text.lines() {
@@ -135,7 +162,7 @@ pub fn is_foreign(bytes: &[u8]) -> bool {
         }
         total += 1;
     }
-    total > 0 && known * 10 <= total
+    Beginning::Lines { known, total }
 }
 
 /// Returns whether `text` has the `//: run` metadata line that marks a saved run.

@@ -10,6 +10,7 @@ use raftglass_run::share::{
 use raftglass_run::student_result::Uncheckable;
 use raftglass_script::script::ScriptError;
 use raftglass_sim::ENGINE;
+use raftglass_trace::MAX_TRACE_LINES;
 
 /// Explains why a student's result code (proof of a score) cannot be verified.
 pub fn result_error(why: &Uncheckable) -> String {
@@ -110,6 +111,16 @@ pub fn too_large_for_api(max_events: u64) -> String {
         characters = grouped(MAX_LINK_BYTES as u64),
         branches = grouped(MAX_BRANCHES as u64),
         events = grouped(max_events)
+    )
+}
+
+/// Returns the error for a script or saved run that the web app does not open because of its length.
+#[doc(hidden)]
+pub fn script_too_long() -> String {
+    t!(
+        "This script is too long. The web app opens scripts and saved runs of up to {lines} lines and {megabytes} MB.",
+        lines = grouped(MAX_TRACE_LINES as u64),
+        megabytes = MAX_FILE_BYTES >> 20
     )
 }
 
