@@ -5,11 +5,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 PATH=$PWD/node_modules/.bin:$PATH
 site=$TRUNK_STAGING_DIR
 
-# The lessons, an example of a trace and what records one, the example pages, and what one of them needs: nothing is fetched from
+# An example of a trace and what records one, the example pages, and what one of them needs: nothing is fetched from
 # elsewhere when they are opened.
 place_examples() {
   local reveal=$site/examples/reveal.js
-  cp -r www/examples www/lessons www/challenges www/traces hook "$site/"
+  cp -r www/examples www/traces hook "$site/"
   # Only the slides need it: `trunk serve` goes without npm.
   [ -d node_modules/reveal.js ] || return 0
   mkdir -p "$reveal"
@@ -50,7 +50,7 @@ finish() {
 }
 
 join_sheets
-cp -r www/questions "$site/"
+cp -r www/questions www/lessons www/challenges "$site/"
 if [ "$TRUNK_PROFILE" = release ]; then
   [ -d node_modules/esbuild ] || {
     echo "The site is finished by packages of npm. Install them and try again: ./dev setup" >&2

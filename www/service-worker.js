@@ -1,5 +1,5 @@
-// Keeps the page for when there is no network. The build puts FILES, the names of what it has made, and VERSION, a hash of
-// all of it, before this (tools/offline.mjs).
+// Keeps the page for when there is no network. The build puts FILES, the names of what it has made, COURSE, those of the
+// lessons, challenges and starter programs, and VERSION, a hash of all of it, before this (tools/offline.mjs).
 //
 // With a network everything comes from the host, as without this: nobody sees an old page. What has a hash in its name
 // can never be another file and is taken from here: also when the host has a newer version by now and this one is still open.
@@ -13,8 +13,8 @@ const PATIENCE = 5_000;
 
 /** The page itself is kept under the folder's address: some hosts redirect the file's to it. */
 const address = (file) => new URL(file.replace(/^index\.html$/, ""), SITE).href;
-const KEPT = new Set(FILES.map(address));
-/** The files of *Write Raft* and of the search are cached on first use. */
+const KEPT = new Set([...FILES, ...COURSE].map(address));
+/** The editor and interpreter of *Write Raft*, and the files of the search, are cached on first use. */
 const isKeptWhenUsed = (file) => ["write/", "questions/"].some((folder) => file.startsWith(address(folder)));
 /** Pages that were opened from here: what belongs to them comes from here, too. */
 const own = new Set();
@@ -23,16 +23,21 @@ async function fetched(file) {
   const response = await fetch(address(file), { cache: "no-cache" });
   // Some hosts answer with a page of theirs for what they do not have.
   const page = /html/.test(response.headers.get("content-type"));
-  if (!response.ok || page !== (file === "index.html")) throw new Error(`${file}: HTTP ${response.status}`);
+  if (!response.ok || page !== (file === "index.html")) {
+    // A host that does not serve scripts, as IIS by default, still gets an offline copy of the page.
+    if (COURSE.includes(file) && response.status < 500) return null;
+    throw new Error(`${file}: HTTP ${response.status}`);
+  }
   // Read at once, for the browser has few connections; and made anew it does not say that it was redirected.
   return new Response(await response.blob(), { headers: response.headers });
 }
 
 /** All of it or nothing: half a page would not run. */
 async function keep() {
-  const responses = await Promise.all(FILES.map(fetched));
+  const files = [...FILES, ...COURSE];
+  const responses = await Promise.all(files.map(fetched));
   const cache = await caches.open(CACHE);
-  await Promise.all(FILES.map((file, place) => cache.put(address(file), responses[place])));
+  await Promise.all(files.map((file, place) => responses[place] && cache.put(address(file), responses[place])));
 }
 
 /** What an older version has kept of this site; other sites of the same origin keep their own. */

@@ -7,7 +7,10 @@ import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
 import { bootState, openCluster, openPage, speak } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
-import { until } from "./harness/soon.mjs";
+import { soon, until } from "./harness/soon.mjs";
+import { installOfflineCopy } from "./harness/storage.mjs";
+import { shows } from "./harness/tasks.mjs";
+import { Editor } from "./harness/write-raft.mjs";
 
 const WORKER = "service-worker.js";
 
@@ -102,6 +105,34 @@ for (const [how, answers] of Object.entries(NETWORKS)) {
     await page.getByRole("dialog", { name: "New run" }).waitFor();
   });
 }
+
+for (const [language, folder, starter] of [["en", "", "my_raft.js"], ["zh-Hans", "zh/", "my_raft.zh.js"]]) {
+  test(`the course opens without a network, although it was never opened before (${language})`, async (t) => {
+    let down = false;
+    const options = { query: `?speed=10&lang=${language}`, context: { serviceWorkers: "allow" }, troublesExpected: true };
+    const { page, context, url } = await openCluster(t, { ...options, respondInstead: () => down && { status: 502 } });
+    await installOfflineCopy(page);
+    down = true;
+    await context.setOffline(true);
+    for (const [kind, name] of [["lesson", "split-vote"], ["challenge", "elect-s3"]]) {
+      const [, firstWords] = (await readFile(join(DIST, `${kind}s/${folder}${name}.raft`), "utf8")).match(/^> (.{12})/m);
+      await page.goto(`${url}&${kind}=${name}`);
+      await shows(page, firstWords);
+    }
+    await page.goto(`${url}&write`);
+    const program = await readFile(new URL(`../../src/cli/lab/skeleton/${starter}`, import.meta.url), "utf8");
+    await soon(() => new Editor(page).text(), program);
+  });
+}
+
+test("a host that does not serve scripts still gets an offline copy of the page", async (t) => {
+  const respondInstead = (file) => file.endsWith(".raft") && { status: 404 };
+  const { page, context } = await openCluster(t, { query: "?speed=10", context: { serviceWorkers: "allow" }, respondInstead, troublesExpected: true });
+  await installOfflineCopy(page);
+  await context.setOffline(true);
+  await page.reload();
+  await new Cluster(page).commit("set x 5");
+});
 
 test("the search's questions are cached on first use", async (t) => {
   let down = false;
