@@ -16,7 +16,7 @@ pub use versions::{MAX_VERSIONS, Reason, Version};
 
 use raftglass_node::store::{Storage, StorageError};
 use std::sync::Arc;
-use versions::{PROTECTED_VERSIONS, hash};
+use versions::hash;
 
 /// The key of the current text, the same as in release 0.2.0.
 pub const CURRENT_KEY: &str = "raftglass/preference/my-raft";
@@ -192,20 +192,19 @@ impl Program {
         self.sync(now);
     }
 
-    /// Follows another tab's change if that loses nothing, and retries failed writes. Never evicts a version
-    /// to do so: two tabs would wake each other with their writes forever.
+    /// Follows another tab's change if that loses nothing, and retries failed writes.
     pub fn sync(&mut self, now: u64) {
         self.tick(now);
         self.read_current(true);
-        let stored = self.store_versions(false);
+        let stored = self.store_versions();
         if self.origin == Origin::Placeholder {
             return;
         }
         if self.error.is_some() || self.current.is_none() {
             self.error = self.write(stored, false).err();
         } else if self.current.as_ref() != Some(&self.text) {
-            // The draft is the only copy, and another tab may have evicted it.
-            self.error = self.write_draft(false).err().map(SaveError::Storage);
+            // The draft is the only copy, and another tab may have thinned it out.
+            self.error = self.write_draft().err().map(SaveError::Storage);
         }
     }
 
@@ -224,7 +223,7 @@ impl Program {
         }
         self.draft.take_if(|(_, started)| self.now - *started >= DRAFT_LIFETIME_MS);
         (self.text, self.origin) = (text.into(), Origin::ThisTab);
-        let stored = self.store_versions(true);
+        let stored = self.store_versions();
         self.error = self.write(stored, true).err();
     }
 
@@ -270,7 +269,7 @@ impl Program {
             (self.text, self.origin) = (other, Origin::Storage);
             (self.draft, self.conflict, self.error) = (None, None, None);
             // The outcome shows in `has_unstored_versions`.
-            let _ = self.store_versions(false);
+            let _ = self.store_versions();
             self.unstored.retain(|version| version.text != self.text);
         } else {
             self.conflict = Some(other).filter(|other| !is_blank(other));
@@ -293,10 +292,10 @@ impl Program {
     }
 
     /// Stores the queued versions. Those that fail stay queued, unless their text is stored already.
-    fn store_versions(&mut self, evict: bool) -> Result<(), StorageError> {
+    fn store_versions(&mut self) -> Result<(), StorageError> {
         let mut result = Ok(());
         for version in std::mem::take(&mut self.unstored) {
-            let Err(error) = versions::store(&mut *self.storage, &version, evict) else { continue };
+            let Err(error) = versions::store(&mut *self.storage, &version) else { continue };
             if versions::list(&*self.storage).iter().all(|stored| stored.text != version.text) {
                 result = Err(error);
                 self.unstored.push(version);
@@ -306,7 +305,8 @@ impl Program {
     }
 
     /// Writes the text to the draft and to [`CURRENT_KEY`]. `stored` is the result of storing the versions.
-    fn write(&mut self, stored: Result<(), StorageError>, evict: bool) -> Result<(), SaveError> {
+    /// Only an edit may move the draft: on retries, two tabs would wake each other with their writes forever.
+    fn write(&mut self, stored: Result<(), StorageError>, is_edit: bool) -> Result<(), SaveError> {
         if self.text.len() > MAX_PROGRAM_BYTES {
             return Err(SaveError::TooLarge);
         }
@@ -316,29 +316,26 @@ impl Program {
             stored.map_err(SaveError::Storage)?;
         }
         // The text is saved without a draft, too. `sync` reports an error if that stops being true.
-        let _ = self.write_draft(evict);
+        let _ = self.write_draft();
         let mut result = self.storage.set(CURRENT_KEY, &self.text);
-        if evict && result == Err(StorageError::Full) {
-            result = self.write_current_evicting();
+        if is_edit && result == Err(StorageError::Full) {
+            result = self.move_draft_to_current();
         }
         result.map_err(SaveError::Storage)?;
         self.current = Some(self.text.clone());
         Ok(())
     }
 
-    /// Writes [`CURRENT_KEY`] at the cost of the draft, and then of any version.
-    fn write_current_evicting(&mut self) -> Result<(), StorageError> {
-        let draft = self.draft.as_ref().map(|(draft, _)| draft.key.clone());
-        let evicted =
-            versions::set_evicting(&mut *self.storage, CURRENT_KEY, &self.text, draft.as_deref(), 0)?;
-        if versions::list(&*self.storage).len() < PROTECTED_VERSIONS {
-            let earlier = evicted.into_iter().filter(|version| Some(&version.key) != draft.as_ref());
-            earlier.filter(|version| !is_blank(&version.text)).for_each(|version| self.queue(version));
-        }
-        Ok(())
+    /// Writes [`CURRENT_KEY`] in place of the draft, if the storage has space for only one copy of the text.
+    fn move_draft_to_current(&mut self) -> Result<(), StorageError> {
+        let (draft, _) = self.draft.as_ref().ok_or(StorageError::Full)?;
+        self.storage.remove(&draft.key)?;
+        self.storage
+            .set(CURRENT_KEY, &self.text)
+            .or_else(|error| versions::store(&mut *self.storage, draft).and(Err(error)))
     }
 
-    fn write_draft(&mut self, evict: bool) -> Result<(), StorageError> {
+    fn write_draft(&mut self) -> Result<(), StorageError> {
         let (key, previous, started) = match &self.draft {
             Some((draft, _)) if draft.text == self.text && self.storage.get(&draft.key).is_some() => {
                 return Ok(());
@@ -347,7 +344,7 @@ impl Program {
             None => (None, 0, self.now),
         };
         let draft = Version { previous, ..self.new_version(key, Reason::Editing, self.text.clone()) };
-        versions::store(&mut *self.storage, &draft, evict)?;
+        versions::store(&mut *self.storage, &draft)?;
         self.draft = Some((draft, started));
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Stored versions of the program: their format, and which one to evict.
+//! Stored versions of the program: their format, and how they are thinned out to their limits.
 //!
 //! A version's key is `raftglass/program/<tab>-<time>`. Its value is the line
 //! `<time> <reason> <base> <previous>` in hexadecimal, followed by the text.
@@ -12,8 +12,8 @@ pub(super) const KEY_PREFIX: &str = "raftglass/program/";
 pub const MAX_VERSIONS: usize = 40;
 /// Maximum total size of the stored versions: about an eighth of a browser's quota.
 const MAX_TOTAL_BYTES: usize = 600_000;
-/// Number of newest versions that are evicted only for the current text.
-pub(super) const PROTECTED_VERSIONS: usize = 3;
+/// Number of newest versions that are never thinned out.
+const PROTECTED_VERSIONS: usize = 3;
 /// The working time that a line of the program counts for when versions are compared.
 const LINE_WORTH_MS: u64 = 10 * 60_000;
 
@@ -112,15 +112,10 @@ pub(super) fn insert(versions: &mut Vec<Version>, version: Version) {
     versions.insert(index, version);
 }
 
-/// Writes a version, and thins the others out if it is new. With `evict`, a full storage costs old versions.
-pub(super) fn store(storage: &mut dyn Storage, version: &Version, evict: bool) -> Result<(), StorageError> {
-    let (is_new, value) = (storage.get(&version.key).is_none(), version.value());
-    match storage.set(&version.key, &value) {
-        Err(StorageError::Full) if evict => {
-            set_evicting(storage, &version.key, &value, None, PROTECTED_VERSIONS)?;
-        }
-        result => result?,
-    }
+/// Writes a version, and thins the others out if it is new.
+pub(super) fn store(storage: &mut dyn Storage, version: &Version) -> Result<(), StorageError> {
+    let is_new = storage.get(&version.key).is_none();
+    storage.set(&version.key, &version.value())?;
     if is_new {
         thin_out(storage);
     }
@@ -132,43 +127,17 @@ fn thin_out(storage: &mut dyn Storage) {
     while versions.len() > MAX_VERSIONS
         || versions.iter().map(|version| version.text.len()).sum::<usize>() > MAX_TOTAL_BYTES
     {
-        let Some(index) = least_valuable(&versions, PROTECTED_VERSIONS) else { return };
+        let Some(index) = least_valuable(&versions) else { return };
         // If this fails, the next new version tries again.
         let _ = storage.remove(&versions.remove(index).key);
     }
 }
 
-/// Sets a key in a full storage by evicting versions: the one with the key `first`, and then any but the
-/// `protected` newest ones. Returns the evicted versions. If the value does not fit anyway, puts them back.
-pub(super) fn set_evicting(
-    storage: &mut dyn Storage,
-    key: &str,
-    value: &Arc<str>,
-    first: Option<&str>,
-    protected: usize,
-) -> Result<Vec<Version>, StorageError> {
-    let (mut versions, mut evicted) = (list(storage), Vec::new());
-    versions.retain(|version| *version.key != *key);
-    let mut first = versions.iter().position(|version| Some(&*version.key) == first);
-    while let Some(index) = first.take().or_else(|| least_valuable(&versions, protected)) {
-        let version = versions.remove(index);
-        let result = storage.remove(&version.key).and_then(|()| storage.set(key, value));
-        evicted.push(version);
-        if result.is_ok() {
-            return Ok(evicted);
-        }
-    }
-    for version in evicted {
-        storage.set(&version.key, &version.value())?;
-    }
-    Err(StorageError::Full)
-}
-
-/// Returns the index of the version to evict, other than the `protected` newest ones.
+/// Returns the index of the version to drop, other than the newest ones.
 ///
 /// A version is worth more the longer it was the newest one, and the more of its lines the next one lacks.
 /// Dividing by its age leaves many recent versions and few old ones.
-fn least_valuable(versions: &[Version], protected: usize) -> Option<usize> {
+fn least_valuable(versions: &[Version]) -> Option<usize> {
     let newest = versions.first()?.time;
     let worth = |index: usize| {
         let Some(newer) = index.checked_sub(1).map(|newer| &versions[newer]) else { return u64::MAX };
@@ -177,7 +146,7 @@ fn least_valuable(versions: &[Version], protected: usize) -> Option<usize> {
             .saturating_add(LINE_WORTH_MS * lost_lines(&version.text, &newer.text));
         lost_ms.saturating_mul(1_000_000) / (newest - version.time).saturating_add(LINE_WORTH_MS)
     };
-    (protected..versions.len()).rev().min_by_key(|index| worth(*index))
+    (PROTECTED_VERSIONS..versions.len()).rev().min_by_key(|index| worth(*index))
 }
 
 /// Estimates the number of lines of `old` that `new` lacks. Hash collisions can hide a few.

@@ -97,7 +97,7 @@ fn a_huge_paste_is_not_saved_and_costs_nothing() {
 }
 
 #[test]
-fn versions_give_way_to_the_current_text_but_not_in_vain() {
+fn versions_are_not_removed_for_the_current_text() {
     let cache = Cache::default();
     let mut program = open(&cache, 0);
     for number in 0..6 {
@@ -105,15 +105,9 @@ fn versions_give_way_to_the_current_text_but_not_in_vain() {
     }
     cache.leave_free(0);
     let (before, start) = (listed(&program), program.text().to_string());
-    program.edit(&(start.clone() + &"x".repeat(100_000)), 100);
-    assert_eq!(program.error(), Some(&FULL));
+    program.edit(&(start.clone() + &"x".repeat(5_000)), 100);
+    assert_eq!((program.error(), cache.get(CURRENT_KEY)), (Some(&FULL), Some(start.into())));
     assert_eq!(listed(&open(&cache, 200)), before);
-
-    let mut program = open(&cache, 300);
-    let grown = start + &"x".repeat(5_000);
-    program.edit(&grown, 400);
-    assert_eq!((program.error(), cache.get(CURRENT_KEY)), (None, Some(grown.into())));
-    assert!(program.has_unstored_versions());
 }
 
 #[test]
