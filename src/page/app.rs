@@ -25,7 +25,7 @@ use super::share::dropped_and_pasted::Inbox;
 use super::share::import;
 use super::share::saved_runs::SavedRun;
 use super::write_raft::Draw;
-use crate::page::common::browser::{AnimationLoop, NextFrame, PageHideListener};
+use crate::page::common::browser::{AnimationLoop, NextFrame, PageHideListener, failed_writes};
 use crate::page::common::dom::url;
 use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
@@ -145,6 +145,7 @@ impl Component for App {
         let problems = problems.iter().take(MAX_URL_NOTICES);
         let write_page = WritePage::new(&mut options);
         let on = ctx.link().callback(AppMsg::Page);
+        failed_writes::listen(on.reform(Msg::Notice));
         let animating = Rc::new(Cell::new(false));
         let on_unload = on.clone();
         let shortcuts_enabled = Rc::new(Cell::new(true));

@@ -19,6 +19,7 @@ pub mod practice;
 pub mod progress_storage;
 mod score;
 pub mod script_loading;
+mod script_origin;
 mod script_player;
 mod step_history;
 pub mod task_resumption;

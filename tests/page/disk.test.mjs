@@ -1,9 +1,9 @@
-// The browser's storage as the servers' disks: edited, lost, full and forbidden.
+// The browser's storage as the servers' disks: edited, lost and forbidden.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { startNewRun } from "./harness/branches.mjs";
 import { Cluster, storage } from "./harness/cluster.mjs";
-import { advance } from "./harness/frames.mjs";
 import { bootState, openCluster, openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
@@ -95,54 +95,39 @@ test("an unreadable header is not overwritten, and the disks can still be gone o
   assert.equal((await storage(page))[key], "nonsense");
 });
 
-/** Fills the storage with foreign data to the last character. */
-function fillStorage() {
-  for (let size = 1 << 22; size >= 1; size >>= 1) {
-    for (;;) {
-      try {
-        const key = `filler-${size}`;
-        localStorage.setItem(key, (localStorage.getItem(key) ?? "") + ".".repeat(size));
-      } catch {
-        break;
-      }
-    }
-  }
+/** Multiplies the position in the stored run's header by `factor`, and loads the page again. */
+async function lengthen(page, cluster, factor) {
+  await cluster.commit("set x 5");
+  await cluster.stop();
+  const header = await keyOf(page, "/header");
+  const text = (await storage(page))[header].replace(/@(\d+) #(\d+)/, (_, at, events) => `@${at * factor} #${events * factor}`);
+  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [header, text]);
+  await page.reload();
+  return async () => assert.equal((await storage(page))[header], text);
 }
 
-test("a full storage is a full disk: the server stops and says so, and goes on when there is room", async (t) => {
+test("a long replay can be stopped, tried again, or left for a new run", async (t) => {
   const { page, cluster } = await openCluster(t, FAST);
-  await cluster.commit("set x 5");
-  await page.evaluate(fillStorage);
-  const isStopped = ({ role }) => role === "stopped";
-  for (let number = 0; !(await cluster.view()).servers.some(isStopped); number += 8) {
-    assert.ok(number < 200, "no disk was ever full");
-    await cluster.proposeAll(Array.from({ length: 8 }, (_, more) => `set long${number + more} ${"y".repeat(100)}`));
-    await advance(page);
-  }
-  const { servers } = await cluster.stop();
-  const { id } = servers.find(isStopped);
-  await cluster.inspect(id);
-  const inspector = page.getByRole("region", { name: "Inspector" });
-  await soon(() => inspector.innerText(), /disk is full/);
+  const isUnchanged = await lengthen(page, cluster, 50_000);
+  await cluster.button("Stop").click();
+  await cluster.button("Try again").click();
+  await page.getByRole("progressbar", { name: "Replaying the run…" }).waitFor();
+  await cluster.button("Stop").click();
+  await page.getByRole("heading", { name: "The replay was stopped" }).waitFor();
+  await startNewRun(page, 1001);
+  await isUnchanged();
+});
+
+test("a run beyond the event limit is replayed only on request, and its disks can be recovered", async (t) => {
+  const { page, cluster } = await openCluster(t, FAST);
+  const isUnchanged = await lengthen(page, cluster, 1_000_000);
+  await page.getByText(/more than the limit of 50\s000\s000/).waitFor();
+  await cluster.button("Replay anyway").click();
+  await cluster.button("Stop").click();
   await page.reload();
-  await bootState(page, "running");
-  await page.getByText(/restarted from their disks, as saved in this browser/).waitFor();
-  assert.equal(cluster.server(await cluster.stop(), id).role, "stopped", "the disk is still full");
-  await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("filler")).forEach((key) => localStorage.removeItem(key)));
-  const restart = async (id) => {
-    await cluster.act(id, `Free disk of ${id}`);
-    await cluster.act(id, `Restart ${id}`);
-    await cluster.until((view) => !isStopped(cluster.server(view, id)), `${id} to restart`);
-  };
-  for (const { id } of servers.filter(isStopped)) await restart(id);
-  for (const { id } of (await cluster.view()).servers.filter(isStopped)) await restart(id);
-  await cluster.play();
-  const index = await cluster.commit("set a 6");
-  await cluster.until((view) => view.servers.every(({ commitIndex }) => commitIndex >= index), `${id} to catch up`);
-  await page.reload();
-  await bootState(page, "running");
-  await cluster.commit("get x");
-  await soon(async () => (await cluster.states()).every((state) => state.includes("a=6")), true);
+  await cluster.button("Recover from disks").click();
+  await cluster.untilStates(Array(5).fill("x=5"));
+  await isUnchanged();
 });
 
 test("in a frame without storage the cluster runs from memory, and says that a reload will not survive", async (t) => {

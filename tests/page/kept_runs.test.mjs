@@ -99,17 +99,20 @@ test("a damaged branch is reported, and stays in storage when the others are wri
   }
 });
 
-test("the branches of a lesson become a saved run when a reload replays the lesson, and outlive the cleanup of task runs", async (t) => {
+test("the branches of a lesson stay in its run when a reload replays the lesson, and outlive the cleanup of task runs", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?lesson=split-vote&speed=10" });
   await shows(page, "1 of 7");
   await TASKS.lesson.work(page);
   await branchOff(page, 0.02, 1);
   await renameBranch(page, "branch 2", "my experiment");
-  await reload(page);
-  await notice(page, "saved as a separate run").waitFor();
-  await shows(page, "4 of 7");
+  const headers = await keys(page, "/header");
+  for (let reloads = 0; reloads < 2; reloads += 1) {
+    await reload(page);
+    await shows(page, "4 of 7");
+    assert.deepEqual([await branches(page), await keys(page, "/header")], [["branch 1 *", "my experiment < branch 1"], headers]);
+  }
 
-  // Twenty newer task runs push both runs of the lesson beyond the limit.
+  // Twenty newer task runs push the run of the lesson beyond the limit.
   const [header] = await keys(page, "/header");
   await page.evaluate((header) => {
     for (let number = 0; number < 20; number += 1) {
@@ -118,12 +121,14 @@ test("the branches of a lesson become a saved run when a reload replays the less
     }
   }, header);
   await startNewRun(page, 1001);
-  await soon(async () => (await keys(page, "/task")).length, 1);
+  await reload(page);
+  await pastOpen(page);
   const { dialog, rows } = await openNewRun(page);
   await rows.filter({ hasText: "with branches" }).getByRole("button", { name: "Open the run: Lesson: A split vote" }).click();
   await dialog.waitFor({ state: "detached" });
-  await cluster.stop();
-  assert.deepEqual(await branches(page), ["branch 1", "my experiment < branch 1 *"]);
+  await shows(page, "4 of 7");
+  await openBranch(page, "my experiment");
+  await cluster.until((view) => cluster.server(view, "S1").role === "stopped", "the experiment");
 });
 
 test("the branches of a challenge keep their names and numbers after a reload", async (t) => {
@@ -139,7 +144,7 @@ test("the branches of a challenge keep their names and numbers after a reload", 
   await soon(() => branches(page), ["branch 1", "second try < branch 1 *"]);
 });
 
-for (const [persist, message, kept] of [["named", "saved as a separate run", 1], ["session", "replaced the previous one and its branches", 0]]) {
+for (const [persist, message, kept] of [["named", "saved as a separate run", 1], ["session", "replaced the previous one and your changes", 0]]) {
   test(`with persist=${persist}, a new run says what has become of the branches of the one that it replaces`, async (t) => {
     const { page } = await openCluster(t, { query: `${OWN.query}&persist=${persist}&id=mine` });
     await branchOff(page, 0.3, 1);

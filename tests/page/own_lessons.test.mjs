@@ -6,6 +6,7 @@ import { advanceUntil, passing } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { storedRuns } from "./harness/storage.mjs";
 
 const LESSON = `// A follower crashes.
 raftglass servers=3 seed=7 noop=off election-timeout=60..60s heartbeat=60s
@@ -98,6 +99,7 @@ test("a reload continues it at the same step, unless its file was edited", async
   body = LESSON.replace("Will S1 commit it?", "Is it committed?");
   await page.reload();
   await advanceUntil(card.getByText("Is it committed?"));
+  assert.equal((await storedRuns(page)).length, 1);
   await answer(card, "Yes");
 });
 

@@ -7,14 +7,9 @@ import { Cluster, storage } from "./harness/cluster.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { storedRuns as runs } from "./harness/storage.mjs";
 
 const FAST = { query: "?speed=10&seed=91" };
-
-/** The names of the runs that the storage holds. */
-async function runs(page) {
-  const keys = Object.keys(await storage(page));
-  return [...new Set(keys.map((key) => key.match(/^raftglass\/1\/([^/]+)\//)?.[1]).filter(Boolean))].sort();
-}
 
 async function secondTab(context, url) {
   const page = await context.newPage();

@@ -7,6 +7,7 @@ import { violations } from "./harness/axe.mjs";
 import { trackLoads } from "./harness/loads.mjs";
 import { openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { fillStorage } from "./harness/storage.mjs";
 import { Editor, workbench } from "./harness/write-raft.mjs";
 
 const STARTER = await readFile(new URL("../../src/cli/lab/skeleton/my_raft.js", import.meta.url), "utf8");
@@ -48,21 +49,6 @@ async function versions(editor) {
     found.push([(await item.locator(".version span").innerText()).split(",")[0], await item.locator("pre").textContent()]);
   }
   return found;
-}
-
-/** Fills localStorage to its last character. */
-function fillStorage(page) {
-  return page.evaluate(() => {
-    let filler = "";
-    for (let size = 1 << 23; size > 0; size >>= 1) {
-      try {
-        localStorage.setItem("filler", filler + "x".repeat(size));
-        filler += "x".repeat(size);
-      } catch {
-        // Try half as much.
-      }
-    }
-  });
 }
 
 /** Returns whether the page asks the browser to warn before it is left. */

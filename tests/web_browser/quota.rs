@@ -1,11 +1,8 @@
 //! Tests with localStorage filled to its quota.
 
-use super::harness::{
-    assert_mirrored, clear_storage, close, commit, committed, elect, leader, open_session, play,
-};
+use super::harness::{assert_mirrored, clear_storage, close, commit, committed, elect, open_session};
 use raftglass::browser::WebStorage;
-use raftglass::run::{MemoryOnlyReason, OpenResult, Persistence, Refused};
-use raftglass::sim::{Action, State, StopReason};
+use raftglass::run::{MemoryOnlyReason, OpenResult, Persistence};
 use raftglass::store::{Storage, StorageError};
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -28,44 +25,25 @@ fn clear_filler(storage: &mut WebStorage) {
 }
 
 #[wasm_bindgen_test]
-async fn a_full_storage_is_a_full_disk() {
+async fn a_full_storage_stops_saving_until_there_is_space() {
     let mut storage = clear_storage();
     let mut session = open_session("free").await;
     commit(&mut session, "set x 1");
     fill(&mut storage, 64);
-    for number in 0..200 {
-        if leader(session.world()).is_none() {
-            play(&mut session, 3_200);
-        }
-        let Some(server) = leader(session.world()) else { break };
-        let command = format!("set k{number} {}", "v".repeat(200));
-        let _ = session.act(Action::Propose { server, command });
-        play(&mut session, 48);
-        assert_mirrored("free", session.world());
-    }
-    assert_eq!(session.persistence(), Persistence::Saved);
-    let stopped = |state: &State| matches!(state, State::Stopped(StopReason::DiskFull));
-    let full = session.world().servers().filter(|server| stopped(server.state())).count();
-    assert!(full >= 2, "{full} disks are full");
+    commit(&mut session, &format!("set y {}", "v".repeat(200)));
+    session.resume_saving();
+    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
+    assert!(session.world().servers().all(|server| !server.disk().full()));
 
-    // A disk can be freed only once the storage has free space.
-    let servers: Vec<_> =
-        session.world().servers().filter(|server| server.disk().full()).map(|server| server.id()).collect();
-    assert_eq!(session.act(Action::FreeDisk { server: servers[0] }), Err(Refused::StorageFull));
-    session.save();
+    clear_filler(&mut storage);
+    session.resume_saving();
+    assert_mirrored("free", session.world());
+    let before = committed(&mut session);
     close(session).await;
     let mut session = open_session("free").await;
     assert_eq!((session.open_result(), session.persistence()), (&OpenResult::Resumed, Persistence::Saved));
-    clear_filler(&mut storage);
-    for server in servers {
-        session.act(Action::FreeDisk { server }).unwrap();
-        let _ = session.act(Action::Restart { server });
-    }
     elect(&mut session);
-    let before = committed(&mut session);
-    commit(&mut session, "set y 1");
-    assert_eq!(committed(&mut session), before + 1);
-    assert_mirrored("free", session.world());
+    assert_eq!(committed(&mut session), before + 1, "the new leader adds its no-op");
     close(session).await;
     clear_storage();
 }

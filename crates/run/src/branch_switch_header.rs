@@ -47,6 +47,15 @@ impl RedoHeader {
         text
     }
 
+    /// Converts the ordinary `header` of a stored run, so that its disks are derived from its record. Any other
+    /// text is returned unchanged.
+    pub(super) fn for_stored_record(header: &str) -> String {
+        match (header.strip_prefix(header::FORMAT), Header::parse(header)) {
+            (Some(rest), Ok(parsed)) => format!("{REDO_FORMAT}{rest}\n{AFTER_PREFIX}{}", parsed.actions),
+            _ => header.to_owned(),
+        }
+    }
+
     /// Parses the extra lines of a header written during a branch switch. Returns `None` for an ordinary
     /// header.
     ///

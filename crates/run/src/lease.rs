@@ -34,13 +34,18 @@ impl Lease {
     ///
     /// Concurrent claims may both succeed, so check [`Lease::is_mine`] after [`Lease::SETTLE_MS`].
     pub fn claim(&self, storage: &mut impl Storage, now_ms: u64) -> bool {
-        let free = storage.get(&self.key).is_none_or(|held| match parse(&held) {
+        self.is_free(storage, now_ms) && self.write(storage, now_ms + Lease::LIFE_MS)
+    }
+
+    /// Returns whether no other tab holds the lease. A claim can still fail, if the storage is full.
+    #[must_use]
+    pub fn is_free(&self, storage: &impl Storage, now_ms: u64) -> bool {
+        storage.get(&self.key).is_none_or(|held| match parse(&held) {
             Some((tab, until)) => {
                 tab == self.tab || until <= now_ms || until > now_ms + Lease::HIDDEN_LIFE_MS
             }
             None => true,
-        });
-        free && self.write(storage, now_ms + Lease::LIFE_MS)
+        })
     }
 
     /// Extends the lease to [`Lease::LIFE_MS`] from now. Returns `false` if this tab no longer holds it or

@@ -5,10 +5,11 @@
 //!
 //! | topic | files |
 //! |---|---|
-//! | the open run and its copy in storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record_blocks.rs`, `reserve.rs` |
+//! | the open run and its copy in storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record_blocks.rs` |
+//! | leaving space for other data | `budget.rs`, `session/saving.rs`, `reserve.rs` |
 //! | history, branches, and switching the stored branch | `travel.rs`, `mirror/switch.rs`, `branch_switch_header.rs` |
 //! | reopening a stored run | `open_stored_run.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
-//! | names and keys of stored runs | `catalog.rs` |
+//! | names and keys of stored runs | `catalog.rs`, `rename.rs` |
 //! | sharing runs as links and files | `share.rs` and its folder |
 //! | result codes of lessons and challenges | `student_result.rs` |
 //! | percent-decoding of URLs | `percent_decoding.rs` |
@@ -29,9 +30,10 @@
 //! all disks are from the same moment. If the disks never match, they were modified externally, and their
 //! stored contents are added to the record. In both cases the page reload is recorded as an action.
 //!
-//! The key `branches` holds the inactive branches in the file format, as long as nothing else needs the
-//! space. A text that cannot be read completely is never evicted, and is copied to `unreadable-branches/1`,
-//! `unreadable-branches/2`, … before it is overwritten.
+//! The key `branches` holds the inactive branches in the file format. A text that cannot be read completely is
+//! copied to `unreadable-branches/1`, `unreadable-branches/2`, … before it is overwritten.
+//!
+//! Nothing is removed to make room. A run that does not fit stops being saved: see [`Session::set_headroom`].
 //!
 //! Nothing is written while the past is being viewed. Switching branches first writes a header that contains
 //! the end of the new record, then the record blocks and cells that differ, then an ordinary header. If the
@@ -41,6 +43,7 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod branch_switch_header;
+mod budget;
 mod catalog;
 mod disk_diff;
 #[doc(hidden)]
@@ -56,6 +59,7 @@ pub mod percent_decoding;
 pub mod program;
 mod record_blocks;
 mod recovery;
+mod rename;
 mod reserve;
 #[doc(hidden)]
 pub mod saved_run;
@@ -65,8 +69,11 @@ pub mod share;
 pub mod student_result;
 pub mod travel;
 
+#[doc(hidden)]
+pub use budget::SPACE_PROBE_KEY;
 pub use catalog::{
     RunId, StoredRun, delete, duplicate, forget_last, has_branches, last, remember, run_names, stored_runs,
+    try_remember,
 };
 pub use header::{Header, HeaderError, HeaderLine};
 pub use lease::Lease;
@@ -74,6 +81,8 @@ pub use mirror::Rewritten;
 pub use open_stored_run::{OpenError, Opening, Progress};
 pub use pace::Pace;
 pub use panic_backup::RecordText;
+#[doc(hidden)]
+pub use rename::rename;
 pub use reserve::Reserve;
 pub use saved_run::{FoundCells, Saved, Unreadable, read_cells};
 #[doc(hidden)]

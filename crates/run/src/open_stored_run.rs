@@ -7,6 +7,7 @@ use super::record_blocks::RecordBlocks;
 use super::recovery::{RecordMatch, RecoverySearch};
 use super::saved_run::{FoundCells, Saved, Unreadable};
 use super::session::{AlwaysPermit, MemoryOnlyReason, OpenResult, Permit, Session, all_cells_as_changes};
+use super::share::MAX_EVENTS;
 use raftglass_node::store::{STATE, Storage};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, DiskChange, ENGINE, Record, Replay, ReplayError, Setup, SetupError, World};
@@ -140,6 +141,17 @@ impl<S: Storage> Opening<S> {
             Stage::Replay(replay, _) | Stage::Copy(replay, ..) => (replay.progress().0, total),
             Stage::Search(..) => (total, total),
         }
+    }
+
+    /// Checks that the replay stays within [`MAX_EVENTS`]. A longer run can still be opened, but its position
+    /// is more likely to be damaged than real.
+    ///
+    /// # Errors
+    /// Returns [`Unreadable::TooLong`] if it does not.
+    pub fn check_length(&self) -> Result<(), Unreadable> {
+        let positions = self.saved.actions.iter().map(|placed| placed.after);
+        let events = positions.fold(self.saved.header.place.events, u64::max);
+        if events > MAX_EVENTS { Err(Unreadable::TooLong { events }) } else { Ok(()) }
     }
 
     /// Replays about `max_events` more events. Returns the session if the run is now open, and otherwise the

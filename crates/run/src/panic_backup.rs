@@ -29,6 +29,11 @@ impl RecordText {
         Some(self.0.try_borrow().ok()?.clone())
     }
 
+    /// Returns the length of the text in bytes.
+    pub(super) fn len(&self) -> usize {
+        self.0.borrow().len()
+    }
+
     /// Appends an action's line, and returns the previous length of the text in bytes.
     pub(super) fn append(&self, placed: &Placed) -> usize {
         let line = script::print_line(placed);

@@ -1,4 +1,4 @@
-//! Reserves storage space for writes that arrive when the browser's storage is full.
+//! The filler with which releases up to 0.4.0 reserved storage space.
 
 use raftglass_node::store::Storage;
 use std::sync::Arc;
@@ -6,9 +6,8 @@ use std::sync::Arc;
 /// Filler data that reserves storage space, released piece by piece when a `set` fails because storage is
 /// full.
 ///
-/// A server's write is durable in the simulation before it reaches storage, so storage must not reject it.
-/// The failing `set` uses a piece of the reserve instead, and the server's *next* write fails, before any
-/// message that depends on it is sent.
+/// A [`Session`](crate::Session) does not create a reserve. With [headroom](crate::Session::set_headroom), it
+/// removes the filler when space runs short.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reserve {
     /// Number of filler values currently in storage.
@@ -53,6 +52,15 @@ impl Reserve {
         self.pieces = remaining;
         storage.remove(&key(remaining)).is_ok()
     }
+}
+
+/// Removes all filler values. Returns whether that has freed any space.
+pub(super) fn remove_filler(storage: &mut impl Storage) -> bool {
+    let mut removed = false;
+    for key in (0..Reserve::PIECES).map(key) {
+        removed |= storage.get(&key).is_some() && storage.remove(&key).is_ok();
+    }
+    removed
 }
 
 fn key(piece: usize) -> String {

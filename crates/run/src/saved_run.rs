@@ -53,6 +53,12 @@ pub enum Unreadable {
     },
     /// The record cannot be replayed: an action is invalid at its position.
     Impossible(raftglass_sim::ReplayError),
+    /// The replay would exceed [`MAX_EVENTS`](crate::share::MAX_EVENTS). Only
+    /// [`Opening::check_length`](crate::Opening::check_length) returns this.
+    TooLong {
+        /// Number of events that the header or the record requires.
+        events: u64,
+    },
 }
 
 impl Saved {

@@ -3,10 +3,12 @@
 mod driven_by_script;
 mod imported;
 mod random_faults;
+mod saving;
 
 pub use imported::ImportMetadata;
 pub(super) use imported::all_cells_as_changes;
 
+use super::budget::Budget;
 use super::catalog::RunId;
 use super::mirror::Mirror;
 use super::pace::Pace;
@@ -60,7 +62,7 @@ pub enum MemoryOnlyReason {
     View,
     /// The run was imported from a link or file and has not been [kept](Session::keep).
     Shared,
-    /// A write to storage failed.
+    /// A write to storage failed, or would have used the [headroom](Session::set_headroom).
     Refused(StorageError),
     /// Another tab has taken over the run.
     TakenOver,
@@ -71,7 +73,8 @@ pub enum MemoryOnlyReason {
 pub enum Refused {
     /// The action is invalid in the cluster's current state.
     Action(ActionError),
-    /// A simulated disk cannot be freed because the browser's storage is still full. Deleting old runs helps.
+    /// The browser's storage is full. Sessions never return this: a full storage does not affect the simulated
+    /// disks.
     StorageFull,
 }
 
@@ -114,6 +117,9 @@ pub struct Session<S> {
     open_result: OpenResult,
     pub(super) mirror: Result<Mirror<S>, MemoryOnlyReason>,
     pub(super) permit: Box<dyn Permit>,
+    budget: Budget,
+    /// Whether the run is not written for lack of space, although its mirror is kept.
+    pub(super) out_of_space: bool,
     /// Number of invariant violations that no longer pause the run.
     ignored_violations: usize,
     /// Whether `world` is a past state, which is never written to storage.
@@ -174,6 +180,8 @@ impl<S: Storage> Session<S> {
             open_result,
             mirror,
             permit,
+            budget: Budget::default(),
+            out_of_space: false,
             ignored_violations,
             past: false,
             import_metadata: None,
@@ -203,6 +211,7 @@ impl<S: Storage> Session<S> {
     #[must_use]
     pub fn persistence(&self) -> Persistence {
         match &self.mirror {
+            Ok(_) if self.out_of_space => Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)),
             Ok(_) => Persistence::Saved,
             Err(reason) => Persistence::Memory(reason.clone()),
         }
@@ -215,10 +224,11 @@ impl<S: Storage> Session<S> {
         self.past
     }
 
-    /// Returns the name of the stored run, or `None` if the run is in memory only.
+    /// Returns the name of the stored run, or `None` if the run is in memory only. A run that has stopped at
+    /// its [headroom](Session::set_headroom) has a name if its beginning is stored.
     #[must_use]
     pub fn run(&self) -> Option<&RunId> {
-        self.mirror.as_ref().ok().map(Mirror::run)
+        self.mirror.as_ref().ok().filter(|mirror| !self.out_of_space || mirror.is_stored()).map(Mirror::run)
     }
 
     /// Returns a shared handle to the run's setup and actions as text, which is updated with each action.
@@ -232,11 +242,6 @@ impl<S: Storage> Session<S> {
     /// # Errors
     /// Returns [`Refused`] if the action is rejected. The cluster is unchanged.
     pub fn act(&mut self, action: Action) -> Result<Outcome, Refused> {
-        if let (Action::FreeDisk { .. }, Ok(mirror), false) = (&action, &mut self.mirror, self.past)
-            && !mirror.refill_reserve()
-        {
-            return Err(Refused::StorageFull);
-        }
         apply_action(&mut self.world, &self.text, action).map_err(Refused::Action)
     }
 
@@ -295,43 +300,6 @@ impl<S: Storage> Session<S> {
     pub fn ignore_past_violations(&mut self) {
         self.ignored_violations = self.world.violations().len();
     }
-
-    /// Writes pending changes to storage, if there are any. Call it once per frame, after advancing time and
-    /// before drawing.
-    ///
-    /// If storage is full, the affected server's disk is marked as full ([`Action::FillDisk`]). If the space
-    /// reserved for that case is exhausted too, or another tab has taken over the run, the session continues
-    /// in memory; see [`Session::persistence`].
-    pub fn flush(&mut self) {
-        self.write(false);
-    }
-
-    /// Writes pending changes to storage, and unlike [`Session::flush`] also the current position if only
-    /// time has advanced. Call it when playback stops or the page is about to close.
-    pub fn save(&mut self) {
-        self.write(true);
-    }
-
-    fn write(&mut self, force_header: bool) {
-        let Ok(mirror) = &mut self.mirror else { return };
-        if self.past {
-            return;
-        }
-        let failure = if self.permit.holds() {
-            write_changes(mirror, &mut self.world, &self.text, force_header)
-                .err()
-                .map(MemoryOnlyReason::Refused)
-        } else {
-            Some(MemoryOnlyReason::TakenOver)
-        };
-        if let Some(reason) = failure {
-            if matches!(reason, MemoryOnlyReason::Refused(_)) {
-                mirror.discard_if_headerless();
-            }
-            self.world.watch_disks(false);
-            self.mirror = Err(reason);
-        }
-    }
 }
 
 /// Applies an action to `world`. Its line is appended to `text` first, so that the text includes the action
@@ -344,31 +312,6 @@ fn apply_action(world: &mut World, text: &RecordText, action: Action) -> Result<
         text.truncate(before);
     }
     outcome
-}
-
-fn write_changes<S: Storage>(
-    mirror: &mut Mirror<S>,
-    world: &mut World,
-    text: &RecordText,
-    force_header: bool,
-) -> Result<(), StorageError> {
-    let recorded = mirror.actions();
-    let mut changes = mirror.take_changes(world);
-    let changed = !changes.is_empty() || world.record().actions().len() > recorded;
-    loop {
-        let full = mirror.write(world, &changes)?;
-        let mut filled = false;
-        for server in full.iter() {
-            // Fails harmlessly if the disk is already full. Such a disk only changes through manual edits,
-            // which are still mirrored.
-            filled |= apply_action(world, text, Action::FillDisk { server }).is_ok();
-        }
-        if !filled {
-            break;
-        }
-        changes = mirror.take_changes(world);
-    }
-    mirror.write_header(world, changed || force_header)
 }
 
 // Names from earlier releases.

@@ -41,9 +41,9 @@ pub use self::{BranchSwitch as Turn, Difference as Differs, StepResult as Passed
 pub use self::{HistoryRebuild as Boarding, RebuildError as BoardError, RoleKind as Title};
 
 use super::mirror::Rewritten;
-use super::session::{MemoryOnlyReason, Session};
+use super::session::Session;
 use raftglass_node::store::Storage;
-use raftglass_sim::{Action, BranchId, History, Place, Record, World};
+use raftglass_sim::{BranchId, History, Place, Record, World};
 use undo::UndoStep;
 
 /// The history of the open run, with operations to seek in time, branch, undo and redo.
@@ -130,10 +130,10 @@ impl Travel {
     #[must_use]
     pub fn is_saved<S: Storage>(&self, session: &Session<S>, branch: BranchId) -> bool {
         let is_written = || self.saved_branches.iter().any(|(id, ..)| *id == branch);
-        session
-            .mirror
-            .as_ref()
-            .is_ok_and(|mirror| branch == self.active() || mirror.has_branches() && is_written())
+        session.mirror.as_ref().is_ok_and(|mirror| match branch == self.active() {
+            true => !session.out_of_space,
+            false => mirror.has_branches() && is_written(),
+        })
     }
 
     /// Returns a counter that increases whenever the session's world is replaced by a seek, undo or branch
@@ -201,27 +201,6 @@ impl<S: Storage> Session<S> {
         self.past = false;
         self.text.replace(self.world.record());
         self.world.watch_disks(self.mirror.is_ok());
-        let mirror = self.mirror.as_mut().ok()?;
-        let switched = if self.permit.holds() {
-            mirror.switch(before, &self.world).map_err(MemoryOnlyReason::Refused)
-        } else {
-            Err(MemoryOnlyReason::TakenOver)
-        };
-        match switched {
-            Ok((rewritten, full)) => {
-                for server in full.iter() {
-                    // As in a flush, mark the disk as full so that its next write fails. It may already be
-                    // full.
-                    let _ = self.act(Action::FillDisk { server });
-                }
-                self.flush();
-                Some(rewritten)
-            }
-            Err(reason) => {
-                self.world.watch_disks(false);
-                self.mirror = Err(reason);
-                None
-            }
-        }
+        self.rewrite(Some(before))
     }
 }

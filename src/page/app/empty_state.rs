@@ -5,6 +5,7 @@ use crate::page::common::message::open_request::{Access, OpenRequest, RunSource}
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::loading;
+use raftglass_run::Unreadable;
 use raftglass_sim::SetupError;
 use raftglass_text::{self as text, Label};
 use yew::{Callback, Html, html};
@@ -16,6 +17,8 @@ pub enum EmptyState {
         done: u64,
         total: u64,
     },
+    /// The user has stopped the replay.
+    Stopped,
     /// Another tab has the run open.
     OpenInOtherTab(RunInOtherTab),
     Unreadable(UnreadableRun),
@@ -41,6 +44,7 @@ impl EmptyState {
                 <main class="waiting" aria-busy="true">
                     <h1>{ text::NAME }</h1>
                     { loading::progress_bar(text::OPENING, (*done, *total)) }
+                    <p class="choices">{ button(text::STOP, "", Msg::StopOpening, on) }</p>
                 </main>
             },
             EmptyState::Opening { .. } => html! { <main class="waiting" aria-busy="true"></main> },
@@ -52,9 +56,10 @@ impl EmptyState {
                 </main>
             },
             EmptyState::ScriptErrors(problems) => script_errors(problems, request, on),
-            EmptyState::OpenInOtherTab(_) | EmptyState::Unreadable(_) | EmptyState::InvalidSetup(_) => {
-                view_error(self, request, on)
-            }
+            EmptyState::Stopped
+            | EmptyState::OpenInOtherTab(_)
+            | EmptyState::Unreadable(_)
+            | EmptyState::InvalidSetup(_) => view_error(self, request, on),
         }
     }
 
@@ -82,11 +87,18 @@ fn fetch_error_text(outdated: bool) -> Label {
     if outdated { text::OUTDATED } else { text::LATER_NOT_FETCHED }
 }
 
-/// Returns the title and explanation for a run that is locked, unreadable or invalid.
+/// Returns the title and explanation for a run that is locked, unreadable or invalid, or whose replay was stopped.
 fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
     match empty_state {
+        EmptyState::Stopped => Some((text::REPLAY_STOPPED_TITLE, text::REPLAY_STOPPED.to_string())),
         EmptyState::OpenInOtherTab(_) => Some((text::ELSEWHERE_TITLE, text::ELSEWHERE.to_string())),
-        EmptyState::Unreadable(run) => Some((text::UNREADABLE_TITLE, text::unreadable(run.why()))),
+        EmptyState::Unreadable(run) => {
+            let is_too_long = matches!(run.why(), Unreadable::TooLong { .. });
+            Some((
+                if is_too_long { text::TOO_LONG_TITLE } else { text::UNREADABLE_TITLE },
+                text::unreadable(run.why()),
+            ))
+        }
         EmptyState::InvalidSetup(error) => Some((text::IMPOSSIBLE_TITLE, text::impossible(error))),
         EmptyState::Opening { .. } | EmptyState::NotFetched { .. } | EmptyState::ScriptErrors(_) => None,
     }
@@ -103,8 +115,14 @@ fn view_error(empty_state: &EmptyState, request: &OpenRequest, on: &Callback<Msg
         }
         EmptyState::Unreadable(run) => {
             let open = request.with_source(RunSource::FromDisks(run.clone())).into();
-            (Some(text::UNREADABLE), vec![button(text::OPEN_DISKS, "main", open, on)])
+            let mut buttons = vec![button(text::OPEN_DISKS, "main", open, on)];
+            if let Unreadable::TooLong { .. } = run.why() {
+                let replay = request.with_source(RunSource::TooLong(run.clone())).into();
+                buttons.push(button(text::REPLAY_ANYWAY, "", replay, on));
+            }
+            (Some(text::UNREADABLE), buttons)
         }
+        EmptyState::Stopped => (None, vec![button(text::TRY_AGAIN, "main", request.retry().into(), on)]),
         _ => (None, Vec::new()),
     };
     html! {

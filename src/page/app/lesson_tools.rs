@@ -8,9 +8,9 @@ use super::tools::{RunEvent, Slot, Tools, downcast};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::embedding::host::Host;
-use crate::page::learn::card_keys;
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::learning::Learning;
+use crate::page::learn::{Player, card_keys};
 use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
 use raftglass_embed::Panel;
@@ -104,6 +104,10 @@ impl Tools for LessonTools {
         self.learning.has_text()
     }
 
+    fn plays_to_next_text(&self) -> bool {
+        self.learning.player.as_ref().is_some_and(Player::plays_to_next_text)
+    }
+
     fn scene(&self) -> Option<&Scene> {
         self.learning.scene()
     }
@@ -165,6 +169,7 @@ impl LessonTools {
     }
 
     pub fn refresh(&mut self, context: &mut PanelContext) {
+        self.learning.continue_branch_start(context.run, context.timeline);
         self.release_held_lines(context);
         self.notify_host(context);
         if let Some(position) = self.learning.save_position(context.run.session.run()) {

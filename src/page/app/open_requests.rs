@@ -5,7 +5,7 @@
 use super::{App, AppMsg, spawn};
 use crate::page::app::empty_state::EmptyState;
 use crate::page::app::open_run::OpenRun;
-use crate::page::common::browser::{Opened, PageSession, ReplacedBranches};
+use crate::page::common::browser::{KeepReplaced, Opened, PageSession};
 use crate::page::common::message::open_request::{
     Access, Fetching, OpenOptions, OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -44,7 +44,11 @@ impl App {
     fn open_pending(&mut self, ctx: &Context<App>) {
         let Some(PendingRequest { request, ticket, .. }) = &mut self.pending else { return };
         let ticket = ticket.clone();
-        let (mut at, request_has_reply) = (None, request.options.reply.is_some());
+        let mut at = None;
+        // Only a host page's request has a reply. Its `reset` replaces the stored run, and must not fill the
+        // storage with copies.
+        let keep =
+            if request.options.reply.is_some() { KeepReplaced::Never } else { request.options.keep_replaced };
         let script = request.options.script.clone();
         let script = script.as_deref();
         let start = match request.source.clone() {
@@ -88,6 +92,7 @@ impl App {
             ),
             RunSource::OtherTab(elsewhere, access) => OpenTarget::OtherTab(elsewhere, access),
             RunSource::FromDisks(run) => OpenTarget::FromDisks(run),
+            RunSource::TooLong(run) => OpenTarget::TooLong(run),
         };
         // A dialog that the URL requests stays open while the visit's first run opens.
         if !matches!(request.source, RunSource::Visit | RunSource::UrlScript(_)) {
@@ -99,15 +104,12 @@ impl App {
         self.close_run();
         let on_progress = ticket.progress_callback(text::OPENING, &self.on);
         let on = self.on.clone();
-        // Only a host page's request has a reply. Its `reset` replaces the stored run, and must not fill the
-        // storage with copies.
-        let branches = if request_has_reply { ReplacedBranches::Deleted } else { ReplacedBranches::Kept };
         await_step(
             ctx,
             ticket,
-            Box::pin(async move {
-                OpenStepResult::Opened(opening::open(start, at, branches, on_progress, on).await)
-            }),
+            Box::pin(
+                async move { OpenStepResult::Opened(opening::open(start, at, keep, on_progress, on).await) },
+            ),
         );
     }
 
@@ -157,6 +159,14 @@ impl App {
         }
         if self.run.is_none() && !self.write_page.shown {
             self.submit_request(ctx, OpenRequest::new(RunSource::Visit).with_url(UrlChange::Keep));
+        }
+    }
+
+    /// Stops the replay that opens a run. The request stays, so that the user can try again.
+    pub(super) fn stop_opening(&mut self) {
+        if let (None, EmptyState::Opening { .. }) = (&self.run, &self.empty_state) {
+            self.ticket.next();
+            self.empty_state = EmptyState::Stopped;
         }
     }
 
@@ -211,7 +221,7 @@ impl App {
     /// asks for.
     fn set_run(&mut self, session: PageSession) {
         let Some(PendingRequest { request, .. }) = self.pending.take() else { return };
-        let OpenOptions { autoplay, starts_introduction, script, url, reply } = request.options;
+        let OpenOptions { autoplay, starts_introduction, script, url, reply, .. } = request.options;
         // A link or file changes the URL only now that it has turned out to be a run.
         match request.source {
             RunSource::Link => self.leave_task_for_link(),
@@ -232,7 +242,8 @@ impl App {
         let script = script.filter(|_| is_new || matches!(request.source, RunSource::Continue(..)));
         self.navigation.on_opened(session.run(), script.as_ref().is_some_and(|start| start.task.is_some()));
         // A script controls playback itself.
-        let (playing, starts_introduction) = (autoplay && script.is_none(), starts_introduction && is_new);
+        let playing = autoplay && script.is_none() && session.persistence() != opening::STORAGE_FULL;
+        let starts_introduction = starts_introduction && is_new;
         let playback = Playback::new(playing && !starts_introduction, self.speed);
         let mut run = OpenRun::new(session, playback, self.layout, self.panels_open, self.on.clone());
         run.extend_tools(script);

@@ -3,6 +3,7 @@
 mod frame;
 mod introduction;
 mod layout;
+mod save_status;
 mod tool_loading;
 mod update;
 
@@ -45,6 +46,8 @@ pub struct OpenRun {
     introduced: bool,
     /// The last known save status, for detecting when saving stops.
     save_status: Persistence,
+    /// Whether the user has closed the banner about the full storage.
+    continues_unsaved: bool,
     painter: Option<Painter>,
     snapshot: Snapshot,
     narrator: Narrator,
@@ -155,6 +158,7 @@ impl OpenRun {
             snapshot: Snapshot::new(session.world()),
             may_have_task: tool_loading::may_have_task(&session),
             save_status: session.persistence(),
+            continues_unsaved: false,
             session,
             playback,
             introduction: None,

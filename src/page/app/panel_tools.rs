@@ -125,6 +125,10 @@ impl Tools for PanelTools {
         self.lessons.has_text() || self.panels.rules.is_exercise()
     }
 
+    fn plays_to_next_text(&self) -> bool {
+        self.lessons.plays_to_next_text()
+    }
+
     fn scene(&self) -> Option<&Scene> {
         self.lessons.scene()
     }
@@ -197,6 +201,8 @@ impl PanelTools {
         let learning = &self.lessons.learning;
         if dialog == Some(Dialog::Share) {
             self.share.begin(run, &timeline.branch_heads(run.session), learning.script());
+        } else {
+            self.share.close();
         }
         self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
         self.picture.open(run, timeline, dialog == Some(Dialog::Picture));

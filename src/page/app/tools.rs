@@ -39,6 +39,12 @@ pub trait Tools: Any {
         false
     }
 
+    /// Returns whether a task is on its way to its next text, where it pauses by itself. The reader may have no
+    /// button to continue it before that.
+    fn plays_to_next_text(&self) -> bool {
+        false
+    }
+
     /// Returns the picture of the open lesson or challenge. Other texts are always shown beside the panels.
     fn scene(&self) -> Option<&Scene> {
         None

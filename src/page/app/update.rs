@@ -41,15 +41,22 @@ impl App {
                 if !all_deleted {
                     self.show_notice(text::NOT_DELETED.as_str());
                 }
+                browser::retry_preferences(|notice| self.dismiss_notice(&notice.into()));
+                self.handle_message(ctx, Msg::RetrySaving);
                 self.refresh_saved_runs();
+            }
+            Msg::SavingResumed => self.register_run(),
+            Msg::StopOpening => {
+                self.stop_opening();
+                self.load_views(ctx);
             }
             Msg::Import(msg) => return self.inbox.handle_message(&msg),
             Msg::Trace(msg) => return self.inbox.handle_trace_message(msg),
             Msg::LoadViews => self.load_views(ctx),
-            // The dialog belongs to the cluster's page, which *Write Raft* covers.
-            Msg::Dialog(Some(Dialog::Learn)) if self.write_page.shown => {
+            // These dialogs belong to the cluster's page, which *Write Raft* covers.
+            Msg::Dialog(dialog @ Some(Dialog::Learn | Dialog::NewRun)) if self.write_page.shown => {
                 self.handle_message(ctx, Msg::WriteRaft(false));
-                self.show_dialog(ctx, Some(Dialog::Learn));
+                self.show_dialog(ctx, dialog);
             }
             Msg::Dialog(dialog) => self.show_dialog(ctx, dialog),
             Msg::WriteRaft(shown) if shown == self.write_page.shown => return false,
@@ -97,6 +104,18 @@ impl App {
         true
     }
 
+    /// Records the open run as the one that a reload opens, in case it has been stored for the first time.
+    fn register_run(&mut self) {
+        let Some(run) = &self.run else { return };
+        if let Some(id) = run.id() {
+            if opening::embed_run(&self.options).is_none() {
+                browser::remember_as_last(id);
+            }
+            browser::record_use(id);
+            self.navigation.on_opened(Some(id), run.task_kind().is_some());
+        }
+    }
+
     fn follow_host(&mut self, ctx: &Context<App>, host_theme: embed::Theme, language: Option<Language>) {
         if let Some(theme) = self.theme.as_mut().filter(|_| self.follows_host_theme) {
             theme.choose(host_theme);
@@ -139,7 +158,7 @@ impl App {
     fn reload(&mut self) {
         let with_link = self.run.as_mut().is_some_and(|run| {
             run.handle_message(Msg::Unload);
-            run.id().is_none() && run.notify(RunEvent::Reload)
+            !run.is_saved() && run.notify(RunEvent::Reload)
         });
         if !with_link {
             browser::reload(None);

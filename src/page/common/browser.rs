@@ -3,6 +3,7 @@
 
 mod animation;
 pub(crate) mod course_scope;
+pub(crate) mod failed_writes;
 pub(crate) mod host_settings;
 mod import;
 mod lifecycle;
@@ -23,12 +24,15 @@ pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
 pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
 pub use lock::{Locked, TabLock, lock};
 pub use open_file_cache::{forget_file, has_kept_file, keep_file, kept_file};
+pub(crate) use page_session::{
+    KeepReplaced, ReplacedRun, discard_run, remember_as_last, replace_run_and_report,
+};
 pub use page_session::{
     Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, delete_run,
     fast_forward, last_run_of_tab, open, replace_run, runs,
 };
-pub(crate) use page_session::{ReplacedBranches, discard_run, replace_run_and_report};
 pub use preferences::{preference, set_preference};
+pub(crate) use preferences::{retry_preferences, save_progress};
 pub(crate) use run_metadata::is_stored;
 pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
 pub use wait::{wait_for_paint, yield_now};

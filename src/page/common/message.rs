@@ -100,6 +100,14 @@ pub enum Msg {
     DeleteRuns(Vec<RunId>),
     /// Deleting saved runs has finished: `true` if all were deleted.
     RunsDeleted(bool),
+    /// Tries again to save a run for which the storage had no space.
+    RetrySaving,
+    /// The run is saved again, after the storage had no space for it.
+    SavingResumed,
+    /// Closes the banner about the full storage, and continues the run.
+    ContinueUnsaved,
+    /// Stops the replay that opens a saved run.
+    StopOpening,
     /// The page is being unloaded.
     Unload,
     /// The web server has a newer version of the page.

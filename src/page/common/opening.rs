@@ -2,8 +2,8 @@
 //! result.
 
 use crate::page::common::browser::{
-    self, Area, Opened, PageSession, ProgressCallback, ReplacedBranches, Request, RunChoice, RunInOtherTab,
-    UnreadableRun, WebStorage, course_scope, task_runs,
+    self, Area, KeepReplaced, Opened, PageSession, ProgressCallback, ReplacedRun, Request, RunChoice,
+    RunInOtherTab, UnreadableRun, WebStorage, course_scope, task_runs,
 };
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::Access;
@@ -37,6 +37,8 @@ pub enum OpenTarget {
     OtherTab(RunInOtherTab, Access),
     /// A new run that starts with the disks of a run whose list of actions is unreadable.
     FromDisks(UnreadableRun),
+    /// A stored run that exceeds the event limit.
+    TooLong(UnreadableRun),
 }
 
 /// Returns the run that a visit starts with. An embedded page without an ID stays in memory, because all
@@ -137,25 +139,30 @@ pub fn random_seed() -> u64 {
 }
 
 /// Opens a run. A new run is fast-forwarded to the virtual time `at` before it is shown. `on` receives a
-/// notice if it replaces a run with branches. In an embedded page, those are treated as `wanted`.
+/// notice if it replaces a run with the user's changes. `keep` applies to the run of an embedded page.
 pub async fn open(
     target: OpenTarget,
     at: Option<Micros>,
-    wanted: ReplacedBranches,
+    keep: KeepReplaced,
     on_progress: ProgressCallback,
     on: Callback<Msg>,
 ) -> Opened {
     let progress = Rc::clone(&on_progress);
+    if keep == KeepReplaced::Always && matches!(target, OpenTarget::Request(_)) {
+        // The new run has an ID of its own, so the earlier one stays where it is.
+        on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.to_string()));
+    }
     let mut opened = match target {
         OpenTarget::Request(request) => browser::open(request, on_progress).await,
         OpenTarget::Replace { run, area, setup } => {
-            replace_run(run, area, setup, true, wanted, on_progress, &on).await
+            replace_run(run, area, setup, true, keep, on_progress, &on).await
         }
         OpenTarget::Task { run, setup, replace } => open_task(run, setup, replace, on_progress, &on).await,
         OpenTarget::OtherTab(elsewhere, Access::Original) => elsewhere.again(on_progress).await,
         OpenTarget::OtherTab(elsewhere, Access::Copy) => elsewhere.copy(on_progress).await,
         OpenTarget::OtherTab(elsewhere, Access::View) => elsewhere.view(on_progress).await,
         OpenTarget::FromDisks(run) => run.start_from_disks(on_progress).await,
+        OpenTarget::TooLong(run) => run.replay_anyway(on_progress).await,
     };
     if let (Opened::Ready(session), Some(at)) = (&mut opened, at) {
         browser::fast_forward(session, at, progress).await;
@@ -163,21 +170,20 @@ pub async fn open(
     opened
 }
 
-/// Replaces a stored run with a new one, and tells the user what has happened to its branches.
+/// Replaces a stored run with a new one, and tells the user what has happened to their changes.
 async fn replace_run(
     run: RunId,
     area: Area,
     setup: Setup,
     embedded: bool,
-    wanted: ReplacedBranches,
+    keep: KeepReplaced,
     on_progress: ProgressCallback,
     on: &Callback<Msg>,
 ) -> Opened {
-    let (opened, branches) =
-        browser::replace_run_and_report(run, area, setup, embedded, wanted, on_progress).await;
-    match branches {
-        Some(ReplacedBranches::Kept) => on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.to_string())),
-        Some(ReplacedBranches::Deleted) => on.emit(Msg::Notice(text::REPLACED_RUN_DELETED.to_string())),
+    let (opened, fate) = browser::replace_run_and_report(run, area, setup, embedded, keep, on_progress).await;
+    match fate {
+        Some(ReplacedRun::Kept) => on.emit(Msg::Notice(text::REPLACED_RUN_KEPT.to_string())),
+        Some(ReplacedRun::Deleted) => on.emit(Msg::Notice(text::REPLACED_RUN_DELETED.to_string())),
         None => {}
     }
     opened
@@ -191,8 +197,8 @@ async fn open_task(
     on: &Callback<Msg>,
 ) -> Opened {
     if replace {
-        let kept = ReplacedBranches::Kept;
-        match replace_run(run, Area::Local, setup.clone(), false, kept, on_progress.clone(), on).await {
+        let keep = KeepReplaced::IfBranched;
+        match replace_run(run, Area::Local, setup.clone(), false, keep, on_progress.clone(), on).await {
             Opened::Elsewhere(_) => run = task_runs::new_task_run_id(),
             opened => return opened,
         }
@@ -247,17 +253,23 @@ fn corrupt_disks_notice(world: &World) -> Option<String> {
     (!servers.is_empty()).then(|| text::refused_disks(servers))
 }
 
-/// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be.
+/// The save status of a run for which the browser's storage has no space.
+pub const STORAGE_FULL: Persistence = Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full));
+
+/// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be. A full storage
+/// has a banner instead.
 pub fn unsaved_notice(status: &Persistence) -> Option<String> {
     match status {
-        Persistence::Saved | Persistence::Memory(MemoryOnlyReason::Asked | MemoryOnlyReason::Shared) => None,
+        Persistence::Saved
+        | Persistence::Memory(
+            MemoryOnlyReason::Asked
+            | MemoryOnlyReason::Shared
+            | MemoryOnlyReason::Refused(StorageError::Full),
+        ) => None,
         Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.to_string()),
         Persistence::Memory(MemoryOnlyReason::TakenOver) => Some(text::TAKEN_OVER.to_string()),
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Blocked)) => {
             Some(text::STORAGE_BLOCKED.to_string())
-        }
-        Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)) => {
-            Some(text::STORAGE_FULL.to_string())
         }
         Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Failed(message))) => {
             Some(text::storage_failed(message))

@@ -5,6 +5,7 @@ mod messages;
 mod position;
 mod resume;
 mod scene;
+mod start;
 mod steps;
 
 use super::card_focus::CardFocus;
@@ -12,28 +13,25 @@ use super::challenge::{ChallengeTask, ChallengeView};
 use super::lesson_card::StepView;
 use super::practice::question::{QuestionTask, QuestionView};
 use super::practice::question_code::QuestionCode;
-use super::{Player, Score, card, script_loading, task_resumption};
+use super::{Player, Score, card, script_loading};
 use crate::page::common::browser::PageSession;
 use crate::page::common::message::Msg;
-use crate::page::common::message::panels::RulesMsg;
-use crate::page::common::message::script_start::{ScriptStart, Task};
+use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::memoized_component::{Part, part};
 use crate::page::timeline::Timeline;
-use raftglass_embed::{Panel, ScriptSource};
-use raftglass_run::OpenResult;
+use raftglass_embed::ScriptSource;
 use raftglass_run::travel::Travel;
 use raftglass_script::script::Script;
-use raftglass_sim::Micros;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::{lessons, practice_ui};
 use raftglass_text::panels::scripts;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
-use resume::{reload_challenge, resume_task};
+use resume::reload_challenge;
+use start::BranchStart;
 use std::borrow::Cow;
-use std::rc::Rc;
 use yew::{Callback, Html};
 
 /// The learning state of the open run: the script player, and the lesson, challenge or exam question.
@@ -41,9 +39,9 @@ use yew::{Callback, Html};
 pub struct Learning {
     pub player: Option<Player>,
     task: Option<OpenTask>,
-    /// The script that produced this run, if the run came from a shared link or file.
+    /// The script that produced this run, if the run came from a shared link or file, or was reopened.
     source_script: Option<Script>,
-    /// Whether the card offers to play the script of a shared run from its beginning.
+    /// Whether the card offers to play `source_script` from its beginning.
     offers_replay: bool,
     step: Option<StepView>,
     scene: Option<Scene>,
@@ -64,6 +62,11 @@ pub struct Learning {
     /// Whether reopening the run of a challenge has restarted the servers. That is not part of the attempt,
     /// and is undone once the timeline has loaded the history.
     undoes_restart: bool,
+    branch_start: BranchStart,
+    /// The script that started while its run could not be stored, until it is stored with the run.
+    unsaved_start: Option<ScriptStart>,
+    /// The last stored number of the script's own actions.
+    saved_action_count: usize,
 }
 
 /// The state of an open task. A lesson's state is all in the [`Player`].
@@ -75,63 +78,6 @@ enum OpenTask {
 }
 
 impl Learning {
-    /// Creates the state for a run that has just opened: resumes `source_script` (the script of a shared
-    /// run), starts the `requested` script, or resumes the lesson, challenge or question that is stored with
-    /// the run.
-    pub fn new(
-        run: &mut RunState,
-        source_script: Option<Script>,
-        requested: Option<Rc<ScriptStart>>,
-    ) -> Learning {
-        let resumed = source_script.as_ref().and_then(|script| Player::resume(script, run.session));
-        let mut learning =
-            Learning { offers_replay: source_script.is_some(), source_script, ..Learning::default() };
-        if let Some(player) = resumed {
-            run.playback.playing &= !player.is_paused();
-            learning.start(player, run);
-        } else if let Some(start) = requested {
-            learning.begin(&start, run);
-        } else if let Some(id) = run.session.run().cloned() {
-            resume_task(&id, run);
-        }
-        learning
-    }
-
-    fn begin(&mut self, start: &ScriptStart, run: &mut RunState) {
-        self.is_task_run = start.task.is_some();
-        run.session.run().into_iter().for_each(|id| task_resumption::save(id, start));
-        match &start.task {
-            Some(Task::Challenge(loaded)) if *run.session.open_result() != OpenResult::New => {
-                self.resume_challenge(loaded, run);
-            }
-            Some(Task::Rules) => {
-                self.task = Some(OpenTask::Rules);
-                run.on.emit(RulesMsg::Write.into());
-            }
-            _ => {
-                run.playback.playing = start.autoplay || start.at > Micros::ZERO;
-                self.start(Player::begin(run.session, start), run);
-            }
-        }
-    }
-
-    fn start(&mut self, player: Player, run: &RunState) {
-        self.script_has_text = player.has_text();
-        // In a lesson, the script panel would reveal the answers.
-        if player.start.shows_panel && !player.is_lesson() {
-            run.on.emit(Msg::RaisePanel(Panel::Script));
-        }
-        self.task = match &player.start.task {
-            Some(Task::Challenge(posed)) => ChallengeTask::new(posed.clone()).map(OpenTask::Challenge),
-            Some(Task::Question(posed)) => QuestionCode::loaded()
-                .map(|code| OpenTask::Question((code.start)(posed.clone(), run, &mut self.focus))),
-            _ => None,
-        };
-        // A lesson that was shared at its end keeps its cluster as it is.
-        self.needs_recovery = player.is_teaching() && !player.has_ended();
-        self.player = Some(player);
-    }
-
     /// Returns the kind of the open task, or `None` if there is none or its card was closed.
     pub fn kind(&self) -> Option<TaskKind> {
         match &self.task {
@@ -178,7 +124,8 @@ impl Learning {
 
     /// Returns whether the script is still fast-forwarding to its start position.
     pub fn is_fast_forwarding(&self) -> bool {
-        self.player.as_ref().is_some_and(Player::is_fast_forwarding)
+        matches!(self.branch_start, BranchStart::Waiting(_))
+            || self.player.as_ref().is_some_and(Player::is_fast_forwarding)
     }
 
     fn built_in_challenge(&self) -> Option<&'static ChallengeCard> {
@@ -208,6 +155,7 @@ impl Learning {
     /// unless the reader can return to that position.
     fn active_player(&mut self, run: &RunState) -> Option<&mut Player> {
         let player = self.running_player()?;
+        player.detect_reader_actions(run.session);
         if player.is_in_sync(run.session) {
             return Some(player);
         }

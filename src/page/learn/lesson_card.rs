@@ -61,7 +61,7 @@ pub struct StepView {
     pub tried_other_action: bool,
     /// The index of the script's line with the latest text.
     pub line: usize,
-    /// Whether the run was shared, so that the card offers to play its script from the beginning.
+    /// Whether the run was shared or reopened, so that the card offers to play its script from the beginning.
     pub offers_replay: bool,
     pub score: Option<Score>,
     pub lesson: Option<&'static Lesson>,

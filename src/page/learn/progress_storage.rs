@@ -22,7 +22,7 @@ pub fn progress() -> Progress {
 pub fn update_progress(change: impl FnOnce(&mut Progress)) {
     let mut progress = progress();
     change(&mut progress);
-    browser::set_preference(PROGRESS_KEY, &progress.to_string());
+    browser::save_progress(PROGRESS_KEY, &progress.to_string());
 }
 
 /// Loads the learner's results in exam questions.
@@ -33,7 +33,7 @@ pub fn learner() -> Learner {
 pub fn update_learner(change: impl FnOnce(&mut Learner)) {
     let mut learner = learner();
     change(&mut learner);
-    browser::set_preference(LEARNER_KEY, &learner.to_string());
+    browser::save_progress(LEARNER_KEY, &learner.to_string());
 }
 
 pub fn save_task(run: &RunId, task: &TaskNote) {

@@ -13,7 +13,7 @@ use raftglass_embed::{MAX_SEEK_TIME, SCRIPT_END};
 use raftglass_run::Pace;
 use raftglass_run::share::performance_at;
 use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
-use raftglass_sim::{BranchId, Invariant, Micros, Place};
+use raftglass_sim::{Actions, BranchId, Invariant, Micros, Place};
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::scene::prompt_is_next;
@@ -42,9 +42,11 @@ pub struct Player {
     pub lesson_state: LessonState,
     /// Whether the user has stopped the script before its end.
     pub stopped: bool,
-    /// The position at which the script left the run (virtual time and event count), and the number of
-    /// actions up to there.
-    position: (Place, usize),
+    /// The position at which the script left the run (virtual time and event count), and the actions up to
+    /// there.
+    position: (Place, Actions),
+    /// Whether the reader has acted between two of the script's steps.
+    has_reader_actions: bool,
     /// The branch in which the script plays; `None` until the timeline has loaded the history.
     branch: Option<BranchId>,
     /// Whether the player is fast-forwarding to [`ScriptStart::at`].
@@ -94,7 +96,8 @@ impl Player {
             highlight_left_ms: 0.0,
             lesson_state: LessonState::default(),
             stopped: false,
-            position: (Place::default(), 0),
+            position: Default::default(),
+            has_reader_actions: false,
             branch: None,
             history: StepHistory::default(),
         }
@@ -141,13 +144,15 @@ impl Player {
     /// A custom script allows the reader's actions during a pause, since it may ask for them; a built-in one
     /// does not, and neither does a prompt.
     pub fn is_in_sync(&self, session: &PageSession) -> bool {
-        let ((place, actions), (expected_place, expected_actions)) = (position(session), self.position);
-        place == expected_place
-            && if self.is_built_in() || self.is_prompting() {
-                actions == expected_actions
-            } else {
-                actions >= expected_actions
-            }
+        let ((place, actions), world) = (&self.position, session.world());
+        let allows_more = !self.is_built_in() && !self.is_prompting();
+        // Another branch may have other actions at the same position.
+        Place::of(world) == *place
+            && world
+                .record()
+                .actions()
+                .first_difference(actions)
+                .is_none_or(|index| allows_more && index == actions.len())
     }
 
     /// Remembers `active` as the branch in which the script plays, if the run is where the script left it.
@@ -160,14 +165,25 @@ impl Player {
     /// Returns the point to return to if the reader has changed the run: the branch, the position, and the
     /// number of actions there. Returns `None` if the run still follows the script.
     pub fn diverged_at(&self, session: &PageSession) -> Option<(BranchId, Place, usize)> {
-        let (place, actions) = self.position;
+        let (place, actions) = (self.position.0, self.position.1.len());
         let diverged = !self.is_over() && !session.is_past() && !self.is_in_sync(session);
         self.branch.filter(|_| diverged).map(|branch| (branch, place, actions))
     }
 
+    /// Notes whether the reader has acted since the script's last step. Call it before the script continues.
+    pub fn detect_reader_actions(&mut self, session: &PageSession) {
+        self.has_reader_actions |= session.world().record().actions().len() > self.position.1.len();
+    }
+
+    /// Returns the number of actions that the script has applied, or `None` if the reader's are among them.
+    pub fn own_action_count(&self) -> Option<usize> {
+        (!self.has_reader_actions).then_some(self.position.1.len())
+    }
+
     /// Records the run's current position as the script's.
     pub fn mark_position(&mut self, session: &PageSession) {
-        self.position = position(session);
+        let world = session.world();
+        self.position = (Place::of(world), world.record().actions().clone());
     }
 
     /// Returns whether the script belongs to a lesson, challenge or exam question, after which the cluster is
@@ -207,6 +223,11 @@ impl Player {
 
     pub fn is_fast_forwarding(&self) -> bool {
         (self.seeking_start || self.target_step > 0) && !self.is_over()
+    }
+
+    /// Returns whether the script is a running lesson, or a task that is fast-forwarding to its start.
+    pub fn plays_to_next_text(&self) -> bool {
+        !self.is_over() && self.is_shown_as_lesson() || self.start.task.is_some() && self.is_fast_forwarding()
     }
 
     /// Returns whether the script has reached its end without a failure.
@@ -445,9 +466,4 @@ impl Player {
 
 fn is_violated(invariant: Invariant, run: &RunState) -> bool {
     run.session.world().violations().iter().any(|violation| violation.invariant == invariant)
-}
-
-fn position(session: &PageSession) -> (Place, usize) {
-    let world = session.world();
-    (Place::of(world), world.record().actions().len())
 }

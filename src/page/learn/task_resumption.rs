@@ -1,17 +1,17 @@
 //! Stores a task with its run, and creates the requests that resume it from there.
 //!
 //! An attempt at a challenge continues in its stored run. All other tasks are replayed up to their stored
-//! position, in a run that replaces the stored one.
+//! position: in a run that replaces the stored one or, if that has branches, in a new branch of it.
 
 use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
-use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start};
-use crate::page::common::browser::{self, WebStorage, run_note, set_run_note};
+use super::{progress_storage, script_origin};
+use crate::page::common::browser::{self, Area, WebStorage, run_note, set_run_note};
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::page::share::saved_runs;
-use raftglass_run::{RunId, script_hash};
+use raftglass_run::{RunId, has_branches};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;
 use raftglass_sim::Micros;
@@ -26,12 +26,10 @@ const SCRIPT_KEY: &str = "script";
 const DEMONSTRATION_KEY: &str = "demonstration";
 /// The metadata key of the number of hints that a challenge shows.
 const HINTS_KEY: &str = "hints";
-/// The metadata key of the hash of a custom task's script.
-const SCRIPT_HASH_KEY: &str = "script-hash";
 
-/// Stores the task that starts in a run.
+/// Stores the task or script that starts in a run.
 pub fn save(run: &RunId, start: &ScriptStart) {
-    let Some(task) = &start.task else { return };
+    let Some(task) = &start.task else { return script_origin::save_if_in_url(run, &start.script) };
     let note = match task {
         Task::Lesson(mark) => TaskNote::Lesson(mark.clone()),
         Task::CustomLesson(custom) => {
@@ -64,7 +62,7 @@ pub fn save(run: &RunId, start: &ScriptStart) {
         }
         _ => None,
     };
-    custom_script.into_iter().for_each(|script| set_run_note(run, SCRIPT_HASH_KEY, &script_hash(script)));
+    custom_script.into_iter().for_each(|script| script_origin::save(run, script));
     progress_storage::save_task(run, &note);
 }
 
@@ -81,6 +79,22 @@ pub fn count_hint(run: &RunId) {
 pub fn open_saved(run: &RunId) -> OpenRequest {
     let resumed = StoredTask::of(run).filter(|stored| stored.is_open).and_then(|stored| stored.resume(true));
     resumed.unwrap_or_else(|| OpenRequest::new(RunSource::Saved(run.clone())))
+}
+
+/// Makes a request that would replace a stored run with branches replay its task in a new branch of that run.
+/// Other requests are returned unchanged.
+pub fn beside_branches(mut request: OpenRequest) -> OpenRequest {
+    if let (RunSource::Replace(run, setup), Some(start)) = (&request.source, &mut request.options.script) {
+        let fits = |storage: WebStorage| {
+            has_branches(&storage, run)
+                && saved_runs::header(&storage, run).is_some_and(|header| header.setup == **setup)
+        };
+        if [Area::Local, Area::Session].into_iter().any(|area| WebStorage::open(area).is_ok_and(fits)) {
+            Rc::make_mut(start).in_new_branch = true;
+            request.source = RunSource::Continue(run.clone(), setup.clone());
+        }
+    }
+    request
 }
 
 /// A saved run with its task.
@@ -102,11 +116,6 @@ impl StoredTask {
         run_note(&self.run, DEMONSTRATION_KEY).is_some()
     }
 
-    /// Returns whether this is a custom task whose script has been edited since, and is now `script`.
-    pub fn is_outdated(&self, script: &Script) -> bool {
-        run_note(&self.run, SCRIPT_HASH_KEY).is_some_and(|hash| hash != script_hash(script))
-    }
-
     fn previous_run(&self) -> Option<RunId> {
         RunId::new(&run_note(&self.run, PREVIOUS_RUN_KEY)?)
     }
@@ -120,7 +129,7 @@ impl StoredTask {
         Some(script_loading::request_after_fetch(Box::new(move || {
             let stored = self.clone();
             Box::pin(async move {
-                let request = stored.load().await?.ok_or_else(Vec::new)?;
+                let request = beside_branches(stored.load().await?.ok_or_else(Vec::new)?);
                 let task = request.options.script.as_ref().and_then(|start| start.task.as_ref());
                 let url = task.map_or(UrlChange::Keep, Task::url);
                 let request = request.with_url(url);

@@ -1,12 +1,16 @@
 //! Creates the request that opens the script or task in the page's URL: on a visit, after a reload, and after
 //! *Back* or *Forward*.
+//!
+//! A task resumes at its position. Any other stored run is reopened, unless its script has changed. In that case
+//! the new run takes its place, and it is kept only if the user has acted in it.
 
 use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
 use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
-use super::task_resumption::StoredTask;
-use crate::page::common::browser::{self, RunChoice, course_scope, host_settings};
+use super::script_origin::{self, has_user_actions, is_outdated};
+use super::task_resumption::{self, StoredTask};
+use crate::page::common::browser::{self, Area, KeepReplaced, RunChoice, course_scope, host_settings};
 use crate::page::common::dom::url;
 use crate::page::common::message::open_request::{
     Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange,
@@ -35,22 +39,53 @@ pub fn read(options: &Options) -> Fetching {
 }
 
 async fn request(options: &Options) -> Result<OpenRequest, Problems> {
-    let (run, is_embed_run) = match opening::embed_run(options) {
-        Some(RunChoice::Own(run, _)) => (Some(run), true),
-        Some(_) => (None, false),
-        None => (browser::last_run_of_tab(), false),
+    let (run, embed_area) = match opening::embed_run(options) {
+        Some(RunChoice::Own(run, area)) => (Some(run), Some(area)),
+        Some(_) => (None, None),
+        None => (browser::last_run_of_tab(), None),
     };
+    let run = run.filter(browser::is_stored);
     let stored = run.as_ref().and_then(StoredTask::of);
-    let mut request = start_or_resume(options, stored.as_ref()).await?.with_url(UrlChange::Keep);
-    request.options.autoplay = !options.paused;
-    if let RunSource::New(setup) = &request.source {
-        let start = request.options.script.as_deref();
-        let restarts = is_embed_run && run.zip(start).is_some_and(|(run, start)| replaces(&run, start));
-        if !restarts {
-            request.source = RunSource::UrlScript(setup.clone());
+    script_origin::set_url_script(None);
+    let mut request = match (start_or_resume(options, stored.as_ref()).await, &run) {
+        (Ok(request), _) => request,
+        // A script that cannot be fetched, as without a network, is not known to have changed.
+        (Err(problems), Some(run))
+            if embed_area.is_none()
+                && stored.is_none()
+                && problems.iter().all(|problem| problem.position.is_none()) =>
+        {
+            OpenRequest::new(RunSource::Saved(run.clone()))
+        }
+        (Err(problems), _) => return Err(problems),
+    };
+    if let (RunSource::New(setup), Some(start)) = (request.source.clone(), request.options.script.clone()) {
+        request.source = RunSource::UrlScript(setup.clone());
+        match (run, embed_area) {
+            (Some(run), Some(area)) if start.task.is_none() && stored.is_none() && is_outdated(&run) => {
+                request.source = RunSource::New(setup);
+                if has_user_actions(&run, area) {
+                    request.options.keep_replaced = KeepReplaced::Always;
+                }
+            }
+            (Some(run), Some(_)) if replaces(&run, &start) => request.source = RunSource::New(setup),
+            // The tab may also show a run of another script, which the user has opened from the list.
+            (Some(run), None) if script_origin::was_edited(&run) => {
+                // Any reload replays a lesson, and keeps only the actions in its branches.
+                let is_lesson = stored
+                    .is_some_and(|stored| stored.is_open && matches!(stored.note, TaskNote::OwnLesson(..)));
+                if !is_lesson && has_user_actions(&run, Area::Local) {
+                    request.options.keep_replaced = KeepReplaced::Always;
+                } else {
+                    browser::discard_run(run).await;
+                }
+            }
+            (Some(run), None) if !always_shows_task(&start) => request.source = RunSource::Saved(run),
+            _ => {}
         }
     }
-    Ok(request)
+    request.options.autoplay = !options.paused;
+    Ok(task_resumption::beside_branches(request).with_url(UrlChange::Keep))
 }
 
 /// Returns whether the URL's task replaces the stored run of an embedded page, which holds no position in
@@ -58,11 +93,11 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
 fn replaces(run: &RunId, start: &ScriptStart) -> bool {
     // An iframe's URL does not change when the user goes on to another task, which then resumes by itself.
     let is_in_other_task = url::history().is_none() && progress_storage::open_task(run).is_some();
-    browser::is_stored(run) && always_shows_task(start) && (!is_in_other_task || !url::shows_exits())
+    always_shows_task(start) && (!is_in_other_task || !url::shows_exits())
 }
 
-/// Returns whether an embedded page opens its task again after it has ended or was closed. Otherwise the host
-/// page continues with the stored cluster.
+/// Returns whether the URL's task opens again after it has ended or was closed. Otherwise the stored cluster
+/// continues.
 fn always_shows_task(start: &ScriptStart) -> bool {
     match &start.task {
         None => false,
@@ -92,8 +127,10 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
         Some(ScriptSource::Text(text)) => ("", parse_script(text)?),
         None => ("", parse_script("")?),
     };
+    let script = Rc::new(script);
+    script_origin::set_url_script(Some(script.clone()));
     // An author who reloads an edited script sees it from its beginning. A course's students keep their place.
-    let stored = stored.filter(|stored| options.persist.is_some() || !stored.is_outdated(&script));
+    let stored = stored.filter(|stored| options.persist.is_some() || !is_outdated(&stored.run));
     if let Some(challenge) = Challenge::of(&script) {
         script_loading::check_length(&challenge)?;
         let loaded = Rc::new(LoadedChallenge { challenge, card: ChallengeCard::at(url) });
@@ -111,11 +148,11 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
             Some(lesson) => Some(Task::Lesson(Bookmark::at(lesson, 0))),
             None => has_questions(&script).then_some(Task::CustomLesson(custom)),
         },
-        ..ScriptStart::new(Rc::new(script), None)
+        ..ScriptStart::new(script, None)
     };
     let stored = stored.filter(|stored| stored.is_open || always_shows_task(&start));
     let resumed = stored.filter(|stored| resume_at(&mut start, &stored.note));
-    if let Some(stored) = resumed.filter(|stored| stored.is_outdated(&start.script)) {
+    if let Some(stored) = resumed.filter(|stored| is_outdated(&stored.run)) {
         course_scope::leave_if_unowned(&stored.run);
     }
     if let Some(position) = host_settings::get("position").and_then(|position| TaskNote::read(&position)) {

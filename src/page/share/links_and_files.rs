@@ -8,7 +8,7 @@ use crate::page::common::dom::generated_file::{Content, File};
 use crate::page::common::dom::url;
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
-use crate::page::common::message::{Msg, Selection};
+use crate::page::common::message::{Dialog, Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download;
 use crate::page::share::import;
@@ -31,6 +31,8 @@ pub struct Share {
     script: Option<Script>,
     field: NodeRef,
     copied: Option<CopyResult>,
+    /// Whether the file is saved as soon as it is ready.
+    downloads: bool,
     /// The banner of a shared run, shown until the run is saved.
     banner: Option<BannerText>,
     _link_in_url: Option<LinkInUrl>,
@@ -51,6 +53,13 @@ struct Ready {
     file: AttrValue,
     /// Whether the page would refuse to open the file.
     too_large: bool,
+}
+
+impl Ready {
+    fn save(&self, on: &Callback<Msg>) {
+        let name = text::file_name(self.run.setup.seed);
+        download::save(File { name, content: Content::Text(self.file.clone(), "text/plain") }, on);
+    }
 }
 
 /// The banner of a run from a link or file.
@@ -134,6 +143,20 @@ impl Share {
                 State::Idle
             }
         };
+        if let State::Ready(ready) = &self.state
+            && std::mem::take(&mut self.downloads)
+        {
+            // Otherwise the dialog stays, with its warning.
+            if !ready.too_large {
+                on.emit(Msg::Dialog(None));
+            }
+            ready.save(on);
+        }
+    }
+
+    /// Cancels a requested download, because the dialog has closed.
+    pub fn close(&mut self) {
+        self.downloads = false;
     }
 
     pub fn handle_message(&mut self, run: &mut RunState, msg: &ShareMsg) {
@@ -150,10 +173,10 @@ impl Share {
                     on.emit(ShareMsg::Copied(result).into())
                 });
             }
-            (ShareMsg::Save, State::Ready(ready)) => {
-                let name = text::file_name(ready.run.setup.seed);
-                let content = Content::Text(ready.file.clone(), "text/plain");
-                download::save(File { name, content }, run.on);
+            (ShareMsg::Save, State::Ready(ready)) => ready.save(run.on),
+            (ShareMsg::Download, _) => {
+                self.downloads = true;
+                run.on.emit(Msg::Dialog(Some(Dialog::Share)));
             }
             (ShareMsg::Copied(copied), _) => self.copied = Some(*copied),
             (ShareMsg::SaveInBrowser, _) => {

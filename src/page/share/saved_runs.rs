@@ -219,10 +219,11 @@ fn start_callback(
 
 fn saved_list(saved_runs: &[SavedRun], on: &Callback<Msg>) -> Html {
     let several = saved_runs.iter().filter(|run| !run.open).count() > 1;
+    let only_open = saved_runs.iter().all(|run| run.open);
     html! {
         <section class="saved">
             <h3>{ text::SAVED_RUNS }</h3>
-            <p class="hint">{ text::SAVED_RUNS_ABOUT }</p>
+            <p class="hint">{ if only_open { text::OPEN_RUN_NOT_DELETABLE } else { text::SAVED_RUNS_ABOUT } }</p>
             <ul class="runs">{ for saved_runs.iter().map(|run| saved_run_row(run, on)) }</ul>
             // The key resets *Select all* after a deletion.
             <footer key={saved_runs.len()}>

@@ -2,6 +2,7 @@
 
 use super::{Timeline, labels};
 use crate::page::common::browser::PageSession;
+use crate::page::common::message::Msg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use raftglass_run::Refused;
@@ -115,6 +116,26 @@ impl Timeline {
         self.branches_changed(run, None);
     }
 
+    /// Starts a reopened run again at time zero, in a new branch. Returns `false` if its past is not available.
+    pub fn start_over(&mut self, run: &mut RunState) -> bool {
+        self.discard_restart(run);
+        let Some(travel) = self.access.travel_mut() else { return false };
+        let switch = travel.return_to(run.session, travel.active(), Place::default(), 0);
+        self.branches_changed(run, switch);
+        self.report_jumps(run);
+        switch.is_some()
+    }
+
+    /// Lets the active branch take the place of an identical one, with its name and number.
+    pub fn merge_duplicate(&mut self, run: &mut RunState) {
+        let Some(travel) = self.access.travel_mut() else { return };
+        if let Some(duplicate) = travel.duplicate_of_active(run.session) {
+            travel.replace_with_active(run.session, duplicate);
+            self.branches_changed(run, None);
+            self.save_branches(run);
+        }
+    }
+
     pub(super) fn redo(&mut self, run: &mut RunState) {
         let Some(switch) = self.access.travel_mut().and_then(|travel| travel.redo(run.session)) else {
             return;
@@ -173,18 +194,22 @@ impl Timeline {
         }
     }
 
-    /// Saves the other branches if they have changed. Shows a notice when they stop fitting into the storage.
+    /// Saves the other branches if they have changed. Shows a notice while they do not fit into the storage.
     pub(super) fn save_branches(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.travel_mut() else { return };
         let fit = travel.save_branches(run.session);
-        if self.branches_fit && !fit {
-            run.notice(text::BRANCHES_NOT_SAVED.to_string());
+        if std::mem::replace(&mut self.branches_fit, fit) != fit {
+            let notice = text::BRANCHES_NOT_SAVED;
+            run.on.emit(if fit {
+                Msg::DismissNotice(notice.into())
+            } else {
+                Msg::Notice(notice.to_string())
+            });
         }
-        self.branches_fit = fit;
     }
 
-    /// Saves the other branches before the run is closed, even if they did not fit earlier.
-    pub fn save_before_closing(&mut self, session: &mut PageSession) {
+    /// Saves the other branches, even if they did not fit earlier.
+    pub fn retry_saving_branches(&mut self, session: &mut PageSession) {
         if let Some(travel) = self.access.travel_mut() {
             travel.save_branches_before_closing(session);
         }

@@ -128,19 +128,19 @@ impl Component for TestsPanel {
             TestsMsg::Stop => {
                 self.cancel();
                 self.start_workers();
-                self.end_batch(props);
+                self.end_batch();
             }
             TestsMsg::Show(test) => {
                 self.finished = None;
                 self.show(test);
-                result_storage::store(&self.results, &props.program);
+                result_storage::store(&self.results);
             }
             TestsMsg::Report(id, report) => match (self.pool.receive(id, &report), report) {
                 (Some(_), Report::Progress(schedules)) => self.schedules = Some(schedules),
                 (Some(job), Report::Done(result, trace)) => self.add_result(ctx, job, result, trace),
                 (Some(_), Report::NotLoaded) => {
                     self.cancel();
-                    self.end_batch(props);
+                    self.end_batch();
                     self.error = Some(text::NOT_LOADED);
                 }
                 _ => {}
@@ -168,9 +168,6 @@ impl Component for TestsPanel {
         self.synchronize(props);
         let mut results = (0..=SAFETY).filter_map(|test| self.results.get(test));
         let is_outdated_changed = results.any(|result| [before, self.program].contains(&result.program));
-        if is_outdated_changed || props.program.len() / 1024 > old.program.len() / 1024 {
-            result_storage::make_room_for(&props.program);
-        }
         // Most keystrokes change nothing here.
         is_outdated_changed || props.language != old.language
     }
@@ -255,12 +252,12 @@ impl TestsPanel {
         if batch.pending.is_empty() {
             let shown = self.results.test_to_show(&batch.tests);
             self.show(shown);
-            self.end_batch(ctx.props());
+            self.end_batch();
         }
     }
 
     /// Ends the running batch, records the finished parts, and stores the results.
-    fn end_batch(&mut self, props: &Props) {
+    fn end_batch(&mut self) {
         let Some(batch) = self.batch.take() else { return };
         let program = fingerprint(&batch.first.program);
         for part in LabPart::ALL {
@@ -273,7 +270,7 @@ impl TestsPanel {
         }
         // A failure needs the space, and the reader's attention.
         self.finished.take_if(|_| self.results.outcome(self.results.shown).is_some_and(Outcome::is_failure));
-        result_storage::store(&self.results, &props.program);
+        result_storage::store(&self.results);
     }
 
     /// Brings the workers and the editor's mark up to date with the panel's state.

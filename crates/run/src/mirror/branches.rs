@@ -1,7 +1,7 @@
 //! Stores the inactive branches of a run under one key.
 //!
-//! The key is evicted first when storage is full, but only while all its branches are also in memory, where the
-//! user can still export them. Otherwise its text is copied to a key of its own before it is overwritten.
+//! If the key has branches that are not in memory, its text is copied to a key of its own before it is
+//! overwritten.
 
 use super::Mirror;
 use raftglass_node::store::{Storage, StorageError};
@@ -13,12 +13,12 @@ impl<S: Storage> Mirror<S> {
         self.storage.get(&self.run.branches_key())
     }
 
-    /// Records that all stored branches are in memory, so that their text may be overwritten or evicted.
+    /// Records that all stored branches are in memory, so that their text may be overwritten.
     pub(crate) fn mark_branches_loaded(&mut self) {
         self.branches_loaded = true;
     }
 
-    /// Returns `false` if the inactive branches were removed from storage or did not fit.
+    /// Returns `false` if the inactive branches did not fit into storage.
     pub(crate) fn has_branches(&self) -> bool {
         self.has_branches
     }
@@ -32,8 +32,7 @@ impl<S: Storage> Mirror<S> {
     /// Replaces the stored inactive branches. If `text` is `None` or does not fit, the stored ones remain.
     pub(crate) fn write_branches(&mut self, text: Option<String>) {
         self.has_branches = text.is_some_and(|text| {
-            self.reserve.refill(&mut self.storage)
-                && self.back_up_unread_branches().is_ok()
+            self.back_up_unread_branches().is_ok()
                 && self.storage.set(&self.run.branches_key(), &text.into()).is_ok()
         });
     }
@@ -42,16 +41,6 @@ impl<S: Storage> Mirror<S> {
     pub(crate) fn remove_branches(&mut self) {
         self.has_branches =
             self.back_up_unread_branches().is_ok() && self.storage.remove(&self.run.branches_key()).is_ok();
-    }
-
-    /// Removes the stored inactive branches to free space. Returns `false` if there are none, if they are not
-    /// all in memory, or if the removal fails.
-    pub(super) fn evict_branches(&mut self) -> bool {
-        let evicted = self.branches_loaded
-            && self.branches().is_some()
-            && self.storage.remove(&self.run.branches_key()).is_ok();
-        self.has_branches &= !evicted;
-        evicted
     }
 
     /// Copies the text of the stored branches to an unused key, unless they are all in memory.

@@ -1,15 +1,15 @@
-//! Switches the stored run to another branch.
+//! Switches the stored run to another branch, or brings it up to date after writing has stopped.
 
 use super::{HeaderPosition, Mirror};
-use crate::FoundCells;
 use crate::branch_switch_header::RedoHeader;
 use crate::catalog;
 use crate::disk_diff::DiskDiff;
 use crate::header::Header;
 use crate::record_blocks::RecordBlocks;
+use crate::saved_run::{FoundCells, read_cells};
 use raftglass_node::store::{Storage, StorageError};
-use raftglass_raft::ServerSet;
-use raftglass_sim::{Place, World};
+use raftglass_script::script;
+use raftglass_sim::{Actions, Place, World};
 
 /// Counts of the storage keys rewritten by a branch switch, which writes only the keys that differ.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -23,36 +23,47 @@ pub struct Rewritten {
 }
 
 impl<S: Storage> Mirror<S> {
-    /// Replaces the stored branch `from`, which must be fully written, with `to`, writing only the keys that
-    /// differ. Returns the counts of those keys, and the servers whose writes only fit by using reserved
-    /// space.
+    /// Replaces the stored run with `to`, writing only the keys that differ, and returns their counts. `from` is
+    /// the state that is completely in storage, or `None` if storage has to be read to find out.
     ///
     /// The commit point is the first write, a header that holds the end of the new record ([`RedoHeader`]).
     /// The record, the disks and an ordinary header follow.
-    pub(crate) fn switch(
-        &mut self,
-        from: &World,
-        to: &World,
-    ) -> Result<(Rewritten, ServerSet), StorageError> {
-        let cells = DiskDiff::new(disk_cells(from), to).changes_to_match(to);
-        let record = self.common_record_blocks(from, to);
-        let redo = RedoHeader::print(to, record.actions()).into();
-        self.put(&self.run.header_key(), &redo)?;
+    pub(crate) fn switch(&mut self, from: Option<&World>, to: &World) -> Result<Rewritten, StorageError> {
+        let actions = to.record().actions();
+        let (stored_cells, same) = match from {
+            Some(from) => {
+                (disk_cells(from), from.record().actions().first_difference(actions).unwrap_or(actions.len()))
+            }
+            None => (read_cells(&self.storage, &self.run), self.count_stored_actions(actions)),
+        };
+        self.unwritten = DiskDiff::new(stored_cells, to).changes_to_match(to);
+        let cells = self.unwritten.len();
+        let record = self.common_record_blocks(actions, same);
+        self.storage.set(&self.run.header_key(), &RedoHeader::print(to, record.actions()).into())?;
         let blocks = self.write_record(record, to)?;
-        let full = self.write_cells(&cells)?;
-        self.put(&self.run.header_key(), &Header::of(to).to_string().into())?;
-        self.header = Some(HeaderPosition { place: Place::of(to), actions: to.record().actions().len() });
-        // Storage that was too small for both branches at once may be large enough for one.
-        let full = if self.reserve.refill(&mut self.storage) { ServerSet::EMPTY } else { full };
+        self.write_cells()?;
+        self.storage.set(&self.run.header_key(), &Header::of(to).to_string().into())?;
+        self.header = Some(HeaderPosition { place: Place::of(to), actions: actions.len() });
         let disks: usize = to.servers().map(|server| server.disk().cells().len()).sum();
-        let all = disks + self.record.blocks();
-        Ok((Rewritten { record: blocks, cells: cells.len(), all }, full))
+        Ok(Rewritten { record: blocks, cells, all: disks + self.record.blocks() })
     }
 
-    /// Returns the leading stored chunks of the action list that `from` and `to` have in common.
-    fn common_record_blocks(&self, from: &World, to: &World) -> RecordBlocks {
-        let (old, new) = (from.record().actions(), to.record().actions());
-        let same = old.first_difference(new).unwrap_or(new.len());
+    /// Returns the number of leading `actions` that the stored record begins with.
+    fn count_stored_actions(&self, actions: &Actions) -> usize {
+        let mut count = 0;
+        for block in (1..).map_while(|block| self.storage.get(&self.run.record_key(block))) {
+            for line in block.lines() {
+                if !script::parse_stored_line(line).is_ok_and(|stored| actions.get(count) == Some(&stored)) {
+                    return count;
+                }
+                count += 1;
+            }
+        }
+        count
+    }
+
+    /// Returns the leading stored chunks of the action list that hold only the first `same` actions of `new`.
+    fn common_record_blocks(&self, new: &Actions, same: usize) -> RecordBlocks {
         let mut blocks = catalog::record_lines(&self.storage, &self.run);
         while blocks.iter().sum::<usize>() > same {
             blocks.pop();
@@ -67,7 +78,7 @@ impl<S: Storage> Mirror<S> {
         self.record = record;
         let blocks = self.record.append(&self.run, to.record().actions());
         for (key, block) in &blocks {
-            self.put(key, block)?;
+            self.storage.set(key, block)?;
         }
         let surplus = self.record.blocks() + 1..=old;
         for block in surplus.clone().rev() {

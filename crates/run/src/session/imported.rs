@@ -1,6 +1,6 @@
 //! Sessions for imported runs, which stay in memory until the user keeps them.
 
-use super::{AlwaysPermit, MemoryOnlyReason, OpenResult, Permit, Session};
+use super::{AlwaysPermit, MemoryOnlyReason, OpenResult, Permit, Persistence, Session};
 use crate::catalog::RunId;
 use crate::mirror::Mirror;
 use crate::record_blocks::RecordBlocks;
@@ -75,9 +75,10 @@ impl<S: Storage> Session<S> {
         self.mirror = Ok(Mirror::new(storage, run, RecordBlocks::default(), unwritten));
         self.permit = permit;
         self.world.watch_disks(true);
+        self.budget.clear();
         self.save();
-        let Err(MemoryOnlyReason::Refused(error)) = &self.mirror else { return None };
-        let error = error.clone();
+        let Persistence::Memory(MemoryOnlyReason::Refused(error)) = self.persistence() else { return None };
+        self.out_of_space = false;
         (self.mirror, self.permit) = (Err(MemoryOnlyReason::Shared), Box::new(AlwaysPermit));
         Some(error)
     }

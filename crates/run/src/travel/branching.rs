@@ -195,6 +195,19 @@ impl Travel {
         self.history.delete(branch)
     }
 
+    /// Returns an inactive branch that has the same actions and the same end as the live run, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn duplicate_of_active<S>(&self, session: &Session<S>) -> Option<BranchId> {
+        let live = self.head(session, self.active())?;
+        let is_same = |head: &World| {
+            Place::of(head) == Place::of(live)
+                && head.record().actions().first_difference(live.record().actions()).is_none()
+        };
+        let mut inactive = self.history.branches().filter(|branch| branch.id() != self.active());
+        inactive.find(|branch| is_same(branch.head())).map(|branch| branch.id())
+    }
+
     /// Deletes `branch`, and gives its name, number, parent and children to the active branch. After
     /// [`Travel::undo`], this removes the undone action for good. Returns `false` if `branch` is active or does
     /// not exist.

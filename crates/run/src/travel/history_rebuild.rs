@@ -64,7 +64,7 @@ impl HistoryRebuild {
         session: &mut Session<S>,
         max_events: u64,
     ) -> Result<Option<Travel>, RebuildError> {
-        // Flush first, because a full storage adds actions to the record.
+        // Flush first, because the replayed world that replaces the session's has no pending disk changes.
         session.flush();
         let record = session.world.record().clone();
         let until = ReplayEnd::Place(Place::of(&session.world));

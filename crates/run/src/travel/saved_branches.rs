@@ -31,7 +31,8 @@ impl Travel {
     }
 
     fn write_branches<S: Storage>(&mut self, session: &mut Session<S>, retry: bool) -> bool {
-        let Ok(mirror) = &mut session.mirror else { return true };
+        let is_stored = session.run().is_some();
+        let (Ok(mirror), true) = (&mut session.mirror, is_stored) else { return true };
         let branches = self.branch_summaries();
         if (branches != self.saved_branches || retry && !mirror.has_branches()) && session.permit.holds() {
             if branches.is_empty() {

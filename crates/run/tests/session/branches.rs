@@ -219,33 +219,13 @@ fn run_with_large_root_branch(storage: &TestStorage) -> (Session<TestStorage>, T
 }
 
 #[test]
-fn branch_switch_borrows_and_refills_reserve() {
-    let storage = TestStorage::default();
-    let (mut session, mut travel, [root, branch]) = run_with_large_root_branch(&storage);
-    let small = storage.characters();
-    travel.activate(&mut session, root).expect("another branch");
-    let large = storage.characters();
-    assert!(large > small + 100_000, "{small} and {large} characters");
-    travel.activate(&mut session, branch).expect("another branch");
-    // Leave space for the branch, but not for its redo header as well.
-    storage.set_capacity(Some(large + 2_000));
-    let actions = travel.record(&session, root).expect("a branch").actions().len();
-    let switch = travel.activate(&mut session, root).expect("another branch");
-    assert!(switch.rewritten.is_some());
-    assert_eq!(session.persistence(), Persistence::Saved);
-    assert_eq!(session.world().record().actions().len(), actions, "no disk is full");
-    assert_eq!(storage.characters(), large, "the reserve is restored");
-    assert_mirrored(&storage, "free", session.world());
-}
-
-#[test]
 fn full_storage_keeps_previous_branch_on_switch() {
     let storage = TestStorage::default();
     let (mut session, mut travel, [root, branch]) = run_with_large_root_branch(&storage);
     assert!(travel.is_saved(&session, branch) && !travel.is_saved(&session, root));
     let place = Place::of(session.world());
-    // The root branch's record does not fit, even with the whole reserve released.
-    storage.set_capacity(Some(storage.characters() - 230 * 1024));
+    // The root branch's record does not fit.
+    storage.set_capacity(Some(storage.characters() + 10_000));
     let switch = travel.activate(&mut session, root).expect("another branch");
     assert_eq!(switch.rewritten, None);
     assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));

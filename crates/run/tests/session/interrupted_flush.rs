@@ -50,13 +50,13 @@ fn max_committed(session: &Session<TestStorage>) -> usize {
 }
 
 /// Yields, for each crash point, the number of writes, the resulting storage, and the number of commands
-/// committed by then. Skips the first ten writes, which allocate the reserve before the run exists.
+/// committed by then.
 fn crash_points() -> impl Iterator<Item = (usize, TestStorage, usize)> {
     let storage = TestStorage::default();
     let committed_before = run_workload(&storage);
     let total = storage.changes();
     assert!(total > 250, "{total} calls are too few for this test");
-    (11..=total).map(move |calls| {
+    (1..=total).map(move |calls| {
         let storage = TestStorage::crashing_after(calls);
         run_workload(&storage);
         let kept =

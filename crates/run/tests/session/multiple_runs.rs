@@ -30,7 +30,7 @@ fn runs_do_not_touch_each_other() {
     };
     assert_eq!(names(&storage), ["free", "free-2"]);
     let sizes: usize = raftglass_run::stored_runs(&storage).iter().map(|stored| stored.characters).sum();
-    assert!(sizes > 1_000 && sizes < storage.characters());
+    assert_eq!(sizes, storage.characters());
 
     drop(lesson);
     raftglass_run::delete(&mut storage.clone(), &run("free-2")).expect("the run is deleted");

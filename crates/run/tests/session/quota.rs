@@ -1,134 +1,237 @@
 //! Tests of a run's behaviour when the browser's storage is full.
 
 use super::support::{
-    TestStorage, assert_mirrored, assert_replays, commit, committed, elect, leader, open, play, run,
-    try_open_as,
+    TestStorage, assert_mirrored, assert_replays, commit, committed, elect, on_disk, open, play, run,
+    try_open, try_open_as,
 };
-use raftglass_node::store::StorageError;
-use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, Refused, Reserve, Session};
-use raftglass_sim::{Action, State, StopReason};
+use raftglass_node::store::{Storage, StorageError};
+use raftglass_run::travel::{HistoryRebuild, Travel};
+use raftglass_run::{
+    MemoryOnlyReason, OpenResult, Persistence, Reserve, Session, delete, rename, stored_runs,
+};
+use raftglass_sim::{Action, Micros, Place, ReplayEnd};
 
-fn is_full(session: &Session<TestStorage>, number: usize) -> bool {
-    let server = session.world().servers().nth(number - 1).expect("a server");
-    server.disk().full()
-}
+const FULL: Persistence = Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full));
+const HEADROOM: usize = 300_000;
+const CAPACITY: usize = 600_000;
 
-/// Limits the storage to its current size plus `extra` characters.
-fn limit_free_space(storage: &TestStorage, extra: usize) {
-    storage.set_capacity(Some(storage.characters() + extra));
-}
-
-/// Proposes commands until no leader can be elected. Returns the number of committed commands.
-fn fill_storage(session: &mut Session<TestStorage>, storage: &TestStorage) -> usize {
-    let mut max_committed = 0;
-    for number in 0..2_000 {
-        if leader(session.world()).is_none() {
-            play(session, 3_200);
-        }
-        let Some(leader) = leader(session.world()) else { break };
-        max_committed = max_committed.max(committed(session.world(), leader).len());
-        let command = format!("set k{number} {}", "v".repeat(200));
-        let _ = session.act(Action::Propose { server: leader, command });
-        play(session, 48);
-        assert_mirrored(storage, "free", session.world());
-    }
-    max_committed
-}
-
-#[test]
-fn full_storage_fills_disks_and_keeps_written_data() {
+fn limited_storage() -> TestStorage {
     let storage = TestStorage::default();
-    let mut session = open(&storage);
-    commit(&mut session, "set x 1");
-    limit_free_space(&storage, 60_000);
-    fill_storage(&mut session, &storage);
-    assert_eq!(session.persistence(), Persistence::Saved, "the pending writes fit in the reserve");
+    storage.set_capacity(Some(CAPACITY));
+    storage
+}
 
-    let stopped: Vec<_> = session
-        .world()
-        .servers()
-        .filter(|server| matches!(server.state(), State::Stopped(StopReason::DiskFull)))
-        .collect();
-    assert!(stopped.len() >= 2, "{} servers stopped: too many for an election", stopped.len());
-    for server in &stopped {
-        assert!(server.disk().full() && server.waiting().is_empty());
-    }
-    let recorded = session.world().record().actions();
-    let fills = recorded.iter().filter(|placed| matches!(placed.action, Action::FillDisk { .. })).count();
-    assert!(fills >= stopped.len(), "each is an action in the record");
-    assert_mirrored(&storage, "free", session.world());
-    assert_replays(session.world());
-
-    // The run reopens while storage is still full, and its disks stay full.
+fn open_with_headroom(storage: &TestStorage, name: &str) -> Session<TestStorage> {
+    let mut session = try_open_as(storage, name).expect("a run");
+    session.set_headroom(HEADROOM);
     session.save();
-    drop(session);
-    let session = open(&storage);
-    assert_eq!(session.open_result(), &OpenResult::Resumed);
-    assert!((1..=3).filter(|number| is_full(&session, *number)).count() >= 2);
-    assert_eq!(session.persistence(), Persistence::Saved);
+    session
+}
+
+fn history(session: &mut Session<TestStorage>) -> Travel {
+    HistoryRebuild::begin(session).expect("a setup").finish(session).expect("the record replays")
+}
+
+fn names(travel: &Travel) -> Vec<String> {
+    let mut names: Vec<_> = travel.history().branches().map(|branch| branch.name().to_owned()).collect();
+    names.sort();
+    names
+}
+
+/// Proposes commands until the run is no longer saved, and stops in that frame.
+fn fill(session: &mut Session<TestStorage>) {
+    let server = elect(session);
+    for number in 0..1_000 {
+        if session.persistence() == FULL {
+            return;
+        }
+        session.propose(server, &format!("set k{number} {}", "v".repeat(1_000))).expect("it leads");
+        play(session, 16);
+    }
+    panic!("the storage never became full");
+}
+
+fn logs(session: &Session<TestStorage>) -> Vec<Vec<String>> {
+    session.world().members().iter().map(|server| on_disk(session.world(), server)).collect()
+}
+
+/// Asserts that a reload restores the disks of `session`.
+fn assert_reopens(storage: &TestStorage, session: &Session<TestStorage>) {
+    assert_mirrored(storage, "free", session.world());
+    let reopened = try_open(&storage.snapshot()).expect("a run");
+    assert_eq!((reopened.open_result(), logs(&reopened)), (&OpenResult::Resumed, logs(session)));
+    assert_replays(reopened.world());
 }
 
 #[test]
-fn freeing_space_resumes_run_without_losing_commits() {
-    let storage = TestStorage::default();
-    let mut other = try_open_as(&storage, "other").expect("a run");
-    other.save();
-    for number in 0..50 {
-        commit(&mut other, &format!("set k{number} {}", "v".repeat(1_000)));
-    }
-    drop(other);
-    let mut session = open(&storage);
-    commit(&mut session, "set x 1");
-    limit_free_space(&storage, 60_000);
-    let max_committed = fill_storage(&mut session, &storage);
+fn a_run_stops_at_its_headroom_with_everything_saved() {
+    let storage = limited_storage();
+    let mut session = open_with_headroom(&storage, "free");
+    fill(&mut session);
+    let free = CAPACITY - storage.characters();
+    assert!((HEADROOM - 10_000..HEADROOM + 60_000).contains(&free), "{free} characters are free");
+    assert_reopens(&storage, &session);
 
-    // A disk cannot be freed while storage is full.
-    let server = session.world().servers().find(|server| server.disk().full()).expect("a full disk").id();
-    assert_eq!(session.act(Action::FreeDisk { server }), Err(Refused::StorageFull));
-    raftglass_run::delete(&mut storage.clone(), &run("other")).expect("the run is deleted");
-    let servers: Vec<_> = session.world().servers().map(|server| server.id()).collect();
-    for server in servers {
-        if session.world().server(server).is_some_and(|server| server.disk().full()) {
-            session.act(Action::FreeDisk { server }).expect("there is room");
-        }
-        let _ = session.act(Action::Restart { server });
-    }
-    let leader = elect(&mut session);
-    assert!(
-        max_committed > 50 && committed(session.world(), leader).len() >= max_committed,
-        "{max_committed} were committed"
-    );
+    // The simulated disks are unaffected, and the stored run stays as it is.
+    let before = storage.cells().clone();
     commit(&mut session, "set y 1");
-    assert_mirrored(&storage, "free", session.world());
-    assert_replays(session.world());
+    let leader = elect(&mut session);
+    assert_eq!(committed(session.world(), leader).last().map(String::as_str), Some("set y 1"));
+    assert!(session.world().servers().all(|server| !server.disk().full()));
+    assert_eq!((session.run(), &*storage.cells()), (Some(&run("free")), &before));
+
+    drop(session);
+    assert_eq!(open_with_headroom(&storage, "free").persistence(), FULL);
+    assert_eq!(*storage.cells(), before, "reloads do not use up the headroom");
 }
 
 #[test]
-fn a_disk_that_a_user_has_filled_is_freed_at_once() {
-    let storage = TestStorage::default();
-    let mut session = open(&storage);
-    let server = elect(&mut session);
-    session.act(Action::FillDisk { server }).expect("it is not full");
-    session.act(Action::FreeDisk { server }).expect("there is room");
+fn a_small_run_is_saved_after_a_large_one_has_stopped() {
+    let storage = limited_storage();
+    fill(&mut open_with_headroom(&storage, "large"));
+    let mut small = open_with_headroom(&storage, "free");
+    commit(&mut small, "set x 1");
+    assert_eq!(small.persistence(), Persistence::Saved);
+    fill(&mut small);
+    assert!(CAPACITY - storage.characters() > HEADROOM / 2);
 }
 
 #[test]
-fn exhausted_reserve_falls_back_to_memory_and_keeps_saved_data() {
+fn branches_stay_stored_and_can_still_be_named() {
+    let storage = limited_storage();
+    let mut session = open_with_headroom(&storage, "free");
+    commit(&mut session, "set x 1");
+    let mut travel = history(&mut session);
+    let first = travel.active();
+    travel.undo(&mut session).expect("an action");
+    travel.rename(first, "first");
+    assert!(travel.save_branches(&mut session));
+    fill(&mut session);
+    assert!(travel.is_saved(&session, first) && !travel.is_saved(&session, travel.active()));
+    assert_eq!(names(&history(&mut open_with_headroom(&storage, "free"))), ["", "first"]);
+
+    travel.rename(travel.active(), "second");
+    assert!(travel.save_branches(&mut session));
+    assert_eq!(names(&history(&mut open_with_headroom(&storage, "free"))), ["first", "second"]);
+}
+
+#[test]
+fn saving_resumes_after_another_run_is_deleted() {
+    let mut storage = limited_storage();
+    let mut other = open_with_headroom(&storage, "other");
+    commit(&mut other, &format!("set x {}", "v".repeat(30_000)));
+    let mut session = open_with_headroom(&storage, "free");
+    fill(&mut session);
+    commit(&mut session, "set unsaved 1");
+    session.resume_saving();
+    assert_eq!(session.persistence(), FULL);
+
+    delete(&mut storage, &run("other")).expect("the run is deleted");
+    session.resume_saving();
+    assert_eq!(session.persistence(), Persistence::Saved);
+    assert_reopens(&storage, &session);
+    commit(&mut session, "set y 1");
+    assert_reopens(&storage, &session);
+}
+
+/// Other data fills the storage between two measurements, so that a write fails at each of its steps in turn.
+#[test]
+fn a_failed_write_keeps_the_stored_run_and_can_be_repeated() {
+    for free in (0..4_400).step_by(200) {
+        let storage = TestStorage::default();
+        let mut session = open_with_headroom(&storage, "free");
+        commit(&mut session, "set x 1");
+        storage.set_capacity(Some(storage.characters() + free));
+        fill(&mut session);
+        let reopened = try_open(&storage.snapshot()).expect("a run");
+        assert_eq!(reopened.open_result(), &OpenResult::Resumed);
+        assert!(logs(&reopened).iter().all(|log| log[0] == "set x 1"));
+
+        storage.set_capacity(None);
+        session.resume_saving();
+        assert_reopens(&storage, &session);
+    }
+}
+
+#[test]
+fn a_branch_that_is_opened_without_space_is_stored_once_there_is() {
     let storage = TestStorage::default();
+    let mut session = open_with_headroom(&storage, "free");
+    commit(&mut session, "set x 1");
+    let mut travel = history(&mut session);
+    assert!(travel.seek(&mut session, travel.active(), ReplayEnd::Time(Micros::from_millis(10))));
+    storage.set_capacity(Some(storage.characters() + 1_000));
+    let before = storage.cells().clone();
+    travel.act(&mut session, Action::ReloadAll).expect("any cluster can reload");
+    assert_eq!((session.persistence(), &*storage.cells()), (FULL, &before));
+
+    commit(&mut session, "set x 2");
+    storage.set_capacity(None);
+    session.resume_saving();
+    assert!(travel.save_branches(&mut session));
+    assert_reopens(&storage, &session);
+    let restored = history(&mut open(&storage.snapshot()));
+    let first_end = |travel: &Travel| {
+        travel.history().branches().find(|branch| branch.number() == 1).map(|branch| Place::of(branch.head()))
+    };
+    assert_eq!(first_end(&restored), first_end(&travel));
+}
+
+#[test]
+fn a_new_run_without_space_leaves_no_keys_until_there_is() {
+    let storage = TestStorage::default();
+    storage.set_capacity(Some(HEADROOM / 2));
+    let mut session = open_with_headroom(&storage, "free");
+    commit(&mut session, "set x 1");
+    assert_eq!((session.persistence(), session.run(), storage.characters()), (FULL, None, 0));
+    storage.set_capacity(None);
+    session.resume_saving();
+    assert_reopens(&storage, &session);
+}
+
+#[test]
+fn the_filler_of_an_earlier_release_gives_way_to_a_run() {
+    let mut storage = TestStorage::default();
+    Reserve::allocate(&mut storage);
+    storage.set_capacity(Some(storage.characters()));
+    assert_eq!(open_with_headroom(&storage, "free").persistence(), Persistence::Saved);
+    assert_eq!(storage.keys().len(), stored_runs(&storage)[0].keys);
+}
+
+#[test]
+fn a_run_that_fills_the_storage_can_be_renamed_and_survives_an_interruption() {
+    let storage = limited_storage();
+    let mut session = open_with_headroom(&storage, "long");
+    fill(&mut session);
+    let before = storage.run_contents(&run("long"));
+    let mut full = storage.snapshot();
+    full.set_capacity(Some(full.characters() + 100));
+    assert_eq!(rename(&mut full, &run("long"), &run("free")), Err(StorageError::Full));
+    assert_eq!(*full.cells(), *storage.cells());
+
+    full.set_capacity(Some(full.characters() * 3 / 2));
+    let start = full.changes();
+    assert_eq!(rename(&mut full, &run("long"), &run("free")), Ok(()));
+    assert_eq!((full.run_contents(&run("free")), stored_runs(&full).len()), (before, 1));
+    for changes in 0..full.changes() - start {
+        let mut crashing = storage.snapshot().crash_after_more(changes);
+        rename(&mut crashing, &run("long"), &run("free")).expect("there is no limit");
+        let name = if crashing.get(&run("long").header_key()).is_some() { "long" } else { "free" };
+        let reopened = try_open_as(&crashing.snapshot(), name).expect("a run");
+        assert_eq!((reopened.open_result(), logs(&reopened)), (&OpenResult::Resumed, logs(&session)));
+    }
+}
+
+#[test]
+fn without_headroom_a_run_is_saved_until_a_write_fails() {
+    let storage = TestStorage::default();
+    storage.set_capacity(Some(20_000));
     let mut session = open(&storage);
     commit(&mut session, "set x 1");
-    session.save();
-    limit_free_space(&storage, 1_000);
-    let leader = elect(&mut session);
-    // Write more in one frame than the whole reserve holds.
-    for number in 0..20 {
-        let command = format!("set k{number} {}", "v".repeat(60_000));
-        session.act(Action::Propose { server: leader, command }).expect("it leads");
-    }
-    play(&mut session, 160);
-    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
-    assert!(elect(&mut session).number() > 0, "the run continues in memory");
-    drop(session);
+    assert_eq!(session.persistence(), Persistence::Saved);
+    fill(&mut session);
+    assert_eq!(session.run(), None);
+    commit(&mut session, "set y 1");
 
     storage.set_capacity(None);
     let mut session = open(&storage);
@@ -139,27 +242,11 @@ fn exhausted_reserve_falls_back_to_memory_and_keeps_saved_data() {
 }
 
 #[test]
-fn initially_full_storage_falls_back_to_memory() {
-    let storage = TestStorage::default();
-    storage.set_capacity(Some(100));
-    let mut session = super::support::try_open(&storage).expect("a new run");
-    session.save();
-    assert_eq!(session.persistence(), Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)));
-    commit(&mut session, "set x 1");
-}
-
-#[test]
-fn small_storage_works_with_partial_reserve() {
-    // The run fits but the whole reserve does not, so a smaller reserve is used.
-    let storage = TestStorage::default();
-    storage.set_capacity(Some(3 * Reserve::PIECE));
-    let mut session = open(&storage);
-    assert_eq!(session.persistence(), Persistence::Saved);
-    commit(&mut session, "set x 1");
-    assert_eq!(session.persistence(), Persistence::Saved);
-    assert_mirrored(&storage, "free", session.world());
-    // A disk that the user filled can be freed even though the reserve is incomplete.
+fn a_disk_that_a_user_has_filled_is_freed_whatever_the_storage() {
+    let storage = limited_storage();
+    let mut session = open_with_headroom(&storage, "free");
     let server = elect(&mut session);
+    fill(&mut session);
     session.act(Action::FillDisk { server }).expect("it is not full");
-    session.act(Action::FreeDisk { server }).expect("there is as much room as before");
+    session.act(Action::FreeDisk { server }).expect("it is full");
 }

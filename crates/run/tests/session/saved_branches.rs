@@ -163,20 +163,6 @@ fn a_write_that_does_not_fit_leaves_the_stored_branches() {
     assert_eq!(tree(&reload(&storage).1), tree(&travel));
 }
 
-/// Opening a run writes to storage before its branches are read.
-#[test]
-fn branches_are_not_evicted_before_they_are_loaded() {
-    let storage = TestStorage::default();
-    let (mut session, mut travel) = run_with_three_branches(&storage);
-    assert!(travel.save_branches(&mut session));
-    session.save();
-    let full = storage.snapshot();
-    full.set_capacity(Some(full.characters()));
-    let mut reopened = open(&full);
-    assert_eq!(inactive_branches(&rebuild_history(&mut reopened)), inactive_branches(&travel));
-    assert_eq!(reopened.persistence(), Persistence::Saved);
-}
-
 #[test]
 fn numbers_and_parents_survive_a_reload_whichever_branch_is_active() {
     let storage = TestStorage::default();
@@ -301,9 +287,8 @@ fn a_duplicate_is_complete_or_absent() {
     );
 }
 
-/// Stored branches are evicted before any server's disk is marked as full.
 #[test]
-fn branches_are_evicted_when_run_needs_space() {
+fn branches_stay_when_the_run_needs_their_space() {
     let storage = TestStorage::default();
     let (mut session, mut travel) = run_with_three_branches(&storage);
     assert!(travel.save_branches(&mut session));
@@ -313,11 +298,8 @@ fn branches_are_evicted_when_run_needs_space() {
     let leader = elect(&mut session);
     session.act(Action::Propose { server: leader, command: format!("set x {large}") }).expect("it leads");
     play(&mut session, 160);
-    let acted = session.world().record().actions().iter();
-    assert_eq!(acted.filter(|placed| matches!(placed.action, Action::FillDisk { .. })).count(), 0);
-    assert_eq!((session.persistence(), storage.get(KEY)), (Persistence::Saved, None));
-    assert!(!travel.save_branches(&mut session), "the eviction is reported");
-    assert_mirrored(&storage, "free", session.world());
+    assert_ne!(session.persistence(), Persistence::Saved);
+    assert_eq!(inactive_branches(&reload(&storage).1), inactive_branches(&travel));
 }
 
 #[test]

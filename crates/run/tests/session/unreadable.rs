@@ -2,7 +2,7 @@
 
 use super::support::{TestStorage, assert_mirrored, commit, committed, elect, open, run, try_open};
 use raftglass_node::store::Storage;
-use raftglass_run::{AlwaysPermit, OpenError, OpenResult, Opening, Saved, Unreadable, read_cells};
+use raftglass_run::{AlwaysPermit, OpenError, OpenResult, Opening, Progress, Saved, Unreadable, read_cells};
 use raftglass_sim::{ReplayError, Setup};
 
 fn saved_run() -> TestStorage {
@@ -46,6 +46,24 @@ fn rejects_missing_or_corrupt_header() {
         storage
             .edit("raftglass/1/free/header", |text| text.lines().take(number).collect::<Vec<_>>().join("\n"));
         assert!(matches!(open_error(&storage), Unreadable::Header(_)), "cut before line {}", number + 1);
+    }
+}
+
+#[test]
+fn finds_a_position_beyond_the_event_limit_before_the_replay() {
+    let length = |storage: &TestStorage| match Opening::<TestStorage>::view(storage, &run("free")) {
+        Ok(Progress::Going(opening)) => opening.check_length(),
+        _ => panic!("the run is readable"),
+    };
+    let stored = saved_run();
+    assert_eq!(length(&stored), Ok(()));
+    for key in ["header", "record/1"] {
+        let storage = stored.snapshot();
+        storage.edit(&format!("raftglass/1/free/{key}"), |text| text.replacen(" #", " #999999999", 1));
+        assert!(
+            matches!(length(&storage), Err(Unreadable::TooLong { events }) if events > 999_999_999),
+            "{key}"
+        );
     }
 }
 

@@ -2,8 +2,11 @@
 
 use crate::common::errors::{line_error, replay_error, setup_error};
 use crate::common::servers::{LIST_SEPARATOR, server_list};
+use crate::common::units::grouped;
 use crate::{Label, truncated};
+use raftglass_node::store::StorageError;
 use raftglass_raft::{ServerId, ServerSet};
+use raftglass_run::share::MAX_EVENTS;
 use raftglass_run::{HeaderError, HeaderLine, Unreadable};
 use raftglass_sim::{Micros, SetupError};
 
@@ -104,6 +107,9 @@ pub fn fits_panels(known: &[&str]) -> String {
 // Notices after opening a run.
 
 pub const OPENING: Label = label!("Replaying the run…");
+pub const REPLAY_STOPPED_TITLE: Label = label!("The replay was stopped");
+pub const REPLAY_STOPPED: Label = label!("The saved run is unchanged.");
+pub const REPLAY_ANYWAY: Label = label!("Replay anyway");
 
 /// Notice after a page reload that all running servers have restarted from their saved disks.
 pub const RESUMED: Label = label!(
@@ -129,21 +135,43 @@ pub const COPIED: Label =
 pub const FROM_DISKS: Label =
     label!("This run was recovered from the disks of the unreadable run, which is unchanged.");
 
-pub const REPLACED_RUN_KEPT: Label =
-    label!("The previous cluster had branches, so it was saved as a separate run. Open it under “New run”.");
+pub const REPLACED_RUN_KEPT: Label = label!(
+    "The previous cluster had your changes, so it was saved as a separate run. Open it under “New run”."
+);
 
 pub const REPLACED_RUN_DELETED: Label =
-    label!("This run has replaced the previous one and its branches: this page keeps only one run.");
+    label!("This run has replaced the previous one and your changes to it: this page keeps only one run.");
 
 // The browser's storage.
 
 pub const STORAGE_BLOCKED: Label = label!(
     "Browser storage is blocked (a private window, or a frame without its own storage). Everything works, \
-     but a reload starts a new run."
+     but a reload starts a new run and loses your course progress."
 );
 
-pub const STORAGE_FULL: Label =
-    label!("This browser’s storage is full, so the run is no longer saved. Delete old runs to make space.");
+pub const STORAGE_FULL: Label = label!("This browser’s storage is full, so this run is no longer saved.");
+pub const DELETE_RUNS: Label = label!("Delete runs…");
+pub const DOWNLOAD_RUN: Label = label!("Download this run");
+pub const CONTINUE_UNSAVED: Label = label!("Continue without saving");
+
+/// The first sentence of a notice about a write for which the storage had no space.
+pub const STORAGE_IS_FULL: Label = label!("This browser’s storage is full.");
+pub const SETTINGS_NOT_SAVED: Label = label!("Your settings were not saved.");
+pub const PROGRESS_NOT_SAVED: Label = label!("Your course progress was not saved.");
+pub const RUN_DETAILS_NOT_SAVED: Label =
+    label!("Details of this run, such as your position in a lesson, were not saved.");
+pub const OPEN_FILE_NOT_SAVED: Label = label!("The open file was not saved, so a reload closes it.");
+
+/// Returns the notice about a failed write, whose `consequence` names what was not saved. Returns `None` for a
+/// blocked storage, which [`STORAGE_BLOCKED`] reports once.
+pub fn not_saved(consequence: Label, error: &StorageError) -> Option<String> {
+    let cause = match error {
+        StorageError::Blocked => return None,
+        StorageError::Full => STORAGE_IS_FULL.to_string(),
+        StorageError::Failed(error) => t!("This browser’s storage failed ({error}).", error),
+    };
+    Some(t!("{cause} {consequence}", cause, consequence))
+}
 
 pub const NOT_DELETED: Label = label!("The run was not deleted: it is open in another tab.");
 
@@ -176,6 +204,7 @@ pub const OPEN_COPY: Label = label!("Open a copy");
 pub const OPEN_VIEW: Label = label!("View without saving");
 
 pub const UNREADABLE_TITLE: Label = label!("The saved run cannot be read");
+pub const TOO_LONG_TITLE: Label = label!("The saved run is too long");
 pub const UNREADABLE: Label =
     label!("Nothing was changed. Recover a run from its servers' disks, or start a new one.");
 pub const NOT_FETCHED_TITLE: Label = label!("This run could not be opened");
@@ -220,6 +249,11 @@ pub fn unreadable(why: &Unreadable) -> String {
         Unreadable::RecordShort { found, expected } => {
             t!("Its record has only {found} of {expected} actions.", found, expected)
         }
+        Unreadable::TooLong { events } => t!(
+            "It has {events} events, more than the limit of {limit}. Its replay would take a long time.",
+            events = grouped(*events),
+            limit = grouped(MAX_EVENTS)
+        ),
         Unreadable::Impossible(error) => {
             t!("Its record cannot be replayed: {error}.", error = replay_error(error))
         }

@@ -30,6 +30,7 @@ pub const RUN: Label = label!("Run");
 pub const RUN_EXPLAINED: Label = label!("Start a new run and go straight to the end of the script");
 pub const STOP: Label = label!("Stop");
 pub const STOP_EXPLAINED: Label = label!("Stop the script. The run can continue without it.");
+pub const DRAFT_NOT_SAVED: Label = label!("The script in the editor was not saved.");
 pub const EDIT: Label = label!("Edit");
 pub const EDIT_EXPLAINED: Label = label!("Go back to the text of this script. The run is kept.");
 pub const GO_ON: Label = crate::learn::introduction::NEXT;

@@ -4,7 +4,6 @@ use super::OpenRun;
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::common::message::{Msg, Selection};
-use crate::page::common::opening;
 use crate::page::panels::dock::resize_handle;
 use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
 use raftglass_run::Pace;
@@ -64,6 +63,7 @@ impl OpenRun {
     /// Refreshes the view models after `elapsed_ms` of real time. Returns `true` if the page has to be
     /// rendered again.
     pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
+        self.check_save_status();
         let world = self.session.world();
         let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
         let narrated = world.notable().filter(|notification| !(is_staged && is_staging(notification)));
@@ -74,7 +74,6 @@ impl OpenRun {
         if !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS {
             self.panels_age_ms = 0.0;
             self.snapshot.command_status = self.last_command.status(world);
-            self.check_save_status();
             self.with_context(|context, notify| {
                 context.timeline.refresh(context.run);
                 notify(context, RunEvent::Changed);
@@ -83,17 +82,6 @@ impl OpenRun {
             changed = true;
         }
         changed
-    }
-
-    /// Shows a notice, once, when the run is no longer saved.
-    fn check_save_status(&mut self) {
-        let status = self.session.persistence();
-        if self.save_status != status {
-            if let Some(notice) = opening::unsaved_notice(&status) {
-                self.on.emit(Msg::Notice(notice));
-            }
-            self.save_status = status;
-        }
     }
 
     /// Moves messages, timers and the clock without a render.

@@ -85,6 +85,7 @@ impl OpenRun {
                     { part(header) }
                 }
                 <div class="notices">
+                    { self.storage_banner() }
                     { self.slot(Slot::Banner(&self.timeline, &self.safety)) }
                     { for [Slot::SharedRun, Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
                     { notices }

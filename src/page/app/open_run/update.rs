@@ -34,7 +34,7 @@ impl OpenRun {
             Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),
             Msg::Unload => {
                 self.session.save();
-                self.timeline.save_before_closing(&mut self.session);
+                self.timeline.retry_saving_branches(&mut self.session);
                 return false;
             }
             Msg::Hover(hovered) => {
@@ -57,6 +57,8 @@ impl OpenRun {
                 command_input::focus();
             }
             Msg::PlayPause => self.play_pause(),
+            Msg::RetrySaving => self.retry_saving(),
+            Msg::ContinueUnsaved => self.continue_unsaved(),
             Msg::Step => drop(self.step()),
             Msg::StepToNarration => self.step_to_narration(),
             Msg::ToggleWhy => self.toggle_why(),
@@ -138,7 +140,10 @@ impl OpenRun {
 
     fn play_pause(&mut self) {
         self.playback.playing = !self.playback.playing;
-        if !self.playback.playing {
+        if self.playback.playing {
+            // Another tab may have made space.
+            self.retry_saving();
+        } else {
             self.session.save();
         }
     }

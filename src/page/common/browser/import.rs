@@ -1,7 +1,9 @@
 //! Reads runs from links and from dropped or chosen files, in slices, and saves an imported run in the browser.
 
 use super::lock::{Locked, TabLock, lock};
-use super::page_session::{EVENTS_PER_SLICE, PageSession, ProgressCallback, new_run_id, remember_as_last};
+use super::page_session::{
+    EVENTS_PER_SLICE, HEADROOM, PageSession, ProgressCallback, new_run_id, remember_as_last,
+};
 use super::web_storage::WebStorage;
 use super::{rescue, wait};
 use js_sys::{Reflect, Uint8Array};
@@ -121,11 +123,10 @@ impl RunSlot {
     /// Saves the run and makes it the one that the next visit opens. Returns `None` on success, and the
     /// storage error if the run does not fit.
     pub fn keep(self, session: &mut PageSession) -> Option<StorageError> {
-        let RunSlot { mut storage, run, permit } = self;
-        let error = session.keep(storage.clone(), run, Box::new(permit));
-        if let Some(run) = session.run() {
-            remember_as_last(&mut storage, run);
-        }
+        let RunSlot { storage, run, permit } = self;
+        session.set_headroom(HEADROOM);
+        let error = session.keep(storage, run, Box::new(permit));
+        session.run().into_iter().for_each(remember_as_last);
         error
     }
 }

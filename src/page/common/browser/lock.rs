@@ -7,7 +7,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use js_sys::{Function, Object, Promise, Reflect};
 use raftglass_run::{Lease, Permit, RunId};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -66,7 +66,7 @@ impl TabLock {
     pub fn is_held(&self) -> bool {
         match &*self.kind.borrow() {
             // Check the storage, not the last renewal: a tab that was frozen may write before it renews.
-            Some(LockKind::Lease(guard)) => guard.lease.is_mine(&guard.storage),
+            Some(LockKind::Lease(guard)) => guard.is_held(),
             kind => kind.is_some(),
         }
     }
@@ -180,7 +180,7 @@ async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
     // Without randomness all tabs would have the same ID and mistake each other's lease for their own, so
     // fail instead.
     let lease = Lease::new(run, random::bits()?);
-    if !lease.claim(&mut storage.clone(), wait::now()) {
+    if !lease.is_free(storage, wait::now()) {
         return None;
     }
     // Create the guard before waiting, because the page may be unloaded at any time.
@@ -195,6 +195,8 @@ async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
 struct LeaseGuard {
     lease: Lease,
     storage: WebStorage,
+    /// Whether the lease has been written, which a full storage prevents.
+    claimed: Cell<bool>,
     _renewal_timer: Interval,
     _visibility_listener: Option<EventListener>,
 }
@@ -213,11 +215,22 @@ impl LeaseGuard {
         let visibility_listener =
             document.map(|document| EventListener::new(&document, "visibilitychange", move |_| renew()));
         LeaseGuard {
+            claimed: Cell::new(lease.claim(&mut storage.clone(), wait::now())),
             lease,
             storage,
             _renewal_timer: renewal_timer,
             _visibility_listener: visibility_listener,
         }
+    }
+
+    /// Returns whether this tab may write the run. While the storage is too full for the lease, it may unless
+    /// another tab holds it, so that runs can still be opened and deleted.
+    fn is_held(&self) -> bool {
+        if self.claimed.get() {
+            return self.lease.is_mine(&self.storage);
+        }
+        self.claimed.set(self.lease.claim(&mut self.storage.clone(), wait::now()));
+        self.lease.is_free(&self.storage, wait::now())
     }
 }
 

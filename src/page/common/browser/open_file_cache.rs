@@ -3,9 +3,10 @@
 
 use super::page_session::last_run_of_tab;
 use super::web_storage::{Area, WebStorage};
-use super::{random, wait};
+use super::{failed_writes, random, wait};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array, global};
-use raftglass_node::store::Storage as _;
+use raftglass_node::store::{Storage as _, StorageError};
+use raftglass_text as text;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, Response};
@@ -45,13 +46,18 @@ async fn cache() -> Option<JsValue> {
 /// unavailable.
 pub fn keep_file(file: &File) {
     let (file, id) = (file.clone(), random::bits().unwrap_or_else(wait::now).to_string());
-    if let Ok(mut storage) = WebStorage::open(Area::Session) {
-        storage.set(SESSION_KEY, &format!("{id} {}", file.name()).into()).ok();
-    }
+    let entry = format!("{id} {}", file.name()).into();
+    let result = WebStorage::open(Area::Session).and_then(|mut storage| storage.set(SESSION_KEY, &entry));
+    failed_writes::check(result, text::OPEN_FILE_NOT_SAVED);
     spawn_local(async move {
         call_async(&caches(), "delete", CACHE_NAME, &JsValue::UNDEFINED).await;
-        if let (Some(cache), Ok(response)) = (cache().await, Response::new_with_opt_blob(Some(&file))) {
-            call_async(&cache, "put", &cache_key(&id), &response).await;
+        if let (Some(cache), Ok(response)) = (cache().await, Response::new_with_opt_blob(Some(&file)))
+            && call_async(&cache, "put", &cache_key(&id), &response).await.is_none()
+        {
+            failed_writes::check(
+                Err(StorageError::Failed("Cache API".to_owned())),
+                text::OPEN_FILE_NOT_SAVED,
+            );
         }
     });
 }

@@ -1,9 +1,13 @@
 //! Opens the page's run: takes its lock, reads it from the browser's storage, and replays it in slices.
 
+mod replacement;
+
+pub use replacement::{KeepReplaced, ReplacedRun, replace_run, replace_run_and_report};
+
 use super::lock::{self, Locked, TabLock, lock};
 use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
-use super::{rescue, task_runs, wait};
+use super::{failed_writes, rescue, task_runs, wait};
 use raftglass_node::store::{Storage as _, StorageError};
 use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
@@ -11,6 +15,7 @@ use raftglass_run::{
     StoredRun,
 };
 use raftglass_sim::{Micros, Setup, SetupError};
+use raftglass_text as text;
 use std::rc::Rc;
 use web_sys::History;
 
@@ -71,11 +76,19 @@ struct Target {
     resumes: bool,
 }
 
+/// Whether the replay of a stored run has to stay within the event limit.
+#[derive(Clone, Copy)]
+enum Length {
+    Limited,
+    Unlimited,
+}
+
 /// A run that another tab has open. It may be copied or viewed; this tab never writes it.
 #[derive(Clone, Debug)]
 pub struct RunInOtherTab(Target);
 
-/// A stored run whose header or record (its list of actions) cannot be read. It is left unchanged.
+/// A stored run whose header or record (its list of actions) cannot be read, or exceeds the event limit. It is
+/// left unchanged.
 #[derive(Clone, Debug)]
 pub struct UnreadableRun {
     target: Target,
@@ -88,6 +101,10 @@ pub type ProgressCallback = Rc<dyn Fn(u64, u64) -> bool>;
 
 /// Number of events replayed before yielding to the browser, which takes about 10 ms.
 pub(super) const EVENTS_PER_SLICE: u64 = 10_000;
+
+/// Number of characters that runs leave free for course progress, programs and branches: a tenth of what
+/// browsers grant.
+pub(super) const HEADROOM: usize = 500_000;
 
 /// Opens or creates the requested run. Falls back to a run in memory if the storage is unavailable.
 pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
@@ -112,7 +129,7 @@ pub async fn open(request: Request, on_progress: ProgressCallback) -> Opened {
         RunChoice::New | RunChoice::Memory => None,
     };
     match existing {
-        Some(run) => Target { run, storage, setup, resumes }.resume(on_progress).await,
+        Some(run) => Target { run, storage, setup, resumes }.resume(Length::Limited, on_progress).await,
         None => Target { run: new_run_id(), storage, setup, resumes }.create(&on_progress).await,
     }
 }
@@ -138,94 +155,37 @@ fn find_last_run(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -
     last_run_of_tab().filter(can_resume).or_else(|| run::last(storage).filter(is_match))
 }
 
-/// The fate of the branches of a stored run that a new one has replaced.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ReplacedBranches {
-    /// The run is in the list of saved runs, under another ID.
-    Kept,
-    /// The run was deleted.
-    Deleted,
-}
-
-/// Replaces the stored run with this ID, which this tab has just closed, with a new one. If `embedded` is
-/// set, a later visit to the page does not resume it.
-pub async fn replace_run(
-    run: RunId,
-    area: Area,
-    setup: Setup,
-    embedded: bool,
-    on_progress: ProgressCallback,
-) -> Opened {
-    replace_run_and_report(run, area, setup, embedded, ReplacedBranches::Deleted, on_progress).await.0
-}
-
-/// Like [`replace_run`], but treats the branches of the stored run as `wanted`, and returns their fate if it had
-/// any. They cannot be kept in sessionStorage, whose runs are not listed.
-pub async fn replace_run_and_report(
-    run: RunId,
-    area: Area,
-    setup: Setup,
-    embedded: bool,
-    wanted: ReplacedBranches,
-    on_progress: ProgressCallback,
-) -> (Opened, Option<ReplacedBranches>) {
-    let mut target = match WebStorage::open(area) {
-        Ok(storage) => Target { run, storage, setup, resumes: !embedded },
-        Err(error) => return (in_memory(setup, MemoryOnlyReason::Refused(error)), None),
-    };
-    let Locked::Here(permit) = target.lock().await else {
-        return (Opened::Elsewhere(RunInOtherTab(target)), None);
-    };
-    if !on_progress(0, 0) {
-        return (Opened::Stopped, None);
-    }
-    match target.vacate(wanted) {
-        Ok(branches) => (target.create_locked(permit), branches),
-        Err(error) => (in_memory(target.setup, MemoryOnlyReason::Refused(error)), None),
-    }
-}
-
 impl Target {
     async fn lock(&self) -> Locked {
         lock(&self.run, &self.storage).await
     }
 
-    /// Deletes the stored run, after copying it to a new ID if it has branches that are to be kept. If the
-    /// copy does not fit, the run is left unchanged.
-    fn vacate(&mut self, wanted: ReplacedBranches) -> Result<Option<ReplacedBranches>, StorageError> {
-        let branches = match (run::has_branches(&self.storage, &self.run), self.storage.area()) {
-            (false, _) => None,
-            (true, Area::Local) if wanted == ReplacedBranches::Kept => {
-                let copy = self.clone().with_new_id().run;
-                run::duplicate(&mut self.storage, &self.run, &copy)?;
-                // Otherwise opening the copy would resume its task, which replaces the run again.
-                task_runs::close_task(&copy);
-                Some(ReplacedBranches::Kept)
-            }
-            (true, _) => Some(ReplacedBranches::Deleted),
-        };
-        run::delete(&mut self.storage, &self.run).map(|()| branches)
-    }
-
     /// Creates a new run.
     async fn create(self, on_progress: &ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
-        if on_progress(0, 0) { self.create_locked(permit) } else { Opened::Stopped }
+        if on_progress(0, 0) { self.create_locked(permit, 0) } else { Opened::Stopped }
     }
 
-    fn create_locked(self, permit: TabLock) -> Opened {
+    /// Creates a new run, which may take the `freed` characters of the run that it replaces.
+    fn create_locked(self, permit: TabLock, freed: usize) -> Opened {
         let Target { run, storage, setup, resumes } = self;
-        match PageSession::fresh(storage.clone(), run, setup, Box::new(permit)) {
-            Ok(session) => ready(session, storage, resumes),
+        match PageSession::fresh(storage, run, setup, Box::new(permit)) {
+            Ok(session) => ready(session, resumes, freed),
             Err(error) => Opened::Impossible(error),
         }
     }
 
     /// Opens the stored run, or creates it.
-    async fn resume(self, on_progress: ProgressCallback) -> Opened {
+    async fn resume(self, length: Length, on_progress: ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
         let Target { run, storage, setup, .. } = self.clone();
-        self.replay(Opening::begin(storage, run, setup, Box::new(permit)), on_progress).await
+        let mut state = Opening::begin(storage, run, setup, Box::new(permit));
+        if let (Ok(Progress::Going(opening)), Length::Limited) = (&state, length)
+            && let Err(why) = opening.check_length()
+        {
+            state = Err(OpenError::Unreadable(why));
+        }
+        self.replay(state, on_progress).await
     }
 
     /// Replays the rest of the stored run, yielding to the browser periodically, and opens it.
@@ -245,7 +205,7 @@ impl Target {
                     state = opening.advance(EVENTS_PER_SLICE);
                 }
                 Ok(Progress::Open(_)) if !on_progress(0, 0) => return Opened::Stopped,
-                Ok(Progress::Open(session)) => return ready(session, self.storage, self.resumes),
+                Ok(Progress::Open(session)) => return ready(session, self.resumes, 0),
                 Err(OpenError::Setup(error)) => return Opened::Impossible(error),
                 Err(OpenError::Unreadable(why)) => {
                     return Opened::Unreadable(UnreadableRun { target: self, why });
@@ -329,7 +289,7 @@ impl RunInOtherTab {
 
     /// Tries again to open the run itself, which succeeds if the other tab has released it.
     pub async fn again(self, on_progress: ProgressCallback) -> Opened {
-        self.0.resume(on_progress).await
+        self.0.resume(Length::Limited, on_progress).await
     }
 
     /// Opens a copy of the run under a new ID, with the state that the other tab has saved so far.
@@ -363,6 +323,11 @@ impl UnreadableRun {
         &self.why
     }
 
+    /// Opens the run although it exceeds the event limit.
+    pub async fn replay_anyway(self, on_progress: ProgressCallback) -> Opened {
+        self.target.resume(Length::Unlimited, on_progress).await
+    }
+
     /// Opens a new run that starts with the disks of the unreadable run, which is left unchanged.
     pub async fn start_from_disks(self, on_progress: ProgressCallback) -> Opened {
         let disks = saved_run::read_cells(&self.target.storage, &self.target.run);
@@ -376,11 +341,13 @@ impl UnreadableRun {
     }
 }
 
-/// Saves a session that has just opened. If `resumes` is set, a later visit resumes it.
-fn ready(mut session: PageSession, mut storage: WebStorage, resumes: bool) -> Opened {
+/// Saves a session that has just opened, in the `freed` characters or in free space. If `resumes` is set, a later visit resumes it.
+fn ready(mut session: PageSession, resumes: bool, freed: usize) -> Opened {
+    session.set_headroom(HEADROOM);
+    session.reuse_space(freed);
     session.save();
     if let Some(run) = session.run().filter(|_| resumes) {
-        remember_as_last(&mut storage, run);
+        remember_as_last(run);
     }
     rescue::watch(session.record_text());
     Opened::Ready(Box::new(session))
@@ -388,9 +355,10 @@ fn ready(mut session: PageSession, mut storage: WebStorage, resumes: bool) -> Op
 
 /// Records a run in this tab's history entry and, unless it belongs to a task, as the one that a later visit
 /// resumes.
-pub(super) fn remember_as_last(storage: &mut WebStorage, run: &RunId) {
+pub fn remember_as_last(run: &RunId) {
     if !task_runs::is_task_run(run) {
-        run::remember(storage, run);
+        let result = WebStorage::local().and_then(|mut storage| run::try_remember(&mut storage, run));
+        failed_writes::check(result, text::RUN_DETAILS_NOT_SAVED);
     }
     if let Some(history) = history() {
         // If the browser denies this, a reload opens the last run of any tab.

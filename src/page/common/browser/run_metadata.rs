@@ -1,17 +1,17 @@
 //! Metadata of stored runs: when each was last open, and its lesson, challenge or exam question.
 
-use super::wait;
 use super::web_storage::{Area, WebStorage};
+use super::{failed_writes, wait};
 use js_sys::{Date, Object, Reflect};
 use raftglass_node::store::Storage as _;
 use raftglass_run::RunId;
+use raftglass_text as text;
 use wasm_bindgen::JsValue;
 
 /// Stores a metadata value for a run, in the storage that holds the run.
 pub fn set_run_note(run: &RunId, key: &str, value: &str) {
     if let Some(mut storage) = storage_of(run) {
-        // If the storage is full, the run simply lacks this value.
-        let _ = storage.set(&run.note_key(key), &value.into());
+        failed_writes::check(storage.set(&run.note_key(key), &value.into()), text::RUN_DETAILS_NOT_SAVED);
     }
 }
 

@@ -1,11 +1,13 @@
 //! Keeps the runs of tasks (lessons, challenges, exam questions, the rules) apart from the user's own runs.
 //! Only an own run is the last run, which a visit resumes.
 
+use super::failed_writes;
 use super::preferences::preference;
 use super::random::random_bits;
 use super::run_metadata::{LAST_USED_KEY, run_note, set_run_note};
 use super::web_storage::WebStorage;
 use raftglass_run::{self as run, RunId};
+use raftglass_text as text;
 
 /// The metadata key under which a run's task is stored.
 pub const TASK_KEY: &str = "task";
@@ -53,7 +55,7 @@ pub fn take_last_task() -> Option<RunId> {
     let is_own = |run: &RunId| run.is_generated() && !run.is_of_script() && !is_task_run(run);
     // The times have the same number of digits, so they compare as text.
     match run::run_names(&storage).into_iter().filter(is_own).max_by_key(|run| run_note(run, LAST_USED_KEY)) {
-        Some(own) => run::remember(&mut storage, &own),
+        Some(own) => failed_writes::check(run::try_remember(&mut storage, &own), text::RUN_DETAILS_NOT_SAVED),
         None => run::forget_last(&mut storage).ok()?,
     }
     let task = stored_task(&last)?;

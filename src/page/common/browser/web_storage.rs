@@ -2,6 +2,7 @@
 
 use js_sys::Reflect;
 use raftglass_node::store::{Storage, StorageError};
+use raftglass_run::SPACE_PROBE_KEY;
 use std::cell::Cell;
 use std::sync::Arc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -32,10 +33,12 @@ thread_local! {
     static SESSION_PROBED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Returns `event` if it reports that another tab has changed stored data. The test write with which a tab opens
-/// the storage is not such a change.
+/// Returns `event` if it reports that another tab has changed stored data. The test writes with which a tab opens
+/// the storage and measures its free space are not such changes.
 pub(crate) fn storage_change(event: &Event) -> Option<&StorageEvent> {
-    event.dyn_ref::<StorageEvent>().filter(|event| event.key().as_deref() != Some(PROBE_KEY))
+    event
+        .dyn_ref::<StorageEvent>()
+        .filter(|event| !matches!(event.key().as_deref(), Some(PROBE_KEY | SPACE_PROBE_KEY)))
 }
 
 impl WebStorage {

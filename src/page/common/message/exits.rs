@@ -4,6 +4,7 @@
 use super::imports::ImportMsg;
 use super::learn::TaskMsg;
 use super::panels::{QuestionMsg, RulesMsg, ScriptMsg};
+use super::tools::ShareMsg;
 use super::{Dialog, Msg, ToolMsg};
 use crate::page::common::dom::url::shows_exits;
 use raftglass_view::common::keys::Command;
@@ -24,6 +25,7 @@ fn is_exit(msg: &Msg) -> bool {
         Msg::Tool(msg) => matches!(
             **msg,
             ToolMsg::Learn(_)
+                | ToolMsg::Share(ShareMsg::Download)
                 | ToolMsg::Task(TaskMsg::Close | TaskMsg::Stop)
                 | ToolMsg::Script(ScriptMsg::Edit | ScriptMsg::EditRecord | ScriptMsg::Run { .. })
                 | ToolMsg::Rules(RulesMsg::Watch | RulesMsg::Question(QuestionMsg::Watch(_)))

@@ -2,7 +2,7 @@
 
 use super::script_start::ScriptStart;
 use super::{Msg, ScriptProblem};
-use crate::page::common::browser::{Opened, ProgressCallback, RunInOtherTab, UnreadableRun};
+use crate::page::common::browser::{KeepReplaced, Opened, ProgressCallback, RunInOtherTab, UnreadableRun};
 use raftglass_run::RunId;
 use raftglass_sim::{Setup, World};
 use raftglass_text::Label;
@@ -34,7 +34,7 @@ pub enum RunSource {
     UrlScript(Rc<Setup>),
     /// A new run that replaces the task's saved run with this ID.
     Replace(RunId, Rc<Setup>),
-    /// The saved run of a task, which continues in it as it is.
+    /// The saved run of a task, which continues in it.
     Continue(RunId, Rc<Setup>),
     /// The user's own run, to which leaving a task returns.
     Own,
@@ -44,6 +44,8 @@ pub enum RunSource {
     OtherTab(RunInOtherTab, Access),
     /// A new run that starts with the disks of an unreadable run.
     FromDisks(UnreadableRun),
+    /// A saved run that is replayed although it exceeds the event limit.
+    TooLong(UnreadableRun),
     /// A source that is known only after a fetch. The open run stays until then.
     Fetched(Fetch),
     /// No run. Only cancels the pending request.
@@ -85,6 +87,8 @@ pub struct OpenOptions {
     /// The script to play, if the run is new or its task continues in it.
     pub script: Option<Rc<ScriptStart>>,
     pub url: UrlChange,
+    /// The condition under which the stored run that this one replaces is kept.
+    pub keep_replaced: KeepReplaced,
     /// The callback that receives the outcome of opening the run, at most once.
     pub reply: Option<Reply>,
 }
@@ -162,6 +166,7 @@ impl Default for OpenOptions {
             starts_introduction: false,
             script: None,
             url: UrlChange::LeaveTask,
+            keep_replaced: KeepReplaced::IfBranched,
             reply: None,
         }
     }

@@ -34,6 +34,8 @@ pub struct ScriptStart {
     /// The safety property that the script is expected to violate. Violations of other properties do not stop
     /// the script.
     pub expected_violation: Option<Invariant>,
+    /// Whether the script starts in a new branch of a reopened run, so that the run's other branches are kept.
+    pub in_new_branch: bool,
 }
 
 impl ScriptStart {
@@ -52,6 +54,7 @@ impl ScriptStart {
             solution_step: 0,
             speed_factor: 1.0,
             expected_violation: None,
+            in_new_branch: false,
         }
     }
 

@@ -74,6 +74,8 @@ pub enum ShareMsg {
     Copy,
     Copied(CopyResult),
     Save,
+    /// Opens the dialog, and saves the file as soon as it is ready.
+    Download,
     /// Saves a run from a link or file in this browser's storage.
     SaveInBrowser,
     /// The new run ID and lock for `SaveInBrowser` are ready, or the storage is unavailable.

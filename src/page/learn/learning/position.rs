@@ -14,6 +14,7 @@ impl Learning {
     /// Stores the position whenever the script pauses at another step: with the run, and in the learner's
     /// progress. Returns the position if it is new.
     pub fn save_position(&mut self, run: Option<&RunId>) -> Option<TaskNote> {
+        run.into_iter().for_each(|run| self.save_script(run));
         let player = self.player.as_ref().filter(|player| !player.is_fast_forwarding())?;
         let (step, is_over) = (player.step().0, player.is_over());
         if !player.is_paused() && !is_over || self.saved_step == Some((step, is_over)) {

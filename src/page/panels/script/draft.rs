@@ -1,13 +1,15 @@
 //! The script editor's draft. It lasts as long as the browser tab (`sessionStorage`), whichever run is open.
 
+use crate::page::common::browser::{Area, WebStorage, failed_writes};
+use raftglass_node::store::Storage as _;
+use raftglass_text::panels::scripts::DRAFT_NOT_SAVED;
 use std::cell::RefCell;
-use web_sys::Storage;
 
 const KEY: &str = "raftglass/draft";
 
 thread_local! {
     static TEXT: RefCell<String> =
-        RefCell::new(storage().and_then(|storage| storage.get_item(KEY).ok()?).unwrap_or_default());
+        RefCell::new(stored().unwrap_or_default());
     static PREVIOUS: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
@@ -17,10 +19,9 @@ pub fn text() -> String {
 }
 
 pub fn set(text: String) {
-    // Without storage, a reload starts with an empty editor.
-    if let Some(storage) = storage() {
-        storage.set_item(KEY, &text).ok();
-    }
+    let result =
+        WebStorage::open(Area::Session).and_then(|mut storage| storage.set(KEY, &text.as_str().into()));
+    failed_writes::check(result, DRAFT_NOT_SAVED);
     TEXT.set(text);
 }
 
@@ -38,6 +39,6 @@ pub fn previous() -> Option<String> {
     PREVIOUS.with_borrow(Option::clone)
 }
 
-fn storage() -> Option<Storage> {
-    web_sys::window()?.session_storage().ok()?
+fn stored() -> Option<String> {
+    Some(WebStorage::open(Area::Session).ok()?.get(KEY)?.to_string())
 }

@@ -1,0 +1,84 @@
+//! Remembers which script a stored run came from, so that a reload reopens the run unless the script has changed.
+
+use crate::page::common::browser::{Area, WebStorage, run_note, set_run_note};
+use crate::page::common::dom::url::options;
+use raftglass_embed::ScriptSource;
+use raftglass_run::{RunId, Saved, script_hash};
+use raftglass_script::script::Script;
+use raftglass_sim::Action;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The metadata key of the hash of the run's script: a custom task's, or the one in the URL.
+const SCRIPT_HASH_KEY: &str = "script-hash";
+/// The metadata key of the URL from which the run's script was fetched.
+const SCRIPT_URL_KEY: &str = "script-url";
+/// The metadata key of the number of actions that the script had applied before the user's first one.
+const SCRIPT_ACTIONS_KEY: &str = "script-actions";
+
+thread_local! {
+    /// The script that the URL has named last.
+    static URL_SCRIPT: RefCell<Option<Rc<Script>>> = const { RefCell::new(None) };
+}
+
+pub fn set_url_script(script: Option<Rc<Script>>) {
+    URL_SCRIPT.set(script);
+}
+
+fn url_script() -> Option<Rc<Script>> {
+    URL_SCRIPT.with_borrow(Option::clone)
+}
+
+fn fetched_url() -> Option<String> {
+    match options().script? {
+        ScriptSource::Url(url) => Some(url),
+        ScriptSource::Text(_) => None,
+    }
+}
+
+/// Stores that a run comes from `script`.
+pub fn save(run: &RunId, script: &Script) {
+    set_run_note(run, SCRIPT_HASH_KEY, &script_hash(script));
+    if let (Some(url), Some(_)) = (fetched_url(), url_script_of(run)) {
+        set_run_note(run, SCRIPT_URL_KEY, &url);
+    }
+}
+
+/// Stores that a run comes from `script`, if that is the one in the URL. A run of any other script is reopened
+/// whatever the URL names.
+pub fn save_if_in_url(run: &RunId, script: &Script) {
+    if url_script().is_some_and(|in_url| script_hash(&in_url) == script_hash(script)) {
+        save(run, script);
+    }
+}
+
+/// Returns the URL's script if a run came from it.
+pub fn url_script_of(run: &RunId) -> Option<Rc<Script>> {
+    url_script().filter(|script| run_note(run, SCRIPT_HASH_KEY) == Some(script_hash(script)))
+}
+
+/// Returns whether a run came from a script that differs from the one in the URL.
+pub fn is_outdated(run: &RunId) -> bool {
+    run_note(run, SCRIPT_HASH_KEY).is_some() && url_script_of(run).is_none()
+}
+
+/// Returns whether a run came from the file that the URL names, and that file has been edited since.
+pub fn was_edited(run: &RunId) -> bool {
+    is_outdated(run) && fetched_url().is_some_and(|url| run_note(run, SCRIPT_URL_KEY) == Some(url))
+}
+
+/// Stores that the first `count` actions of a run are its script's, if its origin is stored.
+pub fn save_action_count(run: &RunId, count: usize) {
+    if run_note(run, SCRIPT_HASH_KEY).is_some() {
+        set_run_note(run, SCRIPT_ACTIONS_KEY, &count.to_string());
+    }
+}
+
+/// Returns whether a stored run may have an action of the user. The restarts of reloads do not count.
+pub fn has_user_actions(run: &RunId, area: Area) -> bool {
+    let scripted = run_note(run, SCRIPT_ACTIONS_KEY).and_then(|count| count.parse().ok()).unwrap_or(0);
+    let saved = WebStorage::open(area).ok().and_then(|storage| Saved::read(&storage, run).ok()?);
+    saved.is_none_or(|saved| {
+        saved.actions.iter().skip(scripted).any(|placed| placed.action != Action::ReloadAll)
+    })
+}
