@@ -59,7 +59,8 @@ test("what is fetched before the first picture is what the size budget counts", 
 
 test("with open panels, the rest of the program arrives without being asked for, and does not wait for a leader", async (t) => {
   const asked = [];
-  const before = (page) => page.on("requestfinished", (request) => asked.push(new URL(request.url()).pathname.split("/").pop()));
+  // Chromium sometimes reports a body that was read as a stream as aborted, so `requestfinished` may never come.
+  const before = (page) => page.on("response", (response) => asked.push(new URL(response.url()).pathname.split("/").pop()));
   const { page, cluster } = await openCluster(t, { query: "?speed=0.001&seed=11", before });
   await soon(() => asked.includes("later.css"), true);
   assert.ok((await cluster.view()).servers.every(({ role }) => role === "follower"));
