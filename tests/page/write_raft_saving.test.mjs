@@ -7,7 +7,7 @@ import { violations } from "./harness/axe.mjs";
 import { trackLoads } from "./harness/loads.mjs";
 import { openPage } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
-import { fillStorage } from "./harness/storage.mjs";
+import { fillStorage, removeFiller } from "./harness/storage.mjs";
 import { Editor, workbench } from "./harness/write-raft.mjs";
 
 const STARTER = await readFile(new URL("../../src/cli/lab/skeleton/my_raft.js", import.meta.url), "utf8");
@@ -185,7 +185,7 @@ test("a full storage is reported at once and until there is room, with the file 
 
   const second = await another();
   assert.equal(await second.text(), MINE);
-  await second.page.evaluate(() => localStorage.removeItem("filler"));
+  await removeFiller(second.page);
   await failure.waitFor({ state: "detached" });
   await soon(() => second.text(), `${MINE}${more}!`);
   assert.equal(await warnsBeforeLeaving(page), false);

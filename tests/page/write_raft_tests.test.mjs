@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { openCluster, speak } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { fillStorage } from "./harness/storage.mjs";
 import { TestsPanel } from "./harness/tests-panel.mjs";
 
 const RAFT = await readFile(new URL("../programs/raft.js", import.meta.url), "utf8");
@@ -158,26 +159,17 @@ test("a lesson opens in a new tab", async (t) => {
   await tab.getByText("The first election").first().waitFor();
 });
 
-test("results give way to the program in a nearly full storage", async (t) => {
+test("results that do not fit into the storage are reported, and the earlier ones stay", async (t) => {
   const { page, tests } = await open(t, RAFT);
   const stored = () => page.evaluate(() => localStorage.getItem("raftglass/preference/my-raft-results"));
   await tests.click("Run the first test");
   await soon(stored, /^1 0 0/);
-  await page.evaluate(() => {
-    let filler = "";
-    for (let size = 1 << 23; size >= 1024; size /= 2) {
-      try {
-        localStorage.setItem("filler", filler + "x".repeat(size));
-        filler += "x".repeat(size);
-      } catch {
-        // The next size is smaller.
-      }
-    }
-    localStorage.setItem("filler", filler.slice(4096));
-  });
+  const earlier = await stored();
+  await fillStorage(page);
   await tests.click("Run up to ReElection");
   await soon(() => tests.summary.textContent(), /2 of 21 tests passed/);
-  assert.equal(await stored(), null);
+  await page.getByRole("alert").filter({ hasText: "Your course progress was not saved." }).waitFor();
+  assert.equal(await stored(), earlier);
 });
 
 test("tests that cannot be loaded say so, and work once they can", async (t) => {

@@ -8,11 +8,12 @@
  */
 export function fillStorage(page) {
   return page.evaluate(() => {
-    let filler = "";
-    for (let size = 1 << 23; size > 0; size >>= 1) {
+    // The small sizes share a key, which is created first, so that no gap is left for lack of room for a key.
+    localStorage.setItem("filler-1024", "");
+    for (let size = 1 << 22; size > 0; size >>= 1) {
+      const key = `filler-${Math.max(size, 1024)}`;
       try {
-        localStorage.setItem("filler", filler + "x".repeat(size));
-        filler += "x".repeat(size);
+        localStorage.setItem(key, (localStorage.getItem(key) ?? "") + "x".repeat(size));
       } catch {
         // Try half as much.
       }
@@ -22,7 +23,7 @@ export function fillStorage(page) {
 
 /** @param {Page} page */
 export function removeFiller(page) {
-  return page.evaluate(() => localStorage.removeItem("filler"));
+  return page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith("filler-")).forEach((key) => localStorage.removeItem(key)));
 }
 
 /**

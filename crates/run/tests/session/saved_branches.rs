@@ -1,4 +1,4 @@
-//! Tests of saving inactive branches: they are restored after a reload, and evicted when space is needed.
+//! Tests of saving inactive branches: they are restored after a reload, and stay when the storage is full.
 
 use super::support::{
     TestStorage, assert_mirrored, assert_replays, commit, elect, id, leader, open,
