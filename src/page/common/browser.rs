@@ -14,6 +14,7 @@ mod preferences;
 pub mod random;
 pub mod rescue;
 mod run_metadata;
+mod run_replacement;
 pub(crate) mod task_runs;
 mod wait;
 mod web_storage;
@@ -24,17 +25,17 @@ pub use import::{ImportSource, RunSlot, early_file, import, take_early_file};
 pub use lifecycle::{PageHideListener, is_outdated, reject_host_call, reload};
 pub use lock::{Locked, TabLock, lock};
 pub use open_file_cache::{forget_file, has_kept_file, keep_file, kept_file};
-pub(crate) use page_session::{
-    KeepReplaced, ReplacedRun, discard_run, remember_as_last, replace_run_and_report,
-};
 pub use page_session::{
     Opened, PageSession, ProgressCallback, Request, RunChoice, RunInOtherTab, UnreadableRun, delete_run,
-    fast_forward, last_run_of_tab, open, replace_run, runs,
+    fast_forward, last_run_of_tab, open, runs,
 };
+pub(crate) use page_session::{discard_run, remember_as_last};
 pub use preferences::{preference, set_preference};
 pub(crate) use preferences::{retry_preferences, save_progress};
 pub(crate) use run_metadata::is_stored;
 pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
+pub use run_replacement::replace_run;
+pub(crate) use run_replacement::{KeepReplaced, ReplacedRun, replace_run_and_report};
 pub use wait::{wait_for_paint, yield_now};
 pub(crate) use web_storage::storage_change;
 pub use web_storage::{Area, WebStorage};

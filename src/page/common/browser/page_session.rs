@@ -1,9 +1,5 @@
 //! Opens the page's run: takes its lock, reads it from the browser's storage, and replays it in slices.
 
-mod replacement;
-
-pub use replacement::{KeepReplaced, ReplacedRun, replace_run, replace_run_and_report};
-
 use super::lock::{self, Locked, TabLock, lock};
 use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
@@ -67,13 +63,13 @@ pub enum Opened {
 
 /// The run to open or create, and its storage.
 #[derive(Clone, Debug)]
-struct Target {
-    run: RunId,
-    storage: WebStorage,
+pub(super) struct Target {
+    pub(super) run: RunId,
+    pub(super) storage: WebStorage,
     /// The cluster's setup, used if a new run is created.
-    setup: Setup,
+    pub(super) setup: Setup,
     /// Whether a later visit to the page resumes this run.
-    resumes: bool,
+    pub(super) resumes: bool,
 }
 
 /// Whether the replay of a stored run has to stay within the event limit.
@@ -85,7 +81,7 @@ enum Length {
 
 /// A run that another tab has open. It may be copied or viewed; this tab never writes it.
 #[derive(Clone, Debug)]
-pub struct RunInOtherTab(Target);
+pub struct RunInOtherTab(pub(super) Target);
 
 /// A stored run whose header or record (its list of actions) cannot be read, or exceeds the event limit. It is
 /// left unchanged.
@@ -156,7 +152,7 @@ fn find_last_run(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -
 }
 
 impl Target {
-    async fn lock(&self) -> Locked {
+    pub(super) async fn lock(&self) -> Locked {
         lock(&self.run, &self.storage).await
     }
 
@@ -167,7 +163,7 @@ impl Target {
     }
 
     /// Creates a new run, which may take the `freed` characters of the run that it replaces.
-    fn create_locked(self, permit: TabLock, freed: usize) -> Opened {
+    pub(super) fn create_locked(self, permit: TabLock, freed: usize) -> Opened {
         let Target { run, storage, setup, resumes } = self;
         match PageSession::fresh(storage, run, setup, Box::new(permit)) {
             Ok(session) => ready(session, resumes, freed),
@@ -215,7 +211,7 @@ impl Target {
     }
 
     /// Returns this target with a new run ID, for a copy of the run.
-    fn with_new_id(self) -> Target {
+    pub(super) fn with_new_id(self) -> Target {
         let run = if self.run.is_of_task() { task_runs::new_task_run_id() } else { new_run_id() };
         Target { run, resumes: true, ..self }
     }
@@ -377,7 +373,7 @@ fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-fn in_memory(setup: Setup, why: MemoryOnlyReason) -> Opened {
+pub(super) fn in_memory(setup: Setup, why: MemoryOnlyReason) -> Opened {
     match PageSession::in_memory(setup, why) {
         Ok(session) => {
             rescue::watch(session.record_text());

@@ -1,7 +1,7 @@
 //! Replaces a stored run with a new one under the same ID, as tasks and embedded pages do.
 
-use super::{Opened, ProgressCallback, RunInOtherTab, Target, in_memory};
-use crate::page::common::browser::{Area, Locked, WebStorage, task_runs};
+use super::page_session::{Opened, ProgressCallback, RunInOtherTab, Target, in_memory};
+use super::{Area, Locked, WebStorage, task_runs};
 use raftglass_node::store::StorageError;
 use raftglass_run::{self as run, MemoryOnlyReason, RunId};
 use raftglass_sim::Setup;
