@@ -145,8 +145,8 @@ fn run_until_crash(storage: &WebStorage, changes: usize) -> usize {
 #[wasm_bindgen_test]
 async fn run_resumes_after_crash_at_any_storage_call() {
     let all = 1_000_000 - run_until_crash(&clear_storage(), 1_000_000);
-    assert!(all > 60, "{all} calls are too few");
-    for changes in 11..=all {
+    assert!(all > 50, "{all} calls are too few");
+    for changes in 1..=all {
         run_until_crash(&clear_storage(), changes);
         let mut session = open_session("free").await;
         assert_eq!(session.open_result(), &OpenResult::Resumed, "after {changes} calls");

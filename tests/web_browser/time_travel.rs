@@ -48,8 +48,8 @@ async fn seeking_writes_nothing_and_branching_writes_only_differences() {
     let server = leader(session.world()).unwrap();
     let (_, turn) = travel.act(&mut session, Action::Reload { server }).unwrap();
     let rewritten = turn.unwrap().rewritten.unwrap();
-    // The header is written twice.
-    assert_eq!(changes(), rewritten.record + rewritten.cells + 2);
+    // The header is written twice, and one key is set and removed to measure the free space.
+    assert_eq!(changes(), rewritten.record + rewritten.cells + 4);
     assert_eq!(rewritten.all + 1, stored_under("raftglass/1/free/").len());
     drop(counted);
     assert_mirrored("free", session.world());
