@@ -270,7 +270,7 @@ round() {
       SKIPPED_STEPS+=("$name")
     else
       # Optimizing the page's program takes one core for minutes.
-      case "$name $*" in native*' build '*) begin build ;; esac
+      case "$name ${*:place+1} " in native*' build '*) begin build ;; esac
       step "$name" "step $place of $#" || true
     fi
   done
