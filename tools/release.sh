@@ -7,8 +7,9 @@ release() {
     'all 0') release_site && release_program ;;
     'site 1') release_site ;;
     'program 1') release_program ;;
+    'tag 2') check_tag "$2" ;;
     'publish 2') publish_release "$2" ;;
-    *) give_up "./dev release makes the \`site\`, the \`program\` or both, and \`publish TAG\` makes the release of a tag." ;;
+    *) give_up "./dev release makes the \`site\`, the \`program\` or both. \`tag TAG\` checks a tag, and \`publish TAG\` makes the release of a tag." ;;
   esac
 }
 
@@ -87,9 +88,18 @@ tell_release() {
   (cd release && du -h -- *)
 }
 
+check_tag() {
+  [ "$1" = "v$(version)" ] || give_up "The tag is $1, but the version in Cargo.toml is $(version). Set the version, or use the tag v$(version)."
+}
+
 # The files come with the release: where releases are immutable, none can be added later. For a tag that was made on GitHub's page
 # of releases, the release is there already.
 publish_release() {
+  check_tag "$1"
+  local file
+  for file in "raftglass-$(version)"{-linux-x86_64.zip,-site.zip,.tgz}; do
+    [ -f "release/$file" ] || give_up "release/$file is missing, so nothing was published. \`./dev release\` builds it on Linux."
+  done
   has gh || give_up "GitHub's command line is missing: https://cli.github.com"
   if gh release view "$1" >/dev/null 2>&1; then
     gh release upload "$1" --clobber release/* ||

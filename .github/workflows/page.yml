@@ -12,6 +12,14 @@ concurrency:
   group: page
 
 jobs:
+  # The quick test round. It runs in parallel with the build, and must pass before the site is published.
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      round: quick
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-24.04
     permissions:
@@ -21,6 +29,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/rust
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
@@ -36,7 +45,7 @@ jobs:
           path: dist
 
   publish:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       pages: write

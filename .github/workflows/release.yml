@@ -8,13 +8,7 @@ on:
 permissions: {}
 
 jobs:
-  # The long test round. It runs in parallel with the builds, and must pass before anything is published.
-  test:
-    uses: ./.github/workflows/test.yml
-    permissions:
-      contents: read
-
-  site:
+  tag:
     runs-on: ubuntu-24.04
     permissions:
       contents: read
@@ -22,6 +16,27 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - run: ./dev release tag "$GITHUB_REF_NAME"
+
+  # The long test round. It runs in parallel with the builds, and must pass before anything is published.
+  test:
+    needs: tag
+    uses: ./.github/workflows/test.yml
+    with:
+      round: long
+    permissions:
+      contents: read
+
+  site:
+    needs: tag
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
@@ -39,7 +54,7 @@ jobs:
   program:
     needs: site
     strategy:
-      # A system whose program fails keeps none of the others from being released.
+      # Only Linux on x86-64 is required: `./dev release publish` checks for it.
       fail-fast: false
       matrix:
         # In the oldest Linux that is maintained: what is built on a newer one does not start on older ones.
@@ -63,7 +78,7 @@ jobs:
         run: |
           apt-get update
           DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends ca-certificates curl gcc git libc6-dev
-          curl --proto '=https' --tlsv1.2 --silent --show-error --fail https://sh.rustup.rs | sh -s -- -y --profile minimal
+          curl --proto '=https' --tlsv1.2 --silent --show-error --fail https://sh.rustup.rs | sh -s -- -y --profile minimal --default-toolchain none
           echo "$HOME/.cargo/bin" >>"$GITHUB_PATH"
       - if: matrix.container
         uses: actions/setup-node@v6
@@ -72,6 +87,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: ./.github/actions/rust
       - uses: actions/download-artifact@v8
         with:
           name: dist

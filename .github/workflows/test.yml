@@ -1,4 +1,4 @@
-# Runs the quick test round on pull requests. Runs the long one nightly, on demand, and when release.yml calls this workflow.
+# Runs the quick test round on pull requests, and the long one nightly and on demand. page.yml and release.yml choose a round.
 name: Test
 
 on:
@@ -8,23 +8,28 @@ on:
     - cron: "23 2 * * *"
   workflow_dispatch:
   workflow_call:
+    inputs:
+      round:
+        description: quick or long
+        type: string
+        required: true
 
 permissions: {}
 
 # A push to a pull request cancels the run for its previous commit.
 concurrency:
-  group: test-${{ github.event_name }}-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
-    # This image has Rust, Node, Go, Java, Chrome with its driver, and a Firefox that is not a snap. ./dev installs the rest.
+    # This image has rustup, Node, Go, Java, Chrome with its driver, and a Firefox that is not a snap. ./dev installs the rest.
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'pull_request' && 60 || 180 }}
+    timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 60 || 180 }}
     permissions:
       contents: read
     env:
-      ROUND: ${{ github.event_name == 'pull_request' && 'quick' || 'long' }}
+      ROUND: ${{ inputs.round || github.event_name == 'pull_request' && 'quick' || 'long' }}
       # Incremental compilation only costs time and disk space in a clean checkout.
       CARGO_INCREMENTAL: 0
     steps:
@@ -33,6 +38,7 @@ jobs:
           persist-credentials: false
           # The long round compares the API with the released commits.
           fetch-depth: 0
+      - uses: ./.github/actions/rust
       # A cache entry is immutable, and the long round needs more tools than the quick one or page.yml, so each has its own key.
       # A new pull request starts from the entry of the nightly run.
       - uses: actions/cache@v5
@@ -44,6 +50,11 @@ jobs:
         run: ./dev test
       - if: env.ROUND == 'long'
         run: ./dev test --all
+      # Each night runs the swarm on seeds that no earlier night has tried. All other rounds have fixed seeds.
+      - if: ${{ !cancelled() && github.event_name == 'schedule' }}
+        run: |
+          first=$((GITHUB_RUN_NUMBER * 20000))
+          RAFTGLASS_SWARM_SEEDS=$first..$((first + 20000)) cargo test --locked --workspace --tests swarm::
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
