@@ -31,8 +31,9 @@ run_semver() {
     [ -f "$baseline" ] || document_release "$folder" "${release%:*}" "${release#*:}" || return
     baselines+=("$baseline")
   done
-  rustdoc_json "$folder" --workspace --features serde,json,tracing &&
-    node tools/semver.mjs "$folder/doc" "${baselines[@]}"
+  # In a folder of its own, because cargo would reuse the crates of a release with the same version.
+  rustdoc_json "$folder/current" --workspace --features serde,json,tracing &&
+    node tools/semver.mjs "$folder/current/doc" "${baselines[@]}"
 }
 
 # document_release FOLDER COMMIT FEATURES: writes the rustdoc JSON of a commit to FOLDER/COMMIT.json.
