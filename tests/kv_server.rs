@@ -6,6 +6,8 @@ mod client;
 mod cluster;
 mod cluster_identity;
 mod command_line;
+#[path = "../crates/node/tests/node/elections.rs"]
+mod elections;
 mod faults;
 mod invalid_connections;
 mod load;

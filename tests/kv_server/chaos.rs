@@ -16,7 +16,7 @@ const PROGRESS_REPLIES: usize = 40;
 
 #[test]
 fn crashes_and_partitions_lose_no_acknowledged_write() {
-    let mut cluster = Cluster::start("trouble", 5);
+    let mut cluster = Cluster::start_with_elections("trouble", 5);
     let load = Load::new(cluster.addresses());
     thread::scope(|scope| {
         (1..=CLIENTS).for_each(|client| {

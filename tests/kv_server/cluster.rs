@@ -2,6 +2,7 @@
 //! server's clients.
 
 use super::client::Client;
+use super::elections::{Elections, NO_TIMEOUT};
 use super::process::{Process, place, program};
 use super::proxy::Proxy;
 use super::waiting::wait_for;
@@ -9,6 +10,9 @@ use raftglass::kv::ClientId;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus};
+
+/// Election timeout in milliseconds of servers that start elections by themselves.
+const SHORT_ELECTION_TIMEOUT: &str = "250..500";
 
 /// A cluster of server processes, numbered from 1.
 pub struct Cluster {
@@ -18,6 +22,8 @@ pub struct Cluster {
     links: BTreeMap<(usize, usize), Proxy>,
     client_proxies: Vec<Proxy>,
     restarts: usize,
+    /// The value of `--election-timeout`.
+    election_timeout: String,
 }
 
 /// The parsed status line of a server.
@@ -30,12 +36,28 @@ pub struct Status {
 }
 
 impl Cluster {
+    /// Starts a cluster that is led by its last server. Only [`elect`](Cluster::elect) changes the leader or the
+    /// term, except that a single server elects itself.
     pub fn start(test: &str, size: usize) -> Cluster {
+        if size == 1 {
+            return Cluster::start_with_elections(test, size);
+        }
+        let cluster = Cluster::launch(place(test), size, format!("{0}..{0}", NO_TIMEOUT.as_millis()));
+        cluster.elect(size);
+        cluster
+    }
+
+    /// Starts a cluster that may hold an election at any time.
+    pub fn start_with_elections(test: &str, size: usize) -> Cluster {
         Cluster::start_on(place(test), size)
     }
 
-    /// Starts a cluster on the subdirectories S1, S2, … of `data`.
+    /// Starts a cluster that may hold an election at any time, on the subdirectories S1, S2, … of `data`.
     pub fn start_on(data: PathBuf, size: usize) -> Cluster {
+        Cluster::launch(data, size, SHORT_ELECTION_TIMEOUT.into())
+    }
+
+    fn launch(data: PathBuf, size: usize, election_timeout: String) -> Cluster {
         let pairs = (1..=size).flat_map(|from| (1..=size).map(move |to| (from, to)));
         let mut cluster = Cluster {
             data,
@@ -43,9 +65,17 @@ impl Cluster {
             links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::new())).collect(),
             client_proxies: (1..=size).map(|_| Proxy::new()).collect(),
             restarts: 0,
+            election_timeout,
         };
         cluster.servers().for_each(|server| cluster.restart(server));
         cluster
+    }
+
+    /// Makes `server` the leader. Its log must be at least as up-to-date as those of a majority.
+    pub fn elect(&self, server: usize) {
+        let number = |server: &usize| u8::try_from(*server).expect("a small cluster");
+        let running: Vec<u8> = self.running.keys().map(number).collect();
+        Elections(self.addresses()).elect(&running, &[number(&server)]);
     }
 
     pub fn servers(&self) -> std::ops::RangeInclusive<usize> {
@@ -91,7 +121,7 @@ impl Cluster {
         if !peers.is_empty() {
             command.args(["--peers", &peers.join(",")]);
         }
-        command.args(["--election-timeout", "250..500", "--heartbeat", "50", "--data"]);
+        command.args(["--election-timeout", &self.election_timeout, "--heartbeat", "50", "--data"]);
         command.arg(self.disk(server));
         command.arg("--trace").arg(self.trace()).args(flags);
         self.restarts += 1;

@@ -10,7 +10,7 @@ use super::waiting::{PATIENCE, sleep_ms, wait_for};
 use raftglass::kv::{ClientId, Command};
 use raftglass::node::tcp::NoAnswer;
 use std::io::{BufRead as _, BufReader, Write as _};
-use std::net::{TcpListener, TcpStream};
+use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::time::Duration;
 
 #[test]
@@ -18,10 +18,11 @@ fn follower_catches_up_after_dropped_connections() {
     let cluster = Cluster::start("dropped", 3);
     let mut connection = Client::new(ClientId(1), cluster.addresses());
     connection.ask(set(1), PATIENCE).unwrap();
-    let follower = cluster.leader() % 3 + 1;
+    let (follower, leader) = (1, 3);
     cluster.links_of(follower).for_each(|link| link.set_dropping(true));
     (2..9).for_each(|value| _ = connection.ask(set(value), PATIENCE).unwrap());
-    sleep_ms(300);
+    let links = [cluster.link(leader, follower), cluster.link(follower, leader)];
+    wait_for("a loss in each direction", || links.iter().all(|link| link.has_dropped()).then_some(()));
     cluster.links_of(follower).for_each(|link| link.set_dropping(false));
     cluster.converged();
 }
@@ -79,15 +80,34 @@ fn killed_server_gives_not_done() {
     assert!(matches!(outcome, Err(NoAnswer::NotDone(None))), "{outcome:?}");
 }
 
+/// Connects as a client, sends `line`, and returns the reply. Unlike a [`Client`], does not give up on a slow
+/// server after a second.
+fn reply_to(address: SocketAddr, line: &str) -> String {
+    let mut stream = TcpStream::connect(address).unwrap();
+    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.write_all(format!("{CLIENT_HANDSHAKE}\n{line}\n").as_bytes()).unwrap();
+    BufReader::new(stream).lines().next().expect("a reply").unwrap()
+}
+
 #[test]
 fn error_names_leader_whose_address_is_unknown() {
     let cluster = Cluster::start("elsewhere", 3);
-    // The follower may not know the leader yet, or may win the next election.
-    wait_for("an error that names the leader", || {
-        let follower = cluster.addresses().remove(cluster.leader() % 3);
-        let outcome = Client::new(ClientId(1), vec![follower]).ask(set(1), Duration::from_millis(500));
-        outcome.err().filter(|error| error.to_string().contains("cannot reach the leader, S"))
+    Client::new(ClientId(1), cluster.addresses()).ask(set(1), PATIENCE).unwrap();
+    cluster.converged();
+    let redirect = reply_to(cluster.process(1).address, "set x 2");
+    assert_eq!(redirect, "redirect S3");
+    // The outcome is unknown if the timeout expires while a command is in flight. So a mock server repeats the
+    // follower's reply already to the request for the cluster ID.
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    start("follower", move || {
+        for stream in listener.incoming().flatten() {
+            let _request = BufReader::new(&stream).lines().nth(1);
+            let _ = (&stream).write_all(format!("{redirect}\n").as_bytes());
+        }
     });
+    let error = Client::new(ClientId(2), vec![address]).ask(set(2), Duration::from_secs(2)).unwrap_err();
+    assert!(error.to_string().contains("cannot reach the leader, S3"), "{error}");
 }
 
 #[test]
@@ -115,24 +135,22 @@ fn idle_clients_do_not_block_peers() {
         stream
     };
     let silent: Vec<TcpStream> = (0..520).map(|_| connect(&format!("{CLIENT_HANDSHAKE}\n"))).collect();
-    // The server replies to an accepted peer, and closes the connection of a rejected one.
-    let peer = connect(&peer_handshake(2, 1, 2));
-    peer.set_read_timeout(Some(Duration::from_secs(3))).unwrap();
-    let mut text = String::new();
-    BufReader::new(&peer).read_line(&mut text).unwrap();
-    assert_eq!(text, "welcome\n");
     // While the surplus clients hold the reserved connections, a new one is closed without a reply.
     silent.iter().for_each(|stream| stream.set_nonblocking(true).unwrap());
     let is_open = |stream: &&TcpStream| {
         stream.peek(&mut [0]).is_err_and(|error| error.kind() == std::io::ErrorKind::WouldBlock)
     };
     wait_for("the surplus to be closed", || (silent.iter().filter(is_open).count() <= 448).then_some(()));
+    // The server replies to an accepted peer, and closes the connection of a rejected one.
+    let peer = connect(&peer_handshake(2, 1, 2));
+    peer.set_read_timeout(Some(PATIENCE)).unwrap();
+    let mut text = String::new();
+    BufReader::new(&peer).read_line(&mut text).unwrap();
+    assert_eq!(text, "welcome\n");
     // Idle connections are closed to make room for active clients.
-    let status = Client::new(ClientId(1), vec![server.address.to_string()]).status();
+    let reply = reply_to(server.address, "status");
+    assert!(reply == "busy 448" || reply.starts_with("done S1 "), "{reply}");
     wait_for("room", || Client::new(ClientId(1), vec![server.address.to_string()]).status().ok());
-    if let Err(error) = status {
-        assert_eq!(error.to_string(), "busy 448");
-    }
     drop(silent);
 }
 
@@ -148,10 +166,12 @@ fn idle_connection_survives_server_suspension() {
         stream.write_all(b"status\n").unwrap();
         let answer = answers.next().expect("the connection is there").unwrap();
         assert!(answer.starts_with("done S1 "), "{answer}");
-        // Give the server time to block on the next line.
-        sleep_ms(50);
-        ["STOP", "CONT"].into_iter().for_each(|signal| server.signal(signal));
-        sleep_ms(50);
+        // The server must be blocked on the next line when it is suspended.
+        server.wait_for_thread_state('S');
+        server.signal("STOP");
+        server.wait_for_thread_state('T');
+        server.signal("CONT");
+        server.wait_for_thread_state('S');
     }
 }
 

@@ -88,7 +88,7 @@ fn closes_connections_that_violate_the_protocol() {
     client.read_exact(&mut line).unwrap();
     assert_eq!(&line, b"bad ", "what is no command is answered, and not proposed");
     let term = |status: &str| status.split(' ').nth(3).unwrap().parse::<u64>().unwrap();
-    let status = Client::new(ClientId(0), vec![address.to_string()]).status().unwrap();
+    let status = wait_for("a status", || Client::new(ClientId(0), vec![address.to_string()]).status().ok());
     assert!(term(&status) < 1000, "{status}");
     // A rejected peer retries immediately and indefinitely, so it must be logged only once.
     for _ in 0..5 {

@@ -5,7 +5,7 @@ use super::client::Client;
 use super::cluster::Cluster;
 use super::process::{Process, program};
 use super::startup::{SingleServer, client, set};
-use super::waiting::{PATIENCE, wait_for};
+use super::waiting::PATIENCE;
 use raftglass::kv::{ClientId, Command};
 use std::fs;
 use std::path::Path;
@@ -88,44 +88,32 @@ fn a_server_does_not_start_with_the_log_of_another() {
 fn a_leader_notices_that_a_follower_has_an_older_copy_of_its_disk() {
     let mut cluster = Cluster::start("forgetful", 3);
     let mut connection = Client::new(ClientId(1), cluster.addresses());
-    // A new leader does not know what was acknowledged before its term, so an election restarts the scenario.
-    wait_for("a term that lasts", || {
-        connection.ask(set(1), PATIENCE).expect("an answer");
-        cluster.converged();
-        let leader = cluster.leader();
-        let term = cluster.status(leader).filter(|status| status.is_leader)?.term;
-        let (follower, other) = (leader % 3 + 1, (leader + 1) % 3 + 1);
-        let lost = format!("S{leader}: S{follower} has lost entries that it had acknowledged");
-        let copied = cluster.disk(follower).with_extension("older");
-        cluster.kill(follower);
-        copy(&cluster.disk(follower), &copied);
-        cluster.restart(follower);
-        cluster.converged();
-        // Without the third server, the reply shows that the leader has the follower's acknowledgement.
-        cluster.kill(other);
-        connection.ask(set(2), PATIENCE).expect("an answer");
-        cluster.restart(other);
-        cluster.converged();
-        assert!(!cluster.process(leader).server_log().contains(&lost), "it has its disk");
-        let is_deposed = |cluster: &Cluster| cluster.status(leader).is_some_and(|status| status.term > term);
-        if is_deposed(&cluster) {
-            return None;
-        }
-        cluster.kill(follower);
-        copy(&copied, &cluster.disk(follower));
-        cluster.restart(follower);
-        let is_logged = || cluster.process(leader).server_log().contains(&lost);
-        wait_for(&lost, || (is_logged() || is_deposed(&cluster)).then_some(()));
-        cluster.converged();
-        is_logged().then_some(())
-    });
+    let (follower, other, leader) = (1, 2, 3);
+    let lost = format!("S{leader}: S{follower} has lost entries that it had acknowledged");
+    let copied = cluster.disk(follower).with_extension("older");
+    connection.ask(set(1), PATIENCE).expect("an answer");
+    cluster.converged();
+    cluster.kill(follower);
+    copy(&cluster.disk(follower), &copied);
+    cluster.restart(follower);
+    // Without the third server, the reply shows that the leader has the follower's acknowledgement.
+    cluster.kill(other);
+    connection.ask(set(2), PATIENCE).expect("an answer");
+    cluster.restart(other);
+    cluster.converged();
+    assert!(!cluster.process(leader).server_log().contains(&lost), "it has its disk");
+    cluster.kill(follower);
+    copy(&copied, &cluster.disk(follower));
+    cluster.restart(follower);
+    cluster.process(leader).wait_for_log(&lost);
+    cluster.converged();
 }
 
 /// Together with a lagging server, it would form a majority that lacks the entries that the other two
 /// acknowledged.
 #[test]
 fn server_with_lost_directory_does_not_start_as_new() {
-    let mut cluster = Cluster::start("emptied", 3);
+    let mut cluster = Cluster::start_with_elections("emptied", 3);
     let mut connection = Client::new(ClientId(1), cluster.addresses());
     connection.ask(set(1), PATIENCE).expect("an answer");
     cluster.converged();
@@ -166,7 +154,10 @@ fn server_with_lost_directory_does_not_start_as_new() {
 fn a_server_that_starts_for_the_first_time_later_than_the_others_joins_them() {
     let mut cluster = Cluster::start("later", 3);
     let mut connection = Client::new(ClientId(1), cluster.addresses());
+    // Without S2, the reply shows that the entry is on the disk of S1, which can thus win the later election.
+    cluster.kill(2);
     connection.ask(set(1), PATIENCE).expect("an answer");
+    cluster.restart(2);
     cluster.converged();
     cluster.kill(3);
     fs::remove_dir_all(cluster.disk(3)).expect("it is there");
@@ -185,6 +176,8 @@ fn a_server_that_starts_for_the_first_time_later_than_the_others_joins_them() {
     }
     cluster.restart(3);
     cluster.process(3).wait_for_log("starting as a new server");
+    cluster.elect(1);
+    assert_eq!(connection.ask(Command::Get { key: "x".into() }, PATIENCE).as_deref(), Ok("1"));
     cluster.converged();
 }
 

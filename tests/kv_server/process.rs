@@ -73,6 +73,19 @@ impl Process {
         }
     }
 
+    /// Waits until all threads are in `state`: `S` for blocked, or `T` for suspended. Returns at once on a system
+    /// without `/proc`.
+    pub fn wait_for_thread_state(&self, state: char) {
+        let is_in_state = |thread: fs::DirEntry| {
+            fs::read_to_string(thread.path().join("stat"))
+                .is_ok_and(|stat| stat.contains(&format!(") {state} ")))
+        };
+        wait_for(&format!("threads in state {state}"), || {
+            let threads = fs::read_dir(format!("/proc/{}/task", self.child.id()));
+            threads.into_iter().flatten().flatten().all(is_in_state).then_some(())
+        });
+    }
+
     /// Waits for the process to exit, and returns its exit status and server log.
     pub fn wait_for_exit(mut self) -> (ExitStatus, String) {
         let status = wait_for("a server that stops", || self.child.try_wait().expect("a child"));

@@ -1,6 +1,7 @@
 //! Tests of `Node` with a test service and a manually driven network, clock and disk.
 
 mod clocks;
+mod elections;
 mod event_loop;
 mod fault_injection;
 mod proxy;

@@ -23,6 +23,7 @@ struct ProxyState {
     paused: Mutex<bool>,
     /// Whether traffic is dropped. A connection that has lost data delivers nothing afterwards.
     dropping: AtomicBool,
+    has_dropped: AtomicBool,
     resumed: Condvar,
 }
 
@@ -34,6 +35,7 @@ impl Proxy {
             target: Mutex::default(),
             paused: Mutex::default(),
             dropping: AtomicBool::new(false),
+            has_dropped: AtomicBool::new(false),
             resumed: Condvar::new(),
         });
         let thread_state = state.clone();
@@ -59,6 +61,11 @@ impl Proxy {
     /// Sets whether all traffic is silently dropped, as by a failed router.
     pub fn set_dropping(&self, dropping: bool) {
         self.state.dropping.store(dropping, Ordering::Relaxed);
+    }
+
+    /// Returns whether any data has been dropped.
+    pub fn has_dropped(&self) -> bool {
+        self.state.has_dropped.load(Ordering::Relaxed)
     }
 
     pub fn resume(&self) {
@@ -106,6 +113,7 @@ fn forward(
         state.wait_until_resumed();
         is_lost.fetch_or(state.dropping.load(Ordering::Relaxed), Ordering::Relaxed);
         if count > 0 && is_lost.load(Ordering::Relaxed) {
+            state.has_dropped.store(true, Ordering::Relaxed);
             continue;
         }
         if count == 0 {

@@ -1,10 +1,11 @@
 //! Tests a TCP service whose server processes are killed. The test binary runs itself as each server.
 
 use super::id;
+use super::proxy::Proxy;
 use raftglass_node::node::tcp::{Client, Server, Settings};
 use raftglass_node::node::{Replicated, StateMachine};
 use std::collections::BTreeMap;
-use std::net::TcpListener;
+use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
@@ -12,6 +13,9 @@ use std::time::Duration;
 /// Environment variable that makes a child process a server. It holds the server's number, its directory and
 /// all addresses.
 const SERVER_ENV_VAR: &str = "RAFTGLASS_TEST_SERVER";
+
+/// Text that precedes the address which a child process prints.
+const ADDRESS_PREFIX: &str = "listening at ";
 
 /// A state machine that records each ticket's first claimant and the number of claims.
 #[derive(Default)]
@@ -41,18 +45,18 @@ fn server() {
     let mut words = config.split(' ');
     let me = id(words.next().expect("a number").parse().expect("a number"));
     let data = words.next().expect("a directory").to_owned();
-    let mut servers: BTreeMap<_, _> = (1..).map(id).zip(words.map(String::from)).collect();
-    let listen = servers.remove(&me).expect("its own address");
-    let mut settings = Settings::new(me, listen, servers, data);
+    let servers = (1..).map(id).zip(words.map(String::from));
+    let mut settings = Settings::new(me, "127.0.0.1:0", servers, data);
     settings.election_timeout = Duration::from_millis(150)..=Duration::from_millis(300);
     settings.heartbeat = Duration::from_millis(30);
-    panic!(
-        "{}",
-        Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts").run()
-    );
+    let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
+    println!("{ADDRESS_PREFIX}{}", server.address());
+    panic!("{}", server.run());
 }
 
 struct Servers {
+    /// Proxies that keep each server's address across restarts. Another test could take a released port.
+    proxies: Vec<Proxy>,
     addresses: Vec<String>,
     data: String,
     running: Vec<Child>,
@@ -63,11 +67,19 @@ impl Servers {
         let directory = Path::new(&self.data).join(format!("S{number}"));
         let config = format!("{number} {} {}", directory.display(), self.addresses.join(" "));
         let mut command = Command::new(std::env::current_exe().expect("a program"));
-        command.args(["--exact", "node::tcp::server", "--ignored"]).env(SERVER_ENV_VAR, config);
-        command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("the server starts")
+        command
+            .args(["--exact", "node::tcp::server", "--ignored", "--nocapture"])
+            .env(SERVER_ENV_VAR, config);
+        let mut child =
+            command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("the server starts");
+        let mut lines = BufReader::new(child.stdout.as_mut().expect("a pipe")).lines().map_while(Result::ok);
+        let address = lines.find_map(|line| line.split_once(ADDRESS_PREFIX)?.1.parse().ok());
+        self.proxies[number - 1].set_target(Some(address.expect("the server listens")));
+        child
     }
 
     fn kill(&mut self, index: usize) {
+        self.proxies[index].set_target(None);
         self.running[index].kill().expect("the server is running");
         self.running[index].wait().expect("the process exits");
     }
@@ -83,13 +95,9 @@ impl Drop for Servers {
 fn acknowledged_commands_execute_once_despite_killed_servers() {
     let data = format!("{}/node-tcp", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
-    // Find ports that are free, at least for now.
-    let ports: Vec<TcpListener> =
-        (0..3).map(|_| TcpListener::bind("127.0.0.1:0").expect("a free port")).collect();
-    let addresses: Vec<String> =
-        ports.iter().map(|port| port.local_addr().expect("an address").to_string()).collect();
-    drop(ports);
-    let mut servers = Servers { addresses: addresses.clone(), data, running: Vec::new() };
+    let proxies: Vec<Proxy> = (0..3).map(|_| Proxy::new()).collect();
+    let addresses: Vec<String> = proxies.iter().map(|proxy| proxy.address.to_string()).collect();
+    let mut servers = Servers { proxies, addresses: addresses.clone(), data, running: Vec::new() };
     for number in 1..=3 {
         let server = servers.start(number);
         servers.running.push(server);

@@ -3,12 +3,12 @@
 use super::tcp_cluster::{Cluster, TIMEOUT, wait_for};
 use super::tcp_divergence::counter;
 use super::tcp_in_process::block_on;
-use raftglass_node::node::tcp::{AsyncClient, Client, ClusterName, LineClient, NoAnswer, NodeEvent, Wrapper};
-use raftglass_node::node::{Leadership, Replicated, StateMachine};
+use raftglass_node::node::tcp::{AsyncClient, Client, ClusterName, LineClient, NoAnswer, Wrapper};
+use raftglass_node::node::{Replicated, StateMachine};
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc::{channel, sync_channel};
+use std::sync::mpsc::sync_channel;
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
@@ -165,27 +165,15 @@ fn async_request_expires_in_the_queue_while_the_cluster_does_not_answer() {
 #[test]
 fn stopping_leader_hands_over_to_a_server_that_is_running() {
     let mut cluster = Cluster::new("hand-over", 5);
-    let (leader_sender, leaders) = channel();
-    for number in 1..=5 {
-        let leader_sender = leader_sender.clone();
-        cluster.start(number, counter(0), |settings| {
-            // Only S1 ever times out, so another server can become leader only through a transfer.
-            if number > 1 {
-                settings.election_timeout = TIMEOUT * 10..=TIMEOUT * 10;
-            }
-            settings.watch(move |event| {
-                if let NodeEvent::Leadership(Leadership { leader: Some(leader), .. }) = event {
-                    let _ = leader_sender.send(leader);
-                }
-            });
-        });
-    }
+    (1..=5).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.elect(&[1]);
     // Every server has all entries, so all are equally up to date.
     (1..=5).for_each(|number| _ = cluster.client_of(number).read("").unwrap());
+    cluster.wait_until_all_have_met();
     cluster.stop(5);
     // Each read is confirmed by a new round of replies, which S5 no longer takes part in.
     (0..3).for_each(|_| _ = cluster.client_of(1).read("").unwrap());
-    cluster.stop(1);
-    wait_for("another leader", || leaders.try_iter().find(|leader| *leader != super::id(1)));
+    // No server times out, so another one can become leader only through a transfer.
+    cluster.hand_over(1);
     assert_ne!(cluster.leader(), 5);
 }

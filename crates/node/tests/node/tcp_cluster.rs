@@ -1,5 +1,6 @@
 //! A cluster of TCP servers that run in threads, each behind a proxy that keeps its address across restarts.
 
+use super::elections::{Elections, NO_TIMEOUT};
 use super::id;
 use super::proxy::Proxy;
 use raftglass_node::node::tcp::{
@@ -8,7 +9,7 @@ use raftglass_node::node::tcp::{
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::mpsc::{Receiver, channel};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
@@ -17,6 +18,9 @@ use std::time::Duration;
 pub const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A cluster whose servers are numbered from 1. All are stopped at first, and when it is dropped.
+///
+/// A single server elects itself. A larger cluster holds an election only in [`elect`](Cluster::elect) and
+/// [`hand_over`](Cluster::hand_over).
 pub struct Cluster {
     directory: PathBuf,
     proxies: Vec<Proxy>,
@@ -67,7 +71,10 @@ impl Cluster {
         self.stop(number);
         let peers = (1..).map(id).zip(self.addresses());
         let mut settings = Settings::new(id(number), "127.0.0.1:0", peers, self.data(number));
-        settings.election_timeout = Duration::from_millis(250)..=Duration::from_millis(500);
+        settings.election_timeout = match self.proxies.len() {
+            1 => Duration::from_millis(250)..=Duration::from_millis(500),
+            _ => NO_TIMEOUT..=NO_TIMEOUT,
+        };
         settings.heartbeat = Duration::from_millis(50);
         let server_log = self.server_log.clone();
         settings.journal = Journal::new(move |line| server_log.lock().unwrap().push(line));
@@ -83,19 +90,43 @@ impl Cluster {
         None
     }
 
+    /// Makes one of the `candidates` the leader. Needed after the start, after the leader has stopped, and after
+    /// a disk was replaced, because that server resumes in a later term.
+    pub fn elect(&self, candidates: &[u8]) {
+        if self.proxies.len() > 1 {
+            let running: Vec<u8> = self.running.keys().copied().collect();
+            Elections(self.addresses()).elect(&running, candidates);
+        }
+    }
+
     /// Waits until a running server fails, and returns the reason.
     pub fn failure(&mut self, number: u8) -> Failure {
         let failure = self.running[&number].1.recv_timeout(TIMEOUT).expect("the server stops");
-        self.stop(number);
+        self.running.remove(&number);
+        self.proxy(number).set_target(None);
         failure
     }
 
+    /// Stops a server. A leader is deposed first, so that it does not wait for a successor.
     pub fn stop(&mut self, number: u8) {
         if let Some((stopper, exit)) = self.running.remove(&number) {
-            stopper.stop();
-            let _ = exit.recv();
+            wait_for("the server to stop", || {
+                if self.proxies.len() > 1 {
+                    Elections(self.addresses()).depose(number);
+                }
+                stopper.stop();
+                let exit = exit.recv_timeout(Duration::from_secs(1));
+                (!matches!(exit, Err(RecvTimeoutError::Timeout))).then_some(())
+            });
         }
         self.proxy(number).set_target(None);
+    }
+
+    /// Stops the leader, which transfers its leadership first.
+    pub fn hand_over(&mut self, leader: u8) {
+        self.running[&leader].0.stop();
+        let failure = self.failure(leader);
+        assert!(matches!(failure, Failure::Stopped), "{failure}");
     }
 
     /// Stops a server and removes its data directory.
@@ -136,7 +167,12 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        self.running.values().for_each(|(stopper, _)| stopper.stop());
+        if thread::panicking() {
+            return self.running.values().for_each(|(stopper, _)| stopper.stop());
+        }
+        while let Some(number) = self.running.keys().next().copied() {
+            self.stop(number);
+        }
     }
 }
 

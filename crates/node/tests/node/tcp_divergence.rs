@@ -140,12 +140,13 @@ fn database(applied: u64, generation: Option<u64>, replace: bool) -> impl Fn(&mu
     }
 }
 
-/// Starts three servers whose databases hold 200, and executes one command.
+/// Starts three servers whose databases hold 200, elects S3, and executes one command.
 fn start_new_log(test: &str, generation: Option<u64>) -> Cluster {
     let mut cluster = Cluster::new(test, 3);
     for number in 1..=3 {
         cluster.start(number, counter(200), database(0, generation, false));
     }
+    cluster.elect(&[3]);
     assert_eq!(cluster.client().ask("add").as_deref(), Ok("201"));
     cluster.wait_until_all_have_met();
     cluster
@@ -188,6 +189,7 @@ fn replaced_server_needs_a_copy_of_the_state_if_the_log_has_no_generation() {
     }
     let applied = applied_index(&cluster);
     cluster.start(1, counter(201), database(applied, None, true));
+    cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
@@ -198,6 +200,7 @@ fn generation_is_recorded_for_an_existing_log() {
     let applied = applied_index(&cluster);
     for number in [2, 3] {
         cluster.start(number, counter(201), database(applied, Some(1), false));
+        cluster.elect(&[3, 2]);
         cluster.client_of(number).read("").unwrap();
     }
     cluster.lose_disk(1);
@@ -205,6 +208,7 @@ fn generation_is_recorded_for_an_existing_log() {
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
     cluster.start(1, counter(200), database(0, Some(1), true));
+    cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
@@ -224,6 +228,7 @@ fn state_of_another_generation_is_refused() {
 
     // The state with which the log began is enough.
     cluster.start(1, counter(200), database(0, Some(1), true));
+    cluster.elect(&[3, 2]);
     assert_eq!(cluster.client_of(1).read("").as_deref(), Ok("201"));
 }
 
@@ -236,6 +241,7 @@ fn new_log_begins_with_the_generation_of_the_majority() {
     }
     let failure = cluster.failure(1);
     assert!(matches!(failure, Failure::Generation { state: 0, log: 1 }), "{failure}");
+    cluster.elect(&[3]);
     assert_eq!(LineClient::new(cluster.addresses()).ask("read ", TIMEOUT).as_deref(), Ok("done 200"));
 }
 
@@ -243,6 +249,7 @@ fn new_log_begins_with_the_generation_of_the_majority() {
 fn refusal_of_an_empty_directory_is_remembered() {
     let mut cluster = Cluster::new("remembered", 3);
     (1..=3).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.elect(&[3]);
     cluster.client().ask("add").unwrap();
     cluster.wait_until_all_have_met();
     for number in [1, 2] {
@@ -262,21 +269,16 @@ fn refusal_of_an_empty_directory_is_remembered() {
 fn replaced_server_has_a_disk_only_once_it_has_caught_up() {
     let mut cluster = Cluster::new("replaced-twice", 3);
     (1..=3).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.elect(&[3]);
     cluster.client().ask("add").unwrap();
     cluster.wait_until_all_have_met();
-    // Without elections, S2 cannot catch up.
-    let without_elections = |replace| {
-        move |settings: &mut Settings| {
-            (settings.election_timeout, settings.replace) = (TIMEOUT * 10..=TIMEOUT * 10, replace);
-        }
-    };
     cluster.lose_disk(2);
-    [1, 3].into_iter().for_each(|number| cluster.stop(number));
-    [1, 3].into_iter().for_each(|number| _ = cluster.start(number, counter(0), without_elections(false)));
-    cluster.start(2, counter(0), without_elections(true));
+    // Without a leader, S2 cannot catch up.
+    [1, 3].into_iter().for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.start(2, counter(0), |settings| settings.replace = true);
     cluster.wait_for_log("S2 replaces the lost data");
     cluster.lose_disk(3);
-    cluster.start(3, counter(0), without_elections(true));
+    cluster.start(3, counter(0), |settings| settings.replace = true);
     let outcome = super::tcp_cluster::wait_for("the decision of S3", || {
         cluster.logged("S3 cannot replace").or_else(|| cluster.logged("S3 replaces the lost data"))
     });
@@ -287,10 +289,12 @@ fn replaced_server_has_a_disk_only_once_it_has_caught_up() {
 fn replaced_server_of_two_reports_that_it_has_caught_up_only_when_it_has() {
     let mut cluster = Cluster::new("replaced-of-two", 2);
     (1..=2).for_each(|number| _ = cluster.start(number, counter(0), |_| {}));
+    cluster.elect(&[1]);
     cluster.client().ask("kept").unwrap();
     cluster.wait_until_all_have_met();
     cluster.lose_disk(2);
     cluster.start(2, counter(0), |settings| settings.replace = true);
+    cluster.elect(&[1]);
     cluster.wait_for_log("caught up after replacement");
     assert!(std::fs::read_to_string(cluster.data(2).join("log")).unwrap().contains("kept"));
 }

@@ -10,7 +10,7 @@ use raftglass_node::node::{Leadership, Replicated, Service as _, StateMachine};
 use raftglass_node::store::LogFile;
 use raftglass_raft::{Apply, Index};
 use std::io::{Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::pin::pin;
@@ -25,13 +25,14 @@ use std::time::Duration;
 fn server_does_not_connect_to_itself() {
     let data = format!("{}/node-tcp-itself", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
-    let port = TcpListener::bind("127.0.0.1:0").expect("a free port").local_addr().expect("an address");
+    let proxy = Proxy::new();
     let (log_sender, server_log) = sync_channel(100);
-    let mut settings = Settings::new(id(1), port.to_string(), [(id(1), port.to_string())], data);
+    let mut settings = Settings::new(id(1), "127.0.0.1:0", [(id(1), proxy.address.to_string())], data);
     settings.journal = Journal::new(move |line| log_sender.send(line).expect("the receiver is alive"));
     let server = Server::start(settings, Replicated::new(Tickets::default())).expect("the server starts");
+    proxy.set_target(Some(server.address()));
     thread::Builder::new().spawn(move || server.run()).expect("a thread");
-    let mut client = Client::new([port.to_string()], Duration::from_secs(60));
+    let mut client = Client::new([proxy.address.to_string()], Duration::from_secs(60));
     client.ask("t anna").expect("an answer");
     // Run long enough for a connection to itself, if there were one, to be rejected.
     (0..20).for_each(|_| _ = client.read("t").expect("an answer"));

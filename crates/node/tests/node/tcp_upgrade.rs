@@ -78,6 +78,7 @@ impl TextService for Decided {
 fn old_cluster(test: &str, size: u8, commands: &[&str]) -> Cluster {
     let mut cluster = Cluster::new(test, size);
     (1..=size).for_each(|number| _ = cluster.start(number, Decided(Sum::default(), true), |_| {}));
+    cluster.elect(&[size]);
     let mut client = LineClient::new(cluster.addresses());
     commands.iter().for_each(|command| _ = client.ask(command, TIMEOUT));
     (1..=size).for_each(|number| _ = sum(&cluster, number));
@@ -158,9 +159,11 @@ fn damaged_upgrade_file_stops_the_server_at_an_old_panic() {
 fn replaced_disk_learns_from_its_peers_which_panics_are_old() {
     let mut cluster = old_cluster("old-panic-replaced", 3, &["5", "five", "7"]);
     (1..=3).for_each(|number| _ = cluster.start(number, Sum::default(), |_| {}));
+    cluster.elect(&[3, 2, 1]);
     assert_eq!([1, 2, 3].map(|number| sum(&cluster, number)), ["12"; 3]);
     cluster.lose_disk(1);
     cluster.start(1, Sum::default(), |settings| settings.replace = true);
+    cluster.elect(&[3, 2]);
     assert_eq!(sum(&cluster, 1), "12");
     assert!(fs::read_to_string(cluster.data(1).join("upgrade")).unwrap().contains("skips panics"));
 }
@@ -169,6 +172,7 @@ fn replaced_disk_learns_from_its_peers_which_panics_are_old() {
 fn server_stops_at_an_old_entry_that_a_peer_has_executed() {
     let mut cluster = old_cluster("executed-by-peer", 3, &["5", "6", "7"]);
     [2, 3].into_iter().for_each(|number| _ = cluster.start(number, Sum::default(), |_| {}));
+    cluster.elect(&[3, 2]);
     [2, 3].into_iter().for_each(|number| _ = sum(&cluster, number));
     cluster.start(1, Sum { fails_at: Some(6), ..Sum::default() }, |_| {});
     assert_stops_at(&mut cluster, 1, "has applied this entry");
