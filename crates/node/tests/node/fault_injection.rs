@@ -58,6 +58,8 @@ struct Simulation {
     calls: Vec<Call>,
     /// The answer to each completed request.
     answers: BTreeMap<RequestTag, usize>,
+    /// The highest count among the answers.
+    acknowledged: usize,
     follower_reads: u64,
 }
 
@@ -78,6 +80,7 @@ impl Simulation {
             partitioned: ServerSet::EMPTY,
             calls: (0..CLIENTS).map(call).collect(),
             answers: BTreeMap::new(),
+            acknowledged: 0,
             follower_reads: 0,
         }
     }
@@ -88,10 +91,6 @@ impl Simulation {
 
     fn any_server(&mut self) -> usize {
         self.rng.below(SERVERS.into()) as usize
-    }
-
-    fn acknowledged(&self) -> usize {
-        self.answers.values().copied().max().unwrap_or_default()
     }
 
     /// Starts the server from its disk if it is down, and otherwise crashes it. In a crash, a random prefix
@@ -146,7 +145,7 @@ impl Simulation {
     /// Sends a random client's pending request, and a read, to a random server.
     fn send_requests(&mut self) {
         let (client, at, min_count) =
-            (self.rng.below(CLIENTS) as usize, self.any_server(), self.acknowledged());
+            (self.rng.below(CLIENTS) as usize, self.any_server(), self.acknowledged);
         let request = self.calls[client].request;
         if let Some(node) = &mut self.nodes[at] {
             node.propose(request.tag(b"add one"), Request::Add(request));
@@ -179,12 +178,10 @@ impl Simulation {
             self.send_requests();
         }
         let now = self.now;
-        let arrives = |(at, packet): &(u64, Packet)| {
+        let arrives = |(at, packet): &mut (u64, Packet)| {
             *at <= now && self.clocks[packet.to().position()].suspended_until <= now
         };
-        let (arriving, later) = mem::take(&mut self.network).into_iter().partition(arrives);
-        self.network = later;
-        for (_, packet) in arriving {
+        for (_, packet) in self.network.extract_if(.., arrives) {
             if let Some(node) = &mut self.nodes[packet.to().position()] {
                 node.receive(packet);
             }
@@ -233,12 +230,12 @@ impl Simulation {
     fn record_answer(&mut self, request: RequestTag, count: usize) {
         let first = *self.answers.entry(request).or_insert(count);
         assert_eq!(first, count, "{request} is answered as before");
-        let newest = self.acknowledged();
+        self.acknowledged = self.acknowledged.max(count);
         let call = &mut self.calls[request.client.0 as usize];
         if call.request == request {
             assert!(count > call.before, "{request} is {count}, but {} came before it", call.before);
             let next = RequestTag { serial: request.serial + 1, ..request };
-            *call = Call { request: next, before: newest };
+            *call = Call { request: next, before: self.acknowledged };
         }
     }
 }
@@ -277,7 +274,7 @@ fn assert_counter_is_linearizable(seeds: u64, clocks_jump: bool) {
         counts.dedup();
         assert_eq!(counts.len(), run.answers.len(), "no two requests have the same count");
         let requested = run.answers.len() + CLIENTS as usize;
-        assert!(run.acknowledged() <= requested, "{} of {requested} requests", run.acknowledged());
+        assert!(run.acknowledged <= requested, "{} of {requested} requests", run.acknowledged);
         answered += run.answers.len();
         follower_reads += run.follower_reads;
     }
