@@ -2,6 +2,7 @@
 
 #![cfg(unix)]
 
+use super::misbehaving_programs::OCCUPY_MEMORY;
 use crate::cli::harness::{CliOutput, TestDir};
 use raftglass_trace::Json;
 
@@ -58,10 +59,10 @@ fn oversized_line_names_the_limit() {
 }
 
 #[test]
-#[ignore = "needs Python, and is slow"]
-fn slow_node_that_needs_too_much_memory_names_the_limit() {
-    let script = r#"python3 -c "import time; big = 'x' * (1100 << 20); time.sleep(99)""#;
-    let printed = maelstrom(&TestDir::new(), &["--nodes", "1"], script);
+#[ignore = "needs Python"]
+fn node_that_needs_too_much_memory_names_the_limit() {
+    let folder = TestDir::new().with_file("node.py", format!("{OCCUPY_MEMORY}occupy(1100)"));
+    let printed = maelstrom(&folder, &["--nodes", "1"], "python3 node.py");
     assert!(printed.output.contains("n0 used more than 1024 MB of memory\n"), "{printed:?}");
     assert_eq!(printed.status, Some(2));
 }

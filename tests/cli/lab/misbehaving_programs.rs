@@ -7,10 +7,25 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{fs, thread};
 
+/// Python source of `occupy(megabytes)`, which raises the resident memory by that amount and then sleeps.
+///
+/// It maps one small file many times. Allocating a gigabyte takes seconds, so on a busy machine a time limit
+/// would expire before the memory limit is reached.
+pub(super) const OCCUPY_MEMORY: &str = "
+def occupy(megabytes):
+    import mmap, tempfile, time
+    file = tempfile.TemporaryFile()
+    file.truncate(10 << 20)
+    views = [mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) for _ in range(megabytes // 10)]
+    for view in views:
+        view[::mmap.PAGESIZE]
+    time.sleep(99)
+";
+
 /// Returns a Python program that responds to events normally, but executes `line` on the third.
 fn program_with_third_event(line: &str) -> String {
     format!(
-        "import json, os, sys, time\nfor number, line in enumerate(sys.stdin, 1):\n    if number == 3:\n        {line}\n    \
+        "import json, os, sys, time{OCCUPY_MEMORY}for number, line in enumerate(sys.stdin, 1):\n    if number == 3:\n        {line}\n    \
          print(json.dumps({{\"timer\": 100}}), flush=True)\n"
     )
 }
@@ -48,17 +63,11 @@ fn reports_each_misbehavior_with_its_input() {
             "in the answer from S1, “index” must be a positive integer",
         ),
         ("print('{\"timeout\":100}'); continue", "the answer from S1 has an unknown field “timeout”"),
-        ("big = ['x' * 10**7 for _ in range(10**4)]", "S1 used more than 1024 MB of memory"),
+        ("occupy(1100)", "S1 used more than 1024 MB of memory"),
         // Two processes, each below the limit.
-        ("big = os.fork(), 'x' * (600 << 20); time.sleep(99)", "S1 used more than 1024 MB of memory"),
+        ("os.fork(); occupy(600)", "S1 used more than 1024 MB of memory"),
     ] {
         let printed = lab(&["InitialElection"], &program_with_third_event(line));
-        // On a busy machine, the response timeout may expire before the memory limit is reached.
-        let expected = if line.starts_with("big") && !printed.output.contains(expected) {
-            "S1 gave no answer"
-        } else {
-            expected
-        };
         assert!(printed.output.contains(expected), "{line}: {printed:?}");
         assert!(
             printed.output.contains("input at 0.200 s: {\"event\":\"timer\",\"time\":200,"),
