@@ -86,6 +86,9 @@ impl StderrTail {
             }
             thread::sleep(Duration::from_millis(2));
         }
+        // On a busy machine, the reader thread may not have run yet.
+        #[cfg(unix)]
+        self.shared.read_available();
         let bytes = &lock(&self.shared.buffer).bytes;
         String::from_utf8_lossy(bytes.get(bytes.len().saturating_sub(TAIL_BYTES)..).unwrap_or_default())
             .into_owned()
