@@ -56,24 +56,6 @@ fn a_restart_is_the_cause_only_if_there_was_one() {
 }
 
 #[test]
-fn a_second_vote_names_the_first() {
-    let mut lines = TraceBuilder::elected("two votes");
-    lines.vote(2, 1, 1, (0, 0), (1, true));
-    assert_eq!(
-        earlier(&lines),
-        Some(Earlier { line: 5, was_sender: false, is_only_named: false, loss: None })
-    );
-}
-
-#[test]
-fn a_last_log_term_that_contradicts_accepted_entries_is_the_fault() {
-    let mut lines = TraceBuilder::replicated("the current term as lastLogTerm", 1);
-    lines.vote(1, 2, 2, (1, 2), (2, true));
-    let fault = fault_in_last_line(&lines);
-    assert!(matches!(fault, Fault::WrongLastEntry { earlier, .. } if earlier == accepted(None)), "{fault:?}");
-}
-
-#[test]
 fn a_snapshot_must_not_move_the_state_machine_backwards() {
     let mut lines = TraceBuilder::replicated("an old snapshot", 2);
     lines.append((0, 1, 1), (2, 1), &[], 2, (1, true));

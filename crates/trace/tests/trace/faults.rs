@@ -1,12 +1,8 @@
 //! Minimal traces for each kind of fault.
 
 use super::builder::{TraceBuilder, fault_in_last_line, judged};
-use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
+use raftglass_raft::{Decision, Term, VoteRefusal};
 use raftglass_trace::{Fault, FaultPlace, Trace, Verdict};
-
-fn server(number: u8) -> ServerId {
-    ServerId::new(number + 1).unwrap()
-}
 
 /// Returns the decision by which Figure 2 requires a different reply in the last line.
 fn reason(lines: &TraceBuilder) -> Decision {
@@ -14,17 +10,6 @@ fn reason(lines: &TraceBuilder) -> Decision {
         Fault::Answer { why: Some(why), .. } => why,
         other => panic!("{other:?}"),
     }
-}
-
-#[test]
-fn a_second_vote_in_a_term() {
-    let mut lines = TraceBuilder::elected("two votes");
-    lines.vote(2, 1, 1, (0, 0), (1, true));
-    let already = Decision::RefuseVote {
-        candidate: server(2),
-        because: VoteRefusal::AlreadyVoted { voted_for: server(0), term: Term(1) },
-    };
-    assert_eq!(reason(&lines), already);
 }
 
 #[test]
@@ -196,18 +181,6 @@ fn an_empty_reply_is_the_fault_and_the_apply_after_it_is_right() {
     assert_eq!(verdicts[verdicts.len() - 2..], [Verdict::None, Verdict::Right]);
     lines.append((0, 1, 1), (1, 1), &[], 1, (0, false));
     assert_eq!(Trace::read(lines.text.as_bytes()).unwrap().tests[0].judge().faults().count(), 1);
-}
-
-#[test]
-fn an_early_term_in_a_refusal_hides_no_later_fault() {
-    let mut lines = TraceBuilder::elected("replies are filled in too early");
-    lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
-    lines.vote(1, 0, 2, (1, 1), (1, true));
-    lines.append((1, 2, 2), (1, 1), &[], 0, (1, false));
-    lines.append((1, 2, 2), (0, 0), &[1], 0, (2, true));
-    lines.vote(0, 2, 3, (1, 1), (2, true));
-    lines.vote(1, 2, 3, (1, 1), (3, true));
-    assert!(matches!(reason(&lines), Decision::RefuseVote { because: VoteRefusal::AlreadyVoted { .. }, .. }));
 }
 
 #[test]

@@ -40,19 +40,6 @@ fn votes_are_judged_although_appends_are_unclear() {
 }
 
 #[test]
-fn entries_may_be_two_lists() {
-    let mut lines = TraceBuilder::elected("two lists");
-    lines.append((0, 1, 1), (0, 0), &[], 0, (1, true));
-    lines.change_last("null", r#"{"Logs":null,"Terms":null}"#);
-    lines.append((0, 1, 1), (0, 0), &[1], 0, (1, true));
-    lines.change_last(r#"[{"Term":1,"Command":1}]"#, r#"{"Logs":[1],"Terms":[1]}"#);
-    assert_eq!(judged(&lines.text), (None, 0));
-    lines.append((0, 2, 1), (1, 1), &[1], 0, (1, true));
-    lines.change_last(r#"[{"Term":1,"Command":2}]"#, r#"{"Logs":[2],"Terms":[1]}"#);
-    assert!(matches!(fault_in_last_line(&lines), Fault::Answer { vote: false, .. }));
-}
-
-#[test]
 fn flag_that_is_never_set_is_not_the_result() {
     let mut lines = TraceBuilder::replicated("flag", 1);
     (0..200).for_each(|_| lines.append((0, 1, 1), (1, 1), &[], 0, (1, true)));

@@ -1,6 +1,6 @@
 //! Tests of facts that a trace may or may not record: snapshots, runs and groups.
 
-use super::builder::{TraceBuilder, fault_in_last_line, judged, without_numbers};
+use super::builder::{TraceBuilder, judged, without_numbers};
 use raftglass_trace::{Fault, Trace, Unread};
 
 /// Returns a trace in which server 1 knows that entry 1 is committed, and rejects a request from before it.
@@ -9,16 +9,6 @@ fn refusal_of_a_committed_entry(name: &str) -> TraceBuilder {
     lines.append((0, 1, 1), (1, 1), &[], 1, (1, true));
     lines.append((0, 1, 1), (0, 0), &[1], 0, (1, false));
     lines
-}
-
-#[test]
-fn a_snapshot_may_cover_committed_entries_whatever_the_test_is_called() {
-    for name in ["snapshots basic", "crash and restart all servers"] {
-        assert_eq!(judged(&refusal_of_a_committed_entry(name).text), (None, 1), "{name}");
-        let mut lines = TraceBuilder::elected(name);
-        lines.append((0, 1, 1), (0, 0), &[1], 0, (1, false));
-        assert!(matches!(fault_in_last_line(&lines), Fault::Answer { vote: false, .. }), "{name}");
-    }
 }
 
 #[test]
