@@ -4,8 +4,8 @@
 //! invariants whatever messages it receives.
 //!
 //! Each target mutates valid input, and also accepts arbitrary bytes. `cargo test` runs the same cases every
-//! time, and `RAFTGLASS_FUZZ=100` runs 100 times as many. A failing case is shrunk, and printed with the
-//! command that reruns it. `./dev fuzz` runs a target under coverage-guided libFuzzer.
+//! time, and `RAFTGLASS_FUZZ=100` runs 100 times as many. A failing case is shrunk, and printed with its
+//! seed and the command that reruns it. `./dev fuzz` runs a target under coverage-guided libFuzzer.
 
 mod disk;
 mod disk_files;
@@ -19,6 +19,8 @@ mod mutation;
 mod node;
 mod runs;
 mod scripts;
+#[path = "seeds.rs"]
+mod seeds;
 mod server;
 mod traces;
 mod user_input;

@@ -50,11 +50,16 @@ jobs:
         run: ./dev test
       - if: env.ROUND == 'long'
         run: ./dev test --all
-      # Each night runs the swarm on seeds that no earlier night has tried. All other rounds have fixed seeds.
-      - if: ${{ !cancelled() && github.event_name == 'schedule' }}
+      # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.
+      # A failure prints its seed, the command that repeats it, and a line for tests/seeds.txt.
+      - name: Try new seeds
+        if: ${{ !cancelled() && github.event_name == 'schedule' }}
+        env:
+          RAFTGLASS_SEEDS: 500
+          RAFTGLASS_SWARM_SEEDS: 0..20000
         run: |
-          first=$((GITHUB_RUN_NUMBER * 20000))
-          RAFTGLASS_SWARM_SEEDS=$first..$((first + 20000)) cargo test --locked --workspace --tests swarm::
+          RAFTGLASS_SEED_OFFSET=$((GITHUB_RUN_NUMBER * 1000000)) cargo test --locked --workspace --no-fail-fast --tests -- \
+            swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz::
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

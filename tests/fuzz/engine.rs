@@ -2,16 +2,15 @@
 // Under `cfg(fuzzing)`, libFuzzer is the engine.
 #![cfg_attr(fuzzing, allow(dead_code))]
 
+use super::seeds;
 use bolero::generator::bolero_generator::driver::Options;
 use bolero::{Engine, Test};
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::Rng;
 use std::fmt::Debug;
-use std::str::FromStr;
 
-/// An engine that runs `cases` cases, each generated from its number, so that every run is identical.
+/// An engine that runs `cases` cases, each generated from its number as the seed.
 pub struct Numbered {
-    pub target: &'static str,
     pub cases: u64,
 }
 
@@ -25,24 +24,14 @@ where
     type Output = ();
 
     fn run(self, mut test: T, options: Options) {
-        let cases = match env_number::<u64>("RAFTGLASS_FUZZ_CASE") {
-            Some(number) => number..number + 1,
-            None => 0..(self.cases as f64 * env_number("RAFTGLASS_FUZZ").unwrap_or(1.0)) as u64,
-        };
-        for number in cases {
+        let cases = (self.cases as f64 * seeds::env_number("RAFTGLASS_FUZZ").unwrap_or(1.0)) as u64;
+        seeds::for_each(0..cases, |number| {
             let bytes = bytes(number);
-            let Err(error) = test.test(&mut bytes.as_slice()) else { continue };
+            let Err(error) = test.test(&mut bytes.as_slice()) else { return };
             let shrunk = test.shrink(bytes, None, &options);
-            let message = shrunk.map_or(error.to_string(), |failure| failure.to_string());
-            let target = self.target.trim_start_matches("rest::");
-            panic!("{message}\nRAFTGLASS_FUZZ_CASE={number} cargo test {target}");
-        }
+            panic!("{}", shrunk.map_or(error.to_string(), |failure| failure.to_string()));
+        });
     }
-}
-
-fn env_number<T: FromStr>(name: &str) -> Option<T> {
-    let text = std::env::var(name).ok()?;
-    Some(text.parse().unwrap_or_else(|_| panic!("{name} is a number, not {text:?}")))
 }
 
 fn bytes(number: u64) -> Vec<u8> {
@@ -59,7 +48,7 @@ macro_rules! check {
         #[cfg(fuzzing)]
         bolero::check!().with_type::<$case>().for_each($target);
         #[cfg(not(fuzzing))]
-        bolero::TestTarget::new($crate::fuzz::engine::Numbered { target: module_path!(), cases: $cases })
+        bolero::TestTarget::new($crate::fuzz::engine::Numbered { cases: $cases })
             .with_type::<$case>()
             .for_each($target);
     }};

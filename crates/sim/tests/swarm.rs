@@ -27,11 +27,14 @@ const SEEDS: std::ops::Range<u64> = 0..4000;
 const LYING_SEEDS: std::ops::Range<u64> = 0..400;
 
 fn swarm(kind: FaultModel, seeds: std::ops::Range<u64>) -> Report {
-    let report = report::run_seeds(kind, seeds);
+    let mut report = Report::new(kind, crate::seeds::range(seeds.clone()));
+    crate::seeds::for_each(seeds, |seed| {
+        let plan = Plan::of(kind, seed);
+        if let Some(failure) = report.run(&plan) {
+            panic!("{}", report::explain(&plan, &failure));
+        }
+    });
     println!("{}", report.json());
-    if let Some((seed, failure)) = report.failures.first() {
-        panic!("{}", report::explain(&Plan::of(kind, *seed), failure));
-    }
     report
 }
 
@@ -39,7 +42,7 @@ fn swarm(kind: FaultModel, seeds: std::ops::Range<u64>) -> Report {
 fn raft_keeps_invariants_under_faults_and_recovers_with_a_healthy_majority() {
     let seeds = seeds::from_env(SEEDS);
     let report = swarm(FaultModel::Tolerated, seeds.clone());
-    if seeds != SEEDS {
+    if seeds != SEEDS || !crate::seeds::are_fixed() {
         return;
     }
     // Verify that the faults occurred.
@@ -54,7 +57,7 @@ fn raft_keeps_invariants_under_faults_and_recovers_with_a_healthy_majority() {
 fn servers_that_forget_writes_cause_no_undetected_inconsistency() {
     let seeds = seeds::from_env(LYING_SEEDS);
     let report = swarm(FaultModel::Lying, seeds.clone());
-    if seeds != LYING_SEEDS {
+    if seeds != LYING_SEEDS || !crate::seeds::are_fixed() {
         return;
     }
     let Report { runs, runs_with_violations: broken, runs_with_wrong_results: wrong, .. } = report;

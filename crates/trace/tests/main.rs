@@ -2,4 +2,6 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../../../tests/seeds.rs"]
+mod seeds;
 mod trace;

@@ -1,9 +1,12 @@
 //! Runs each lab test with many seeds.
 
+#[path = "../../../../tests/seeds.rs"]
+mod selection;
+
 use super::node_servers::NodeServers;
 use super::timeouts_and_disk_models::{Disk, Options};
 use raftglass_lab::{ALL, Report, Test};
-use std::env;
+use std::ops::Range;
 
 /// Default number of seeds per test.
 const DEFAULT_SEED_COUNT: u64 = 100;
@@ -15,7 +18,7 @@ macro_rules! tests {
 
         $(#[test]
         fn $function() {
-            check(stringify!($function), find_test(stringify!($name)));
+            check(find_test(stringify!($name)));
         })*
     };
 }
@@ -49,21 +52,20 @@ fn no_test_of_the_lab_is_left_out() {
     assert_eq!(ALL.iter().map(|test| test.name).collect::<Vec<_>>(), NAMES);
 }
 
-/// Runs a test with each seed. Panics at the first failure, with the command that reproduces it.
-fn check(function: &str, test: &Test) {
-    for seed in seeds() {
+/// Runs a test with each seed and each disk model.
+fn check(test: &Test) {
+    selection::for_each(usual_seeds(), |seed| {
         for disk in Disk::ALL {
             println!("{}, seed {seed}, {disk:?} disk", test.name);
             if let Report { verdict: Err(failure), figures, .. } = run(test, seed, disk) {
                 panic!(
                     "seed {seed}, {disk:?} disk, after {} virtual: {failure:?}\n\
-                     to repeat it, every decision printed: \
-                     RAFTGLASS_SEED={seed} RAFTGLASS_TRACE=1 cargo test lab::seeds::{function} -- --nocapture",
+                     RAFTGLASS_TRACE=1 prints every decision",
                     figures.time
                 );
             }
         }
-    }
+    });
 }
 
 pub fn find_test(name: &str) -> &'static Test {
@@ -80,14 +82,11 @@ pub fn run_with(test: &Test, seed: u64, options: Options) -> Report {
     test.run(seed, Box::new(NodeServers::new(test.setup(seed), options)))
 }
 
-/// Returns the seeds to run: `RAFTGLASS_SEED` if set, or else 1 to `RAFTGLASS_SEEDS`.
+fn usual_seeds() -> Range<u64> {
+    1..1 + selection::count(DEFAULT_SEED_COUNT)
+}
+
+/// Returns the seeds to run: `RAFTGLASS_SEED` if set, or else 1 to `RAFTGLASS_SEEDS` plus `RAFTGLASS_SEED_OFFSET`.
 pub fn seeds() -> Vec<u64> {
-    let number = |name: &str| {
-        let value = env::var(name).ok()?;
-        Some(value.parse().unwrap_or_else(|_| panic!("{name} is a number, not `{value}`")))
-    };
-    match number("RAFTGLASS_SEED") {
-        Some(seed) => vec![seed],
-        None => (1..=number("RAFTGLASS_SEEDS").unwrap_or(DEFAULT_SEED_COUNT)).collect(),
-    }
+    selection::range(usual_seeds()).collect()
 }

@@ -2,25 +2,31 @@
 
 use super::counting_observer::{Counts, Observer};
 use super::helpers::{advance_ms, leader, outcome, propose};
+use crate::seeds;
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, RequestOutcome, World};
+use std::ops::Range;
 
 /// Minimum number of seeds. With fewer, the averages that show that the faults happened vary too much.
 const MIN_SEEDS: u64 = 60;
 
-/// Returns the number of seeds; `RAFTGLASS_SEEDS=2000 cargo test sim::safety` tries more.
-fn seeds() -> u64 {
-    let Ok(number) = std::env::var("RAFTGLASS_SEEDS") else { return MIN_SEEDS };
-    MIN_SEEDS.max(number.parse().unwrap_or_else(|_| panic!("RAFTGLASS_SEEDS is a number, not `{number}`")))
+/// Returns the seeds; `RAFTGLASS_SEEDS=2000 cargo test sim::safety` tries more.
+fn usual_seeds() -> Range<u64> {
+    1..1 + seeds::count(MIN_SEEDS).max(MIN_SEEDS)
 }
 
 #[test]
 fn invariants_hold_under_crashes_cuts_losses_and_full_disks() {
-    let counts: Vec<Counts> = (1..=seeds()).map(run_and_count).collect();
+    let mut counts = Vec::new();
+    seeds::for_each(usual_seeds(), |seed| counts.push(run_and_count(seed)));
+    if !seeds::are_fixed() {
+        return;
+    }
+    let runs = counts.len() as u64;
     // Verify that the faults occurred. Each minimum is per ten runs.
     let assert_enough = |name: &str, min_per_ten_runs: u64, get: fn(&Counts) -> u64| {
         let all: u64 = counts.iter().map(get).sum();
-        assert!(all >= min_per_ten_runs * seeds() / 10, "only {all} {name} in {} runs", seeds());
+        assert!(all >= min_per_ten_runs * runs / 10, "only {all} {name} in {runs} runs");
     };
     assert_enough("elections", 100, |count| count.elections);
     assert_enough("entries applied", 5000, |count| count.applied);
@@ -41,7 +47,7 @@ fn run_and_count(seed: u64) -> Counts {
 
 #[test]
 fn cluster_recovers_when_faults_end() {
-    for seed in 1..=seeds() {
+    seeds::for_each(usual_seeds(), |seed| {
         let mut world = World::new(chaos::setup(seed)).unwrap();
         let mut observer = Observer::new(seed);
         Chaos::new(seed).run(&mut world, Micros::from_millis(5000), |world| observer.observe(world));
@@ -60,5 +66,5 @@ fn cluster_recovers_when_faults_end() {
             matches!(outcome(&world, request), RequestOutcome::Answered { .. })
         });
         assert!(answered, "seed {seed}: no command was answered for a minute");
-    }
+    });
 }

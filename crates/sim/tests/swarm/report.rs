@@ -40,33 +40,45 @@ pub struct Report {
 }
 
 /// Runs all seeds of a range.
+#[allow(dead_code, reason = "the example `swarm` uses it")]
 pub fn run_seeds(kind: FaultModel, seeds: Range<u64>) -> Report {
-    let name = match kind {
-        FaultModel::Tolerated => "promised",
-        FaultModel::Lying => "lying",
-    };
-    let mut report = Report { seeds: seeds.clone(), kind: name, ..Report::default() };
+    let mut report = Report::new(kind, seeds.clone());
     for seed in seeds {
-        let outcome = run::run(&Plan::of(kind, seed));
-        let Counts { elections, committed, answered, crashes, torn, lost } = outcome.observer.counts();
-        report.runs += 1;
-        report.events += outcome.world.events();
-        report.elections += elections;
-        report.committed += committed;
-        report.answered += answered;
-        report.crashes += crashes;
-        report.torn += torn;
-        report.lost += lost;
-        report.runs_with_violations += u64::from(!outcome.world.violations().is_empty());
-        report.runs_with_wrong_results +=
-            u64::from(outcome.observer.disagreement || !outcome.observer.linearizable());
-        report.slowest_recovery_ms = report.slowest_recovery_ms.max(outcome.recovery.0 / 1000);
-        report.failures.extend(outcome.failure.map(|failure| (seed, failure)));
+        report.run(&Plan::of(kind, seed));
     }
     report
 }
 
 impl Report {
+    /// Creates an empty report for a range of seeds.
+    pub fn new(kind: FaultModel, seeds: Range<u64>) -> Report {
+        let kind = match kind {
+            FaultModel::Tolerated => "promised",
+            FaultModel::Lying => "lying",
+        };
+        Report { seeds, kind, ..Report::default() }
+    }
+
+    /// Runs a plan, adds its results, and returns its failure.
+    pub fn run(&mut self, plan: &Plan) -> Option<Failure> {
+        let outcome = run::run(plan);
+        let Counts { elections, committed, answered, crashes, torn, lost } = outcome.observer.counts();
+        self.runs += 1;
+        self.events += outcome.world.events();
+        self.elections += elections;
+        self.committed += committed;
+        self.answered += answered;
+        self.crashes += crashes;
+        self.torn += torn;
+        self.lost += lost;
+        self.runs_with_violations += u64::from(!outcome.world.violations().is_empty());
+        self.runs_with_wrong_results +=
+            u64::from(outcome.observer.disagreement || !outcome.observer.linearizable());
+        self.slowest_recovery_ms = self.slowest_recovery_ms.max(outcome.recovery.0 / 1000);
+        self.failures.extend(outcome.failure.map(|failure| (plan.seed, failure)));
+        outcome.failure
+    }
+
     /// Returns the report as one line of JSON.
     pub fn json(&self) -> String {
         let failures: Vec<String> = self

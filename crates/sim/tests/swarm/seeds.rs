@@ -1,15 +1,10 @@
-//! Selection of the swarm's seeds from environment variables.
+//! The swarm's range of seeds.
 
 use std::env;
 use std::ops::Range;
 
-/// Returns the single seed in `RAFTGLASS_SEED=7`, or the range in `RAFTGLASS_SWARM_SEEDS=0..100000`, or else
-/// `default`.
+/// Returns the range in `RAFTGLASS_SWARM_SEEDS=0..100000`, or else `default`.
 pub fn from_env(default: Range<u64>) -> Range<u64> {
-    if let Ok(seed) = env::var("RAFTGLASS_SEED") {
-        let seed = seed.parse().unwrap_or_else(|_| panic!("RAFTGLASS_SEED is a number, not `{seed}`"));
-        return seed..seed + 1;
-    }
     match env::var("RAFTGLASS_SWARM_SEEDS") {
         Ok(text) => parse(&text)
             .unwrap_or_else(|| panic!("RAFTGLASS_SWARM_SEEDS is a range like 0..1000, not `{text}`")),

@@ -12,10 +12,12 @@ mod scenario;
 mod server;
 mod style;
 
+use crate::seeds;
 use raftglass_trace::{Check, Fault, Judgement, Trace, Verdict};
 use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
-use std::{env, fs};
+use std::fs;
+use std::ops::Range;
 use style::PreVote;
 
 /// Minimum number of seeds. With fewer, some styles may not occur.
@@ -58,9 +60,8 @@ const KINDS: [Kind; 16] = [
     ("earlier run", |it| it.has_earlier_run),
 ];
 
-fn seeds() -> u64 {
-    let Ok(number) = env::var("RAFTGLASS_SEEDS") else { return MIN_SEEDS };
-    MIN_SEEDS.max(number.parse().unwrap_or_else(|_| panic!("RAFTGLASS_SEEDS is a number, not `{number}`")))
+fn usual_seeds() -> Range<u64> {
+    0..seeds::count(MIN_SEEDS).max(MIN_SEEDS)
 }
 
 /// Returns whether `line` has a reply that Figure 2 defines, and is not of the earlier run.
@@ -87,20 +88,19 @@ fn accusation<'a>(scenario: &Scenario, judgement: &'a Judgement) -> Option<(usiz
 
 #[test]
 fn the_judge_accuses_no_correct_raft() {
-    let mut accusations = Vec::new();
     let mut covered = BTreeSet::new();
     // Numbers of judged replies and of all replies, by kind of trace.
     let mut replies: BTreeMap<&str, (usize, usize)> = KINDS.iter().map(|(name, _)| (*name, (0, 0))).collect();
     // Numbers of the tests that each check covers completely, and of those that record everything.
     let (mut complete, mut intact) = (vec![0; Check::ALL.len()], 0);
-    for seed in 0..seeds() {
+    seeds::for_each(usual_seeds(), |seed| {
         let Sample { scenario, text, covered: cases } = Sample::new(seed);
         covered.extend(cases);
         // Without the first elections, only a server's name shows an unnamed group (docs/reference/trace-checks.md).
         let names_group =
             scenario.is_current_hook || text.contains("server-1-") || text.contains("server-2-");
         if scenario.groups > 1 && scenario.starts_late && !names_group {
-            continue;
+            return;
         }
         let trace = Trace::read(text.as_bytes()).unwrap_or_else(|error| panic!("seed {seed}: {error:?}"));
         let lines: Vec<&str> = text.lines().collect();
@@ -119,7 +119,7 @@ fn the_judge_accuses_no_correct_raft() {
             if let Some((event, fault)) = accusation(&scenario, &judgement) {
                 let path = format!("{}/correct-raft-{seed}.jsonl", env!("CARGO_TARGET_TMPDIR"));
                 fs::write(&path, &text).unwrap();
-                accusations.push(format!("{path}:{}: {fault:?} in {scenario:?}", test.events[event].line));
+                panic!("{path}:{}: {fault:?} in {scenario:?}", test.events[event].line);
             }
         }
         // The earlier hook does not record the group of a reply, so none can be judged.
@@ -129,8 +129,10 @@ fn the_judge_accuses_no_correct_raft() {
                 *counts = (counts.0 + judged, counts.1 + all);
             }
         }
+    });
+    if !seeds::are_fixed() {
+        return;
     }
-    assert!(accusations.is_empty(), "{} false accusations:\n{}", accusations.len(), accusations.join("\n"));
     assert_eq!(covered, BTreeSet::from(CASES));
     for (check, count) in Check::ALL.iter().zip(complete).filter(|(check, _)| **check != Check::Replies) {
         assert!(intact > 0 && count * 4 >= intact * 3, "{check:?} covers only {count} of {intact} tests");
@@ -143,7 +145,7 @@ fn the_judge_accuses_no_correct_raft() {
 #[test]
 fn no_correct_raft_is_stuck_whenever_its_test_fails() {
     use raftglass_trace::{Hint, Judgement};
-    for seed in 0..seeds() {
+    seeds::for_each(usual_seeds(), |seed| {
         let text = Sample::new(seed).text;
         let lines: Vec<&str> = text.split_inclusive('\n').collect();
         for length in [lines.len() * 2 / 3, lines.len()] {
@@ -155,5 +157,5 @@ fn no_correct_raft_is_stuck_whenever_its_test_fails() {
                 assert!(!hints.iter().any(is_stuck), "seed {seed}, {length} lines: {hints:?}");
             }
         }
-    }
+    });
 }

@@ -1,6 +1,7 @@
 //! Tests with traces of this project's servers on a network that loses, delays and reorders messages. Correct
 //! servers must have no fault, and each disabled rule must be detected.
 
+use crate::seeds;
 use raftglass_raft::*;
 use raftglass_trace::write::{arguments, command, reply as reply_json};
 use raftglass_trace::{Fault, FaultPlace, Trace};
@@ -178,25 +179,26 @@ fn first_fault(seed: u64, rules: Rules) -> Option<Fault> {
 
 #[test]
 fn correct_servers_have_no_fault() {
-    for seed in 0..200 {
-        assert_eq!(first_fault(seed, Rules::default()), None, "seed {seed}");
-    }
+    seeds::for_each(0..seeds::count(200).max(50), |seed| {
+        assert_eq!(first_fault(seed, Rules::default()), None)
+    });
 }
 
 #[test]
 fn each_disabled_rule_is_detected() {
     let on = Rules::default();
-    for (name, rules) in [
-        ("adopt_higher_term", Rules { adopt_higher_term: false, ..on }),
-        ("ignore_old_replies", Rules { ignore_old_replies: false, ..on }),
-        ("up_to_date", Rules { up_to_date: UpToDate::Unchecked, ..on }),
-        ("up_to_date, by length", Rules { up_to_date: UpToDate::LengthOnly, ..on }),
-        ("check_prev_log", Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..on }),
-        ("truncate_only_on_conflict", Rules { truncate_only_on_conflict: false, ..on }),
-        ("commit_to_last_new_entry", Rules { commit_to_last_new_entry: false, ..on }),
-        ("match_index_from_what_was_sent", Rules { match_index_from_what_was_sent: false, ..on }),
-        ("commit_only_current_term", Rules { commit_only_current_term: false, ..on }),
+    // To save time, each search starts at a seed that is known to show the fault.
+    for (name, first_seed, rules) in [
+        ("adopt_higher_term", 0, Rules { adopt_higher_term: false, ..on }),
+        ("ignore_old_replies", 2, Rules { ignore_old_replies: false, ..on }),
+        ("up_to_date", 0, Rules { up_to_date: UpToDate::Unchecked, ..on }),
+        ("up_to_date, by length", 9, Rules { up_to_date: UpToDate::LengthOnly, ..on }),
+        ("check_prev_log", 0, Rules { check_prev_log: CheckPrevLog::ExceptHeartbeats, ..on }),
+        ("truncate_only_on_conflict", 16, Rules { truncate_only_on_conflict: false, ..on }),
+        ("commit_to_last_new_entry", 6, Rules { commit_to_last_new_entry: false, ..on }),
+        ("match_index_from_what_was_sent", 2, Rules { match_index_from_what_was_sent: false, ..on }),
+        ("commit_only_current_term", 0, Rules { commit_only_current_term: false, ..on }),
     ] {
-        assert!((0..200).any(|seed| first_fault(seed, rules).is_some()), "{name}");
+        assert!((first_seed..200).any(|seed| first_fault(seed, rules).is_some()), "{name}");
     }
 }
