@@ -212,7 +212,7 @@ fn rejects_non_traces_and_oversized_input() {
         Trace::read(&b"\n".repeat(raftglass_trace::MAX_TRACE_LINES + 1)),
         Err(Unreadable::TooManyLines)
     );
-    assert_eq!(Trace::read(&vec![b' '; raftglass_trace::MAX_TRACE_BYTES + 1]), Err(Unreadable::TooLarge));
+    assert_eq!(Trace::read(&vec![b'x'; raftglass_trace::MAX_TRACE_BYTES + 1]), Err(Unreadable::TooLarge));
 }
 
 #[test]
