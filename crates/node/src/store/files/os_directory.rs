@@ -74,6 +74,16 @@ impl OsDirectory {
     }
 }
 
+impl Drop for OsDirectory {
+    fn drop(&mut self) {
+        // Closing is not enough: a child process that another thread is spawning shares the handles, and thus
+        // the locks, until it executes its program.
+        for file in [&self.lock].into_iter().chain(&self.handle) {
+            let _ = file.unlock();
+        }
+    }
+}
+
 impl Directory for OsDirectory {
     type Written = File;
 
@@ -234,6 +244,20 @@ fn drop_page_cache(_: &File) -> io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// The duplicated handles stand for those of a child process between `fork` and `exec`.
+    #[cfg(unix)]
+    #[test]
+    fn drop_releases_the_locks_even_if_the_handles_were_duplicated() {
+        let path = std::env::temp_dir().join(format!("raftglass-inherited-lock-{}", std::process::id()));
+        let directory = OsDirectory::open(&path).unwrap();
+        let _duplicates =
+            [&directory.lock, directory.handle.as_ref().unwrap()].map(|file| file.try_clone().unwrap());
+        drop(directory);
+        let reopened = OsDirectory::open(&path).map(drop);
+        fs::remove_dir_all(&path).unwrap();
+        assert!(reopened.is_ok(), "{reopened:?}");
+    }
 
     #[test]
     fn an_open_file_is_lost_only_through_the_directory() {
