@@ -41,6 +41,21 @@ impl TypedStateMachine for OldCounter {
     fn run(&mut self, _: u8) {}
 }
 
+/// Stops S1, and returns the indexes of its entries that end with `command`. They cannot be predicted, because a
+/// client sends a request again if the reply is late.
+fn indexes_of(cluster: &mut Cluster, command: &str) -> Vec<Index> {
+    cluster.stop(1);
+    let durable = raftglass_node::store::LogFile::open(&cluster.data(1)).unwrap().recover().unwrap();
+    let is_match =
+        |payload: &Payload| matches!(payload, Payload::Command(bytes) if bytes.ends_with(command.as_bytes()));
+    durable
+        .log()
+        .iter_from(Index(1))
+        .filter(|(_, entry)| is_match(&entry.payload))
+        .map(|(index, _)| index)
+        .collect()
+}
+
 #[test]
 fn rolled_back_server_stops_at_a_command_that_it_cannot_parse() {
     let mut cluster = Cluster::new("rolled-back", 1);
@@ -49,10 +64,13 @@ fn rolled_back_server_stops_at_a_command_that_it_cannot_parse() {
     for command in ["1", "\"new variant\""] {
         client.ask(command).unwrap();
     }
+    let index = indexes_of(&mut cluster, "variant\"")[0];
     cluster.start(1, Replicated::new(Json(OldCounter)), |_| {});
     let failure = cluster.failure(1).to_string();
-    // A no-op, the cluster's name, the registration and `1` precede it.
-    assert!(failure.contains("cannot apply entry 5") && failure.contains("another version"), "{failure}");
+    assert!(
+        failure.contains(&format!("cannot apply entry {index}:")) && failure.contains("another version"),
+        "{failure}"
+    );
 }
 
 /// A service that records commands in a database, and panics or reports a failure at the command `fail`.
@@ -125,11 +143,14 @@ fn panic_in_memory_is_reported_as_possibly_executed() {
     cluster.start(1, counter(0), |_| {});
     let mut client = cluster.client();
     assert_eq!(client.ask("panic"), Err(NoAnswer::Maybe));
-    let expected = "entry 4 may be partly executed, because the service panicked: a bug";
-    assert_eq!(client.last_error(), Some(&*format!("the command is in the log: {expected}")));
-    cluster.wait_for_log(expected);
+    let error = client.last_error().unwrap().to_owned();
     assert_eq!(client.ask("add").as_deref(), Ok("2"));
     assert_eq!(client.last_error(), None);
+    let message =
+        |index| format!("entry {index} may be partly executed, because the service panicked: a bug");
+    let mut messages = indexes_of(&mut cluster, "panic").into_iter().map(message);
+    let expected = messages.find(|message| error == format!("the command is in the log: {message}"));
+    cluster.wait_for_log(&expected.unwrap_or_else(|| panic!("{error}")));
 }
 
 /// Returns a function that configures a server whose service has a database.
