@@ -5,7 +5,7 @@
 use crate::cli::harness::TestDir;
 use serde_json::{Value, json};
 use std::fs;
-use std::os::unix::fs::{PermissionsExt, symlink};
+use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
@@ -24,9 +24,18 @@ fn write(folder: &TestDir, file: &str, text: &str) {
     fs::write(path, text).expect("a new file");
 }
 
+/// Creates an executable copy of a file. A child process writes it, because a process that another test is spawning
+/// would inherit this one's open handle, and executing the copy would then fail with "Text file busy".
+fn install(from: &Path, to: &Path) {
+    let status = Command::new("install").args(["-m", "755"]).args([from, to]).status().expect("install");
+    assert!(status.success(), "{}", to.display());
+}
+
 fn write_script(folder: &TestDir, file: &str, commands: &str) {
-    write(folder, file, &format!("#!/bin/sh\n{commands}\n"));
-    fs::set_permissions(folder.0.join(file), fs::Permissions::from_mode(0o755)).expect("an own file");
+    let source = format!("{file}.txt");
+    write(folder, &source, &format!("#!/bin/sh\n{commands}\n"));
+    install(&folder.0.join(&source), &folder.0.join(file));
+    fs::remove_file(folder.0.join(source)).expect("an own file");
 }
 
 /// Returns a new directory with a copy of the scripts in its folder `place`, without the binary.
@@ -34,9 +43,10 @@ fn scripts_in(place: &str) -> TestDir {
     let folder = TestDir::new();
     fs::create_dir_all(folder.0.join(place)).expect("a new folder");
     let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/autograder");
-    for file in "grader.py grade_all.py gradescope.py summary.py run_autograder setup.sh".split(' ') {
+    for file in "grader.py grade_all.py gradescope.py summary.py setup.sh".split(' ') {
         fs::copy(scripts.join(file), folder.0.join(place).join(file)).expect("a copy");
     }
+    install(&scripts.join("run_autograder"), &folder.0.join(place).join("run_autograder"));
     folder
 }
 
