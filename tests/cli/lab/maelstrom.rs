@@ -62,7 +62,8 @@ fn oversized_line_names_the_limit() {
 #[ignore = "needs Python"]
 fn node_that_needs_too_much_memory_names_the_limit() {
     let folder = TestDir::new().with_file("node.py", format!("{OCCUPY_MEMORY}occupy(1100)"));
-    let printed = maelstrom(&folder, &["--nodes", "1"], "python3 node.py");
+    // `-S` skips the site packages, which can take most of the time to start.
+    let printed = maelstrom(&folder, &["--nodes", "1"], "python3 -S node.py");
     assert!(printed.output.contains("n0 used more than 1024 MB of memory\n"), "{printed:?}");
     assert_eq!(printed.status, Some(2));
 }

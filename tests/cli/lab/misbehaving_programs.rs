@@ -13,8 +13,8 @@ use std::{fs, thread};
 /// would expire before the memory limit is reached.
 pub(super) const OCCUPY_MEMORY: &str = "
 def occupy(megabytes):
-    import mmap, tempfile, time
-    file = tempfile.TemporaryFile()
+    import mmap, os, time
+    file = open('mapped-%d' % os.getpid(), 'w+b')
     file.truncate(10 << 20)
     views = [mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) for _ in range(megabytes // 10)]
     for view in views:
