@@ -9,6 +9,7 @@ mod web_links;
 mod web_required_apis;
 mod web_scripts;
 mod web_ui;
+mod web_wait;
 
 /// The paths in `ui` and `browser` of the third and fourth releases. Some exist only for the page.
 #[allow(deprecated, unused_imports)]

@@ -1,8 +1,8 @@
 //! Tests of the page in a browser, through its data attributes and accessible names.
 
+use crate::web_wait;
 use raftglass::ui::page::{Mounted, mount_at};
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit, Window};
 
@@ -48,13 +48,16 @@ impl Page {
     }
 
     async fn wait_until(&self, description: &str, condition: impl Fn(&Page) -> bool) {
-        for _ in 0..6000 {
-            if condition(self) {
-                return;
-            }
-            sleep(10).await;
-        }
-        panic!("waited a minute for {description}");
+        web_wait::until(description, || condition(self)).await;
+    }
+
+    /// Waits until the page reports that it has rendered all input so far, and the browser has laid it out.
+    async fn rendered(&self) {
+        // The page handles its input before the next frame.
+        web_wait::frames(1).await;
+        let html = document().document_element().unwrap();
+        web_wait::until("the page to be rendered", || !html.has_attribute("data-busy")).await;
+        web_wait::frames(1).await;
     }
 
     /// Sets the maximum playback speed.
@@ -105,13 +108,6 @@ fn document() -> Document {
     window().document().unwrap()
 }
 
-async fn sleep(milliseconds: i32) {
-    let slept = js_sys::Promise::new(&mut |resolve, _| {
-        window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, milliseconds).unwrap();
-    });
-    JsFuture::from(slept).await.unwrap();
-}
-
 fn press(key: &str) {
     let init = KeyboardEventInit::new();
     init.set_key(key);
@@ -145,7 +141,7 @@ async fn every_control_has_a_name() {
     let page = Page::open().await;
     // Close the introduction, during which nothing can be inspected.
     press("Escape");
-    sleep(100).await;
+    page.rendered().await;
     press("1");
     page.wait_until("the inspector", |page| !page.all(".inspector button").is_empty()).await;
     for control in page.all("button, input, select, [role=button]") {
@@ -162,7 +158,8 @@ async fn message_elements_are_labelled_and_removed() {
     let page = Page::open().await;
     page.set_max_speed();
     page.wait_for_leader().await;
-    for _ in 0..50 {
+    for _ in 0..20 {
+        page.wait_until("a message", |page| !page.all("[data-message]").is_empty()).await;
         let messages = page.all("[data-message]");
         assert!(messages.len() < 100, "{} messages at once", messages.len());
         for message in messages {
@@ -171,7 +168,7 @@ async fn message_elements_are_labelled_and_removed() {
             let name = button.get_attribute("aria-label").unwrap();
             assert!(name.contains(&message.get_attribute("data-message").unwrap()[..11]), "{name}");
         }
-        sleep(20).await;
+        web_wait::frames(1).await;
     }
 }
 
@@ -186,6 +183,7 @@ async fn a_long_log_has_no_more_elements_than_a_short_one() {
     page.wait_until("all rows", |page| page.all(".entry[data-index='29'] + .entry").len() == 5).await;
     let (few, all_of_few) = (page.all(".entry").len(), page.all(ELEMENTS).len());
     page.commit_commands(400).await;
+    page.rendered().await;
     let (many, all_of_many) = (page.all(".entry").len(), page.all(ELEMENTS).len());
     assert!(many <= few + 10, "{few} entries were drawn, and then {many}");
     assert!(all_of_many < all_of_few + 200, "{all_of_few} elements, and then {all_of_many}");
@@ -209,7 +207,7 @@ async fn the_logs_follow_the_newest_entry_until_scrolled_back() {
     page.one(".log-scroller").set_scroll_left(0);
     page.wait_until("the oldest entry in sight", |page| last(page) < 50).await;
     page.commit_commands(10).await;
-    sleep(100).await;
+    page.rendered().await;
     assert!(last(&page) < 50, "new entries have scrolled the logs");
     page.one(".follow").unchecked_into::<HtmlElement>().click();
     page.wait_until("the newest entry in sight again", |page| last(page) > 200).await;

@@ -8,6 +8,7 @@ import { FEATURES } from "./features.mjs";
 
 const run = promisify(execFile);
 
+const CUSTOM_SECTION = 0;
 const CODE_SECTION = 10;
 /** Functions are compared by their byte sequences of this length. */
 const SEQUENCE_BYTES = 5;
@@ -65,6 +66,16 @@ export function findSection(module, id) {
     if (module[offset] === id) return { sizeAt: offset + 1, start, end: start + length };
     offset = start + length;
   }
+}
+
+/**
+ * Returns a module without its names and other custom sections.
+ * @param {Buffer} module
+ * @returns {Buffer}
+ */
+export function withoutCustomSections(module) {
+  const section = findSection(module, CUSTOM_SECTION);
+  return section ? withoutCustomSections(Buffer.concat([module.subarray(0, section.sizeAt - 1), module.subarray(section.end)])) : module;
 }
 
 /**

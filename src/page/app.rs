@@ -13,6 +13,7 @@ mod open_requests;
 pub mod open_run;
 pub mod panel_tools;
 pub mod stage_tools;
+mod test_signals;
 pub mod theme;
 pub mod tools;
 mod update;
@@ -82,6 +83,8 @@ pub struct App {
     requested_level: Level,
     /// A listener that retries loading the views on the host page's next call. Set after loading has failed.
     retry_listener: Option<EventListener>,
+    /// Whether WebDriver controls the browser.
+    automated: bool,
     /// The root element's `data-digest` attribute: the hash of the cluster's state, which browser tests read.
     digest: Option<String>,
     dialog: Option<Dialog>,
@@ -167,6 +170,7 @@ impl Component for App {
             loading: Loading::default(),
             requested_level: Level::Nothing,
             retry_listener: None,
+            automated: test_signals::is_automated(),
             digest: None,
             dialog: (options.learn && !write_page.shown).then_some(Dialog::Learn),
             dialog_needs_reopen: false,
@@ -229,7 +233,7 @@ impl Component for App {
             AppMsg::OpenStepDone(..) | AppMsg::LockPolled(..) | AppMsg::Language(..) => false,
         };
         if changed {
-            self.set_digest(None);
+            self.update_test_signals(false);
             self.load_more_views(ctx);
         }
         changed
@@ -245,6 +249,7 @@ impl Component for App {
             dialog::open(&root);
         }
         let Some(run) = &mut self.run else {
+            self.update_test_signals(true);
             if let Some(views) = lazy::loaded().lessons.filter(|_| self.write_page.standalone) {
                 return (views.handle_calls_while_writing)(&self.on);
             }
@@ -256,10 +261,9 @@ impl Component for App {
             return;
         };
         run.after_render(&self.root);
-        let digest = run.digest();
         let suspended = covered || self.write_page.shown;
         let playing = run.playback.playing && !suspended;
-        self.set_digest(digest);
+        self.update_test_signals(true);
         self.animating.set(playing);
         if let Some(frames) = self.animation_loop.as_ref().filter(|_| playing) {
             frames.wake();
@@ -308,19 +312,6 @@ impl Component for App {
             </div>
         };
         html! { <>{ cluster_page }{ write_page }</> }
-    }
-}
-
-impl App {
-    /// Sets or removes the root element's `data-digest` attribute, the hash of the cluster's state. It is
-    /// absent while a render is pending, so a test that finds it sees all of that state.
-    fn set_digest(&mut self, digest: Option<String>) {
-        let Some(root) = self.root.cast::<Element>().filter(|_| self.digest != digest) else { return };
-        match &digest {
-            Some(digest) => root.set_attribute("data-digest", digest).ok(),
-            None => root.remove_attribute("data-digest").ok(),
-        };
-        self.digest = digest;
     }
 }
 

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { openBranch } from "./harness/branches.mjs";
 import { storage } from "./harness/cluster.mjs";
-import { advance, rendered } from "./harness/frames.mjs";
+import { advance } from "./harness/frames.mjs";
 import { bootState, openCluster, openPlaces, pastOpen } from "./harness/open.mjs";
 import { soon, until } from "./harness/soon.mjs";
 

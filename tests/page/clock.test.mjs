@@ -20,7 +20,7 @@ async function assertControlled(page, cluster) {
     const before = await cluster.drawn();
     assert.equal(before.playing, true);
     await browserFrames(page, IDLE_FRAMES);
-    assert.deepEqual({ ...(await cluster.view()), digestWithin: 0 }, { ...before, digestWithin: 0 });
+    assert.deepEqual(await cluster.view(), before);
     assert.equal(await advance(page, ms), true);
     assert.equal((await cluster.view()).timeUs, before.timeUs + ms * 1_000);
   }

@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
-import { advance, rendered } from "./harness/frames.mjs";
+import { advance } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 

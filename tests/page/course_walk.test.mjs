@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { withTestFonts } from "./harness/fonts.mjs";
-import { rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { counts } from "./harness/stage.mjs";
 import { Student } from "./harness/student.mjs";

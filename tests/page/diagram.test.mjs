@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { allCommitted } from "./harness/cluster.mjs";
 import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { PATIENCE, atRest, soon, until as eventually } from "./harness/soon.mjs";
+import { PATIENCE, soon, until as eventually } from "./harness/soon.mjs";
 
 const FIELD = ".dg-field";
 
@@ -169,8 +170,9 @@ test("each thing is told, and leads to where it was", async (t) => {
   assert.ok(entries.length > 0, "no entries were sent");
   const said = async ({ x, y }) => {
     await page.mouse.move(x, y, { steps: 2 });
+    await settled(page);
     // Something else may lie there: then it is told of, and the next arrow is tried.
-    return /AppendEntries of term \d+, sent at/.test(await atRest(page, () => told.innerText()));
+    return /AppendEntries of term \d+, sent at/.test(await told.innerText());
   };
   let found;
   for (const middle of entries) {

@@ -32,15 +32,14 @@ test("lines begin while a script waits for its reader", async (t) => {
 
 test("a call that has timed out is stopped, and the next one begins", async (t) => {
   const { page } = await openHost(t, { body: `<raft-glass id="one" speed="0.01" paused loading="eager"></raft-glass>` });
-  const { late, wrong, took } = await advanceDuring(page, page.locator("#one").evaluate(async (glass) => {
+  const { late, wrong, now } = await advanceDuring(page, page.locator("#one").evaluate(async (glass) => {
     await glass.state();
     const message = (promise) => promise.then(() => "done", (error) => error.message);
     const late = await message(glass.run("wait 50s\ncrash S1", { timeout: 300 }));
-    const begun = performance.now();
-    await glass.run("elect S2");
-    return { late, wrong: await message(glass.run("wait 1ms", { timeout: "x" })), took: performance.now() - begun };
+    const { now } = await glass.run("elect S2");
+    return { late, wrong: await message(glass.run("wait 1ms", { timeout: "x" })), now };
   }));
   assert.match(late, /no reply within 300 ms/);
   assert.match(wrong, /timeout has to be a number/);
-  assert.ok(took < 20_000, `${took} ms`);
+  assert.ok(now < 50_000, `the first call went on to ${now} ms`);
 });

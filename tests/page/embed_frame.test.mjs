@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { Cluster } from "./harness/cluster.mjs";
 import { advance, advanceDuring, browserFrames } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { serve } from "./harness/server.mjs";
-import { atRest, soon } from "./harness/soon.mjs";
+import { soon } from "./harness/soon.mjs";
 
 const SIZES = [[800, 580], [320, 480], [360, 640], [500, 820], [719, 500], [720, 400]];
 
@@ -32,7 +33,8 @@ test("a figure fits an iframe of any size, without a scroll bar", async (t) => {
   const { page } = await openCluster(t, { query: `?embed&script=${script}&at=end&paused` });
   for (const [width, height] of [...SIZES, [600, 580], [640, 200]]) {
     await page.setViewportSize({ width, height });
-    const found = await atRest(page, () => page.evaluate(measure));
+    await settled(page);
+    const found = await page.evaluate(measure);
     assert.deepEqual([found.scrolls, found.outside], [[false, false], []], `${width}×${height}`);
     assert.ok(found.stage >= (height < 450 ? 90 : 200), `${width}×${height}: a stage of ${found.stage} px`);
     assert.deepEqual(await violations(page), [], `${width}×${height}`);
@@ -44,7 +46,7 @@ test("with panels, at every size all is in the frame, without a scroll bar, also
   const one = page.locator("#one");
   await advanceDuring(page, one.evaluate((glass) => glass.run('elect S1\npropose S1 "set x 5"\nwait 100ms')));
   const frame = await frameOf("#one");
-  const measured = () => atRest(frame, () => frame.evaluate(measure));
+  const measured = () => settled(frame).then(() => frame.evaluate(measure));
   for (const [width, height] of SIZES) {
     await one.evaluate((glass, [width, height]) => {
       glass.setAttribute("height", height);
@@ -183,12 +185,13 @@ test("in the lowest frames nothing lies over the servers", async (t) => {
   for (const [width, height, shown] of [[640, 200, false], [800, 240, false], [640, 300, true], [800, 400, true]]) {
     await page.setViewportSize({ width, height });
     await button.waitFor({ state: shown ? "visible" : "hidden" });
-    const covered = await atRest(page, () => page.evaluate(() => [...document.querySelectorAll("[data-server] .disc")].filter((disc) => {
+    await settled(page);
+    const covered = await page.evaluate(() => [...document.querySelectorAll("[data-server] .disc")].filter((disc) => {
       const { left, right, top, bottom } = disc.getBoundingClientRect();
       const [x, y, radius] = [(left + right) / 2, (top + bottom) / 2, (right - left) / 2 - 2];
       const around = Array.from({ length: 12 }, (_, at) => (at * Math.PI) / 6);
       return around.some((angle) => document.elementFromPoint(x + radius * Math.cos(angle), y + radius * Math.sin(angle))?.closest(".stage-tools"));
-    }).length));
+    }).length);
     assert.equal(covered, 0, `${width}×${height}`);
   }
 });

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
-import { rendered } from "./harness/frames.mjs";
 import { openCluster, pastOpen } from "./harness/open.mjs";
 import { until } from "./harness/soon.mjs";
 

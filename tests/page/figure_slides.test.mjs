@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { rendered } from "./harness/activity.mjs";
 import { Cluster } from "./harness/cluster.mjs";
 import { FIRST_NOTE, LESSON, assertPrinted, printSheets, showsAllParts } from "./harness/figure.mjs";
-import { advance, passing, rendered } from "./harness/frames.mjs";
+import { advance, passing } from "./harness/frames.mjs";
 import { openAt } from "./harness/host.mjs";
 import { serve } from "./harness/server.mjs";
 import { PATIENCE, soon, until } from "./harness/soon.mjs";

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { Cluster } from "./harness/cluster.mjs";
 import { dropFile } from "./harness/drop.mjs";
-import { rendered } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster, openPage } from "./harness/open.mjs";
 

@@ -2,9 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
-import { STEP_MS, advance, advanceUntil, rendered } from "./harness/frames.mjs";
+import { STEP_MS, advance, advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { arcOffsets } from "./harness/timers.mjs";

@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { openCluster, openPage } from "./harness/open.mjs";
-import { atRest, soon, until } from "./harness/soon.mjs";
+import { soon, until } from "./harness/soon.mjs";
 
 /** Runs in the page before its scripts: counts the frames that are asked for, and lets a test hide the page. */
 function instrument() {
@@ -79,7 +80,7 @@ test("a tick of the clock touches only what moves", async (t) => {
   const { page, cluster } = await openCounting(t, "?speed=1/1000&seed=73");
   // The rest of the page comes by itself, and is drawn then.
   await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
-  await atRest(page, () => page.locator(".page *").count());
+  await settled(page);
   await cluster.until(({ timeUs }) => timeUs > 0, "time to pass");
   const touched = await page.evaluate(async () => {
     const touched = new Set();

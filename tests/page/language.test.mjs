@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
-import { rendered } from "./harness/frames.mjs";
 import { openCluster, openPage, openPlaces, speak } from "./harness/open.mjs";
 
 const CHINESE = { locale: "zh-CN", viewport: { width: 1440, height: 900 } };

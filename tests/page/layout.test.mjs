@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { launchChromium } from "../../tools/chromium.mjs";
-import { boxes } from "./harness/boxes.mjs";
+import { settled } from "./harness/activity.mjs";
+import { faultsOf } from "./harness/boxes.mjs";
 import { openCluster, pastOpen } from "./harness/open.mjs";
-import { atRest } from "./harness/soon.mjs";
 
 const SIZES = [
   { width: 800, height: 580 },
@@ -45,7 +45,8 @@ function measure() {
 
 /** The page arranges itself in frames of its own after its size has changed. */
 async function assertInOrder(page, when) {
-  assert.deepEqual(await atRest(page, () => page.evaluate(measure)), { overflow: 0, overlapping: [], small: [], outside: [] }, when);
+  await settled(page);
+  assert.deepEqual(await page.evaluate(measure), { overflow: 0, overlapping: [], small: [], outside: [] }, when);
 }
 
 /** Which of the page's parts are not wholly in the viewport. */
@@ -147,11 +148,10 @@ async function faultsAt(page, sizes) {
     await page.setViewportSize(viewport);
     for (const chosen of ["Escape", "1"]) {
       await page.keyboard.press(chosen);
-      const { faults } = await atRest(page, async () => {
-        // What a phone has scrolled under the cluster is hidden by it.
-        await page.evaluate(() => scrollTo({ top: 0, behavior: "instant" }));
-        return boxes(page);
-      });
+      await settled(page);
+      // What a phone has scrolled under the cluster is hidden by it.
+      await page.evaluate(() => scrollTo({ top: 0, behavior: "instant" }));
+      const faults = await faultsOf(page);
       found.push(...faults.map((fault) => `${viewport.width}, ${chosen}: ${fault}`));
     }
   }

@@ -2,10 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered, settled } from "./harness/activity.mjs";
 import { showsStep } from "./harness/course-pages.mjs";
-import { advance, rendered } from "./harness/frames.mjs";
+import { advance } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { atRest, soon } from "./harness/soon.mjs";
+import { soon } from "./harness/soon.mjs";
 import { arcOffsets } from "./harness/timers.mjs";
 
 async function openDefault(t, query, options = {}) {
@@ -63,8 +64,8 @@ test("moving messages, timers and the playhead cause no layout", async (t) => {
   const layouts = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "LayoutCount").value;
   const left = async (selector) => (await page.locator(selector).first().boundingBox()).x;
   const places = async () => [await left("[data-message]"), await left(".tl-knob"), (await arcOffsets(page))[0]];
-  await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
-  const [before, count] = [await places(), await atRest(page, layouts)];
+  await settled(page);
+  const [before, count] = [await places(), await layouts()];
   for (let step = 0; step < 4; step += 1) {
     await advance(page);
     await rendered(page);

@@ -9,13 +9,13 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { launchChromium } from "../../tools/chromium.mjs";
+import { observeActivity, settled } from "./harness/activity.mjs";
 import { boxes, moved } from "./harness/boxes.mjs";
 import { Cluster } from "./harness/cluster.mjs";
 import { fontsAreThere, withTestFonts } from "./harness/fonts.mjs";
 import { differs, kept } from "./harness/pictures.mjs";
 import { DIVERGED } from "./harness/scenes.mjs";
 import { serve } from "./harness/server.mjs";
-import { atRest } from "./harness/soon.mjs";
 
 const KEPT = new URL("looks/", import.meta.url);
 const RENEW = Boolean(process.env.RAFTGLASS_RENEW);
@@ -69,9 +69,10 @@ const STATES = {
 const file = (name, ending) => new URL(`${name.replaceAll(" ", "-")}${ending}`, KEPT);
 
 /** Where everything stands, once nothing moves any more. */
-async function settled(page) {
+async function finalBoxes(page) {
   await fontsAreThere(page);
-  return atRest(page, () => boxes(page));
+  await settled(page);
+  return boxes(page);
 }
 
 let browser;
@@ -86,6 +87,7 @@ test("everything stands where it should, and looks as it did", async (t) => {
     await context.close();
     await server.close();
   });
+  await observeActivity(context);
   const page = await context.newPage();
   page.on("console", (message) => assert.notEqual(message.type(), "error", message.text()));
   const cluster = new Cluster(page);
@@ -148,12 +150,12 @@ async function look(page, name) {
   const standing = {};
   for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height });
-    const places = await settled(page);
+    const places = await finalBoxes(page);
     standing[width] = places.boxes;
     troubles.push(...[...places.faults, ...places.offGrid].map((fault) => `${width} px: ${fault}`));
     for (const colorScheme of ["light", "dark"]) {
       await page.emulateMedia({ colorScheme });
-      const inTheme = await settled(page);
+      const inTheme = await finalBoxes(page);
       troubles.push(...moved(inTheme.boxes, places.boxes, 0).map((line) => `${width} px: the theme moves ${line}`));
       const shot = await pictured(page, { width, height });
       const picture = `${name}-${width}-${colorScheme}`.replaceAll(" ", "-");

@@ -4,9 +4,10 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { Cluster, storage } from "./harness/cluster.mjs";
 import { dropFile } from "./harness/drop.mjs";
-import { advanceUntil, rendered } from "./harness/frames.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { trackLoads } from "./harness/loads.mjs";
 import { bootState, openCluster, speak } from "./harness/open.mjs";

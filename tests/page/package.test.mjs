@@ -4,8 +4,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
-import { advanceUntil, passing, rendered } from "./harness/frames.mjs";
+import { advanceUntil, passing } from "./harness/frames.mjs";
 import { openAt } from "./harness/host.mjs";
 import { PLATFORM } from "./harness/platform.mjs";
 import { serve } from "./harness/server.mjs";

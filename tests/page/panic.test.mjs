@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { allCommitted, storage } from "./harness/cluster.mjs";
-import { STEP_MS, advance, rendered } from "./harness/frames.mjs";
+import { STEP_MS, advance } from "./harness/frames.mjs";
 import { example } from "./harness/native.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 

@@ -51,7 +51,7 @@ test("what is fetched before the first picture is what the size budget counts", 
   }));
   const before = asked.filter(({ startTime }) => startTime < pictured).map(({ name }) => name);
   const { counted } = firstVisit(DIST);
-  const expected = counted.map(({ file }) => file).filter((file) => file !== "index.html");
+  const expected = counted.filter((file) => file !== "index.html");
   assert.ok(url.endsWith("/"), "the page itself is asked for without its name");
   assert.deepEqual(before.filter((file) => file && !/\.(svg|png)$/.test(file)).sort(), expected.sort());
   assert.ok(asked.length > before.length, "nothing was fetched later");
@@ -67,7 +67,7 @@ test("with open panels, the rest of the program arrives without being asked for,
   const { later } = firstVisit(DIST);
   const unasked = (file) => /^(split_(chinese|trace|write)|search\.js|trace\.css|write\/|editor\.js|quickjs\.wasm)/.test(file);
   // What parts share lies in chunks: those of the tools come with them, or the inspector below does not open.
-  const expected = later.map(({ file }) => file).filter((file) => !unasked(file) && !file.startsWith("chunk_"));
+  const expected = later.filter((file) => !unasked(file) && !file.startsWith("chunk_"));
   await soon(() => asked.filter((file) => expected.includes(file)).sort(), expected.sort());
   assert.ok(!asked.some(unasked), "another language is fetched, or what reads traces, searches runs or tests programs");
   await page.getByRole("button", { name: /^S2: / }).first().click();

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
 import { showsStep } from "./harness/course-pages.mjs";
 import { openCluster } from "./harness/open.mjs";
-import { atRest } from "./harness/soon.mjs";
 
 test("a speaker steps from one thing worth telling to the next, and back", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=5&present&speed=1" });
@@ -69,7 +69,7 @@ test("a speaker steps from one thing worth telling to the next, and back", async
 test("a lesson's text and logs grow with the screen, and a remote control passes its questions", async (t) => {
   const { page } = await openCluster(t, { query: "?lesson=figure-8&present&speed=10", defaultScreen: true, context: { viewport: { width: 1024, height: 768 } } });
   await showsStep(page, /1 of 10/);
-  const heights = () => atRest(page, () => page.evaluate(() => [".lesson-says p", ".entry-command"].map((selector) => {
+  const heights = () => settled(page).then(() => page.evaluate(() => [".lesson-says p", ".entry-command"].map((selector) => {
     const range = new Range();
     range.selectNodeContents(document.querySelector(`:is(.lesson-card, .log-row) ${selector}`));
     return range.getClientRects()[0].height;

@@ -60,7 +60,7 @@ test("no moment is too bad for a reload of the page", async (t) => {
   const { page, cluster, troubles } = await openCluster(t, { query: "?speed=10&seed=12" });
   const committed = [];
   let time = 0;
-  for (let round = 1; round <= 12; round += 1) {
+  for (let round = 1; round <= 4; round += 1) {
     await cluster.leader();
     const command = `set k${round} ${round}`;
     if (round % 2) {

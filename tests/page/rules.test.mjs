@@ -111,11 +111,11 @@ test("another tab's change causes no write, and its test write no read, so two t
       };
     }
     dispatchEvent(new StorageEvent("storage", { key, storageArea: localStorage }));
-    await frameClock.settle();
+    await pageActivity.runSlices();
     Object.assign(Storage.prototype, { getItem, setItem });
     return [...calls];
   }, key);
-  await page.evaluate(() => frameClock.settle());
+  await page.evaluate(() => pageActivity.runSlices());
   assert.deepEqual(await callsAfter("raftglass/other"), ["getItem"]);
   assert.deepEqual(await callsAfter("raftglass/probe"), []);
 });

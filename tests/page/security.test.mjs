@@ -5,8 +5,9 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { rendered } from "./harness/activity.mjs";
 import { dropFile } from "./harness/drop.mjs";
-import { advanceUntil, rendered } from "./harness/frames.mjs";
+import { advanceUntil } from "./harness/frames.mjs";
 import { openCluster, speak } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
 

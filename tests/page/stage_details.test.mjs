@@ -2,11 +2,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { advance, advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { after, DIVERGED, LED } from "./harness/scenes.mjs";
-import { atRest, soon } from "./harness/soon.mjs";
+import { soon } from "./harness/soon.mjs";
 import { card, centre, openStage, sentence } from "./harness/stage.mjs";
 import { PHONE, swipe } from "./harness/touch.mjs";
 import { dropTrace, voteForOldLog } from "./harness/traces.mjs";
@@ -145,7 +146,8 @@ test("a trace that is dropped during the introduction shows its logs and terms",
 
 test("long logs show their newest entries after they have slid in", async (t) => {
   const { page } = await openStage(t, after(`elect S2\n${'propose S2 "incr x"\n'.repeat(200)}wait 100ms`));
-  assert.equal(await atRest(page, () => page.locator(".log-indexes > text").last().textContent()), "201");
+  await settled(page);
+  assert.equal(await page.locator(".log-indexes > text").last().textContent(), "201");
   assert.equal(await page.locator(".logs .follow").count(), 0);
 });
 

@@ -3,10 +3,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
 import { fontsAreThere, withTestFonts } from "./harness/fonts.mjs";
-import { rendered } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { walk } from "./harness/states.mjs";
 

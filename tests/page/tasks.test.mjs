@@ -3,8 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster, storage } from "./harness/cluster.mjs";
-import { advanceUntil, passing, rendered } from "./harness/frames.mjs";
+import { advanceUntil, passing } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
+import { trackLoads } from "./harness/loads.mjs";
 import { bootState, openCluster, openPage } from "./harness/open.mjs";
 import { choosePaperLines } from "./harness/rules.mjs";
 import { soon } from "./harness/soon.mjs";
@@ -174,11 +175,11 @@ test("Forward right after Back keeps both tasks in their history entries", async
   let release;
   const isReleased = new Promise((resolve) => { release = resolve; });
   await page.route("**/split-vote.raft", (route) => isReleased.then(() => route.continue()));
+  const loaded = await trackLoads(page);
   await Promise.all([page.waitForRequest("**/split-vote.raft"), page.goBack()]);
   await page.goForward();
   release();
-  await page.waitForEvent("requestfinished");
-  await rendered(page);
+  await loaded();
   await reload(page);
   await showsSecond();
   await page.goBack();

@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+import { rendered } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
-import { advance, rendered } from "./harness/frames.mjs";
+import { advance } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster, openPage, speak } from "./harness/open.mjs";
 import { soon, until } from "./harness/soon.mjs";

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rendered } from "../page/harness/activity.mjs";
 import { Cluster } from "../page/harness/cluster.mjs";
-import { rendered } from "../page/harness/frames.mjs";
 import { soon } from "../page/harness/soon.mjs";
 import { text } from "./harness/outcome.mjs";
 import { openStored } from "./harness/stored.mjs";

@@ -1,6 +1,7 @@
 //! Tests of the animation loop and of the page lifecycle listener.
 
-use super::harness::{JsPatch, eval_js, sleep};
+use super::harness::{JsPatch, eval_js};
+use crate::web_wait;
 use raftglass::browser::{AnimationLoop, NextFrame, PageHideListener};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -20,19 +21,13 @@ fn recording_loop(moving: bool) -> (AnimationLoop, Frames, Rc<Cell<bool>>) {
 }
 
 async fn wait_until(condition: impl Fn() -> bool) {
-    for _ in 0..400 {
-        if condition() {
-            return;
-        }
-        sleep(10).await;
-    }
-    panic!("timed out after four seconds");
+    web_wait::until("the loop", condition).await;
 }
 
 #[wasm_bindgen_test]
 async fn loop_is_idle_until_woken_and_when_nothing_moves() {
     let (animation, frames, moving) = recording_loop(true);
-    sleep(100).await;
+    web_wait::frames(3).await;
     assert!(frames.borrow().is_empty() && !animation.running());
     animation.wake();
     animation.wake();
@@ -43,7 +38,7 @@ async fn loop_is_idle_until_woken_and_when_nothing_moves() {
     moving.set(false);
     wait_until(|| !animation.running()).await;
     let count = frames.borrow().len();
-    sleep(100).await;
+    web_wait::frames(3).await;
     assert_eq!(frames.borrow().len(), count, "no frame while nothing moves");
     animation.wake();
     wait_until(|| frames.borrow().len() > count).await;
@@ -56,14 +51,13 @@ async fn repeated_wakes_start_only_one_loop() {
     for _ in 0..10 {
         animation.wake();
     }
-    let started = js_sys::Date::now();
     wait_until(|| frames.borrow().len() > 10).await;
     animation.wake();
     wait_until(|| frames.borrow().len() > 20).await;
-    // No two frames have the same timestamp, and their durations sum to at most the elapsed time.
-    let total: f64 = frames.borrow().iter().sum();
+    let count = frames.borrow().len();
+    web_wait::frames(10).await;
+    assert_eq!(frames.borrow().len(), count + 10, "one call in each frame");
     assert!(frames.borrow()[1..].iter().all(|time| *time > 0.0), "{:?}", frames.borrow());
-    assert!(total <= js_sys::Date::now() - started + 50.0, "{total} ms of frames");
 }
 
 #[wasm_bindgen_test]
@@ -86,7 +80,7 @@ async fn dropping_stops_the_loop() {
     drop(animation);
     let count = frames.borrow().len();
     eval_js(r#"document.dispatchEvent(new Event("visibilitychange"))"#);
-    sleep(100).await;
+    web_wait::frames(3).await;
     assert_eq!(frames.borrow().len(), count);
     assert_eq!(Rc::strong_count(&frames), 1, "the closure is freed");
 }
@@ -114,7 +108,7 @@ async fn a_frame_may_wake_its_own_loop() {
         NextFrame::Rest
     });
     wait_until(|| frames.get() == 5).await;
-    sleep(100).await;
+    web_wait::frames(3).await;
     assert_eq!(frames.get(), 5);
 }
 
@@ -127,7 +121,7 @@ async fn a_frame_may_drop_its_own_loop() {
         NextFrame::Frame
     });
     wait_until(|| frames.get() == 3).await;
-    sleep(100).await;
+    web_wait::frames(3).await;
     assert_eq!(frames.get(), 3);
     assert_eq!(Rc::strong_count(&frames), 1, "the closure is freed");
 }
@@ -145,7 +139,7 @@ async fn a_hidden_tab_pauses() {
     assert!(!animation.running());
     let count = frames.borrow().len();
     animation.wake();
-    sleep(150).await;
+    web_wait::frames(3).await;
     assert_eq!(frames.borrow().len(), count);
     drop(hidden);
     wait_until(|| frames.borrow().len() > count).await;

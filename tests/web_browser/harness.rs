@@ -1,4 +1,4 @@
-//! Helpers for the browser tests: empty storage, timers, sessions and temporary patches of the page.
+//! Helpers for the browser tests: empty storage, sessions and temporary patches of the page.
 
 use raftglass::browser::{Opened, PageSession, ProgressCallback, Request, RunChoice, WebStorage, open};
 use raftglass::raft::{Role, ServerId};
@@ -13,14 +13,6 @@ use wasm_bindgen_futures::JsFuture;
 pub fn clear_storage() -> WebStorage {
     web_sys::window().unwrap().local_storage().unwrap().unwrap().clear().unwrap();
     WebStorage::local().unwrap()
-}
-
-pub async fn sleep(milliseconds: i32) {
-    let slept = js_sys::Promise::new(&mut |resolve, _| {
-        let window = web_sys::window().unwrap();
-        window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, milliseconds).unwrap();
-    });
-    JsFuture::from(slept).await.unwrap();
 }
 
 /// Evaluates JavaScript, for effects that the page's own code cannot produce.
@@ -76,10 +68,24 @@ pub fn expect_ready(opened: Opened) -> PageSession {
     }
 }
 
-/// Drops a session as closing the page would, and yields so that the browser releases its lock.
+/// Drops a session as closing the page would, and waits until the browser has released its lock.
 pub async fn close(session: PageSession) {
+    let run = session.run().cloned();
     drop(session);
-    sleep(0).await;
+    if let Some(run) = run {
+        lock_released(&run.to_string()).await;
+    }
+}
+
+/// Waits until nobody holds the Web Lock of a run. Returns at once if Web Locks are unavailable.
+pub async fn lock_released(name: &str) {
+    let released = eval_js(&format!(
+        r#"(async () => {{
+            const isHeld = ({{ name }}) => name === "raftglass/{name}";
+            while ((await navigator.locks?.query?.())?.held.some(isHeld));
+        }})()"#
+    ));
+    JsFuture::from(js_sys::Promise::from(released)).await.unwrap();
 }
 
 /// Advances the virtual time in frames of 16 ms, and ignores invariant violations, such as those after a lost

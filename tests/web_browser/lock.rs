@@ -1,8 +1,8 @@
 //! Tests of the lock that lets only one tab write a run.
 
-use super::harness::{JsPatch, clear_storage, eval_js, run, sleep};
+use super::harness::{JsPatch, clear_storage, eval_js, lock_released, run};
+use crate::web_wait;
 use raftglass::browser::{Locked, WebStorage, lock};
-use raftglass::run::Lease;
 use raftglass::store::Storage;
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -21,10 +21,11 @@ async fn assert_exclusive(storage: &WebStorage) {
     let other = try_lock(storage, "free-2").await.expect("another run is another lock");
     assert!(first.is_held() && other.is_held());
     drop(first);
-    sleep(0).await;
+    lock_released("free").await;
     let second = try_lock(storage, "free").await.expect("it was given back");
     drop((second, other));
-    sleep(0).await;
+    lock_released("free").await;
+    lock_released("free-2").await;
 }
 
 #[wasm_bindgen_test]
@@ -48,9 +49,9 @@ async fn a_frame_of_the_same_origin_counts_as_another_tab() {
     JsFuture::from(js_sys::Promise::from(held)).await.unwrap();
     assert!(try_lock(&storage, "free").await.is_none());
     eval_js("window.__release(); window.__frame.remove()");
-    sleep(20).await;
+    lock_released("free").await;
     assert!(try_lock(&storage, "free").await.is_some());
-    sleep(0).await;
+    lock_released("free").await;
 }
 
 fn without_locks() -> JsPatch {
@@ -85,15 +86,15 @@ async fn lease_is_renewed_and_can_be_lost() {
     let mut storage = clear_storage();
     let _patch = without_locks();
     let held = try_lock(&storage, "free").await.expect("nobody has it");
-    let lease = storage.get("raftglass/lease/free").unwrap();
-    sleep(Lease::RENEW_INTERVAL_MS + 400).await;
-    assert_ne!(storage.get("raftglass/lease/free"), Some(lease), "it is renewed");
+    let lease = storage.get("raftglass/lease/free");
+    web_wait::until("the renewal", || storage.get("raftglass/lease/free") != lease).await;
     assert!(held.is_held());
 
     // Simulate another tab taking over the lease while this one was frozen.
     storage.set("raftglass/lease/free", &"00000000000000aa 9999999999999".into()).unwrap();
     assert!(!held.is_held());
-    sleep(Lease::RENEW_INTERVAL_MS + 400).await;
+    // This event starts a renewal, as the timer does.
+    eval_js(r#"document.dispatchEvent(new Event("visibilitychange"))"#);
     assert!(!held.is_held(), "it does not take it back");
     drop(held);
     assert!(storage.get("raftglass/lease/free").is_some(), "nor away");

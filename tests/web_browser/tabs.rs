@@ -2,7 +2,7 @@
 
 use super::harness::{
     clear_storage, close, commit, committed, expect_ready, ignore_progress, open_session, request, run,
-    sleep, stored_under, try_open,
+    stored_under, try_open,
 };
 use raftglass::browser::{Opened, Request, RunChoice, open};
 use raftglass::run::{MemoryOnlyReason, OpenResult, Persistence};
@@ -39,8 +39,9 @@ async fn second_tab_gets_a_copy_or_a_view() {
     let mut copy = open_session(&id.to_string()).await;
     assert_eq!(copy.open_result(), &OpenResult::Resumed);
     assert_eq!(committed(&mut copy), entries + 1);
-    drop((first, view, copy));
-    sleep(0).await;
+    for session in [first, view, copy] {
+        close(session).await;
+    }
     let first = open_session("free").await;
     assert_eq!(first.open_result(), &OpenResult::Resumed, "closed there, it can be opened here");
     close(first).await;

@@ -28,7 +28,7 @@ pub(super) fn level_of_dialog(dialog: Dialog) -> Level {
 }
 
 impl App {
-    fn needed_level(&self) -> Level {
+    pub(super) fn needed_level(&self) -> Level {
         let of_page = match self.dialog {
             _ if self.write_page.shown => Level::Panels,
             Some(dialog) => level_of_dialog(dialog),

@@ -290,10 +290,9 @@ impl OpenRun {
     }
 
     /// Returns the hash of the simulated cluster's state while the run is paused, for tests that compare the
-    /// run with its replay. The cost grows with the state, so this returns `None` unless the browser is
-    /// controlled by WebDriver.
+    /// run with its replay. The cost grows with the state.
     pub fn digest(&self) -> Option<String> {
-        let is_needed = !self.playback.playing && self.level >= self.needed_level() && is_automated();
+        let is_needed = !self.playback.playing && self.level >= self.needed_level();
         is_needed.then(|| self.world().digest().to_string())
     }
 
@@ -319,12 +318,4 @@ impl OpenRun {
         self.size_docks(root);
         self.paint();
     }
-}
-
-/// Returns whether the browser is controlled by WebDriver, as in tests.
-fn is_automated() -> bool {
-    let navigator = web_sys::window().map(|window| window.navigator());
-    navigator.is_some_and(|value| {
-        js_sys::Reflect::get(&value, &"webdriver".into()).is_ok_and(|value| value.is_truthy())
-    })
 }

@@ -27,6 +27,11 @@ impl WritePage {
         let shown = std::mem::take(&mut options.write);
         WritePage { shown, standalone: shown && options.embed, loading: Loading::NotRequested, draw: None }
     }
+
+    /// Returns whether its code is being fetched.
+    pub(super) fn is_loading(&self) -> bool {
+        self.draw.is_none() && self.loading == Loading::Fetching
+    }
 }
 
 impl App {

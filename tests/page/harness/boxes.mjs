@@ -1,7 +1,7 @@
 // Where everything stands on the page: its parts, controls and words, as far as they can be seen; and what is wrong
 // with that whatever the page shows.
 
-import { atRest } from "./soon.mjs";
+import { settled } from "./activity.mjs";
 
 /** The parts whose places are kept, by what they are called there. */
 const PARTS = {
@@ -173,8 +173,8 @@ export function moved(found, expected, tolerance) {
   return complaints;
 }
 
-/** What is cut, covered or off the page once it is drawn to its end: on a slow machine more is so in between. */
+/** What is cut, covered or off the page once it has settled. */
 export async function faultsOf(page) {
-  const { faults } = await boxes(page);
-  return faults.length > 0 ? (await atRest(page, () => boxes(page))).faults : [];
+  await settled(page);
+  return (await boxes(page)).faults;
 }

@@ -16,12 +16,7 @@ function read() {
     commitIndex: Number(dataset.commitIndex),
     lastIndex: Number(dataset.lastIndex),
   }));
-  // What says the digest of a pause is fetched once there is a leader; in a frame only when somebody touches it. After a
-  // panic nothing says it.
-  const { boot } = document.documentElement.dataset;
-  const isThere = document.querySelector('link[href="later.css"]');
-  const isComing = document.querySelector('[data-role="leader"]') && !/[?&]embed\b/.test(location.search);
-  const digestWithin = boot === "panicked" ? 0 : (isThere && 60_000) || (isComing ? 5_000 : 1_000);
+  const { boot, busy } = document.documentElement.dataset;
   const messages = [...document.querySelectorAll("[data-message]")].map(({ dataset }) => ({
     kind: dataset.message,
     from: dataset.from,
@@ -32,7 +27,7 @@ function read() {
     playing: root.dataset.playing === "true",
     speed: Number(root.dataset.speed),
     digest: root.dataset.digest ?? null,
-    digestWithin,
+    isBusy: busy !== undefined && boot !== "panicked",
     servers,
     messages,
   };
@@ -54,14 +49,12 @@ export class Cluster {
     this.frame = frame;
   }
 
-  /**
-   * What the page shows now; null before there is anything. While it draws anew it names no digest; one that does not
-   * play has one soon, unless the rest of the program could not be fetched.
-   */
+  /** What the page shows now; null before there is anything. If it is paused, waits for a pending render and for its digest. */
   async view() {
-    const began = Date.now();
-    const isDrawn = (view) => !view || view.playing || view.digest || Date.now() > began + view.digestWithin;
-    return until(() => this.frame.evaluate(read), isDrawn, "the digest of a pause");
+    const isDrawn = (view) => !view || view.playing || view.digest || !view.isBusy;
+    const view = await until(() => this.frame.evaluate(read), isDrawn, "the paused page to be rendered");
+    delete view?.isBusy;
+    return view;
   }
 
   /** Waits until `holds(view)`, and returns that view; fails with `what` was awaited and what is there instead. */
@@ -86,11 +79,11 @@ export class Cluster {
 
   /** Waits for a leader that a majority follows in its term, and returns it. */
   async leader() {
-    const settled = (view) => {
+    const isFollowed = (view) => {
       const leader = leaderOf(view);
       return leader && view.servers.filter(({ term }) => term === leader.term).length * 2 > view.servers.length;
     };
-    return leaderOf(await this.until(settled, "a leader"));
+    return leaderOf(await this.until(isFollowed, "a leader"));
   }
 
   server(view, id) {

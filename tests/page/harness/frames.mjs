@@ -2,6 +2,7 @@
 // loop receives frames only when a test requests them, so the cluster does not move between two lines of a test.
 
 import { setTimeout as pause } from "node:timers/promises";
+import { observeActivity } from "./activity.mjs";
 import { PATIENCE, until } from "./soon.mjs";
 
 /** @typedef {import("playwright-core").Page | import("playwright-core").Frame} Target */
@@ -17,13 +18,10 @@ const FRAME_MS = 40;
 
 /** Installs `frameClock` in a document, before any of its scripts run. */
 function installFrameClock() {
-  /** Maximum number of timer tasks that `settle` waits for: a background job may never end. */
-  const MAX_SETTLE_TASKS = 50;
-  const { requestAnimationFrame, cancelAnimationFrame, setTimeout, clearTimeout } = globalThis;
+  const { requestAnimationFrame, cancelAnimationFrame } = globalThis;
+  const { runSlices } = globalThis.pageActivity;
   /** Pending requests of the animation loop. Their ids are negative, so they differ from those of the browser. */
   const requests = new Map();
-  /** Pending timers without a delay. The page uses them to split rendering and other long jobs into slices. */
-  const slices = new Set();
   let lastId = 0;
   let now = 0;
 
@@ -39,19 +37,6 @@ function installFrameClock() {
   globalThis.cancelAnimationFrame = (id) => {
     if (!requests.delete(id)) cancelAnimationFrame(id);
   };
-  globalThis.setTimeout = (callback, delay, ...args) => {
-    if (delay > 0) return setTimeout(callback, delay, ...args);
-    const id = setTimeout(() => {
-      slices.delete(id);
-      callback(...args);
-    });
-    slices.add(id);
-    return id;
-  };
-  globalThis.clearTimeout = (id) => {
-    slices.delete(id);
-    clearTimeout(id);
-  };
 
   /** Runs one frame. It yields to microtasks only, so no timer or network response can come between two frames. */
   async function runFrame(lengthMs) {
@@ -64,34 +49,27 @@ function installFrameClock() {
     await Promise.resolve();
   }
 
-  /** Waits for the pending slices, and returns whether none is left. */
-  async function settle() {
-    for (let tasks = 0; slices.size > 0 && tasks < MAX_SETTLE_TASKS; tasks += 1) {
-      await new Promise((resolve) => setTimeout(resolve));
-    }
-    return slices.size === 0;
-  }
-
   /** Advances by `ms`, or until the loop stops. Returns whether the loop was running. */
   async function advance(ms, frameMs = ms) {
-    await settle();
+    await runSlices();
     if (requests.size === 0) return false;
     // The loop counts no time for its first frame after a pause.
     await runFrame(0);
     for (let left = ms; left > 0 && requests.size > 0; left -= frameMs) await runFrame(Math.min(left, frameMs));
-    await settle();
+    await runSlices();
     return true;
   }
 
-  globalThis.frameClock = { advance, settle, now: () => now };
+  globalThis.frameClock = { advance, now: () => now };
 }
 
 /**
  * Puts all pages of a context, and their iframes, under the control of the test's clock.
  * @param {import("playwright-core").BrowserContext} context
  */
-export function framesOnDemand(context) {
-  return context.addInitScript(installFrameClock);
+export async function framesOnDemand(context) {
+  await observeActivity(context);
+  await context.addInitScript(installFrameClock);
 }
 
 /**
@@ -150,16 +128,4 @@ export function browserFrames(target, count) {
   return target.evaluate(async (count) => {
     for (let frame = 0; frame < count; frame += 1) await new Promise(requestAnimationFrame);
   }, count);
-}
-
-/**
- * Waits until the page has rendered and painted the effects of all input so far. The cluster does not move.
- * @param {Target} target
- */
-export async function rendered(target) {
-  const isSettled = async () => {
-    await browserFrames(target, 2);
-    return target.evaluate(() => globalThis.frameClock?.settle() ?? true);
-  };
-  await until(isSettled, Boolean, "the page to finish rendering");
 }

@@ -1,6 +1,7 @@
 // A page that has Raftglass in it: the element, or frames by hand.
 
 import assert from "node:assert/strict";
+import { observeActivity } from "./activity.mjs";
 import { drawnAlike } from "./chance.mjs";
 import { framesOnDemand } from "./frames.mjs";
 import { browser } from "./open.mjs";
@@ -45,7 +46,7 @@ export async function openAt(t, url, { context: options = {}, troublesExpected =
   });
   context.setDefaultTimeout(PATIENCE);
   await drawnAlike(context);
-  if (!realTime) await framesOnDemand(context);
+  await (realTime ? observeActivity : framesOnDemand)(context);
   const page = await context.newPage();
   const troubles = [];
   page.on("pageerror", (error) => troubles.push(`exception: ${error.message}`));

@@ -1,6 +1,6 @@
 // Proof that a page has processed a late response. A test needs it before it asserts that the response had no effect.
 
-import { rendered } from "./frames.mjs";
+import { rendered } from "./activity.mjs";
 import { until } from "./soon.mjs";
 
 /** Counts, in the page, the asynchronous operations that fetch, read or compile a file. */

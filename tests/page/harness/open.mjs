@@ -56,7 +56,8 @@ export async function openPage(t, options = {}) {
   if (process.env.RAFTGLASS_RESTS) await page.addInitScript(restOften);
   await before?.(page);
   const url = server.url + query;
-  await page.goto(url);
+  // The `load` event also waits for a style sheet that the running page has requested meanwhile, and that a test may hold back.
+  await page.goto(url, { waitUntil: ready ? "domcontentloaded" : "load" });
   if (ready) await bootState(page, ready);
   if (!troublesExpected) t.after(() => assert.deepEqual(troubles, [], "the page complained"));
   return { page, context, url, troubles };

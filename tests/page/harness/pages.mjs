@@ -1,6 +1,7 @@
 // The pages of a test file are used again: a new one costs as much of the processor's time as most tests do in it. Each test
 // has a server of its own, and so an origin, storage and locks of its own. What a test has changed for good ends a page.
 
+import { observeActivity } from "./activity.mjs";
 import { drawnAlike } from "./chance.mjs";
 import { framesOnDemand } from "./frames.mjs";
 import { withPanels } from "./preferences.mjs";
@@ -49,7 +50,7 @@ export async function takePage(browser, options, inRealTime, defaultScreen) {
   if (taken) return taken;
   const context = await browser.newContext(options);
   await drawnAlike(context);
-  if (!inRealTime) await framesOnDemand(context);
+  await (inRealTime ? observeActivity : framesOnDemand)(context);
   if (!defaultScreen) await withPanels(context);
   const page = await context.newPage();
   const end = context.close.bind(context);

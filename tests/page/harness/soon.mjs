@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as pause } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
 
 /** How long a test waits for what has to come, in milliseconds. Only one that fails waits so long. */
 export const PATIENCE = 60_000;
@@ -36,18 +35,4 @@ export async function soon(read, expected, meanwhile = rest) {
       await meanwhile();
     }
   }
-}
-
-/** Reads in a page or frame until the same is read three times, with frames drawn between; gives that. */
-export async function atRest(frame, read) {
-  let [last, times] = [undefined, 0];
-  const look = async () => {
-    await frame.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-    const found = await read();
-    times = isDeepStrictEqual(found, last) ? times + 1 : 1;
-    last = found;
-    return times;
-  };
-  await until(look, (seen) => seen === 3, "what is drawn to stay as it is");
-  return last;
 }

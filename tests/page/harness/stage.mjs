@@ -1,7 +1,7 @@
 // The default screen, as a reader without any stored preference sees it.
 
+import { settled } from "./activity.mjs";
 import { openCluster } from "./open.mjs";
-import { atRest } from "./soon.mjs";
 
 export const card = (page) => page.getByRole("region", { name: "Selection" });
 
@@ -17,8 +17,7 @@ export async function openStage(t, query, context = {}, more = {}) {
   const opened = await openCluster(t, { query, defaultScreen: true, context: { viewport: { width: 1366, height: 768 }, ...context }, ...more });
   const { page } = opened;
   await page.locator(".stage-only .tl-strip").waitFor();
-  await page.waitForFunction(() => document.querySelector("main").getAnimations().length === 0);
-  await atRest(page, () => page.locator('[data-server="S1"]').boundingBox());
+  await settled(page);
   return opened;
 }
 

@@ -1,8 +1,9 @@
 // A student who follows the course by its primary buttons, with a mouse, by touch or by keyboard.
 
 import assert from "node:assert/strict";
+import { rendered } from "./activity.mjs";
 import { Cluster } from "./cluster.mjs";
-import { advance, advanceUntil, passing, rendered } from "./frames.mjs";
+import { advance, advanceUntil, passing } from "./frames.mjs";
 import { bootState } from "./open.mjs";
 import { PATIENCE, until } from "./soon.mjs";
 import { swipe } from "./touch.mjs";

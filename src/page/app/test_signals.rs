@@ -1,0 +1,56 @@
+//! The attributes through which the page tells a browser test what it is doing. They are set only if WebDriver
+//! controls the browser.
+
+use super::App;
+use super::empty_state::EmptyState;
+use super::open_run::OpenRun;
+use crate::page::common::widgets::loading::Loading;
+use crate::page::lazy;
+use web_sys::Element;
+
+/// Returns whether WebDriver controls the browser.
+pub(super) fn is_automated() -> bool {
+    let navigator = web_sys::window().map(|window| window.navigator());
+    navigator.is_some_and(|value| {
+        js_sys::Reflect::get(&value, &"webdriver".into()).is_ok_and(|value| value.is_truthy())
+    })
+}
+
+fn set_attribute(element: &Element, name: &str, value: Option<&str>) {
+    match value {
+        Some(value) => element.set_attribute(name, value).ok(),
+        None => element.remove_attribute(name).ok(),
+    };
+}
+
+impl App {
+    /// Updates two attributes, before a render (`rendered` is false) and after it:
+    ///
+    /// * `data-busy` on `<html>` is present while a render is pending, a run is being opened, or the screen lacks
+    ///   code that has not failed to load.
+    /// * `data-digest` on the root element is the hash of a paused cluster's state. It is absent while a render is
+    ///   pending, so a test that finds it sees all of that state.
+    pub(super) fn update_test_signals(&mut self, rendered: bool) {
+        let Some(root) = self.root.cast::<Element>().filter(|_| self.automated) else { return };
+        if let Some(html) = root.owner_document().and_then(|document| document.document_element()) {
+            set_attribute(&html, "data-busy", (!rendered || self.is_loading()).then_some(""));
+        }
+        let digest = self.run.as_ref().filter(|_| rendered).and_then(OpenRun::digest);
+        if digest != self.digest {
+            set_attribute(&root, "data-digest", digest.as_deref());
+            self.digest = digest;
+        }
+    }
+
+    fn is_loading(&self) -> bool {
+        let has_failed = self.run.is_none() && !matches!(self.empty_state, EmptyState::Opening { .. });
+        let lacks_views = match self.loading {
+            Loading::NotRequested => self.run.is_some(),
+            Loading::Fetching => {
+                self.run.as_ref().map_or(lazy::loaded().level, |run| run.level) < self.needed_level()
+            }
+            Loading::Failed { .. } => false,
+        };
+        self.pending.is_some() && !has_failed || lacks_views || self.write_page.is_loading()
+    }
+}
