@@ -52,16 +52,14 @@ fn max_committed(session: &Session<TestStorage>) -> usize {
 /// Yields, for each crash point, the number of writes, the resulting storage, and the number of commands
 /// committed by then.
 fn crash_points() -> impl Iterator<Item = (usize, TestStorage, usize)> {
-    let storage = TestStorage::default();
+    let storage = TestStorage::recording();
     let committed_before = run_workload(&storage);
     let total = storage.changes();
     assert!(total > 250, "{total} calls are too few for this test");
     (1..=total).map(move |calls| {
-        let storage = TestStorage::crashing_after(calls);
-        run_workload(&storage);
         let kept =
             committed_before.iter().filter(|(changes, _)| *changes <= calls).map(|(_, count)| *count).max();
-        (calls, storage.snapshot(), kept.unwrap_or(0))
+        (calls, storage.after_changes(calls), kept.unwrap_or(0))
     })
 }
 
@@ -123,20 +121,16 @@ fn crash_at_any_write_leaves_disks_consistent() {
 
 #[test]
 fn recovers_from_second_crash_during_recovery() {
-    let storage = TestStorage::default();
+    let storage = TestStorage::recording();
     run_workload(&storage);
     let total = storage.changes();
     for calls in [total / 5, total / 3, total / 2, total - 7, total - 2] {
-        let first = TestStorage::crashing_after(calls);
-        run_workload(&first);
-        let first = first.snapshot();
+        let first = storage.after_changes(calls);
         let before = first.changes();
         open(&first);
         // Crash again after each write that the recovery makes.
         for more in 0..=first.changes() - before {
-            let first = TestStorage::crashing_after(calls);
-            run_workload(&first);
-            let second = first.snapshot().crash_after_more(more);
+            let second = storage.after_changes(calls).crash_after_more(more);
             open(&second);
             let mut session = open(&second.snapshot());
             assert_eq!(session.open_result(), &OpenResult::Resumed, "after {calls} and {more} calls");

@@ -89,13 +89,12 @@ fn resumed_at(session: &Session<TestStorage>, head: &World) -> bool {
 #[test]
 fn crash_at_any_write_leaves_old_or_new_branch() {
     let (mut old, mut new) = (0, 0);
-    for ObservedSwitch { calls: (from, to), heads } in run_workload(&TestStorage::default()) {
+    let recorded = TestStorage::recording();
+    for ObservedSwitch { calls: (from, to), heads } in run_workload(&recorded) {
         assert!(to - from > 4, "{} calls", to - from);
         let mut switched = false;
         for calls in from..=to {
-            let storage = TestStorage::crashing_after(calls);
-            run_workload(&storage);
-            let storage = storage.snapshot();
+            let storage = recorded.after_changes(calls);
             let mut session =
                 try_open(&storage).unwrap_or_else(|error| panic!("after {calls} calls: {error:?}"));
             assert_eq!(session.open_result(), &OpenResult::Resumed, "after {calls} calls of {from} to {to}");
@@ -123,19 +122,15 @@ fn crash_at_any_write_leaves_old_or_new_branch() {
 
 #[test]
 fn recovers_from_second_crash_while_completing_switch() {
+    let recorded = TestStorage::recording();
     for (number, ObservedSwitch { calls: (from, to), heads }) in
-        run_workload(&TestStorage::default()).into_iter().enumerate()
+        run_workload(&recorded).into_iter().enumerate()
     {
-        let crashed_storage = |calls: usize| {
-            let storage = TestStorage::crashing_after(calls);
-            run_workload(&storage);
-            storage.snapshot()
-        };
         for calls in [from + 2 + number % 3, to - 2] {
-            let first = crashed_storage(calls);
+            let first = recorded.after_changes(calls);
             open(&first);
             for more in 0..=first.changes() {
-                let second = crashed_storage(calls).crash_after_more(more);
+                let second = recorded.after_changes(calls).crash_after_more(more);
                 open(&second);
                 let second = second.snapshot();
                 let mut session = open(&second);
@@ -155,10 +150,9 @@ fn recovers_from_second_crash_while_completing_switch() {
 
 #[test]
 fn copy_and_view_of_interrupted_switch_use_new_branch() {
-    let ObservedSwitch { calls: (from, to), heads } = run_workload(&TestStorage::default()).swap_remove(1);
-    let storage = TestStorage::crashing_after(from + (to - from) / 2);
-    run_workload(&storage);
-    let storage = storage.snapshot();
+    let recorded = TestStorage::recording();
+    let ObservedSwitch { calls: (from, to), heads } = run_workload(&recorded).swap_remove(1);
+    let storage = recorded.after_changes(from + (to - from) / 2);
     let free = RunId::new("free").expect("a name");
     let view =
         Opening::<TestStorage>::view(&storage, &free).and_then(|progress| progress.finish()).expect("a run");
@@ -175,12 +169,9 @@ fn copy_and_view_of_interrupted_switch_use_new_branch() {
 /// A corrupt redo header is rejected like any other corrupt header.
 #[test]
 fn rejects_corrupt_redo_header() {
-    let ObservedSwitch { calls: (from, to), .. } = run_workload(&TestStorage::default()).swap_remove(1);
-    let crashed_storage = || {
-        let storage = TestStorage::crashing_after(from + (to - from) / 2);
-        run_workload(&storage);
-        storage.snapshot()
-    };
+    let recorded = TestStorage::recording();
+    let ObservedSwitch { calls: (from, to), .. } = run_workload(&recorded).swap_remove(1);
+    let crashed_storage = || recorded.after_changes(from + (to - from) / 2);
     let key = "raftglass/1/free/header";
     let header = crashed_storage().get(key).expect("a header");
     let lines = header.lines().count();

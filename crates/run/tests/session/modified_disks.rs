@@ -172,18 +172,14 @@ fn added_cells_are_reported() {
 fn edited_disk_is_reported_after_interrupted_flush() {
     // The tab crashed during a flush, and then S1's disk was edited. The other servers recover from their
     // stored disks.
-    let reference = TestStorage::default();
-    let run_workload = |storage: &TestStorage| {
-        let mut session = open(storage);
-        for number in 0..10 {
-            commit(&mut session, &format!("set x {number}"));
-        }
-    };
-    run_workload(&reference);
+    let reference = TestStorage::recording();
+    let mut session = open(&reference);
+    for number in 0..10 {
+        commit(&mut session, &format!("set x {number}"));
+    }
+    drop(session);
     for calls in reference.changes() - 40..reference.changes() {
-        let storage = TestStorage::crashing_after(calls);
-        run_workload(&storage);
-        let storage = storage.snapshot();
+        let storage = reference.after_changes(calls);
         storage.edit("raftglass/1/free/S1/state", |text| text.replace("set x 1", "set x 7"));
         let mut session = try_open(&storage).expect("a run that can be opened");
         assert!(changed_cells(&session).contains(&(1, "state")), "after {calls} calls");

@@ -24,14 +24,30 @@ struct Inner {
     /// Maximum total size of keys and values, in characters.
     capacity: Option<usize>,
     characters: usize,
+    /// If recorded, the key and the new value of each write.
+    journal: Option<Vec<(String, Option<Arc<str>>)>>,
 }
 
 impl TestStorage {
-    /// Creates a storage that silently drops all writes after the first `changes`.
-    pub fn crashing_after(changes: usize) -> TestStorage {
+    /// Creates a storage that records its writes for [`after_changes`](Self::after_changes).
+    pub fn recording() -> TestStorage {
         let storage = TestStorage::default();
-        storage.0.borrow_mut().crash_after = Some(changes);
+        storage.0.borrow_mut().journal = Some(Vec::new());
         storage
+    }
+
+    /// Returns a copy of what a [recording](Self::recording) storage held after its first `changes` writes, as if
+    /// the tab had crashed then.
+    pub fn after_changes(&self, changes: usize) -> TestStorage {
+        let mut copy = TestStorage::default();
+        for (key, value) in &self.0.borrow().journal.as_ref().expect("a recording storage")[..changes] {
+            match value {
+                Some(value) => copy.set(key, value),
+                None => copy.remove(key),
+            }
+            .expect("there is room");
+        }
+        copy.snapshot()
     }
 
     /// Makes this storage silently drop all writes after `changes` more.
@@ -88,6 +104,12 @@ impl Inner {
         crashed
     }
 
+    fn record(&mut self, key: &str, value: Option<&Arc<str>>) {
+        if let Some(journal) = &mut self.journal {
+            journal.push((key.to_owned(), value.cloned()));
+        }
+    }
+
     fn size(&self, key: &str) -> usize {
         self.cells.get(key).map_or(0, |value| key.chars().count() + value.chars().count())
     }
@@ -108,6 +130,7 @@ impl Storage for TestStorage {
         if !inner.drops_next_write() {
             inner.characters = characters;
             inner.cells.set(key, value)?;
+            inner.record(key, Some(value));
         }
         Ok(())
     }
@@ -117,6 +140,7 @@ impl Storage for TestStorage {
         if !inner.drops_next_write() {
             inner.characters -= inner.size(key);
             inner.cells.remove(key)?;
+            inner.record(key, None);
         }
         Ok(())
     }

@@ -43,6 +43,7 @@ fn events_of_a_busy_run_are_translated() {
     let mut world = World::new(Setup::new(7, 5)).expect("a cluster");
     let mut count = 0;
     for round in 0..3_000_u64 {
+        let seen = world.notification_count();
         if round % 500 == 250 {
             let server = ServerId::new(1 + (round / 1_000) as u8).expect("one of five");
             let action =
@@ -50,7 +51,7 @@ fn events_of_a_busy_run_are_translated() {
             let _ = world.act(action);
         }
         world.step();
-        for event in world.recent() {
+        for event in world.recent().iter().filter(|event| event.number > seen) {
             let english = notification(&event.what).sentence;
             let chinese = in_chinese(|| notification(&event.what).sentence);
             assert!(is_chinese(&chinese) && !is_english(&chinese), "{english}: {chinese}");
