@@ -7,9 +7,9 @@
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
 SUITES=(native digest chromium firefox hook bare build size page api examples packed released services semver in-firefox install)
-QUICK_STEPS=(format lint clippy clippy-wasm native chromium build page released)
+QUICK_STEPS=(format lint clippy clippy-wasm native chromium hook build digest size page released)
 
-# Whether `clippy`, `native` and `page` run in their short form.
+# Whether `clippy`, `native`, `digest`, `size` and `page` run in their short form.
 QUICK=no
 # Whether `build` writes the complete site to dist/. Otherwise it skips wasm-opt and the npm package, and leaves dist/ alone.
 RELEASE_BUILD=no
@@ -106,13 +106,14 @@ libtest() {
 # The same runs natively and on wasm32, compared event by event. The optimized test profile is fast enough.
 set_up_digest() { need_wasm && need_node; }
 run_digest() {
-  local digests module
+  local digests module seeds=100 features=(--no-default-features --features sim)
+  # The quick round reuses the library that the step `chromium` compiles.
+  [ "$QUICK" = no ] || seeds=10 features=(--features 'page,api')
   digests=$(log_folder)/digests
   module=$(wasm_target_folder)/wasm32-unknown-unknown/debug/examples/digest.wasm
-  cargo run --locked --profile test --example digest -- "$digests" 100 60 &&
-    for_wasm cargo build --locked --package raftglass --profile test --target "$WASM" --no-default-features --features sim \
-      --example digest &&
-    RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
+  cargo build --locked --workspace --profile test --example digest && "$(target_folder)/debug/examples/digest" "$digests" "$seeds" 60 &&
+    for_wasm cargo build --locked --package raftglass --profile test --target "$WASM" "${features[@]}" --example digest &&
+    RAFTGLASS_DIGEST_SEEDS=$seeds RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
       node --test --test-reporter=spec tests/digest/*.test.mjs
 }
 
@@ -150,7 +151,9 @@ build_test_api() {
 }
 
 set_up_size() { need_node_modules; }
-run_size() { node tools/size.mjs dist; }
+run_size() {
+  if [ "$RELEASE_BUILD" = yes ]; then node tools/size.mjs dist; else node tools/size.mjs "$RAFTGLASS_DIST" --estimate; fi
+}
 
 set_up_page() {
   need_node_modules && need_chromium || return
@@ -237,7 +240,15 @@ test_all() {
   [ -n "$length" ] || [ ${#chosen[@]} -gt 0 ] || length=--quick
   [ "$length" != --quick ] || QUICK=yes
   case " ${chosen[*]-} " in
-    '  ') if [ "$QUICK" = yes ]; then chosen=("${QUICK_STEPS[@]}"); else chosen=("${STATIC_STEPS[@]}" "${SUITES[@]}"); fi ;;
+    '  ')
+      if [ "$QUICK" = no ]; then
+        chosen=("${STATIC_STEPS[@]}" "${SUITES[@]}")
+      else
+        for argument in "${QUICK_STEPS[@]}"; do
+          if [ "$argument" != hook ] || has go; then chosen+=("$argument"); else say "hook: not run, because Go is not installed."; fi
+        done
+      fi
+      ;;
     *' build '*) ;;
     # What is tested is the page as it is now, not one built before.
     *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '* | *' install '*)
@@ -246,7 +257,7 @@ test_all() {
   esac
   if [ "$QUICK" = yes ]; then
     for argument in "${chosen[@]}"; do
-      case $argument in size | api | examples | packed | in-firefox | install) RELEASE_BUILD=yes ;; esac
+      case $argument in api | examples | packed | in-firefox | install) RELEASE_BUILD=yes ;; esac
     done
   else
     RELEASE_BUILD=yes

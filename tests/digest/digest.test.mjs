@@ -5,12 +5,14 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-const SEEDS = 100;
+const SEEDS = Number(environment('RAFTGLASS_DIGEST_SEEDS'));
 const SECONDS = 60;
 const PAIR = 2;
 
 const native = runs(await readFile(environment('RAFTGLASS_NATIVE_DIGESTS')));
-const module = await WebAssembly.instantiate(await readFile(environment('RAFTGLASS_WASM_DIGESTS')));
+// A module that was built with the page's features has imports, which the simulator must not call.
+const imports = new Proxy({}, { get: () => new Proxy({}, { get: (_, name) => () => assert.fail(`${name} was called`) }) });
+const module = await WebAssembly.instantiate(await readFile(environment('RAFTGLASS_WASM_DIGESTS')), imports);
 const wasm = module.instance.exports;
 
 test(`the native program has made ${SEEDS} runs of ${SECONDS} virtual seconds, each another`, () => {

@@ -11,6 +11,7 @@ use raft_with_bugs::{BUGS, Bug, Rafts, Style};
 use raftglass_lab::schedules::{self, Action, InvalidLine, Run, SCHEDULES, Schedule};
 use raftglass_lab::{Failure, Lines, NoAnswer, Programs, Servers, Setup};
 use raftglass_raft::ServerId;
+use std::sync::OnceLock;
 
 fn servers(style: Style) -> impl FnMut(u64, u8) -> Box<dyn Servers> {
     move |seed, servers| Box::new(Programs::new(Rafts::new(style), seed, servers))
@@ -25,8 +26,16 @@ fn first_failure(style: Style) -> Option<Run> {
     (0..SCHEDULES).map(|index| schedules::explore(1, index, true, &mut servers(style))).find(Run::has_failed)
 }
 
+/// Returns the index of the first schedule that finds a bug. All tests share one search for each bug.
+fn first_failing_schedule(bug: Bug) -> Option<u64> {
+    static FOUND: [OnceLock<Option<u64>>; BUGS.len()] = [const { OnceLock::new() }; BUGS.len()];
+    let fails = |index: &u64| schedules::explore(1, *index, true, &mut servers(with_bug(bug))).has_failed();
+    *FOUND[bug as usize].get_or_init(|| (0..SCHEDULES).find(fails))
+}
+
 fn shrunk(bug: Bug) -> Run {
-    let run = first_failure(with_bug(bug)).unwrap_or_else(|| panic!("{bug:?} is not found"));
+    let index = first_failing_schedule(bug).unwrap_or_else(|| panic!("{bug:?} is not found"));
+    let run = schedules::explore(1, index, true, &mut servers(with_bug(bug)));
     schedules::shrink(&run, &mut servers(with_bug(bug))).expect("the failure repeats")
 }
 
@@ -37,7 +46,7 @@ fn sample() -> impl Iterator<Item = (u64, u64)> {
 
 #[test]
 fn each_bug_is_found() {
-    let missed: Vec<&Bug> = BUGS.iter().filter(|bug| first_failure(with_bug(**bug)).is_none()).collect();
+    let missed: Vec<&Bug> = BUGS.iter().filter(|bug| first_failing_schedule(**bug).is_none()).collect();
     assert!(missed.is_empty(), "{missed:?}");
 }
 

@@ -20,12 +20,24 @@ struct Mistake {
 
 #[test]
 #[ignore = "needs Python"]
-fn each_bug_is_found_and_described() {
+fn every_fourth_bug_is_found_and_described() {
+    check_bugs(|index| index % 4 == 0);
+}
+
+#[test]
+#[ignore = "needs Python, and is slow"]
+fn slow_the_other_bugs_are_found_and_described() {
+    check_bugs(|index| index % 4 != 0);
+}
+
+/// Checks the mistakes whose index in the file is `selected`.
+fn check_bugs(selected: impl Fn(usize) -> bool) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/programs/mistakes.json");
     let text = fs::read_to_string(file).expect("the file of the mistakes");
     let mistakes: Vec<Mistake> = serde_json::from_str(&text).expect("a list of mistakes");
     assert!(mistakes.len() >= 20);
-    for Mistake { mistake, old, new, test, seed, first } in mistakes {
+    let mistakes = mistakes.into_iter().enumerate().filter(|(index, _)| selected(*index));
+    for (_, Mistake { mistake, old, new, test, seed, first }) in mistakes {
         assert_eq!(RAFT.matches(&old).count(), 1, "{mistake}: {old}");
         let printed = lab(&[&test, "--json", "--seed", &seed.to_string()], &RAFT.replace(&old, &new));
         let outcome: serde_json::Value = serde_json::from_str(&printed.output).expect("one object");

@@ -2,7 +2,7 @@
 //! faulty server.
 
 use super::node_servers::NodeServers;
-use super::seeds::{find_test, run, run_with};
+use super::seeds::{find_test, run, run_with, seeds};
 use super::timeouts_and_disk_models::{Disk, Options};
 use raftglass_lab::{ALL, Lab, Setup, Verdict};
 use raftglass_raft::{self as raft, ServerId, Term};
@@ -84,7 +84,8 @@ fn detects_acknowledgements_before_durability() {
 fn the_suite_passes_with_pre_vote_and_check_quorum() {
     let raft = raft::Options { pre_vote: true, check_quorum: true, ..raft::Options::default() };
     for test in ALL {
-        for (seed, disk) in (1..=20).flat_map(|seed| Disk::ALL.map(|disk| (seed, disk))) {
+        for (seed, disk) in seeds().into_iter().step_by(5).flat_map(|seed| Disk::ALL.map(|disk| (seed, disk)))
+        {
             let report = run_with(test, seed, Options { raft, ..Options::new(disk) });
             assert_eq!(report.verdict, Ok(()), "{}, seed {seed}, {disk:?} disk", test.name);
         }
