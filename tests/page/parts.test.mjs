@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { firstVisit } from "../../tools/size.mjs";
+import { rendered, settled } from "./harness/activity.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { bootState, openCluster, openPage, pastOpen, speak } from "./harness/open.mjs";
@@ -93,6 +94,16 @@ test("servers crash, and that is taken back, before a single panel is there", as
   await page.getByText("Fetching…").first().waitFor();
   send();
   await page.getByRole("button", { name: "Crash S2" }).waitFor();
+});
+
+test("the page says that it is busy until its parts are loaded and rendered", async (t) => {
+  const { before, send } = heldBack();
+  const { page } = await openPage(t, { query: "?paused&seed=11", before });
+  await rendered(page);
+  assert.equal(await page.evaluate(() => globalThis.pageActivity.pendingWork(true)), "the page is busy");
+  send();
+  await settled(page);
+  assert.deepEqual([await page.getByText("Fetching…").count(), await page.locator("[data-digest]").count()], [0, 1]);
 });
 
 test("the past of a long paused run opens while no panel is there", async (t) => {
