@@ -34,7 +34,8 @@ async function openWith(t, kept, query) {
   const { page } = await openPage(t, { query, defaultScreen: true, before: (page) => page.addInitScript(keep, kept) });
   page.setDefaultTimeout(PATIENCE);
   const cluster = new Shown(page);
-  const disks = page.locator(".waiting .choices button").first();
+  // While the run is replayed, the page is busy and has a button that stops it.
+  const disks = page.locator(".waiting:not([aria-busy]) .choices button").first();
   const hasRun = await Promise.race([still(cluster).then(() => true), disks.waitFor().then(() => false)]);
   return { page, cluster, disks: hasRun ? null : disks };
 }
