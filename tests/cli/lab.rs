@@ -37,11 +37,12 @@ fn lab(options: &[&str], program: &str) -> CliOutput {
     folder.run(&[&["lab"], options, &["--", "python3", "raft.py"]].concat(), "")
 }
 
+/// Leaves out the five long tests of persistence, which the next test includes.
 #[test]
 #[ignore = "needs Python"]
-fn a_correct_raft_passes_mits_tests() {
-    let printed = lab(&MIT_PARTS, RAFT);
-    assert!(printed.output.ends_with("\n21 of 21 tests passed\n"), "{printed:?}");
+fn a_correct_raft_passes_mits_short_tests() {
+    let printed = lab(&["elections", "agreement", "Persist1", "Persist2", "Persist3"], RAFT);
+    assert!(printed.output.ends_with("\n16 of 16 tests passed\n"), "{printed:?}");
 }
 
 #[test]

@@ -123,7 +123,8 @@ function mortalStorage() {
 test("between any two changes of the storage the browser may be ended", async (t) => {
   const before = (page) => page.addInitScript(mortalStorage);
   const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=13", before });
-  for (const changes of [0, 1, 2, 3, 4, 5, 6, 8, 11]) {
+  // The native tests in `session::interrupted_flush` try every point.
+  for (const changes of [0, 1, 3, 6]) {
     await cluster.commit(`set kept ${changes}`);
     const { timeUs, servers } = await cluster.view();
     await page.evaluate((changes) => globalThis.dieAfter(changes), changes);

@@ -149,9 +149,9 @@ fn opens_links_mangled_by_mail_and_chat_programs() {
 fn converts_dashes_back_to_hyphens() {
     // Try many texts, to cover links with a double hyphen and links with only single hyphens.
     let mut seen = (false, false);
+    let header = sample_text().lines().next().unwrap().to_owned();
     for number in 0..2_000 {
-        let text =
-            format!("{}//: weather {number}\n", sample_text().lines().next().unwrap().to_owned() + "\n");
+        let text = format!("{header}\n//: weather {number}\n");
         let link = pack(&text);
         let (two, one) = (link.contains("--"), link.contains('-') && !link.contains("--"));
         let changed = if two { link.replace("--", "—") } else { link.replace('-', "\u{2011}") };
