@@ -1,11 +1,13 @@
 // The built page, the element in a course page, and the JavaScript API, in Firefox, under the strict policy.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { installActivity } from "../page/harness/activity.mjs";
 import { hostPage } from "../page/harness/host.mjs";
 import { faultsOf } from "../page/harness/boxes.mjs";
 import { Cluster, allCommitted } from "../page/harness/cluster.mjs";
-import { serve } from "../page/harness/server.mjs";
+import { DIST, serve } from "../page/harness/server.mjs";
 import { listen, openFirefox, troubles } from "./driver.mjs";
 
 const COURSE = hostPage({ body: '<raft-glass id="glass" servers="3" seed="1" paused loading="eager"></raft-glass>' });
@@ -15,8 +17,10 @@ const cluster = new Cluster({ servers: 3, seed: 5 });
 cluster.advance(1_000);
 globalThis.found = cluster.digest();`;
 
-/** The site as it is, with a course's pages beside it. */
+/** The site, with a course's pages beside it. WebDriver cannot run a script before those of a page, so the page loads one. */
 const FILES = {
+  "": ["text/html", readFileSync(`${DIST}index.html`, "utf8").replace("<script", '<script src="activity.js"></script><script')],
+  "activity.js": ["text/javascript", `(${installActivity})();`],
   "course.html": ["text/html", COURSE],
   "host.css": ["text/css", ""],
   "host.js": ["text/javascript", ""],

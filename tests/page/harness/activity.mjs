@@ -6,7 +6,7 @@ import { until } from "./soon.mjs";
 /** @typedef {import("playwright-core").Page | import("playwright-core").Frame} Target */
 
 /** Installs `pageActivity` in a document, before any of its scripts run. */
-function installActivity() {
+export function installActivity() {
   const { requestAnimationFrame, setTimeout, clearTimeout, ResizeObserver } = globalThis;
   /** Pending timers without a delay. The page uses them to split rendering and other long jobs into slices. */
   const slices = new Set();
