@@ -4,11 +4,12 @@
 //! simulated cluster becomes an action. After each frame, the components whose values have changed are
 //! rendered again, and `motion` updates messages, timers and the clock directly in the DOM. The view models
 //! that the components render are in [`raftglass_view`].
+//!
+//! Imports point one way: `app`, the features, `stage`, `timeline`, `common`. `tests/workspace_layout.rs` has the order.
 
 mod app;
 pub(crate) mod common;
 mod embedding;
-mod lazy;
 mod learn;
 pub(crate) mod panels;
 mod search;
@@ -18,7 +19,7 @@ mod timeline;
 mod traces;
 mod write_raft;
 
-use app::App;
+use app::{App, lazy};
 use raftglass_text::Language;
 
 /// Installs the panic hook and mounts the application in the element `#app`. In a Web Worker, which has no
@@ -45,7 +46,7 @@ pub fn mount() {
             mount_at(element);
         }
         other => wasm_bindgen_futures::spawn_local(async move {
-            common::languages::activate(lazy::load_language(other).await.flatten());
+            common::languages::activate(common::languages::load(other).await.flatten());
             mount_at(element);
         }),
     }

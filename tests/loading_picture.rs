@@ -6,19 +6,19 @@
 
 use expect_test::expect_file;
 use raftglass::sim::{Setup, World};
+use raftglass::text::NAME;
 use raftglass::text::first_minute::{BACK, Moment, NEXT, PITCH, progress};
-use raftglass::text::{LOGS, NAME};
 use raftglass::ui::kit::geometry::{Caption, Point, Ring};
 use raftglass::ui::kit::names::Names;
 use raftglass::ui::kit::shape::{Shape, escaped};
 use raftglass::ui::kit::views::{self, ServerView};
 use raftglass::ui::shell::first_minute::page_classes;
 use raftglass::ui::stage::lines_between_servers;
-use raftglass::ui::stage::server_shape::{SHADES, ServerShape};
+use raftglass::ui::stage::server_shape::ServerShape;
 
 /// Name, width and height of the stage on a wide screen, a small screen and a phone.
 const STAGES: [(&str, f64, f64); 3] =
-    [("wide", 1_050.0, 490.0), ("small", 524.0, 231.0), ("narrow", 390.0, 320.0)];
+    [("wide", 765.0, 720.0), ("small", 400.0, 540.0), ("narrow", 390.0, 340.0)];
 
 #[test]
 fn still_picture_matches_first_frame() {
@@ -26,42 +26,28 @@ fn still_picture_matches_first_frame() {
     let servers: Vec<ServerView> = views::on_the_ring(&world).collect();
     let rings: String =
         STAGES.iter().map(|(name, width, height)| ring(&servers, name, *width, *height)).collect();
-    let logs: String = servers
-        .iter()
-        .map(|server| {
-            let dot = "<span class=\"log-dot\"></span>";
-            format!(
-                "<button type=\"button\" class=\"log-name follower term-8\" disabled>{dot}{}</button>",
-                server.id
-            )
-        })
-        .collect();
     let moment = Moment::NoLeader;
     let still = format!(
         "<div id=\"still\" class=\"page {}\">\n\
          <header class=\"head\"><h1>{}</h1></header>\n\
-         <div class=\"notices\"><div><section class=\"introduction\"><p class=\"hint\">{}</p><p class=\"says\">{}</p>\
-         <footer><button type=\"button\" disabled>{}</button><button type=\"button\" class=\"main\" disabled>{}</button></footer>\
-         </section></div></div>\n\
-         <section class=\"narration\"><div>{}</div></section>\n\
-         <main>\n<section class=\"stage\" aria-hidden=\"true\">\n<svg><defs>{SHADES}</defs></svg>\n{rings}</section>\n\
-         <aside class=\"dock bottom shows-logs\" aria-hidden=\"true\"><h2 class=\"dock-title\">{}</h2>\
-         <div class=\"logs rows-38\"><div class=\"log-names\"><div class=\"log-head\"></div>{logs}</div></div></aside>\n\
-         </main>\n<section class=\"strip\"></section><section class=\"deck\"><div class=\"transport\"></div></section>\n</div>\n",
+         <main class=\"scene-frame\"><div class=\"scene\">\n\
+         <section class=\"stage\" aria-hidden=\"true\">\n{rings}</section>\n\
+         <div class=\"column\"><div class=\"texts\"><section class=\"introduction\">\
+         <p class=\"lesson-place\"><b>{}</b><span>{}</span></p><p class=\"says\">{}</p>\
+         <footer><button type=\"button\" disabled>{BACK}</button><button type=\"button\" class=\"main\" disabled>{NEXT}</button></footer>\
+         </section></div><div class=\"logs\"></div></div>\n\
+         </div></main>\n</div>\n",
         page_classes(moment),
         escaped(&NAME.to_string()),
+        escaped(&PITCH.to_string()),
         progress(moment.step(), Moment::STEPS),
         escaped(&moment.text()),
-        BACK,
-        NEXT,
-        escaped(&PITCH.to_string()),
-        LOGS,
     );
     expect_file!["../www/still.html"].assert_eq(&still);
 }
 
 fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
-    let ring = Ring::new(servers.len(), width, height);
+    let ring = Ring::round(servers.len(), width, height);
     let concat = |shapes: &[Shape]| shapes.iter().map(Shape::to_string).collect::<String>();
     let server = |((view, at), caption): ((&ServerView, &Point), &Caption)| {
         let names = Names::default();

@@ -57,3 +57,52 @@ fn shipped_scripts_equal_the_tested_ones() {
         assert_eq!(shipped.text, fs::read_to_string(tested).expect("a script"), "{}", shipped.id);
     }
 }
+
+/// The parts of the web app. Each may import only from those after it.
+const PAGE_PARTS: [&str; 11] = [
+    "app",
+    "write_raft",
+    "share",
+    "embedding",
+    "search",
+    "panels",
+    "traces",
+    "learn",
+    "stage",
+    "timeline",
+    "common",
+];
+
+/// Returns the parts of the web app that a source file names, given how many modules it is below `page`. A group of
+/// imports from `page` itself is returned as an empty name.
+fn named_parts(source: &str, depth: usize) -> Vec<&str> {
+    let code = source.split("#[cfg(test)]").next().unwrap_or_default();
+    let relative = "super::".repeat(depth);
+    let mut names = Vec::new();
+    for line in code.lines().filter(|line| !line.trim_start().starts_with("//")) {
+        let paths = line.split("crate::page::").skip(1).chain(line.split(&relative).skip(1));
+        names.extend(paths.filter_map(|path| path.split(|c: char| !c.is_alphanumeric() && c != '_').next()));
+    }
+    names
+}
+
+#[test]
+fn imports_of_the_web_app_point_one_way() {
+    let page = root().join("src/page");
+    let rank = |part: &str| PAGE_PARTS.iter().position(|known| *known == part);
+    let (mut checked, mut wrong) = (0, Vec::new());
+    for file in files(&page) {
+        let path = file.strip_prefix(&page).expect("a file below it").with_extension("");
+        let part = path.iter().next().and_then(|part| part.to_str()).expect("a name");
+        let own = rank(part).unwrap_or_else(|| panic!("add `{part}` to PAGE_PARTS"));
+        let source = fs::read_to_string(&file).expect("a source file");
+        for name in named_parts(&source, path.iter().count()) {
+            checked += 1;
+            if rank(name).is_none_or(|other| other < own) {
+                wrong.push(format!("{} imports from `{name}`", path.display()));
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+    assert!(checked > 500, "only {checked} imports were found");
+}

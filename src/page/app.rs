@@ -4,6 +4,7 @@ pub mod dialogs;
 pub mod empty_state;
 pub mod header;
 pub mod keyboard;
+pub mod lazy;
 mod lazy_loading;
 pub mod lesson_tools;
 mod navigation;
@@ -21,7 +22,6 @@ mod write_page;
 
 use super::common::widgets::loading::Loading;
 use super::common::{languages, opening, preferences};
-use super::lazy::{self, Level};
 use super::share::dropped_and_pasted::Inbox;
 use super::share::import;
 use super::share::saved_runs::SavedRun;
@@ -36,6 +36,7 @@ use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::part;
 use empty_state::EmptyState;
 use gloo_events::EventListener;
+use lazy::Level;
 use navigation::Navigation;
 use notices::Notices;
 use open_requests::PendingRequest;
@@ -157,7 +158,7 @@ impl Component for App {
             run: None,
             pending: None,
             ticket: Ticket::default(),
-            inbox: Inbox::new(&on),
+            inbox: Inbox::new(&on, lazy::open),
             animation_loop: new_animation_loop(&on, &animating),
             animating,
             notices: problems.map(|problem| AttrValue::from(problem.to_string())).collect(),
@@ -274,15 +275,12 @@ impl Component for App {
         let playback = self.run.as_ref().map(|run| run.playback);
         let playing = playback.is_some_and(|playback| playback.playing);
         let speed = playback.map(|playback| playback.speed).or(self.speed).unwrap_or(Speed::START);
-        let Options { embed, panels, .. } = &self.options;
         let covered = self.inbox.covers_page();
         let writing = self.write_page.shown;
         // The introduction's classes would also hide parts of a trace's player.
         let introduction = self.run.as_ref().and_then(OpenRun::introduction_class).filter(|_| !covered);
-        let stage_only = self.run.as_ref().is_some_and(OpenRun::is_stage_only).then_some("stage-only");
-        let scene = self.run.as_ref().and_then(|run| stage_only.and(run.scene())).map(|scene| scene.class());
-        let embed_layout = embed.then_some(if stage_only.is_some() { "figure" } else { "embed" });
-        let with_panels = panels.is_some() || *embed && self.run.as_ref().is_some_and(|run| run.panels_open);
+        let scene = self.run.as_ref().and_then(OpenRun::scene).map(|scene| scene.class());
+        let with_panels = self.run.as_ref().is_some_and(OpenRun::shows_panels).then_some("with-panels");
         let notices = if covered || writing { self.page_notices() } else { self.notices.clone() };
         let notices = part(Notices { notices, on: self.on.clone() });
         let notices_if = |here: bool| if here { notices.clone() } else { Html::default() };
@@ -292,7 +290,7 @@ impl Component for App {
         let cluster_page = html! {
             <div
                 ref={self.root.clone()}
-                class={classes!("page", embed_layout, with_panels.then_some("with-panels"), writing.then_some("behind"), introduction, stage_only, scene)}
+                class={classes!("page", self.options.embed.then_some("figure"), with_panels, writing.then_some("behind"), introduction, scene)}
                 data-playing={if playing { "true" } else { "false" }}
                 data-speed={text::speed_number(speed.millionths())}
             >

@@ -2,6 +2,7 @@
 
 pub(crate) mod browser;
 pub mod cached_view_models;
+pub mod chunks;
 pub mod dom;
 pub mod languages;
 pub mod message;

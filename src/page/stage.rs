@@ -1,10 +1,10 @@
-//! The stage: the ring, its sentence and its bar. [`motion`] updates the animated elements in each frame,
+//! The stage: the ring, the sentence, the logs, the card and the bar. [`motion`] updates the animated elements in each frame,
 //! bypassing yew. [`annotations`], [`card`] and [`effects`] belong to the lazily loaded tools.
 
+pub mod action_bar;
 pub mod annotations;
 pub mod announcements;
 pub mod card;
-pub mod command_input;
 pub mod controls;
 pub mod effects;
 pub mod last_command;
@@ -13,6 +13,5 @@ pub mod menu;
 pub mod motion;
 pub mod narration;
 mod pointer;
-pub mod quick_actions;
 pub mod ring;
 mod server_node;

@@ -44,7 +44,7 @@ test("the primary buttons lead from the first visit through chapter 1", async (t
 });
 
 test("after a skipped introduction, Learn leads to lesson 1", async (t) => {
-  const { page } = await openCluster(t, { context: PHONE, defaultScreen: true });
+  const { page } = await openCluster(t, { context: PHONE });
   await page.getByRole("button", { name: "Skip", exact: true }).tap();
   await page.getByRole("button", { name: "Learn", exact: true }).tap();
   await learn(page).getByRole("button", { name: /1\.1 The first election/ }).first().tap();

@@ -24,7 +24,7 @@ function outOfSight() {
 for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { width: 1366, height: 768 } }]]) {
   for (const lesson of CHAPTERS) {
     test(`the chapter of ${lesson}, by ${input}`, async (t) => {
-      const { page } = await openCluster(t, { query: `?lesson=${lesson}&speed=2`, defaultScreen: true, context, respondInstead: withTestFonts });
+      const { page } = await openCluster(t, { query: `?lesson=${lesson}&speed=2`, context, respondInstead: withTestFonts });
       const [placesOfNext, lessonsWithActions] = [new Set(), new Set()];
       const onCard = async ({ place, primary, prompt }) => {
         if (new URL(page.url()).searchParams.has("practice")) return;

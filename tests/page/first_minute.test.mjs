@@ -53,7 +53,7 @@ async function answer(page, name) {
 }
 
 test("Next leads to a question that the run answers, and then to the stage with its actions", async (t) => {
-  const { page, cluster } = await openCluster(t, { defaultScreen: true });
+  const { page, cluster } = await openCluster(t);
   await page.getByText("Watch a real Raft cluster").waitFor();
   assert.equal(leaderOf(await cluster.view()), undefined);
   assert.deepEqual(await violations(page), []);
@@ -233,7 +233,7 @@ test("a link, an address that asks for a cluster and a frame show it at once", a
 
 for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a small window", { width: 800, height: 580 }]]) {
   test(`on ${name} the ring, the sentence, the buttons and the logs are in sight together`, async (t) => {
-    const { page } = await openCluster(t, { defaultScreen: true, context: { viewport, reducedMotion: "reduce" } });
+    const { page } = await openCluster(t, { context: { viewport, reducedMotion: "reduce" } });
     await sentence(page, "nothing yet");
     for (const part of [page.locator(".ring"), page.locator(".client"), introduction(page).locator(".says"), next(page), page.locator(".logs")]) {
       const { x, y, width, height } = await part.boundingBox();

@@ -246,7 +246,7 @@ test("the Enter that ends a word of an input method sends nothing", async (t) =>
 });
 
 test("the space bar plays and pauses after a click, and presses what Tab has reached", async (t) => {
-  const { page, cluster } = await openCluster(t, { ...FAST, defaultScreen: true });
+  const { page, cluster } = await openCluster(t, FAST);
   const { lastIndex } = await cluster.leader();
   await cluster.button("Send a command").click();
   await cluster.until((view) => leaderOf(view)?.lastIndex > lastIndex, "the entry");

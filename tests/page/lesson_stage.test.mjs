@@ -31,7 +31,7 @@ restart S1
 > The end.`;
 
 function open(t, task = `script=${encodeURIComponent(LESSON)}`, more = {}) {
-  return openCluster(t, { query: `?${task}&speed=10`, defaultScreen: true, context: { viewport: { width: 1366, height: 768 } }, ...more });
+  return openCluster(t, { query: `?${task}&speed=10`, context: { viewport: { width: 1366, height: 768 } }, ...more });
 }
 
 const roles = (page) => page.locator("[data-server]").evaluateAll((servers) => servers.map(({ dataset }) => dataset.role));

@@ -12,7 +12,7 @@ import { arcOffsets } from "./harness/timers.mjs";
 async function openDefault(t, query, options = {}) {
   const requested = [];
   const before = (page) => page.on("request", (request) => requested.push(/split_(\w+)/.exec(request.url())?.[1]));
-  const opened = await openCluster(t, { query, defaultScreen: true, before, ...options });
+  const opened = await openCluster(t, { query, before, ...options });
   return { ...opened, chunks: () => requested.filter(Boolean).sort() };
 }
 

@@ -67,7 +67,7 @@ test("a speaker steps from one thing worth telling to the next, and back", async
 });
 
 test("a lesson's text and logs grow with the screen, and a remote control passes its questions", async (t) => {
-  const { page } = await openCluster(t, { query: "?lesson=figure-8&present&speed=10", defaultScreen: true, context: { viewport: { width: 1024, height: 768 } } });
+  const { page } = await openCluster(t, { query: "?lesson=figure-8&present&speed=10", context: { viewport: { width: 1024, height: 768 } } });
   await showsStep(page, /1 of 10/);
   const heights = () => settled(page).then(() => page.evaluate(() => [".lesson-says p", ".entry-command"].map((selector) => {
     const range = new Range();

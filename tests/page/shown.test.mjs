@@ -36,7 +36,7 @@ test("the timer that runs out first has the shortest arc", async (t) => {
 });
 
 test("on a phone the cluster stays in sight while something is tried, and a lesson has the logs at hand", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=5&speed=1", context: PHONE, defaultScreen: true });
+  const { page, cluster } = await openCluster(t, { query: "?seed=5&speed=1", context: PHONE });
   await cluster.leader();
   await page.getByRole("button", { name: "Send a command" }).tap();
   const crash = page.getByRole("button", { name: "Crash the leader" });

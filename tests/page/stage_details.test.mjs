@@ -131,13 +131,13 @@ test("a lagging log says where it ends", async (t) => {
 test("the panels are open for panels=, hide= and a layout that an earlier release has saved", async (t) => {
   const saved = (page) => page.addInitScript(() => localStorage.setItem("raftglass/preference/panels", "details,script*;logs"));
   for (const [query, before, tabs] of [["&panels=events;logs", undefined, 2], ["&hide=head", undefined, 8], ["", saved, 3]]) {
-    const { page } = await openCluster(t, { query: `${LED}&paused${query}`, defaultScreen: true, before });
+    const { page } = await openCluster(t, { query: `${LED}&paused${query}`, before });
     assert.equal(await page.locator("button[data-panel]").count(), tabs, query);
   }
 });
 
 test("a trace that is dropped during the introduction shows its logs and terms", async (t) => {
-  const { page } = await openCluster(t, { defaultScreen: true });
+  const { page } = await openCluster(t);
   await page.locator(".before-terms .introduction").waitFor();
   await dropTrace(page, voteForOldLog());
   await page.locator(".player .server-term").first().waitFor();

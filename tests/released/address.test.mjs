@@ -37,7 +37,7 @@ describe("the address", { concurrency: 2 }, () => {
   for (const [name, query] of Object.entries(queries)) {
     test(name, async (t) => {
       const respondInstead = (file) => file === "lesson.raft" && lesson;
-      const { page, cluster } = await openCluster(t, { query, respondInstead, defaultScreen: true, context: { colorScheme: "light" } });
+      const { page, cluster } = await openCluster(t, { query, respondInstead, context: { colorScheme: "light" } });
       const plays = /autoplay$|paused=0/.test(query);
       const playing = plays && (await cluster.until((view) => view.playing, "a page that plays", PATIENCE));
       const shown = plays ? { playing: true, servers: playing.servers.length } : await still(cluster);

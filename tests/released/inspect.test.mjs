@@ -12,7 +12,7 @@ const { open, closed } = JSON.parse(await text("inspect.json"));
 
 for (const [name, local, isOpen] of [["open", open, true], ["closed", closed, false]]) {
   test(`panels that were left ${name} are ${name} on the next visit`, async (t) => {
-    const { page } = await openStored(t, local, "?paused", null, { defaultScreen: true });
+    const { page } = await openStored(t, local, "?paused");
     const cluster = new Cluster(page);
     await cluster.drawn();
     assert.equal(await cluster.button("Inspect").getAttribute("aria-pressed"), String(isOpen));

@@ -10,7 +10,7 @@ import { text } from "./harness/outcome.mjs";
 const query = `?script=${encodeURIComponent(await text("scripts/13-a-lesson.raft"))}&speed=10`;
 
 test("a lesson highlights its items, waits for the reader's action, and explains wrong answers", async (t) => {
-  const { page, cluster } = await openCluster(t, { query, defaultScreen: true });
+  const { page, cluster } = await openCluster(t, { query });
   const data = (selector, name) => page.locator(selector).evaluateAll((all, key) => all.map(({ dataset }) => dataset[key]), name);
   const roles = () => data("[data-server]", "role");
 

@@ -11,7 +11,7 @@ import { PATIENCE, still } from "./harness/visit.mjs";
 /** Opens what was shared on a page, and waits until it is there: the page, its cluster, and what the page says of it. */
 async function opened(t, name, shared) {
   const isLink = name.endsWith(".link");
-  const { page, cluster } = await openCluster(t, { query: isLink ? `?lang=en${shared.trim()}` : "?lang=en&paused&servers=1", defaultScreen: true });
+  const { page, cluster } = await openCluster(t, { query: isLink ? `?lang=en${shared.trim()}` : "?lang=en&paused&servers=1" });
   page.setDefaultTimeout(PATIENCE);
   if (!isLink) await dropFile(page, shared);
   const banner = page.locator(".arrived");

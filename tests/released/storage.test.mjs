@@ -31,7 +31,7 @@ async function openWith(t, kept, query) {
     for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
     for (const [key, value] of Object.entries(session)) sessionStorage.setItem(key, value);
   };
-  const { page } = await openPage(t, { query, defaultScreen: true, before: (page) => page.addInitScript(keep, kept) });
+  const { page } = await openPage(t, { query, before: (page) => page.addInitScript(keep, kept) });
   page.setDefaultTimeout(PATIENCE);
   const cluster = new Shown(page);
   // While the run is replayed, the page is busy and has a button that stops it.

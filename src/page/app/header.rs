@@ -1,12 +1,12 @@
 //! The page's header: title, save status, and the toolbar.
 
+use crate::page::app::lazy::{self, Level};
 use crate::page::common::dom::key_press::{is_in, target};
 use crate::page::common::languages;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
-use crate::page::lazy::{self, Level};
 use crate::page::stage::controls::play_pause_button;
 use raftglass_text::learn::introduction::SKIP;
 use raftglass_text::{self as text, Label};
@@ -18,7 +18,7 @@ pub struct Header {
     pub modified: Option<AttrValue>,
     /// The save status, in a few words.
     pub save_status: Label,
-    /// Whether the toolbar is reduced: in a lesson, a challenge or an iframe without the panels.
+    /// Whether the toolbar is reduced: in a task or an iframe without the panels.
     pub reduced: bool,
     pub dark: bool,
     /// Whether the run is playing during the introduction; `None` outside of the introduction.
@@ -36,7 +36,7 @@ pub struct Header {
 fn preload(event: MouseEvent) {
     match target(&event) {
         Some(target) if is_in(&target, ".learn-button") => lazy::preload(Level::Lessons),
-        Some(target) if is_in(&target, ".stage-only:not(.figure) button") => lazy::preload(Level::Panels),
+        Some(target) if is_in(&target, ".page:not(.figure) button") => lazy::preload(Level::Panels),
         _ => {}
     }
 }

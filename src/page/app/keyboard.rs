@@ -3,7 +3,7 @@
 use crate::page::common::dom::key_buffer;
 use crate::page::common::dom::key_press::{self, KeyPress, has_keyboard_focus, is_field, is_in};
 use crate::page::common::message::Msg;
-use crate::page::stage::command_input;
+use crate::page::stage::action_bar;
 use gloo_events::{EventListener, EventListenerOptions};
 use raftglass_view::common::keys::{Command, command, command_with_control, command_with_shift};
 use std::cell::Cell;
@@ -27,7 +27,7 @@ pub fn listen(window: &Window, on: Callback<Msg>, shortcuts_enabled: Rc<Cell<boo
             // The next letter belongs in the input field, and a busy page may receive it before handling the
             // message.
             match command {
-                Command::CommandLine => command_input::focus(),
+                Command::CommandLine => action_bar::focus_command(),
                 Command::Palette => key_buffer::begin(),
                 _ => {}
             }

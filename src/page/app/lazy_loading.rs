@@ -2,12 +2,12 @@
 //! handled.
 
 use super::{App, AppMsg, spawn};
+use crate::page::app::lazy::{self, Level};
 use crate::page::app::open_run::OpenRun;
 use crate::page::common::browser;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::loading::Loading;
-use crate::page::lazy::{self, Level};
 use gloo_events::EventListener;
 use raftglass_text as text;
 use yew::Context;

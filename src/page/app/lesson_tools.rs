@@ -1,13 +1,12 @@
 //! The tools of the stage, extended by scripts, the course and the host page.
 
-mod host_calls;
 mod remote_control;
 
 use super::stage_tools::{StageTools, reload_with_link};
-use super::tools::{RunEvent, Slot, Tools, downcast};
-use crate::page::common::message::script_start::ScriptStart;
+use super::tools::{self, RunEvent, Slot, Tools, downcast};
+use crate::page::common::message::script_start::{ScriptStart, Task};
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
-use crate::page::embedding::host::Host;
+use crate::page::embedding::host::{Host, Hosted};
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::learning::Learning;
 use crate::page::learn::{Player, card_keys};
@@ -68,7 +67,7 @@ impl Tools for LessonTools {
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => {
                 self.refresh(context);
-                self.refresh_stage(context, self.has_text());
+                self.refresh_stage(context);
                 return false;
             }
             RunEvent::Paint => {
@@ -79,7 +78,7 @@ impl Tools for LessonTools {
             RunEvent::LanguageChanged => self.learning.retranslate(run),
             RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
-            RunEvent::Typed(_) | RunEvent::Escape => {}
+            RunEvent::Typed(_) | RunEvent::Escape | RunEvent::IntroductionEnded => {}
         }
         self.stage.handle(context, event)
     }
@@ -108,17 +107,47 @@ impl Tools for LessonTools {
         self.learning.player.as_ref().is_some_and(Player::plays_to_next_text)
     }
 
+    fn needs_panels(&self) -> bool {
+        self.task_kind() == Some(TaskKind::Rules)
+            || self
+                .learning
+                .player
+                .as_ref()
+                .is_some_and(|player| matches!(player.start.task, Some(Task::RulesRun)))
+    }
+
     fn scene(&self) -> Option<&Scene> {
         self.learning.scene()
     }
 }
 
-impl LessonTools {
-    /// Sends the host page its events. Call it before a message can replace the run.
-    pub fn notify_host(&mut self, context: &mut PanelContext) {
+impl Hosted for LessonTools {
+    fn host(&mut self) -> &mut Host {
+        &mut self.host
+    }
+
+    fn learning(&mut self) -> &mut Learning {
+        &mut self.learning
+    }
+
+    fn advance(&mut self, context: &mut PanelContext, elapsed_ms: f64) {
+        tools::advance(context, elapsed_ms, |context, event| self.handle(context, event));
+    }
+
+    fn step(&mut self, context: &mut PanelContext) {
+        tools::step(context, |context, event| self.handle(context, event));
+    }
+
+    fn notify_host(&mut self, context: &mut PanelContext) {
         self.host.send_updates(context.run, context.timeline, &mut self.learning);
     }
 
+    fn handle_slide_key(&mut self, context: &mut PanelContext, key: &'static str) {
+        self.route_slide_key(context, key);
+    }
+}
+
+impl LessonTools {
     /// Lets the host page, the script or random faults advance the run by one frame, unless another tool has
     /// `moved` it. Returns `false` if no tool controls playback.
     pub fn drive(&mut self, context: &mut PanelContext, elapsed_ms: f64, moved: bool) -> bool {
@@ -142,7 +171,7 @@ impl LessonTools {
             // A challenge may violate safety properties on the way.
             run.session.ignore_past_violations();
         }
-        self.release_held_lines(context);
+        <dyn Hosted>::release_held_lines(self, context);
         moved || scripted || in_challenge
     }
 
@@ -156,7 +185,7 @@ impl LessonTools {
                     context.run.on.emit(Msg::RaisePanel(Panel::Script));
                 }
             }
-            ToolMsg::Host(msg) => self.handle_host_message(context, *msg),
+            ToolMsg::Host(msg) => <dyn Hosted>::handle_host_message(self, context, *msg),
             ToolMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
             ToolMsg::Task(msg) => {
                 self.learning.handle_message(context.run, context.timeline, msg);
@@ -170,7 +199,7 @@ impl LessonTools {
 
     pub fn refresh(&mut self, context: &mut PanelContext) {
         self.learning.continue_branch_start(context.run, context.timeline);
-        self.release_held_lines(context);
+        <dyn Hosted>::release_held_lines(self, context);
         self.notify_host(context);
         if let Some(position) = self.learning.save_position(context.run.session.run()) {
             self.host.send_position(&position);
@@ -179,10 +208,7 @@ impl LessonTools {
         self.update_page_keys();
     }
 
-    /// Refreshes the stage, and returns whether the panels are shown. They are beside a text without a scene.
-    pub fn refresh_stage(&mut self, context: &mut PanelContext, has_text: bool) -> bool {
-        let shows_panels = *context.run.panels_open || has_text && self.scene().is_none();
-        self.stage.refresh(context, shows_panels, self.task_kind().is_some_and(TaskKind::is_staged));
-        shows_panels
+    pub fn refresh_stage(&mut self, context: &mut PanelContext) {
+        self.stage.refresh(context, self.task_kind().is_some_and(TaskKind::is_staged));
     }
 }

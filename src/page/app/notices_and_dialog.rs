@@ -3,12 +3,12 @@
 use super::App;
 use super::lazy_loading::level_of_dialog;
 use crate::page::app::dialogs::DialogProps;
+use crate::page::app::lazy;
 use crate::page::app::open_run::OpenRun;
 use crate::page::app::tools::{RunEvent, Slot};
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::opening;
 use crate::page::common::widgets::dialog;
-use crate::page::lazy;
 use raftglass_text::{self as text, Label};
 use std::rc::Rc;
 use yew::{AttrValue, Context, Html, html};

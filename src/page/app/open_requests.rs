@@ -4,6 +4,7 @@
 
 use super::{App, AppMsg, spawn};
 use crate::page::app::empty_state::EmptyState;
+use crate::page::app::lazy;
 use crate::page::app::open_run::OpenRun;
 use crate::page::common::browser::{KeepReplaced, Opened, PageSession};
 use crate::page::common::message::open_request::{
@@ -15,7 +16,6 @@ use crate::page::common::run_state::Playback;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::loading;
 use crate::page::common::widgets::loading::Loading;
-use crate::page::lazy;
 use raftglass_run::OpenResult;
 use raftglass_text::{self as text, Label};
 use std::mem;
@@ -251,9 +251,7 @@ impl App {
             run.start_introduction();
         }
         // A challenge that continues undoes the restart of the servers, which this notice describes.
-        let is_continued = matches!(request.source, RunSource::Continue(..));
-        let applies = |notice: &String| !is_continued || notice != text::RESUMED.as_str();
-        self.run_notices = run.opening_notices().filter(applies).map(AttrValue::from).collect();
+        self.run_notices = run.opening_notices().map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {
             self.show_notice(notice);
         }
@@ -269,7 +267,7 @@ impl App {
         if let Some(mut run) = self.run.take() {
             self.speed = run.playback.fixed_speed();
             self.panels_open = run.panels_open;
-            self.layout = run.user_layout();
+            self.layout = run.layout;
             run.handle_message(Msg::Unload);
             self.notices = self.page_notices();
             self.run_notices.clear();

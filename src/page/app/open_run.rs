@@ -1,5 +1,6 @@
 //! The open run with its view state: playback, selection, layout, timeline and tools.
 
+mod brief_notice;
 mod frame;
 mod introduction;
 mod layout;
@@ -8,6 +9,7 @@ mod tool_loading;
 mod update;
 
 use super::tools::{RunEvent, Slot, Tools};
+use crate::page::app::lazy::Level;
 use crate::page::common::browser::PageSession;
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::dom::measure::SizeObserver;
@@ -15,15 +17,15 @@ use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::run_state::{Playback, RunState};
 use crate::page::common::safety_stop::SafetyStop;
-use crate::page::lazy::Level;
 use crate::page::panels::dock::sizes::DockSizes;
 use crate::page::panels::panel::PanelContext;
 use crate::page::share::links_and_files::restore_shared_view;
 use crate::page::stage::last_command::LastCommand;
 use crate::page::stage::motion::Painter;
 use crate::page::timeline::Timeline;
+use brief_notice::BriefNotice;
 use introduction::Introduction;
-use raftglass_embed::Layout;
+use raftglass_embed::{Layout, Panel};
 use raftglass_raft::{Index, ServerId};
 use raftglass_run::{OpenResult, Persistence, RunId};
 use raftglass_script::script::Script;
@@ -42,8 +44,7 @@ pub struct OpenRun {
     session: PageSession,
     pub playback: Playback,
     introduction: Option<Introduction>,
-    /// Whether the first-visit introduction has ended, after which the panels fade in.
-    introduced: bool,
+    notice: Option<BriefNotice>,
     /// The last known save status, for detecting when saving stops.
     save_status: Persistence,
     /// Whether the user has closed the banner about the full storage.
@@ -82,6 +83,10 @@ pub struct OpenRun {
     pub layout: Layout,
     /// Whether the user has opened the panels (*Inspect*).
     pub panels_open: bool,
+    /// The first words of the actions that the open challenge forbids.
+    forbidden: Vec<&'static str>,
+    /// The panel to scroll to after the next render. On a phone, the docks are below the bar.
+    revealed_panel: Option<Panel>,
     dock_sizes: DockSizes,
     /// Whether the resize handles have to measure the docks (panel areas) again.
     docks_changed: bool,
@@ -149,6 +154,7 @@ impl OpenRun {
             selection: &mut selection,
             layout: &mut layout,
             panels_open: &mut panels_open,
+            forbidden: &mut Vec::new(),
             jumped: false,
             on: &on,
         };
@@ -162,7 +168,7 @@ impl OpenRun {
             session,
             playback,
             introduction: None,
-            introduced: false,
+            notice: None,
             painter: None,
             narrator: Narrator::default(),
             pace: AutomaticPace::default(),
@@ -183,6 +189,8 @@ impl OpenRun {
             deferred: Vec::new(),
             layout,
             panels_open,
+            forbidden: Vec::new(),
+            revealed_panel: None,
             dock_sizes: DockSizes::default(),
             docks_changed: true,
             stage: NodeRef::default(),
@@ -215,9 +223,20 @@ impl OpenRun {
         act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
     ) -> T {
         let OpenRun {
-            session, playback, selection, layout, panels_open, timeline, safety, tools, on, ..
+            session,
+            playback,
+            selection,
+            layout,
+            panels_open,
+            forbidden,
+            timeline,
+            safety,
+            tools,
+            on,
+            ..
         } = self;
-        let mut run = RunState { session, playback, selection, layout, panels_open, jumped: false, on };
+        let mut run =
+            RunState { session, playback, selection, layout, panels_open, forbidden, jumped: false, on };
         let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
             tools.as_mut().is_some_and(|tools| tools.handle(context, event))
         });
@@ -264,8 +283,7 @@ impl OpenRun {
         self.tools.as_ref()?.task_kind()
     }
 
-    /// Returns whether the introduction, a task or a script has a text of its own. These have their own layout
-    /// and speed.
+    /// Returns whether the introduction, a task or a script has a text of its own. These have their own speed.
     fn is_guided(&self) -> bool {
         self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.has_text())
     }
@@ -275,14 +293,8 @@ impl OpenRun {
         self.tools.as_ref()?.scene()
     }
 
-    /// Returns whether *Inspect* opens and closes the panels.
-    fn has_optional_panels(&self) -> bool {
-        !self.is_guided() || self.scene().is_some()
-    }
-
-    /// Returns whether the page shows only the stage: one text, the ring, the logs and the bar.
-    pub fn is_stage_only(&self) -> bool {
-        !self.panels_open && self.has_optional_panels()
+    pub fn shows_panels(&self) -> bool {
+        self.panels_open && !self.is_introducing()
     }
 
     pub fn server_count(&self) -> u8 {

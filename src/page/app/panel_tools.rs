@@ -10,9 +10,9 @@ use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download::DownloadFallback;
 use crate::page::embedding::dialog::EmbeddingTool;
+use crate::page::embedding::host::Hosted as _;
 use crate::page::learn::script_loading;
 use crate::page::panels::all::Panels;
-use crate::page::panels::details::scroller::DetailsScroller;
 use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
 use crate::page::share::links_and_files::Share;
@@ -32,7 +32,6 @@ pub struct PanelTools {
     files: DownloadFallback,
     picture: SvgExportTool,
     palette: PaletteTool,
-    details_scroller: DetailsScroller,
 }
 
 /// Extends the tools of the lessons.
@@ -53,7 +52,6 @@ pub fn extend(
         files: DownloadFallback::default(),
         picture: SvgExportTool::default(),
         palette: PaletteTool::default(),
-        details_scroller: DetailsScroller::default(),
     }))
 }
 
@@ -184,13 +182,12 @@ impl PanelTools {
         let (player, session) = (self.lessons.learning.player.as_ref(), &context.run.session);
         self.panels.script.update_progress(player, session.now());
         self.panels.rules.follow_player(player, session.has_new_violations());
-        let shows_panels = self.lessons.refresh_stage(context, self.has_text());
+        self.lessons.refresh_stage(context);
         // Hidden panels skip their work.
-        let layout = *context.run.layout;
+        let (layout, shows_panels) = (*context.run.layout, *context.run.panels_open);
         self.panels.each(|panel, state| state.refresh(context, shows_panels && layout.in_sight(panel)));
         self.share.refresh(context.run);
         self.palette.refresh(context.run);
-        self.details_scroller.refresh(context.run);
     }
 
     fn prepare_dialog(

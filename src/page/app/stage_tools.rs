@@ -1,22 +1,23 @@
-//! The tools of the default screen: the timeline, cards, menus, partitions and presenter mode.
+//! The tools of the stage: the timeline, cards, menus, partitions and presenter mode.
 
 use super::tools::{RunEvent, Slot, Tools};
 use crate::page::common::browser;
 use crate::page::common::message::panels::InvariantsMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Msg, Selection, ToolMsg};
-use crate::page::common::widgets::why;
 use crate::page::embedding::presenter::Presenter;
+use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::panels::network::NetworkPanel;
 use crate::page::panels::panel::{PanelContext, PanelState as _};
 use crate::page::panels::safety::{self, ViolationHighlight};
 use crate::page::share::{links_and_files, saved_runs};
 use crate::page::stage::annotations::Annotations;
 use crate::page::stage::announcements::LiveRegion;
-use crate::page::stage::card::SelectionCard;
+use crate::page::stage::card::{self, SelectionCard};
 use crate::page::stage::effects::Effects;
 use crate::page::stage::menu::Menus;
 use crate::page::stage::ring::Overlay;
+use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::prompt::PromptedAction;
@@ -35,7 +36,6 @@ pub struct StageTools {
     effects: Effects,
     violation: ViolationHighlight,
     live_region: LiveRegion,
-    shows_panels: bool,
 }
 
 pub fn create(PanelContext { run, .. }: &mut PanelContext) -> Box<dyn Tools> {
@@ -49,7 +49,6 @@ pub fn create(PanelContext { run, .. }: &mut PanelContext) -> Box<dyn Tools> {
         effects: Effects::default(),
         violation: ViolationHighlight::default(),
         live_region: LiveRegion::default(),
-        shows_panels: *run.panels_open,
     })
 }
 
@@ -66,13 +65,14 @@ impl Tools for StageTools {
                 self.presenter.handle_message(run, timeline, false, PresenterMsg::Toggle);
                 return true;
             }
+            RunEvent::IntroductionEnded => self.annotations.end_introduction(run),
             RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
-            RunEvent::Changed => self.refresh(context, *context.run.panels_open, false),
+            RunEvent::Changed => self.refresh(context, false),
             RunEvent::Paint => {
                 timeline.paint(run);
-                self.card.place();
-                self.effects.show(run, !self.shows_panels);
+                self.card.move_focus();
+                self.effects.show(run);
                 self.violation.paint(safety);
             }
             RunEvent::LanguageChanged => timeline.retranslate(),
@@ -101,14 +101,15 @@ impl StageTools {
     ) -> Html {
         match slot {
             Slot::Timeline(timeline) => timeline.view(on),
-            Slot::Banner(timeline, safety) => {
-                html! { <>{ safety::banner(safety, on) }{ timeline.banner(on) }</> }
+            Slot::TimelineNotice(timeline) => timeline.banner(on),
+            Slot::Violation(safety) => safety::banner(safety, on),
+            Slot::Selection => {
+                self.card.view(scene.is_some_and(|scene| scene.forbidden.is_some()), prompted, on)
             }
-            Slot::Reason(decision) => why::reason_of(decision),
+            Slot::Reason(decision) => card::reason(decision, on),
             Slot::OnStage(ring) => self.annotations.view(ring, scene, prompted),
             Slot::TopLayer => html! {
                 <>
-                    { self.card.view(scene, prompted, on) }
                     { self.presenter.view(on) }
                     { self.menus.view(on) }
                     { self.live_region.view() }
@@ -135,14 +136,14 @@ impl StageTools {
     }
 
     /// Updates the view models. With `omits_staging`, the actions that set up a lesson are not announced.
-    pub fn refresh(&mut self, context: &mut PanelContext, shows_panels: bool, omits_staging: bool) {
-        self.shows_panels = shows_panels;
+    pub fn refresh(&mut self, context: &mut PanelContext, omits_staging: bool) {
         self.network.refresh(context, true);
         let PanelContext { run, timeline, .. } = context;
         timeline.update_view_models(run);
         self.menus.refresh(run);
-        self.card
-            .refresh(run.session.world(), if shows_panels { Selection::Nothing } else { *run.selection });
+        // The Details panel contains the card.
+        let has_details = *run.panels_open && run.layout.in_sight(Panel::Details) && docks_are_beside_stage();
+        self.card.refresh(run, if has_details { Selection::Nothing } else { *run.selection });
         self.annotations.refresh(run);
         self.live_region.refresh(run, timeline.past(run.session).journal, omits_staging);
     }

@@ -4,8 +4,8 @@
 use super::App;
 use super::empty_state::EmptyState;
 use super::open_run::OpenRun;
+use crate::page::app::lazy;
 use crate::page::common::widgets::loading::Loading;
-use crate::page::lazy;
 use web_sys::Element;
 
 /// Returns whether WebDriver controls the browser.

@@ -1,5 +1,5 @@
 //! The tools of a run: panels, dialogs, scripts and the host page. They are loaded in three
-//! [levels](crate::page::lazy::Level), each of which wraps the one before it.
+//! [levels](crate::page::app::lazy::Level), each of which wraps the one before it.
 
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::safety_stop::SafetyStop;
@@ -7,10 +7,11 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
-use raftglass_sim::{Action, NotificationKind};
+use raftglass_sim::{Action, NotificationKind, World};
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::actions::{self, Subject};
 use raftglass_view::stage::geometry::Ring;
 use std::any::Any;
 use std::rc::Rc;
@@ -29,6 +30,17 @@ pub trait Tools: Any {
     /// Returns the links and the partition line to draw over the cluster.
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
 
+    /// Returns the message of the action on `subject` that has this shortcut, if any.
+    fn action_for_key(
+        &self,
+        subject: Subject,
+        world: &World,
+        forbidden: &[&str],
+        key: Command,
+    ) -> Option<Msg> {
+        actions::on(subject, world, forbidden).iter().find(|offer| offer.key == Some(key)).map(Msg::from)
+    }
+
     /// Returns the kind of the open task, if any.
     fn task_kind(&self) -> Option<TaskKind> {
         None
@@ -45,7 +57,12 @@ pub trait Tools: Any {
         false
     }
 
-    /// Returns the picture of the open lesson or challenge. Other texts are always shown beside the panels.
+    /// Returns whether the task's card is rendered by the tools of the panels.
+    fn needs_panels(&self) -> bool {
+        false
+    }
+
+    /// Returns the picture of the open lesson or challenge.
     fn scene(&self) -> Option<&Scene> {
         None
     }
@@ -76,7 +93,7 @@ pub enum RunEvent<'a> {
     Typed(&'a str),
     /// A shortcut was pressed. Returns `true` if a tool has handled it.
     Key(Command),
-    /// Escape was pressed. Returns `true` if that ended partition drawing or presenter mode.
+    /// Escape was pressed. Returns `true` if that ended a drag or presenter mode.
     Escape,
     /// A message for a tool. Returns `true` if the page has to be re-rendered.
     Message(&'a ToolMsg),
@@ -85,6 +102,7 @@ pub enum RunEvent<'a> {
     /// An animation frame is due: the tools update the DOM directly, without a yew render.
     Paint,
     LanguageChanged,
+    IntroductionEnded,
     /// A dialog opens, or with `None`, all dialogs are closed.
     Dialog(Option<Dialog>),
     /// The page should be reloaded while the run is unsaved. Returns `true` if the tools have reloaded it,
@@ -98,19 +116,23 @@ pub enum Slot<'a> {
     Panel(Panel),
     Dialog(Dialog),
     Timeline(&'a Timeline),
-    /// The banners above the cluster: a violation, and the timeline's notification.
-    Banner(&'a Timeline, &'a SafetyStop),
+    /// The timeline's notice about a new branch or an undo.
+    TimelineNotice(&'a Timeline),
+    /// The text about a violated safety property.
+    Violation(&'a SafetyStop),
     /// The banner of a run from a link or file.
     SharedRun,
     /// The card of a lesson, challenge or exam question.
     TaskCard,
     /// The card of *Write the rules*.
     RulesCard,
+    /// The card of the selected server, message, link or entry.
+    Selection,
     /// The explanation of the Raft rule behind a server's decision.
     Reason(&'a NotificationKind),
     /// The client, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
     OnStage(&'a Rc<Ring>),
-    /// The layer over the whole page: the selection's card, context menu, presenter controls and live region.
+    /// The layer over the whole page: the context menu, presenter controls and live region.
     TopLayer,
 }
 

@@ -7,7 +7,6 @@ use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::common::{browser, languages, opening, preferences};
-use crate::page::lazy;
 use raftglass_embed as embed;
 use raftglass_text::{self as text, Catalogue, Language};
 use raftglass_view::common::keys::Command;
@@ -131,7 +130,7 @@ impl App {
     fn fetch_language(&mut self, ctx: &Context<App>, language: Language) {
         let (ticket, on) = (self.language_ticket.next(), self.on.clone());
         let fetch = async move {
-            let catalogue = lazy::load_language(language).await;
+            let catalogue = languages::load(language).await;
             if catalogue.is_none() {
                 opening::check_outdated(&on).await;
             }

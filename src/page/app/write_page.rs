@@ -4,10 +4,10 @@
 //! results.
 
 use super::{App, AppMsg, spawn};
+use crate::page::app::lazy;
 use crate::page::app::theme::Theme;
 use crate::page::common::opening;
 use crate::page::common::widgets::loading::Loading;
-use crate::page::lazy;
 use crate::page::write_raft::{Draw, Props};
 use raftglass_embed::Options;
 use raftglass_text as text;

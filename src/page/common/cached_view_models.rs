@@ -6,7 +6,6 @@ use raftglass_sim::{Digest, Notification, World};
 use raftglass_text::CommandState;
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::{self, KvView, LogView, ServerView};
-use raftglass_view::stage::quick_actions::QuickActions;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -21,7 +20,6 @@ pub struct Snapshot {
     pub states: Rc<[KvView]>,
     pub leader: Option<(ServerId, Term)>,
     pub term: Term,
-    pub quick_actions: QuickActions,
     /// The sentence that describes the current event.
     pub narration: Option<Rc<Sentence>>,
     narration_number: u64,
@@ -52,9 +50,6 @@ impl Snapshot {
             update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, leader_id)));
         changed |= self.refresh_states(world);
         (self.leader, self.term) = (leader, views::latest_term(world));
-        let quick_actions = QuickActions::of(world);
-        changed |= self.quick_actions != quick_actions;
-        self.quick_actions = quick_actions;
         changed || narration_changed
     }
 

@@ -2,6 +2,7 @@
 //! element's page and the browser. The first known one wins. Catalogues other than English are fetched on demand.
 
 use crate::page::common::browser;
+use crate::page::common::chunks::fetched_with;
 use crate::page::common::message::Msg;
 use crate::page::common::widgets::icons::{self, icon};
 use raftglass_text::embedding::LANGUAGE;
@@ -11,6 +12,25 @@ use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// The name of the language preference, which `visit.js` also reads.
 const PREFERENCE_KEY: &str = "language";
+
+/// Defines `load`, and puts each language's catalogue of translations into its own WebAssembly chunk.
+macro_rules! language_chunks {
+    ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
+        $(
+            fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
+        )+
+
+        /// Fetches a language's catalogue of translations. Returns `Some(None)` for English,
+        /// and `None` if the fetch fails.
+        pub async fn load(language: Language) -> Option<Option<Catalogue>> {
+            match language {
+                Language::English => Some(None),
+                $(Language::$language => $module().await.ok().map(Some),)+
+            }
+        }
+    };
+}
+raftglass_text::translations!(language_chunks);
 
 /// Returns the user's first preferred language that the page supports, or English.
 pub fn preferred() -> Language {

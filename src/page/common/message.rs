@@ -16,6 +16,7 @@ use raftglass_run::RunId;
 use raftglass_sim::{Action, MessageId};
 use raftglass_text::{Label, Language};
 use raftglass_view::common::keys::Command;
+use raftglass_view::stage::actions::{Effect, Offer, Subject};
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -42,7 +43,7 @@ pub enum Msg {
     ActAll(Rc<[Action]>),
     /// Proposes a client command to the selected target server, or else to the leader.
     Propose(String),
-    /// Sends the leader a new example command.
+    /// Proposes a new example command.
     ProposeExample,
     /// Sets the server that receives commands; `None` for the leader.
     SetTarget(Option<ServerId>),
@@ -51,9 +52,9 @@ pub enum Msg {
     PlayPause,
     /// Steps to the next event.
     Step,
-    /// Steps to the next event that is notable enough to be described above the cluster.
+    /// Steps to the next event that is notable enough to be narrated.
     StepToNarration,
-    /// Shows or hides the Raft rule behind the decision that is described above the cluster.
+    /// Shows or hides the Raft rule behind the narrated decision.
     ToggleWhy,
     /// Sets a fixed speed, or for `None` the automatic pace.
     Speed(Option<Speed>),
@@ -114,8 +115,10 @@ pub enum Msg {
     Outdated,
     /// Reloads the page, and keeps its run.
     Reload,
-    /// Shows a notice at the top of the page.
+    /// Shows a warning at the top of the page, until the user dismisses it.
     Notice(String),
+    /// Shows a notice on the stage, which goes away by itself.
+    BriefNotice(AttrValue),
     /// Removes the notice with this text.
     DismissNotice(AttrValue),
     /// A keyboard shortcut was pressed.
@@ -166,6 +169,17 @@ tool_messages! {
     Share(ShareMsg),
 }
 
+impl From<&Offer> for Msg {
+    fn from(offer: &Offer) -> Msg {
+        match (offer.refusal, &offer.effect) {
+            (Some(reason), _) => Msg::BriefNotice(reason.into()),
+            (None, Effect::Apply(actions)) => Msg::ActAll(actions[..].into()),
+            (None, Effect::Send(command)) => command.clone().map_or(Msg::ProposeExample, Msg::Propose),
+            (None, Effect::TypeCommand(server)) => Msg::FocusCommandLine(*server),
+        }
+    }
+}
+
 impl From<ImportMsg> for Msg {
     fn from(msg: ImportMsg) -> Msg {
         Msg::Import(Rc::new(msg))
@@ -201,6 +215,16 @@ impl Selection {
             Selection::Link(one, other) => Some(format!("[data-link={one}-{other}]")),
             Selection::Entry(..) | Selection::Nothing => None,
         }
+    }
+
+    pub fn subject(self) -> Option<Subject> {
+        Some(match self {
+            Selection::Nothing => return None,
+            Selection::Server(server) => Subject::Server(server),
+            Selection::Message(message) => Subject::Message(message),
+            Selection::Link(one, other) => Subject::Link(one, other),
+            Selection::Entry(server, index) => Subject::Entry(server, index),
+        })
     }
 
     pub fn server(self) -> Option<ServerId> {

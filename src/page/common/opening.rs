@@ -236,8 +236,8 @@ pub fn notices(session: &PageSession) -> Vec<String> {
 
 fn opening_notice(session: &PageSession) -> Option<String> {
     match session.open_result() {
-        OpenResult::New => None,
-        OpenResult::Resumed => Some(text::RESUMED.to_string()),
+        // The narration tells that the servers have restarted.
+        OpenResult::New | OpenResult::Resumed => None,
         OpenResult::Changed { cells } => Some(text::resumed_changed(cells)),
         OpenResult::Copied => Some(text::COPIED.to_string()),
         OpenResult::FromDisks => Some(text::FROM_DISKS.to_string()),

@@ -3,7 +3,8 @@
 use super::message::{Msg, Selection};
 use crate::page::common::browser::PageSession;
 use raftglass_embed::{Layout, Speed};
-use yew::Callback;
+use raftglass_view::stage::actions::{self, Offer};
+use yew::{AttrValue, Callback};
 
 /// Whether the run is playing, and at what speed.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -52,6 +53,8 @@ pub struct RunState<'a> {
     pub layout: &'a mut Layout,
     /// Whether the panels are open (*Inspect*).
     pub panels_open: &'a mut bool,
+    /// The first words of the actions that the open challenge forbids.
+    pub forbidden: &'a mut Vec<&'static str>,
     /// Whether virtual time has jumped. Set it after a seek or an undo, to reset the narration and the view
     /// models.
     pub jumped: bool,
@@ -63,7 +66,18 @@ impl RunState<'_> {
         (*self.layout, *self.panels_open) = (layout, true);
     }
 
-    /// Shows a notice at the top of the page.
+    /// Returns the actions on the selection.
+    pub fn actions_on(&self, selection: Selection) -> Vec<Offer> {
+        let on = |subject| actions::on(subject, self.session.world(), self.forbidden);
+        selection.subject().map(on).unwrap_or_default()
+    }
+
+    /// Shows a notice that goes away by itself.
+    pub fn brief_notice(&self, message: impl Into<AttrValue>) {
+        self.on.emit(Msg::BriefNotice(message.into()));
+    }
+
+    /// Shows a warning at the top of the page.
     pub fn notice(&self, message: String) {
         self.on.emit(Msg::Notice(message));
     }

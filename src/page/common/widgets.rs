@@ -5,6 +5,7 @@ pub mod citation;
 pub mod copy_field;
 pub mod dialog;
 pub mod download;
+pub mod file_picker;
 pub mod icons;
 pub mod loading;
 pub mod log_marks;

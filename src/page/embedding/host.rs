@@ -4,6 +4,7 @@
 //! `channel` receives the host's messages, and [`embed`](raftglass_embed) validates them. Calls that take
 //! several frames wait in `pending_calls`.
 
+mod calls;
 mod calls_while_writing;
 mod calls_without_open_run;
 mod channel;
@@ -21,16 +22,15 @@ use crate::page::common::run_state::RunState;
 use crate::page::learn::Score;
 use crate::page::learn::learning::Learning;
 use crate::page::timeline::{Timeline, emit_deferred};
+pub use calls::Hosted;
 pub use calls_while_writing::handle_calls_while_writing;
 pub use calls_without_open_run::handle_no_run;
 pub use channel::{Channel, Failure};
-pub use events::{ReadyEvent, State, TimeResult};
+use events::ReadyEvent;
 use expectations::ExpectationReporter;
 use height::AutoHeight;
-pub use height::send_height;
 use hidden_page::HiddenPageCheck;
 use pending_calls::PendingCalls;
-pub use pending_calls::parse_script;
 use raftglass_run::OpenResult;
 use raftglass_view::embedding::host_page_events::EventFollower;
 use raftglass_view::learn::task::TaskNote;
@@ -46,8 +46,8 @@ pub struct Host {
     expectations: [ExpectationReporter; 2],
     /// The last score that was sent to the host page, so that each score is sent once.
     last_score: Option<Score>,
-    pub pending_calls: PendingCalls,
-    pub hidden_page: HiddenPageCheck,
+    pending_calls: PendingCalls,
+    hidden_page: HiddenPageCheck,
     height: AutoHeight,
 }
 

@@ -165,7 +165,7 @@ impl Presenter {
         if moment >= seeking.end {
             self.stop(run);
             self.exhausted_at = Some(run.session.now());
-            run.notice(presenter::NOTHING_TO_TELL.to_string());
+            run.brief_notice(presenter::NOTHING_TO_TELL);
         }
         true
     }

@@ -30,13 +30,10 @@ pub struct Card {
 
 /// Renders the region named `name` that holds a card. With `live`, screen readers announce its changes.
 pub fn region(name: Label, live: bool, card: Option<Card>, on: &Callback<Msg>) -> Html {
-    let fills_page = card.as_ref().is_some_and(|card| card.class.contains("exercise"));
     html! {
-        <div class="task" role={fills_page.then_some("main")}>
-            <section class="lesson" aria-label={name} aria-live={live.then_some("polite")}>
-                { for card.map(|card| card.view(on)) }
-            </section>
-        </div>
+        <section class="lesson" aria-label={name} aria-live={live.then_some("polite")}>
+            { for card.map(|card| card.view(on)) }
+        </section>
     }
 }
 
@@ -86,7 +83,7 @@ pub fn checklist_item(text: Html, reached: bool) -> Html {
 
 /// Returns whether cards have buttons that open other tasks. A host page can hide them.
 pub fn shows_links() -> bool {
-    !options().hide.has(Part::Links) && shows_exits() && crate::page::common::dom::url::shows_exits()
+    !options().hide.has(Part::Links) && shows_exits()
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {

@@ -23,8 +23,6 @@ pub enum Scroll {
     Element,
     /// Scrolls the card to the answers, so that the right one is visible.
     RightAnswer,
-    /// Scrolls to the top of the page, because on a phone the cluster is above the card.
-    Cluster,
 }
 
 impl Default for CardFocus {
@@ -54,7 +52,6 @@ impl CardFocus {
                 Scroll::Start => reset_scroll(),
                 Scroll::Element => scroll_card_to(selector),
                 Scroll::RightAnswer => scroll_to_right_answer(),
-                Scroll::Cluster => window()?.scroll_to_with_x_and_y(0.0, 0.0),
             }
             // The first note of a script can appear while the user types.
             return (is_in_card || !is_field(&active)).then(|| focus(&found))?;

@@ -55,7 +55,7 @@ impl Part for IntroductionCard {
         };
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
-                <p class="hint">{ text::progress(moment.step(), Moment::STEPS) }</p>
+                <p class="lesson-place"><b>{ text::PITCH }</b><span>{ text::progress(moment.step(), Moment::STEPS) }</span></p>
                 <p class="says" aria-live="polite">
                     if let Some(lost) = *guess {
                         { if lost { text::WRONG } else { text::RIGHT } }{ " " }

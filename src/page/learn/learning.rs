@@ -180,7 +180,7 @@ impl Learning {
     }
 
     /// Updates the card's view model.
-    pub fn refresh(&mut self, run: &RunState, timeline: &Timeline) {
+    pub fn refresh(&mut self, run: &mut RunState, timeline: &Timeline) {
         if timeline.past_access().travel().is_some() && std::mem::take(&mut self.undoes_restart) {
             run.on.emit(TimelineMsg::DiscardRestart.into());
         }
@@ -207,6 +207,7 @@ impl Learning {
             _ => {}
         }
         self.scene = self.build_scene(run.session.world());
+        *run.forbidden = self.scene.as_ref().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
     }
 
     pub fn has_card(&self) -> bool {

@@ -10,7 +10,6 @@ use super::{progress_storage, script_origin};
 use crate::page::common::browser::{self, Area, WebStorage, run_note, set_run_note};
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
-use crate::page::share::saved_runs;
 use raftglass_run::{RunId, has_branches};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;
@@ -87,7 +86,7 @@ pub fn beside_branches(mut request: OpenRequest) -> OpenRequest {
     if let (RunSource::Replace(run, setup), Some(start)) = (&request.source, &mut request.options.script) {
         let fits = |storage: WebStorage| {
             has_branches(&storage, run)
-                && saved_runs::header(&storage, run).is_some_and(|header| header.setup == **setup)
+                && browser::run_header(&storage, run).is_some_and(|header| header.setup == **setup)
         };
         if [Area::Local, Area::Session].into_iter().any(|area| WebStorage::open(area).is_ok_and(fits)) {
             Rc::make_mut(start).in_new_branch = true;
@@ -193,7 +192,7 @@ impl StoredTask {
                     Breach::Violated(invariant) => Some(invariant),
                     Breach::NoLeader => None,
                 };
-                let at = saved_runs::header(&WebStorage::local().ok()?, &self.run)
+                let at = browser::run_header(&WebStorage::local().ok()?, &self.run)
                     .map_or(Micros::ZERO, |header| header.place.at);
                 let start = script_loading::rules_run_start(script, violation, self.previous_run());
                 // A run from the exercise has a card instead of the script panel, which names its wrong lines.

@@ -31,8 +31,6 @@ const CHAOS_SEED_LIMIT: u64 = 1_000_000;
 
 pub struct NetworkPanel {
     model: Rc<NetworkView>,
-    /// Whether a drag across the cluster draws a partition.
-    draw_mode: bool,
     stroke: Option<Stroke>,
     /// The servers that the planned partition, which is not applied yet, separates from the others.
     plan: ServerSet,
@@ -100,7 +98,6 @@ impl NetworkPanel {
         let unpartitioned = Groups::whole(world.members());
         self.input_error = None;
         match *msg {
-            NetworkMsg::PartitionMode(on) => (self.draw_mode, self.stroke) = (on, None),
             NetworkMsg::ToggleGroup(server) => {
                 if !self.plan.remove(server) {
                     self.plan.insert(server);
@@ -148,11 +145,11 @@ impl NetworkPanel {
         }
     }
 
-    /// Leaves the mode for drawing partitions and discards the planned partition. Returns `false` if there
+    /// Discards the line being drawn and the planned partition. Returns `false` if there
     /// was nothing to cancel.
     pub fn cancel_drawing(&mut self) -> bool {
-        let was_active = self.draw_mode || self.stroke.is_some() || !self.plan.is_empty();
-        (self.draw_mode, self.stroke, self.plan) = (false, None, ServerSet::EMPTY);
+        let was_active = self.stroke.is_some() || !self.plan.is_empty();
+        (self.stroke, self.plan) = (None, ServerSet::EMPTY);
         was_active
     }
 
@@ -167,8 +164,6 @@ impl NetworkPanel {
             }
             Gesture::End => {
                 let Some(stroke) = self.stroke.take() else { return };
-                // After a partition is drawn, clicks select servers again.
-                self.draw_mode &= !stroke.divides();
                 if let Some(groups) = stroke.groups(&self.model.groups) {
                     partition(run, &groups);
                 }
@@ -201,10 +196,7 @@ impl NetworkPanel {
                 model: model.clone(),
                 stroke: self.stroke.clone(),
                 planned: planned.filter(|planned| !planned.is_whole() || !model.groups.is_whole()),
-                draw_mode: self.draw_mode,
-                on: on.clone(),
             }),
-            draw_mode: self.draw_mode,
         }
     }
 }
@@ -213,7 +205,6 @@ impl PanelState for NetworkPanel {
     fn new(world: &World) -> NetworkPanel {
         NetworkPanel {
             model: Rc::new(NetworkView::of(world)),
-            draw_mode: false,
             stroke: None,
             plan: ServerSet::EMPTY,
             preview: None,

@@ -46,7 +46,7 @@ impl PaletteTool {
     /// Opens or closes the palette.
     pub fn open(&mut self, run: &RunState, open: bool) {
         if open && self.completion_context.is_none() {
-            self.commands = commands::all(run.playback.playing).into();
+            self.commands = commands::all(run).into();
         }
         self.completion_context = open.then(|| Rc::new(CompletionContext::of(run.session.world())));
         self.result = LineResult { number: self.result.number, ..LineResult::default() };
@@ -95,7 +95,7 @@ impl PaletteTool {
         let mut runner = LineRunner::new(script, run);
         match runner.start(run, timeline) {
             LineState::Failed(failure) if self.completion_context.is_none() => {
-                run.notice(text::line_failed(line, &scripts::failure(&failure)));
+                run.brief_notice(text::line_failed(line, &scripts::failure(&failure)));
             }
             LineState::Failed(failure) => self.set_result(scripts::failure(&failure), true),
             // A line that only checks a condition keeps the palette open to show the result.
@@ -111,7 +111,11 @@ impl PaletteTool {
 
     /// Shows an error in the palette or, if that is closed, as a notice.
     fn refuse(&mut self, run: &RunState, reason: String) {
-        if self.completion_context.is_some() { self.set_result(reason, true) } else { run.notice(reason) }
+        if self.completion_context.is_some() {
+            self.set_result(reason, true)
+        } else {
+            run.brief_notice(reason)
+        }
     }
 
     fn set_result(&mut self, sentence: String, failed: bool) {
@@ -131,7 +135,7 @@ impl PaletteTool {
         match runner.advance(run, timeline, elapsed_ms) {
             Some(LineState::Running) => return true,
             Some(LineState::Failed(failure)) => {
-                run.notice(text::line_failed(line, &scripts::failure(&failure)));
+                run.brief_notice(text::line_failed(line, &scripts::failure(&failure)));
             }
             Some(LineState::Done) => {}
             // Something else has moved the run.

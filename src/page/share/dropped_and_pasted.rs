@@ -11,7 +11,6 @@ use crate::page::common::message::open_request::{
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
-use crate::page::lazy;
 use crate::page::traces::browser_history::HistoryEntry;
 use crate::page::traces::{fetching, reader, report};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -32,6 +31,9 @@ const MAX_PASTE_LINES: usize = 10_000;
 /// The start of a line that the recording hook for Go labs (`hook/`) writes. Pasted text with such lines is opened as a trace.
 const TRACE_LINE_PREFIX: &str = "{\"t\":";
 
+/// A function that loads the code of [`open`], and calls it.
+type Open = fn(ImportSource, Ticket, Callback<Msg>) -> Fetching;
+
 /// The receiver of dropped files, pasted text and links, and the owner of the open trace viewer.
 pub struct Inbox {
     /// Whether a file is dragged over the page.
@@ -49,13 +51,14 @@ pub struct Inbox {
     may_restore: bool,
     /// The notices about the last file or link, which are dismissed when the next one arrives.
     notices: Vec<String>,
+    open: Open,
     on: Callback<Msg>,
     _listeners: Vec<EventListener>,
 }
 
 impl Inbox {
     /// Starts listening, and opens the served trace or the file from before a reload.
-    pub fn new(on: &Callback<Msg>) -> Inbox {
+    pub fn new(on: &Callback<Msg>, open: Open) -> Inbox {
         let reloaded = browser::has_kept_file();
         if reloaded && fetching::requested_trace().is_none() && browser::early_file().is_none() {
             let on = on.clone();
@@ -70,6 +73,7 @@ impl Inbox {
             early_file: browser::take_early_file(),
             may_restore: true,
             notices: Vec::new(),
+            open,
             on: on.clone(),
             _listeners: window().map(|window| listeners(&window, on)).unwrap_or_default(),
         }
@@ -94,9 +98,9 @@ impl Inbox {
             ImportMsg::File(file) => {
                 (self.dragging, self.watch) = (false, None);
                 self.begin_import();
-                let file = file.clone();
+                let (file, open) = (file.clone(), self.open);
                 self.on.emit(fetch_request(&self.on, move |ticket, on| {
-                    lazy::open(ImportSource::File(file.clone()), ticket, on)
+                    open(ImportSource::File(file.clone()), ticket, on)
                 }));
             }
             ImportMsg::Restored(_) if !self.may_restore => return false,
@@ -113,7 +117,8 @@ impl Inbox {
             ImportMsg::OpenExample => {
                 self.begin_import();
                 self.on.emit(Msg::Dialog(None));
-                self.on.emit(fetch_request(&self.on, open_example));
+                let open = self.open;
+                self.on.emit(fetch_request(&self.on, move |ticket, on| open_example(open, ticket, on)));
                 return false;
             }
             ImportMsg::Parsed(file, contents) => return self.show_viewer(file, contents.take()),
@@ -173,13 +178,13 @@ impl Inbox {
 
     /// Opens the run in the URL's fragment.
     pub fn open_link(&self, ticket: Ticket) -> Fetching {
-        lazy::open(ImportSource::Fragment(run_fragment().unwrap_or_default()), ticket, self.on.clone())
+        (self.open)(ImportSource::Fragment(run_fragment().unwrap_or_default()), ticket, self.on.clone())
     }
 
     /// Opens the run or trace in the file that was dropped before the application started.
     pub fn open_early_file(&self, ticket: Ticket) -> Fetching {
         match &self.early_file {
-            Some(file) => lazy::open(ImportSource::File(file.clone()), ticket, self.on.clone()),
+            Some(file) => (self.open)(ImportSource::File(file.clone()), ticket, self.on.clone()),
             None => Box::pin(async { OpenStepResult::Aborted(Vec::new()) }),
         }
     }
@@ -255,11 +260,11 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
 }
 
 /// Fetches the example trace and shows it.
-fn open_example(ticket: Ticket, on: Callback<Msg>) -> Fetching {
+fn open_example(open: Open, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         on.emit(Msg::Progress(ticket.clone(), text::ARRIVING_FILE, (0, 0)));
         match fetching::fetch_example().await {
-            Some(file) => lazy::open(ImportSource::File(file), ticket, on).await,
+            Some(file) => open(ImportSource::File(file), ticket, on).await,
             None => OpenStepResult::NotFetched,
         }
     })

@@ -1,13 +1,12 @@
 //! The *New run* dialog with its list of saved runs, and the cleanup of runs that need not be kept.
 
-use crate::page::common::browser::{self, WebStorage};
+use crate::page::common::browser::{self, WebStorage, run_header};
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::{Part, on_enter, on_event};
 use crate::page::learn::{progress_storage, task_resumption};
 use raftglass_embed::{MAX_SEED, MAX_SERVERS};
-use raftglass_node::store::Storage as _;
 use raftglass_run::{Header, RunId, StoredRun, has_branches, run_names};
 use raftglass_sim::Setup;
 use raftglass_text as text;
@@ -39,7 +38,7 @@ pub fn list(open: Option<&RunId>) -> Rc<[SavedRun]> {
     let Ok(storage) = WebStorage::local() else { return Rc::default() };
     let mut runs: Vec<(Option<f64>, SavedRun)> = browser::runs()
         .into_iter()
-        .map(|run| (header(&storage, &run.id), run))
+        .map(|run| (run_header(&storage, &run.id), run))
         .filter(|(header, run)| Some(&run.id) == open || is_listed(&storage, &run.id, header.as_ref()))
         .map(|(header, run)| {
             let last_used = browser::last_used(&run.id);
@@ -73,10 +72,6 @@ fn describe(
         details = text::run_used(&details, &browser::format_date_time(last_used, text::language().tag()));
     }
     SavedRun { name: name.into(), details: details.into(), open: Some(&run.id) == open, id: run.id }
-}
-
-pub fn header(storage: &WebStorage, run: &RunId) -> Option<Header> {
-    Header::parse(&storage.get(&run.header_key())?).ok()
 }
 
 /// Returns whether a run belongs in the list. Of the task runs without branches, only lessons and
@@ -136,7 +131,7 @@ pub fn delete_disposable(open: &RunId) {
     let surplus =
         if runs.iter().any(RunId::is_of_task) { surplus_task_runs(&storage, open) } else { Vec::new() };
     runs.retain(|run| run != open && !has_branches(&storage, run));
-    runs.retain(|run| is_disposable(run, header(&storage, run).as_ref(), untouched));
+    runs.retain(|run| is_disposable(run, run_header(&storage, run).as_ref(), untouched));
     for run in runs.into_iter().chain(surplus) {
         spawn_local(browser::discard_run(run));
     }

@@ -23,13 +23,22 @@ pub struct Annotations {
     client: Option<ClientView>,
     /// Whether the user has changed the run or selected something, and needs no hint.
     has_interacted: bool,
+    /// The number of actions that the introduction has applied.
+    introduced_actions: usize,
 }
 
 impl Annotations {
     pub fn refresh(&mut self, run: &RunState) {
         let world = run.session.world();
         self.client = ClientView::of(world);
-        self.has_interacted |= *run.selection != Selection::Nothing || !world.record().actions().is_empty();
+        self.has_interacted |=
+            *run.selection != Selection::Nothing || world.record().actions().len() > self.introduced_actions;
+    }
+
+    /// Brings back the hint, since none of the actions so far was the user's.
+    pub fn end_introduction(&mut self, run: &RunState) {
+        (self.has_interacted, self.introduced_actions) =
+            (false, run.session.world().record().actions().len());
     }
 
     pub fn view(&self, ring: &Ring, scene: Option<&Scene>, prompted: Option<&PromptedAction>) -> Html {
@@ -100,11 +109,11 @@ fn client_view(client: &ClientView, ring: &Ring, outside: bool) -> Option<Html> 
             .all(|other| (other.x - at.x).abs() >= clearance.x || (other.y - at.y).abs() >= clearance.y)
     };
     let corner = Point { x: CLIENT_SIZE.x / 2.0 + 4.0, y: CLIENT_SIZE.y / 2.0 + 4.0 };
-    // Beside the topmost server, on the side of the client's own.
+    // Beside the topmost server and above its caption, on the side of the client's own.
     let offset = (clearance.x + reach).min(ring.center.x - corner.x);
     let beside = Point {
         x: if server.x < ring.center.x - 1.0 { ring.center.x - offset } else { ring.center.x + offset },
-        y: (ring.servers.first()?.y - reach).max(corner.y),
+        y: (ring.servers.first()?.y - clearance.y - CLIENT_SIZE.y / 2.0).max(corner.y),
     };
     let at = outside.then_some(beside).into_iter().chain([ring.center]).find(is_free).unwrap_or(corner);
     let (dx, dy) = (server.x - at.x, server.y - at.y);

@@ -1,4 +1,4 @@
-//! Short animations of moving data: an entry lands in a server's row, memory drains at a crash, and a restart
+//! Short animations of moving data: an entry grows in a server's row, memory drains at a crash, and a restart
 //! reads it back from the disk. This module only starts them; see `www/styles/stage/effects.css`.
 
 use crate::page::common::dom::query::find;
@@ -7,9 +7,7 @@ use crate::page::stage::logs::entry_element_id;
 use gloo_timers::callback::Timeout;
 use raftglass_raft::{Decision, Index, ServerId};
 use raftglass_sim::{Micros, NotificationKind, World};
-use raftglass_view::common::views::term_colour;
-use wasm_bindgen::JsCast as _;
-use web_sys::HtmlElement;
+use web_sys::Element;
 
 /// Real time after which every animation has ended, in milliseconds.
 const DURATION_MS: u32 = 1_300;
@@ -34,8 +32,8 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// Starts the animations for what has happened since the last call, if they are `wanted`.
-    pub fn show(&mut self, run: &RunState, wanted: bool) {
+    /// Starts the animations for what has happened since the last call.
+    pub fn show(&mut self, run: &RunState) {
         let world = run.session.world();
         let seen = self.seen;
         // The servers are rendered once the stage has been measured.
@@ -43,7 +41,7 @@ impl Effects {
             return;
         }
         self.seen = world.notification_count();
-        if !wanted || run.playback.playing && run.playback.speed.millionths() > MAX_SPEED {
+        if run.playback.playing && run.playback.speed.millionths() > MAX_SPEED {
             return;
         }
         let fresh = world.notable().rev().take_while(|notification| notification.number > seen);
@@ -60,10 +58,10 @@ impl Effects {
                 }),
                 _ if age > MAX_ENTRY_AGE => {}
                 NotificationKind::Proposed { server, entry, .. } => {
-                    land(world, server, entry.index);
+                    animate_entry(server, entry.index);
                 }
                 NotificationKind::Decided { server, decision: Decision::AcceptEntries { matched, .. } } => {
-                    land(world, server, matched);
+                    animate_entry(server, matched);
                 }
                 _ => {}
             }
@@ -74,7 +72,14 @@ impl Effects {
 /// Shows that a stopped server has lost its memory, or that a running one has read it from its disk.
 fn animate_memory(world: &World, server: ServerId) -> Option<()> {
     let effect = if world.server(server)?.running().is_some() { "restart" } else { "crash" };
-    let element = find(&format!("main [data-server={server}]"))?.closest(".server").ok()??;
+    animate(find(&format!("main [data-server={server}]"))?.closest(".server").ok()??, effect)
+}
+
+fn animate_entry(server: ServerId, index: Index) -> Option<()> {
+    animate(find(&format!("main #{}", entry_element_id(server, index)))?, "append")
+}
+
+fn animate(element: Element, effect: &'static str) -> Option<()> {
     element.set_attribute("data-effect", effect).ok()?;
     Timeout::new(DURATION_MS, move || {
         if element.get_attribute("data-effect").as_deref() == Some(effect) {
@@ -82,26 +87,5 @@ fn animate_memory(world: &World, server: ServerId) -> Option<()> {
         }
     })
     .forget();
-    Some(())
-}
-
-/// Moves a copy of an entry from its server on the ring to its place in the logs.
-fn land(world: &World, server: ServerId, index: Index) -> Option<()> {
-    let term = world.server(server)?.raft()?.log().term_at(index)?;
-    let from = find(&format!("main [data-server={server}]"))?.get_bounding_client_rect();
-    let to = find(&format!("main #{}", entry_element_id(server, index)))?.get_bounding_client_rect();
-    let document = web_sys::window()?.document()?;
-    let copy: HtmlElement = document.create_element("div").ok()?.dyn_into().ok()?;
-    copy.set_class_name(&format!("landing term-{}", term_colour(term)));
-    let style = copy.style();
-    for (name, length) in [("left", to.x()), ("top", to.y()), ("width", to.width()), ("height", to.height())]
-    {
-        style.set_property(name, &format!("{length}px")).ok()?;
-    }
-    let x = from.x() - to.x() + (from.width() - to.width()) / 2.0;
-    let y = from.y() - to.y() + (from.height() - to.height()) / 2.0;
-    style.set_property("--from", &format!("translate({x}px, {y}px)")).ok()?;
-    document.body()?.append_child(&copy).ok()?;
-    Timeout::new(DURATION_MS, move || copy.remove()).forget();
     Some(())
 }

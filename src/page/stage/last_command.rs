@@ -1,4 +1,4 @@
-//! The status line below the input field for client commands: the last command and its result.
+//! The status line of the command field: the last command and its result.
 
 use crate::page::common::cached_view_models::CommandStatus;
 use raftglass_node::kv::ParseError;
@@ -6,6 +6,7 @@ use raftglass_run::Refused;
 use raftglass_sim::{RequestId, World};
 use raftglass_text::{self as text, CommandState};
 use raftglass_view::common::quorum::request_status;
+use raftglass_view::common::views;
 
 /// The last client command that the user entered, and its result.
 pub enum LastCommand {
@@ -26,6 +27,7 @@ impl LastCommand {
     pub fn status(&self, world: &World) -> Option<CommandStatus> {
         let (state, message) = match self {
             LastCommand::Nothing => return None,
+            LastCommand::Failed(CommandError::NoLeader(_)) if views::leader(world).is_some() => return None,
             LastCommand::Failed(CommandError::NoLeader(command)) => text::no_leader(command),
             LastCommand::Failed(CommandError::Parse(error)) => text::no_command(error),
             LastCommand::Failed(CommandError::Refused(command, Refused::Action(error))) => {

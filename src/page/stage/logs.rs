@@ -1,13 +1,13 @@
-//! The logs panel: all servers' logs, aligned by index, each with its state machine's data.
+//! The logs: all servers' logs, aligned by index, each with its state machine's data.
 
 mod indexes;
 mod input;
 mod row;
-mod row_height;
 
 pub use input::element_id as entry_element_id;
 
 use crate::page::common::dom::measure::{SizeObserver, zoom};
+use crate::page::common::dom::query::set_style;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::{keyed_part, on_click, on_event};
 use crate::page::common::widgets::{icons, log_marks};
@@ -20,15 +20,14 @@ use raftglass_view::stage::logs::cell::{self, Cell};
 use raftglass_view::stage::logs::keyboard_navigation;
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
-use row_height::RowLayout;
 use std::rc::Rc;
-use web_sys::{Element, MediaQueryList};
+use web_sys::Element;
 use yew::{AttrValue, Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub logs: Rc<[LogView]>,
-    /// The key-value states, in the order of `logs`.
+    /// The key-value states, in the order of `logs`. Empty for a trace, which has no marks and no legend either.
     pub states: Rc<[KvView]>,
     /// The servers, in the order of `logs`.
     pub servers: Rc<[ServerView]>,
@@ -36,12 +35,10 @@ pub struct Props {
     pub selected: Option<ServerId>,
     /// The hovered or selected entry, and which servers have it.
     pub quorum: Option<Rc<Quorum>>,
-    /// The height of the panel's area in CSS pixels, if the user has resized it.
-    pub room: Option<u16>,
-    /// Whether the logs stand beside or below the ring, without a panel around them.
+    /// Whether there is a field that jumps to an index.
     #[prop_or_default]
-    pub on_stage: bool,
-    /// Whether the stage shares the window with the text of a lesson or challenge.
+    pub has_jump_field: bool,
+    /// Whether a lesson or challenge is open.
     #[prop_or_default]
     pub in_task: bool,
     /// The cells to highlight. They may be empty.
@@ -61,12 +58,10 @@ pub struct Logs {
     scroller: NodeRef,
     /// A hidden sample text, to measure the width of a letter in this browser.
     sample: NodeRef,
-    /// Resize observers of the scroller and of the browser window.
-    size_observer: [Option<SizeObserver>; 2],
-    /// Media query that matches if the window is tall, or so narrow that the page scrolls.
-    tall_rows_query: Option<MediaQueryList>,
+    size_observer: Option<SizeObserver>,
     extent: Extent,
-    layout: RowLayout,
+    /// The height of a row, in pixels. The style sheet decides how much room there is.
+    row_height: i32,
     /// Width of one character of a command, in pixels.
     char_width: f64,
     /// Whether commands are single letters, as in the figures of the paper. No key has a value then.
@@ -84,9 +79,8 @@ pub struct Logs {
 }
 
 pub enum LogsMsg {
-    /// The viewport's new width, in CSS pixels.
-    Width(f64),
-    WindowResized,
+    /// The viewport's new width and height, in CSS pixels.
+    Resized(f64, f64),
     Scrolled,
     /// Scrolls back to the newest entries.
     Follow,
@@ -103,11 +97,9 @@ impl Component for Logs {
         let mut logs = Logs {
             scroller: NodeRef::default(),
             sample: NodeRef::default(),
-            size_observer: [None, None],
-            tall_rows_query: web_sys::window()
-                .and_then(|window| window.match_media(TALL_ROWS_QUERY).ok().flatten()),
+            size_observer: None,
             extent: Extent::default(),
-            layout: RowLayout::default(),
+            row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
             single_letter_commands: false,
             column_keys: ColumnKeys::default(),
@@ -122,8 +114,12 @@ impl Component for Logs {
 
     fn update(&mut self, ctx: &Context<Logs>, msg: LogsMsg) -> bool {
         match msg {
-            LogsMsg::Width(width) => {
+            LogsMsg::Resized(width, height) => {
                 self.extent.view = width;
+                let rows = ctx.props().logs.len().max(1) as i32;
+                self.row_height = ((height as i32 - HEADER_HEIGHT) / rows).max(MIN_ROW_HEIGHT);
+                // The size of the letters follows.
+                self.set_variable("--row", &format!("{}px", self.row_height));
                 // A wider viewport makes the browser scroll back. That must not count as the user's doing.
                 if let Some(scroller) = self.scroller.cast::<Element>() {
                     self.scroll_left = f64::from(scroller.scroll_left());
@@ -131,7 +127,6 @@ impl Component for Logs {
                 self.char_width = self.measure_char_width().unwrap_or(cell::LETTER);
                 self.update_layout(ctx);
             }
-            LogsMsg::WindowResized => self.update_layout(ctx),
             LogsMsg::Follow => self.follows = true,
             LogsMsg::Jump(index) => self.jump(ctx, index),
             LogsMsg::Key(key) => self.handle_key(ctx, &key),
@@ -157,6 +152,9 @@ impl Component for Logs {
 
     fn changed(&mut self, ctx: &Context<Logs>, old: &Props) -> bool {
         self.follows |= ctx.props().at != old.at;
+        if ctx.props().logs.len() != old.logs.len() {
+            self.set_variable("--rows", &ctx.props().logs.len().to_string());
+        }
         self.update_layout(ctx);
         self.key_cursor = None;
         self.column_keys.show(self.window());
@@ -166,13 +164,9 @@ impl Component for Logs {
     fn rendered(&mut self, ctx: &Context<Logs>, first_render: bool) {
         let Some(scroller) = self.scroller.cast::<Element>() else { return };
         if first_render {
-            let width = ctx.link().callback(|(width, _)| LogsMsg::Width(width));
-            let window = scroller.owner_document().and_then(|document| document.document_element());
-            let resized = ctx.link().callback(|_| LogsMsg::WindowResized);
-            self.size_observer = [
-                SizeObserver::new(&scroller, width),
-                window.and_then(|window| SizeObserver::new(&window, resized)),
-            ];
+            self.set_variable("--rows", &ctx.props().logs.len().to_string());
+            let on_resize = ctx.link().callback(|(width, height)| LogsMsg::Resized(width, height));
+            self.size_observer = SizeObserver::new(&scroller, on_resize);
         }
         let end = self.follow_position;
         if self.follows && self.scroll_left != end && !self.user_scrolled_back(&scroller, end) {
@@ -184,29 +178,28 @@ impl Component for Logs {
     }
 
     fn view(&self, ctx: &Context<Logs>) -> Html {
-        let Props { logs, states, servers, selected, quorum, on, names, on_stage, in_task, marked, .. } =
-            ctx.props();
+        let Props {
+            logs, states, servers, selected, quorum, on, names, has_jump_field, in_task, marked, ..
+        } = ctx.props();
         let window = self.window();
         // Hide the state column until a command has been applied. A lesson may discuss that none has.
-        let applied =
-            !self.single_letter_commands && (*on_stage && *in_task || states.iter().any(KvView::has_applied));
-        let RowLayout { height, class, has_legend } = self.layout;
-        let width = self.extent.view as i32;
+        let applied = !self.single_letter_commands && (*in_task || states.iter().any(KvView::has_applied));
+        let (width, height) = (self.extent.view as i32, self.row_height);
         // A lesson may speak of the next index.
         let filled = (self.extent.last_index + 1 + u64::from(*in_task))
             .saturating_sub(window.first)
             .min(window.columns);
-        let numbered = if *on_stage { Window { columns: filled, ..window } } else { window };
+        let numbered = Window { columns: filled, ..window };
         let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
         html! {
-            <section {class} aria-label={text::LOGS}>
+            <><section class="logs" aria-label={text::LOGS}>
                 <div class="log-names">
                     <div class="log-head">
-                        if *on_stage {
-                            <h2>{ text::LOGS }</h2>
-                        } else {
+                        if *has_jump_field {
                             { input::jump_field(ctx.link().callback(LogsMsg::Jump)) }
+                        } else {
+                            <span>{ text::JUMP_HINT }</span>
                         }
                     </div>
                     { for servers.iter().map(|view| row_name(view, *selected == Some(view.id), names, on)) }
@@ -244,30 +237,24 @@ impl Component for Logs {
                     <button class="follow" type="button" aria-label={text::FOLLOW} title={text::FOLLOW}
                         onclick={ctx.link().callback(|_| LogsMsg::Follow)}>{ icons::icon(icons::STEP) }</button>
                 }
-                if has_legend {
-                    { log_marks::legend(logs, quorum.as_deref(), names) }
-                }
             </section>
+            if !states.is_empty() {
+                { log_marks::legend(logs, quorum.as_deref(), names) }
+            }</>
         }
     }
 }
 
 impl Logs {
-    /// Recomputes the row height from the available space, and the column width from the newest commands.
+    /// Recomputes the column width from the newest commands.
     fn update_layout(&mut self, ctx: &Context<Logs>) {
-        let Props { logs, room, at, on_stage, in_task, .. } = ctx.props();
-        let tall_rows = self.tall_rows_query.as_ref().is_some_and(MediaQueryList::matches);
-        self.layout = match on_stage {
-            true => RowLayout::on_stage(logs.len(), *in_task),
-            false => RowLayout::new(logs.len(), *room, tall_rows),
-        };
+        let Props { logs, at, .. } = ctx.props();
         self.single_letter_commands = logs.iter().all(|view| {
             let newest = view.log.get(view.last().index);
             newest
                 .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
         });
-        let cell =
-            Cell { column: 0.0, height: self.layout.height - MARK_AREA_HEIGHT, letter: self.char_width };
+        let cell = Cell { column: 0.0, height: self.row_height - MARK_AREA_HEIGHT, letter: self.char_width };
         let (term, longest) = term_and_command_width(logs);
         let min_chars = if self.single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
         let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
@@ -282,6 +269,12 @@ impl Logs {
         let end = self.extent.end();
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
         self.follow_position = target.unwrap_or(end).floor();
+    }
+
+    /// Sets a custom property for the style sheet.
+    fn set_variable(&self, name: &str, value: &str) {
+        let section = self.scroller.cast::<Element>().and_then(|scroller| scroller.parent_element());
+        section.inspect(|section| set_style(section, name, value));
     }
 
     fn measure_char_width(&self) -> Option<f64> {
@@ -367,8 +360,9 @@ fn term_and_command_width(logs: &[LogView]) -> (Term, usize) {
     (term, commands.map(|entry| cell::letters(&entry.payload)).max().unwrap_or_default())
 }
 
-/// Media query under which rows are taller.
-const TALL_ROWS_QUERY: &str = "(min-height: 45em), (max-width: 44.9375em)";
+/// The heights of the row of indexes and of the lowest log, in pixels, as in `www/styles/stage/logs.css`.
+const HEADER_HEIGHT: i32 = 24;
+const MIN_ROW_HEIGHT: i32 = 22;
 const SAMPLE_TEXT: &str = "0000000000";
 /// Number of newest entries that determine the column width.
 const WIDTH_SAMPLE_ENTRIES: u64 = 24;

@@ -1,4 +1,4 @@
-//! Context menus of servers, messages, links and log entries, with the same actions as the inspector.
+//! Context menus of servers, messages, links and log entries, with the same actions as the card.
 
 mod listeners;
 mod subject;
@@ -25,10 +25,9 @@ pub struct Group {
 }
 
 impl Menu {
-    /// Builds the menu for `anchor`. Returns `None` if its subject no longer exists or has no enabled button.
+    /// Builds the menu for `anchor`. Returns `None` if its subject no longer exists or has no action.
     fn new(anchor: &MenuAnchor, run: &RunState) -> Option<Rc<Menu>> {
-        let (title, mut groups) = subject::title_and_buttons(anchor.subject, run.session.world())?;
-        groups.iter_mut().for_each(|group| group.buttons.retain(|button| button.enabled));
+        let (title, mut groups) = subject::title_and_buttons(anchor.subject, run)?;
         groups.retain(|group| !group.buttons.is_empty());
         (!groups.is_empty()).then(|| Rc::new(Menu { anchor: anchor.clone(), title, groups }))
     }
@@ -38,7 +37,7 @@ impl Menu {
     }
 
     fn labels(&self) -> impl Iterator<Item = &str> {
-        self.buttons().map(|button| &*button.name).chain([&*self.title])
+        self.buttons().flat_map(|button| [&*button.name, button.tooltip]).chain([&*self.title])
     }
 }
 

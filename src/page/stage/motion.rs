@@ -3,6 +3,7 @@
 mod flights;
 mod timer_arc;
 
+use crate::page::common::dom::query::set_style;
 use flights::Flights;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -12,8 +13,7 @@ use raftglass_view::stage::lines_between_servers::px;
 use raftglass_view::stage::motion::Motion;
 use raftglass_view::stage::moving::WHOLE;
 use timer_arc::TimerArc;
-use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlElement, MediaQueryList, Window};
+use web_sys::{Element, MediaQueryList, Window};
 
 /// Animates the messages, timers and clock in the drawing of the cluster. It finds its elements by their
 /// `data-` attributes after yew has rendered them.
@@ -124,11 +124,6 @@ impl Painter {
 pub fn scale_transform(ring: &Ring) -> String {
     let hundredths = (ring.scale() * 100.0) as u32;
     if hundredths > 100 { format!("scale(1.{:02})", hundredths - 100) } else { String::new() }
-}
-
-/// Sets a style property of an HTML element.
-pub fn set_style(element: &Element, name: &str, value: &str) {
-    element.unchecked_ref::<HtmlElement>().style().set_property(name, value).ok();
 }
 
 fn find(root: &Element, selector: &str) -> Option<Element> {

@@ -1,4 +1,4 @@
-//! The narration: the sentence above the ring about the last notable event.
+//! The narration: the sentence about the last notable event.
 
 use crate::page::common::message::Msg;
 use crate::page::common::widgets::citation::citation;

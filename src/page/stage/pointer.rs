@@ -32,24 +32,24 @@ pub fn on_message_click(on: &Callback<Msg>) -> Callback<MouseEvent> {
     })
 }
 
-/// Returns a handler that notes a press. With `draw_mode` or Shift, the drag starts at once; with Shift alone
-/// it draws a line even from a server. The handlers are on the whole stage, because a line may begin on a
+/// Returns a handler that notes a press. With Shift, the drag starts at once, and
+/// draws a line even from a server. The handlers are on the whole stage, because a line may begin on a
 /// message in flight.
-pub fn on_pointer_down(ring: &Rc<Ring>, draw_mode: bool, on: &Callback<Msg>) -> Callback<PointerEvent> {
+pub fn on_pointer_down(ring: &Rc<Ring>, on: &Callback<Msg>) -> Callback<PointerEvent> {
     let ring = ring.clone();
     on_event(on, move |event: PointerEvent| {
         PRESS.set(None);
         let is_free = event.button() == 0 && event.is_primary() && !is_in(&target(&event)?, "button");
         let stage = stage_of(&event).filter(|_| is_free)?;
         let at = position(&stage, &event);
-        if !draw_mode && !event.shift_key() {
+        if !event.shift_key() {
             PRESS.set(Some((event.pointer_id(), at)));
             return None;
         }
         // The drag continues outside the stage, and after the pressed element is gone.
         stage.set_pointer_capture(event.pointer_id()).ok();
         event.prevent_default();
-        Some(Gesture::Begin(ring.clone(), at, draw_mode))
+        Some(Gesture::Begin(ring.clone(), at, false))
     })
 }
 

@@ -23,15 +23,11 @@ pub struct Overlay {
     pub links: Rc<dyn AnyPart>,
     /// The layer above everything else.
     pub cover: Rc<dyn AnyPart>,
-    /// Whether a press starts a drag at once, and a finger may draw where it would otherwise scroll.
-    pub draw_mode: bool,
 }
 
 impl PartialEq for Overlay {
     fn eq(&self, other: &Overlay) -> bool {
-        self.draw_mode == other.draw_mode
-            && self.links.dyn_eq(&*other.links)
-            && self.cover.dyn_eq(&*other.cover)
+        self.links.dyn_eq(&*other.links) && self.cover.dyn_eq(&*other.cover)
     }
 }
 
@@ -74,13 +70,12 @@ impl Part for Stage {
         };
         html! {
             <section class={if overlay.is_some() { "stage divisible" } else { "stage" }} aria-label={text::CLUSTER} ref={node_ref}
-                onpointerdown={overlay.as_ref().map(|overlay| on_pointer_down(ring, overlay.draw_mode, on))}
+                onpointerdown={overlay.as_ref().map(|_| on_pointer_down(ring, on))}
                 onpointermove={on_pointer_move(ring, on)}
                 onpointerup={on_pointer_end(Gesture::End, on)}
                 onpointercancel={on_pointer_end(Gesture::Cancel, on)}>
                 <div class="ring" role="group" aria-label={text::CLUSTER}>
                     <svg role="none">
-                        { gradients() }
                         <g class="links">
                             { overlay.as_ref().map_or_else(|| shapes(&lines_between_servers::links(ring, servers)), |overlay| dyn_part(overlay.links.clone())) }
                             <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
@@ -101,23 +96,6 @@ impl Part for Stage {
 /// Returns the `viewBox` of a layer of the stage. On paper, where nothing is measured again, all layers scale alike.
 pub fn view_box(ring: &Ring) -> String {
     format!("0 0 {} {}", px(ring.width), px(ring.height))
-}
-
-/// Renders the gradients of a disc's sheen and shadow.
-fn gradients() -> Html {
-    html! {
-        <defs>
-            <radialGradient id="sheen" cx="0.35" cy="0.25" r="0.85">
-                <stop offset="0" class="sheen-light" />
-                <stop offset="0.55" class="sheen-none" />
-                <stop offset="1" class="sheen-dark" />
-            </radialGradient>
-            <radialGradient id="shade">
-                <stop offset="0.5" class="shade-near" />
-                <stop offset="1" class="shade-far" />
-            </radialGradient>
-        </defs>
-    }
 }
 
 /// Minimum radius of a server's disc at which the icon of the selected log entry has its full size, in CSS

@@ -62,7 +62,7 @@ impl Part for ServerNode {
                 <div class="timer-arc" data-timer={view.id.to_string()}><div><div /></div><div><div /></div></div>
                 // Hidden from screen readers: the button's accessible name has the same information.
                 <svg aria-hidden="true">
-                    <g class="server-words" {transform}>{ shapes(&shape.words()) }{ shapes(&[shape.disk()]) }</g>
+                    <g class="server-words" {transform}>{ shapes(&shape.words()) }</g>
                 </svg>
             </div>
         }

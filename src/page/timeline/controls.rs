@@ -34,22 +34,32 @@ const REDO_ICON: &str =
     "M12 3.2l5.2 5.2L12 13.6V10H8.8a3.3 3.3 0 0 0 0 6.6H13v1.8H8.8a5.1 5.1 0 0 1 0-10.2H12z";
 const FORK_ICON: &str = "M5 2.5a2 2 0 0 1 .9 3.8v7.4a2 2 0 1 1-1.8 0V6.3A2 2 0 0 1 5 2.5zm10 0a2 2 0 0 1 .9 3.8c0 4.4-3 5.4-6.6 6l-.4-1.8c3.3-.5 5.2-1 5.2-4.2A2 2 0 0 1 15 2.5z";
 
-/// The notification at the top of the page, with one button. There is one at a time.
+/// The notice about a new branch or an undo, with one button. There is one at a time.
 pub struct Notice {
     sentence: AttrValue,
     button: Label,
     msg: Msg,
+    /// The real time for which the run has played since the notice appeared, in milliseconds.
+    age_ms: f64,
 }
 
 impl Timeline {
     pub(super) fn notify(&mut self, sentence: String, button: Label, msg: TimelineMsg) {
-        self.notice = Some(Notice { sentence: sentence.into(), button, msg: msg.into() });
+        self.notice = Some(Notice { sentence: sentence.into(), button, msg: msg.into(), age_ms: 0.0 });
+    }
+
+    /// Ages the notice by `elapsed_ms`, and removes it once it is older than `lifetime_ms`.
+    pub fn age_notice(&mut self, elapsed_ms: f64, lifetime_ms: f64) {
+        self.notice.take_if(|notice| {
+            notice.age_ms += elapsed_ms;
+            notice.age_ms > lifetime_ms
+        });
     }
 
     pub fn banner(&self, on: &Callback<Msg>) -> Html {
         let Some(notice) = &self.notice else { return Html::default() };
         html! {
-            <p class="notice tl-notice" role="alert">
+            <p class="notice brief tl-notice" role="alert">
                 <span>{ notice.sentence.clone() }</span>
                 <button type="button" onclick={on_click(on, notice.msg.clone())}>{ notice.button }</button>
                 { icon_button("quiet bare", DISMISS, icons::CLOSE, None, on, TimelineMsg::Dismiss.into()) }
@@ -122,9 +132,9 @@ impl Part for PositionControls {
             <div {class}>
                 <div class="tl-where">
                     if let Some(past) = past {
-                        <strong>{ text::LOOKING_AT_THE_PAST }</strong><span>{ past }</span>
+                        <span class="unseen">{ text::LOOKING_AT_THE_PAST }</span><span>{ past }</span>
                     } else if controls.ready {
-                        <strong>{ text::LIVE }</strong><span>{ text::LIVE_HINT }</span>
+                        <span>{ text::LIVE_HINT }</span>
                     } else {
                         <span>{ text::MAKING_PAST }</span>
                     }

@@ -4,10 +4,10 @@
 use super::PastAccess;
 use super::drawing::Drawing;
 use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::dom::query::set_style;
 use crate::page::common::dom::wheel::{self, WheelInput};
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
-use crate::page::stage::motion::set_style;
 use gloo_events::EventListener;
 use raftglass_raft::Term;
 use raftglass_text::timeline as text;

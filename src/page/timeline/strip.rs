@@ -59,8 +59,6 @@ impl Part for Strip {
                 </svg>
                 <div class="tl-layer tl-playhead" data-tl={PLAYHEAD}>
                     <svg width="1" height="44" aria-hidden="true">
-                        <path class="tl-line" d="M0 2V44" />
-                        <path class="tl-handle" d="M-5 0H5V6L0 12-5 6Z" />
                         <circle class="tl-knob" cy="21" r="8" />
                     </svg>
                 </div>

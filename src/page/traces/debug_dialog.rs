@@ -6,7 +6,7 @@ use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::dialog::dialog_header;
-use crate::page::share::import::file_picker;
+use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_text::embedding as code;
 use raftglass_text::traces::debug_dialog as text;
 use yew::{Callback, Html, html};

@@ -252,7 +252,7 @@ impl Component for RunPlayer {
             reveal(&self.root, ".player-inspector");
         } else if first_render && run.playback.mistake_at(run.position).is_some() {
             reveal(&self.root, ".stage");
-            reveal(&self.root, ".player-logs");
+            reveal(&self.root, ".logs");
         }
     }
 
@@ -275,17 +275,21 @@ impl Component for RunPlayer {
         html! {
             <section class="player" aria-label={player::PLAYER} tabindex="-1" ref={self.root.clone()}
                 onkeydown={controls::on_key(&self.on, (run.playback.beginning(frame.test), run.playback.end()))}>
-                <div class="player-layout scene">
-                    <p class={classes!("player-caption", caption.is_wrong.then_some("is-wrong"))}
-                        aria-live={if playing { "off" } else { "polite" }}>{ caption.text }</p>
-                    { part(stage) }
-                    if run.playback.has_entries() {
-                        { self.view_logs(run, &frame) }
-                    }
-                    { controls::view(&frame, playing, self.speed, &self.on) }
-                    { inspector::view(&frame, run.selected, &self.on) }
-                    <Timeline timeline={run.timeline.clone()} naming={props.naming().clone()} {millis} on={self.on.clone()} />
+                <div class="scene-frame">
+                    <div class="scene">
+                        { part(stage) }
+                        <div class="column">
+                            <p class={classes!("player-caption", caption.is_wrong.then_some("is-wrong"))}
+                                aria-live={if playing { "off" } else { "polite" }}>{ caption.text }</p>
+                            if run.playback.has_entries() {
+                                { self.view_logs(run, &frame) }
+                            }
+                            { inspector::view(&frame, run.selected, &self.on) }
+                        </div>
+                    </div>
                 </div>
+                { controls::view(&frame, playing, self.speed, &self.on) }
+                <Timeline timeline={run.timeline.clone()} naming={props.naming().clone()} {millis} on={self.on.clone()} />
             </section>
         }
     }
@@ -336,16 +340,15 @@ impl RunPlayer {
         let marked: Rc<[_]> =
             run.playback.mistake_at(run.position).map(|mistake| mistake.cells[..].into()).unwrap_or_default();
         html! {
-            <div class="player-logs">
-                // The smallest `room` gives compact rows without the legend, whose marks a trace lacks.
+            <>
                 <Logs logs={run.logs.views.clone()} states={Rc::default()} servers={run.servers.clone()} {marked}
-                    selected={run.selected} quorum={None} room={Some(0)} at={frame.visible_index(self.playing.get())}
+                    selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}
                     language={text::language()} names={run.names.clone()} on={self.on_select.clone()} />
                 <p class="hint">
                     { Numbering::of(frame.trace).note() }{ " " }
                     { incomplete.map(|servers| traces::may_have_more(frame.trace, servers)) }
                 </p>
-            </div>
+            </>
         }
     }
 }

@@ -3,8 +3,9 @@
 use super::log_output_view::NotesView;
 use super::report::TraceView;
 use crate::page::common::browser::{ProgressCallback, yield_now};
+use crate::page::common::chunks::fetched_with;
+use crate::page::common::dom::style_sheet;
 use crate::page::common::message::imports::ParsedFile;
-use crate::page::lazy;
 use js_sys::{Date, Uint8Array};
 use raftglass_run::share::is_foreign;
 use raftglass_trace::{File, Judgement, MAX_TRACE_BYTES, Unreadable};
@@ -16,7 +17,9 @@ use std::task::Poll;
 use wasm_bindgen_futures::JsFuture;
 
 /// A function that parses and checks a trace, given the file's bytes, its name and a progress callback.
-pub type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<Output = ParsedFile>>>;
+type TraceReader = fn(Vec<u8>, String, ProgressCallback) -> Pin<Box<dyn Future<Output = ParsedFile>>>;
+
+fetched_with!(trace, fetch_trace() -> TraceReader { read });
 
 /// Maximum time between two yields to the browser, in milliseconds.
 const SLICE_MS: f64 = 12.0;
@@ -31,13 +34,14 @@ pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> Parse
         return ParsedFile::NotATrace;
     };
     let Ok(bytes) = JsFuture::from(beginning.array_buffer()).await else { return ParsedFile::NotATrace };
-    let Some(read) = lazy::load_traces().await else { return ParsedFile::NotFetched };
+    let Some(read) = fetch_trace().await.ok() else { return ParsedFile::NotFetched };
+    style_sheet::fetch(&["trace.css"]).await;
     read(Uint8Array::new(&bytes).to_vec(), file.name(), on_progress).await
 }
 
 /// Parses and checks a trace, or a file of log output or tester annotations, and creates its viewer. This is
 /// the entry point of the lazily loaded `trace` chunk.
-pub fn read(
+fn read(
     bytes: Vec<u8>,
     name: String,
     on_progress: ProgressCallback,

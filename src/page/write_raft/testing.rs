@@ -4,7 +4,6 @@ use super::recorded_program::Interpreter;
 use super::remarks;
 use crate::page::common::browser::worker;
 use crate::page::common::languages;
-use crate::page::lazy;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array, global};
 use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
@@ -99,7 +98,7 @@ impl Job {
     /// Runs the test. Returns `None` if the interpreter cannot be loaded.
     async fn run(&self) -> Option<Report> {
         // Falls back to English if the language cannot be loaded.
-        languages::activate(lazy::load_language(self.language).await.flatten());
+        languages::activate(languages::load(self.language).await.flatten());
         let test = ALL.get(self.test);
         let has_disk = match test {
             Some(Test { restarts: false, .. }) => true,

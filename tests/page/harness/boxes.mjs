@@ -5,10 +5,10 @@ import { settled } from "./activity.mjs";
 
 /** The parts whose places are kept, by what they are called there. */
 const PARTS = {
-  head: ".head", notices: ".notices", narration: ".narration", stage: ".stage", partition: ".partition",
+  head: ".head", notices: ".notices", narration: ".narration", stage: ".stage", text: ".texts",
   logs: ".logs", "log rows": ".log-scroller", states: ".log-states", side: ".side", "side tabs": ".side > .tabs",
   bottom: ".bottom", "bottom tabs": ".bottom > .tabs", strip: ".strip", deck: ".deck", command: ".command",
-  diagram: ".dg-field", inspector: ".inspector", actions: ".quick-actions", card: ".selection-card", legend: ".legend",
+  diagram: ".dg-field", inspector: ".inspector", actions: ".action-bar", card: ".stage-card", legend: ".legend",
   dialog: "dialog[open]", presenter: ".presenter",
 };
 
@@ -57,8 +57,8 @@ function read(parts) {
   const keep = (name, box) =>
     boxes.push(`${name}: ${[box.left, box.top + scrollY, box.width, box.height].map(round).join(" ")}`);
 
-  // A dialog makes everything else mute. The selection's card is opaque, too.
-  const top = [...document.querySelectorAll(".selection-card, dialog[open]")].at(-1) ?? document.body;
+  // A dialog makes everything else mute.
+  const top = [...document.querySelectorAll("dialog[open]")].at(-1) ?? document.body;
   for (const [name, selector] of Object.entries(parts)) {
     const element = document.querySelector(selector);
     const box = element?.checkVisibility() && seen(element.getBoundingClientRect(), element);

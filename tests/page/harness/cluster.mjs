@@ -147,7 +147,8 @@ export class Cluster {
 
   /** Goes on by one event, and returns what is drawn then. */
   async step() {
-    await this.button("Step to the next event").click();
+    // Its button is shown only with the panels. The key would be lost in a field.
+    await this.frame.locator(".transport .one").dispatchEvent("click");
     return this.view();
   }
 
@@ -161,23 +162,26 @@ export class Cluster {
     return view;
   }
 
-  /** The inspector's heading for a server. */
+  /** A server's heading in the card, or in the Details panel. */
   inspected(id) {
-    return this.frame.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: id });
+    return this.frame.getByRole("region", { name: /^(Selection|Inspector)$/ }).getByRole("heading", { name: id });
   }
 
-  /** Shows a server in the inspector by a click on the ring, and waits until it is there. */
+  /** Selects a server by a click on the ring, and waits for its card. */
   async inspect(id) {
     await this.frame.locator(`[data-server="${id}"]`).click();
     await this.inspected(id).waitFor();
   }
 
-  /** Does something to a server by the inspector's button, which may be folded away: `act("S1", "Crash S1")`. */
+  /** Does something to a server by its button, which may be folded away or only in its context menu: `act("S1", "Crash S1")`. */
   async act(id, name) {
     if (!(await this.inspected(id).isVisible())) await this.inspect(id);
     const folded = this.frame.locator("details:not([open])", { has: this.frame.getByRole("button", { name, exact: true, includeHidden: true }) });
     if (await folded.isVisible()) await folded.locator("summary").click();
-    await this.button(name).click();
+    const button = this.frame.locator(".inspector").getByRole("button", { name, exact: true });
+    if (await button.isVisible() || await this.frame.locator(".details").isVisible()) return button.click();
+    await this.frame.locator(`[data-server="${id}"]`).click({ button: "right" });
+    await this.frame.getByRole("menuitem", { name, exact: true }).click();
   }
 
   /** What the page says each server's key-value state is, S1 first. */

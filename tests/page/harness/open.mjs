@@ -34,7 +34,7 @@ function watch(page, troubles) {
  * `query` is the address after the page's file (`"?seed=7"`); `context` are Playwright's context options (viewport,
  * colorScheme, reducedMotion, ...); `before(page)` runs before the page is fetched; `ready` is the `data-boot` state
  * to wait for, or null; `browser` is another one than the file's; in `realTime` the browser alone gives it frames, as to users; with
- * `defaultScreen` it has no preferences, and otherwise those of preferences.mjs; the other options are the server's.
+ * `panels` Inspect is open; the other options are the server's.
  */
 export async function openPage(t, options = {}) {
   const { query = "", context: contextOptions = {}, before, ready = "running", troublesExpected = false, realTime = false } = options;
@@ -44,7 +44,7 @@ export async function openPage(t, options = {}) {
     // It would answer in the place of the server that the test has.
     serviceWorkers: "block",
     ...contextOptions,
-  }, realTime, options.defaultScreen);
+  }, realTime, options.panels);
   // In this order: a page that is still fetching would complain.
   t.after(async () => {
     await leave();
@@ -86,7 +86,7 @@ export async function openCluster(t, options = {}) {
 
 /** Waits until the past of the run can be gone to. */
 export function pastOpen(page) {
-  return page.locator(".tl-back button:enabled").first().waitFor();
+  return page.locator(".tl-back button:enabled").first().waitFor({ state: "attached" });
 }
 
 /** Opens the dialog with places and branches by its name, which is the way there while there is one branch. */

@@ -41,17 +41,16 @@ function notice(target, names, changed) {
 
 /**
  * A page in a context of its own with Playwright's `options`: `{ page, context, leave }`. After `leave()` another test may have
- * it. It takes animation frames on demand, or `inRealTime` those of the browser. Its panels are open, unless it has the
- * `defaultScreen`.
+ * it. It takes animation frames on demand, or `inRealTime` those of the browser. With `panels`, Inspect is open.
  */
-export async function takePage(browser, options, inRealTime, defaultScreen) {
-  const pages = idlePages(browser, JSON.stringify([options, inRealTime, defaultScreen]));
+export async function takePage(browser, options, inRealTime, panels) {
+  const pages = idlePages(browser, JSON.stringify([options, inRealTime, panels]));
   const taken = pages.pop();
   if (taken) return taken;
   const context = await browser.newContext(options);
   await drawnAlike(context);
   await (inRealTime ? observeActivity : framesOnDemand)(context);
-  if (!defaultScreen) await withPanels(context);
+  if (panels) await withPanels(context);
   const page = await context.newPage();
   const end = context.close.bind(context);
   let lasting = false;

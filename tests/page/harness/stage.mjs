@@ -14,9 +14,9 @@ export async function centre(locator) {
 
 /** Opens the default screen, at 1366×768 unless `context` has another size, and waits until its ring stands still. */
 export async function openStage(t, query, context = {}, more = {}) {
-  const opened = await openCluster(t, { query, defaultScreen: true, context: { viewport: { width: 1366, height: 768 }, ...context }, ...more });
+  const opened = await openCluster(t, { query, context: { viewport: { width: 1366, height: 768 }, ...context }, ...more });
   const { page } = opened;
-  await page.locator(".stage-only .tl-strip").waitFor();
+  await page.locator(".tl-strip").waitFor();
   await settled(page);
   return opened;
 }

@@ -20,7 +20,7 @@ pub struct ActionText {
 }
 
 impl ActionText {
-    const fn new(label: Label, tooltip: Label) -> ActionText {
+    pub const fn new(label: Label, tooltip: Label) -> ActionText {
         ActionText { label, tooltip, name: None }
     }
 
@@ -33,6 +33,24 @@ impl ActionText {
         self.name.map_or_else(|| format!("{} {server}", self.label), |name| name.fill(&[&server]))
     }
 }
+
+pub const SEND: ActionText = ActionText::new(super::SEND, label!("Send the command in the field"));
+pub const CRASH_LEADER: ActionText = ActionText::new(super::CRASH_THE_LEADER, CRASH.tooltip);
+pub const PARTITION: ActionText =
+    ActionText::new(super::CUT_THE_NETWORK, label!("Cut the leader off from the majority"));
+
+// The reasons why an action is disabled.
+pub const NO_LEADER: Label = label!("There is no leader now. Wait for an election.");
+pub const ONE_SERVER: Label = label!("A partition needs at least two servers.");
+pub const NETWORK_IS_WHOLE: Label = label!("No link is cut or slow.");
+pub const NOT_RUNNING: Label = label!("This server is not running. Restart it first.");
+pub const STILL_RUNNING: Label = label!("This server is running. Crash it first.");
+pub const SUSPENDED: Label = label!("This server is suspended. Resume it first.");
+pub const NOT_LEADING: Label = label!("Only a leader can do this.");
+pub const DISK_IS_FAILING: Label = label!("This disk is already failing.");
+pub const NOT_IN_FLIGHT: Label = label!("This message is no longer in flight.");
+pub const LINK_UNCHANGED: Label = label!("This would not change the link.");
+pub const FORBIDDEN: Label = label!("This challenge does not allow that action.");
 
 pub const PROPOSE: ActionText =
     ActionText::new(label!("Send a command…"), label!("Type a command for this server"))

@@ -28,12 +28,6 @@ pub enum Shape {
         at: (i32, i32),
         words: String,
     },
-    /// A halo between two radii; `id` is the unique id of its gradient.
-    Glow {
-        id: String,
-        from: i32,
-        to: i32,
-    },
     Group {
         class: &'static str,
         transform: String,
@@ -57,12 +51,6 @@ impl Shape {
     #[must_use]
     pub fn words(class: &'static str, x: i32, y: i32, words: String) -> Shape {
         Shape::Words { class, at: (x, y), words }
-    }
-
-    /// Returns the offset of the first gradient stop of a halo between the radii `from` and `to`, in percent.
-    #[must_use]
-    pub fn glow_begins(from: i32, to: i32) -> i32 {
-        from * 100 / to.max(1)
     }
 }
 
@@ -88,12 +76,6 @@ impl fmt::Display for Shape {
             Shape::Words { class, at: (x, y), words } => {
                 write!(f, "<text class=\"{class}\" x=\"{x}\" y=\"{y}\">{}</text>", escaped(words))
             }
-            Shape::Glow { id, from, to } => write!(
-                f,
-                "<g class=\"glow\"><radialGradient id=\"{id}\"><stop offset=\"{}%\" class=\"glow-near\"/>\
-                 <stop offset=\"1\" class=\"glow-far\"/></radialGradient><circle r=\"{to}\" fill=\"url(#{id})\"/></g>",
-                Shape::glow_begins(*from, *to)
-            ),
             Shape::Group { class, transform, shapes } => {
                 write!(f, "<g class=\"{class}\" transform=\"{transform}\">")?;
                 shapes.iter().try_for_each(|shape| shape.fmt(f))?;

@@ -204,10 +204,9 @@ impl FirstMinute {
 #[must_use]
 pub fn page_classes(moment: Moment) -> &'static str {
     match moment {
-        Moment::NoLeader => "introducing before-terms before-followers before-client before-entries",
-        Moment::Election(..) => "introducing before-followers before-client before-entries",
-        Moment::Leader(..) => "introducing before-client before-entries",
-        Moment::Ready(_) => "introducing before-entries",
+        Moment::NoLeader => "introducing before-terms before-followers before-entries",
+        Moment::Election(..) => "introducing before-followers before-entries",
+        Moment::Leader(..) | Moment::Ready(_) => "introducing before-entries",
         Moment::Copies(_) | Moment::Crashed(_) => "introducing",
         Moment::Committed(..) | Moment::Kept(_) => "introducing awaits-choice",
     }

@@ -1,6 +1,6 @@
 //! The action that a lesson's `!` line hands to the reader.
 
-use crate::stage::actions::{message_buttons, server_buttons};
+use crate::stage::actions::{Effect, Group, Subject, on, subject_of};
 use crate::stage::client::abbreviate;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_script::script::{Line, Step};
@@ -73,15 +73,15 @@ fn control(action: &Action, world: &World) -> Option<(Target, String)> {
             Some((Target::Group(*groups.first()?), String::new()))
         }
         _ => {
-            let servers =
-                world.servers().map(|server| (Target::Server(server.id()), server_buttons(server, world)));
-            let messages = world.in_flight().map(|flight| {
-                (Target::Message(flight.id), message_buttons(flight.id, flight.held.is_some()))
-            });
-            servers.chain(messages).find_map(|(target, buttons)| {
-                let (_, button) = buttons.iter().find(|(offered, _)| offered == action)?;
-                Some((target, button.text.label.to_string()))
-            })
+            let subject = subject_of(action)?;
+            let target = match subject {
+                Subject::Server(server) => Target::Server(server),
+                Subject::Message(message) => Target::Message(message),
+                _ => return None,
+            };
+            let (offers, effect) = (on(subject, world, &[]), Effect::Apply(vec![action.clone()]));
+            let offer = offers.iter().find(|offer| offer.effect == effect && offer.group != Group::Form)?;
+            Some((target, offer.text.label.to_string()))
         }
     }
 }

@@ -10,7 +10,7 @@ use raftglass_sim::{Action, MessageId, World};
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
     /// Whether the task is about log entries. This is the same for all its steps.
-    pub logs_first: bool,
+    pub has_logs: bool,
     /// The optional parts that are drawn.
     pub details: Vec<Detail>,
     /// The highlighted servers.
@@ -30,7 +30,7 @@ impl Scene {
     pub fn of_challenge(challenge: &Challenge, goals_reached: usize, world: &World) -> Scene {
         let goal = challenge.goals.get(goals_reached);
         Scene {
-            logs_first: has_commands(&challenge.script.lines),
+            has_logs: has_commands(&challenge.script.lines),
             details: vec![Detail::Votes, Detail::Values],
             client: ClientView::of(world),
             servers: goal.iter().flat_map(|goal| named_servers(&goal.text)).collect(),
@@ -51,7 +51,7 @@ impl Scene {
             _ => true,
         };
         let details = Detail::ALL.iter().copied().filter(is_shown).collect();
-        Scene { logs_first: has_commands(lines), details, client: ClientView::of(world), ..Scene::default() }
+        Scene { has_logs: has_commands(lines), details, client: ClientView::of(world), ..Scene::default() }
     }
 
     /// Returns the picture of a lesson that waits at `text`, which begins at index `line`.
@@ -88,9 +88,6 @@ impl Scene {
     #[must_use]
     pub fn class(&self) -> String {
         let mut class = String::from(if self.forbidden.is_some() { "guided challenge" } else { "guided" });
-        if self.logs_first {
-            class.push_str(" logs-first");
-        }
         class.extend(self.details.iter().flat_map(|detail| [" with-", detail.name()]));
         class
     }
@@ -179,10 +176,10 @@ mod tests {
         let entries: Vec<_> =
             shown.entries.iter().map(|(server, index)| (server.number(), index.0)).collect();
         assert_eq!((entries, shown.messages.len()), (vec![(1, 1), (3, 2)], 1));
-        assert_eq!(shown.class(), "guided logs-first with-values");
+        assert_eq!(shown.class(), "guided with-values");
         assert_eq!(
             scene(&format!("{show}\nwait 1ms\n> y"), ""),
-            Scene { logs_first: true, ..Scene::default() }
+            Scene { has_logs: true, ..Scene::default() }
         );
     }
 

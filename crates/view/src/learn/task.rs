@@ -16,7 +16,7 @@ pub enum TaskKind {
     Question,
     /// A question of the Raft user study's quiz.
     StudyQuiz,
-    /// *Write the rules*. A run that is watched from there is laid out like any script, and has no kind.
+    /// *Write the rules*. A run that is watched from there has no kind.
     Rules,
 }
 

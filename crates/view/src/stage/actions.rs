@@ -1,186 +1,296 @@
-//! The table of action buttons for servers and messages, with the label, shortcut and condition of each. Used
-//! by the inspector, the context menu and the keyboard handler.
+//! The table of the user's actions: for each subject, their labels, keys and conditions. The bar, the card, the
+//! context menu, the palette, the keyboard and lessons all read it.
 
+mod earlier_table;
+#[cfg(test)]
+mod tests;
+
+#[doc(hidden)]
+pub use earlier_table::{ActionButton, ButtonRow, message_buttons, server_buttons};
+
+use super::quick_actions::QuickActions;
 use crate::common::keys::Command;
-use raftglass_raft::Role;
-use raftglass_sim::{Action, MessageId, Server, Span, State, StopReason, World};
+use crate::common::views::{LinkState, LinkView};
+use crate::panels::details::MessageDetail;
+use raftglass_node::kv;
+use raftglass_raft::{Index, Payload, Role, ServerId};
+use raftglass_script::script::print_action;
+use raftglass_sim::{Action, MessageId, Micros, Server, Span, State, StopReason, World};
+use raftglass_text::search::palette::page_commands::HEAL;
 use raftglass_text::stage::actions::{self as text, ActionText};
+use raftglass_text::stage::menu::PROPOSE_AGAIN;
+use raftglass_text::{Label, ways};
 
 /// Latency that the *slow disk* action adds to each disk write of a server.
 const SLOW_DISK_LATENCY: Span = Span::millis(50, 150);
 
-/// Generates `server_buttons` and `message_buttons` from a table with one row per button. Omitting a variant
-/// of `Action` is a compile error.
-macro_rules! action_buttons {
-    (
-        server($server:ident, $it:ident, $runs:ident, $connected:ident) {
-            $($on_server:ident { $($server_fields:tt)* } => $server_button:expr,)+
-        }
-        message($message:ident, $held:ident) {
-            $($on_message:ident { $($message_fields:tt)* } => $message_button:expr,)+
-        }
-        without_button { $($other:ident),+ $(,)? }
-    ) => {
-        /// Returns the buttons to show for a server in its current state.
-        #[must_use]
-        pub fn server_buttons($it: &Server, world: &World) -> Vec<ActionButton> {
-            let ($server, $runs) = ($it.id(), $it.running().is_some());
-            let $connected = !world.disconnected().contains($server);
-            shown(vec![$((Action::$on_server { $($server_fields)* }, $server_button)),+])
-        }
-
-        /// Returns the buttons to show for a message in flight: *Release* if the user is holding it,
-        /// otherwise *Hold*, and *Duplicate* and *Drop*.
-        #[must_use]
-        pub fn message_buttons($message: MessageId, $held: bool) -> Vec<ActionButton> {
-            shown(vec![$((Action::$on_message { $($message_fields)* }, $message_button)),+])
-        }
-
-        #[allow(unreachable_patterns, reason = "an action may have several rows")]
-        const _: fn(Action) = |action| match action {
-            $(Action::$on_server { .. })|+ | $(Action::$on_message { .. })|+ | $(Action::$other { .. })|+ => {}
-        };
-    };
-}
-
-action_buttons! {
-    server(server, state, runs, connected) {
-        Timeout { server } => Group::Main.button(time_out_text(state)).key(Command::TimeOut).enabled_if(runs && !state.paused()),
-        Reload { server } => Group::Main.button(text::RELOAD).key(Command::Reload).enabled_if(runs),
-        Crash { server } => Group::Main.button(text::CRASH).key(Command::CrashOrRestart).shown_if(runs),
-        Restart { server } => Group::Main.button(text::RESTART).key(Command::CrashOrRestart).shown_if(!runs),
-        Disconnect { server } => Group::Main.button(text::DISCONNECT).shown_if(connected),
-        Connect { server } => Group::Main.button(text::CONNECT).shown_if(!connected),
-        Pause { server } => Group::More.button(text::PAUSE).shown_if(!state.paused()).enabled_if(runs),
-        Resume { server } => Group::More.button(text::RESUME).shown_if(state.paused()).enabled_if(runs),
-        Freeze { server } => Group::More.button(text::FREEZE).shown_if(state.frozen().is_none()),
-        Thaw { server } => Group::More.button(text::THAW).shown_if(state.frozen().is_some()),
-        FillDisk { server } => Group::DiskFault.button(text::FILL_DISK).shown_if(!state.disk().full() && !state.disk().failing()),
-        FreeDisk { server } => Group::DiskRepair.button(text::FREE_DISK).shown_if(state.disk().full() || state.disk().failing()),
-        FailDisk { server } => Group::DiskFault.button(text::FAIL_DISK).enabled_if(!state.disk().failing()),
-        SlowDisk { server, extra: SLOW_DISK_LATENCY } => Group::DiskFault.button(text::SLOW_DISK).shown_if(!is_slow(state)),
-        SlowDisk { server, extra: Span::NONE } => Group::DiskRepair.button(text::QUICK_DISK).shown_if(is_slow(state)),
-        Lie { server } => Group::DiskFault.button(text::LIE).shown_if(state.disk().cells_after_crash().is_none()),
-        Sync { server } => Group::DiskRepair.button(text::SYNC).shown_if(state.disk().cells_after_crash().is_some()),
-        Wipe { server } => Group::DiskFault.button(text::WIPE).enabled_if(!runs),
-        Repair { server } => Group::DiskRepair.button(text::REPAIR).shown_if(is_corrupt(state)),
-    }
-    message(message, held) {
-        Hold { message } => Group::Main.button(text::HOLD).key(Command::Hold).shown_if(!held),
-        Release { message } => Group::Main.button(text::RELEASE).key(Command::Hold).shown_if(held),
-        Duplicate { message } => Group::Main.button(text::DUPLICATE).key(Command::Duplicate),
-        Drop { message } => Group::Main.button(text::DROP).key(Command::Drop),
-    }
-    // These need a value from an input field, apply to the network, or are for scripts only.
-    without_button {
-        Propose, Ask, Read, Transfer, SetTimer, Turn, Cut, Heal, HealAll, Partition, SlowLink, SetCell, ReloadAll,
-    }
-}
-
-fn time_out_text(server: &Server) -> ActionText {
-    let leads = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
-    if leads { text::TIME_OUT_LEADER } else { text::TIME_OUT }
-}
-
-fn is_slow(server: &Server) -> bool {
-    server.disk().extra_latency() != Span::NONE
-}
-
-fn is_corrupt(server: &Server) -> bool {
-    matches!(server.state(), State::Stopped(StopReason::Corrupt(_)))
-}
-
-fn shown(mut rows: Vec<ActionButton>) -> Vec<ActionButton> {
-    rows.retain(|(_, row)| row.shown);
-    rows
-}
-
-/// An action and the button that triggers it.
-pub type ActionButton = (Action, ButtonRow);
-
-/// The label, group, shortcut and state of an action's button.
+/// The part of the cluster that an action applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ButtonRow {
-    pub text: ActionText,
-    pub group: Group,
-    /// Keyboard shortcut that applies the same action to the selected server or message.
-    pub key: Option<Command>,
-    pub enabled: bool,
-    shown: bool,
+pub enum Subject {
+    Cluster,
+    Server(ServerId),
+    Message(MessageId),
+    Link(ServerId, ServerId),
+    Entry(ServerId, Index),
 }
 
-impl ButtonRow {
-    fn key(self, key: Command) -> ButtonRow {
-        ButtonRow { key: Some(key), ..self }
-    }
-
-    fn enabled_if(self, enabled: bool) -> ButtonRow {
-        ButtonRow { enabled, ..self }
-    }
-
-    fn shown_if(self, shown: bool) -> ButtonRow {
-        ButtonRow { shown, ..self }
-    }
+/// The result of choosing an action.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Effect {
+    Apply(Vec<Action>),
+    /// Sends this command to the leader, or for `None` the next example.
+    Send(Option<String>),
+    /// Moves the focus to the command field, with this server as its target.
+    TypeCommand(ServerId),
 }
 
-/// The section of the inspector that contains a button.
+/// The place of an action among those of its subject.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
     Main,
-    /// Buttons that are collapsed under the heading *More*.
+    /// Collapsed under the heading *More*, or left out of the bar.
     More,
-    /// Buttons that inject a disk fault, collapsed under the heading *Disk faults*.
+    /// Injects a disk fault.
     DiskFault,
-    /// Buttons that undo a disk fault, visible as long as the disk has that fault.
+    /// Undoes a disk fault. It exists only while the disk has that fault.
     DiskRepair,
+    /// Needs a value from a field, which replaces the one in its [`Effect`].
+    Form,
+    /// Changes one direction of a link: from the first server to the second.
+    Direction(ServerId, ServerId),
+}
+
+/// A row of the table: an action as it is offered in the cluster's current state.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Offer {
+    pub text: ActionText,
+    /// The label together with the subject, such as "Crash S1".
+    pub name: String,
+    pub group: Group,
+    /// The shortcut, which applies while the subject is selected.
+    pub key: Option<Command>,
+    pub effect: Effect,
+    /// The reason why the action is disabled; `None` if it is enabled.
+    pub refusal: Option<Label>,
+}
+
+/// Returns the actions on `subject`. `forbidden` has the first words of those that a challenge does not allow.
+#[must_use]
+pub fn on(subject: Subject, world: &World, forbidden: &[&str]) -> Vec<Offer> {
+    let offers = match subject {
+        Subject::Cluster => Some(cluster_rows(world)),
+        Subject::Server(id) => world.server(id).map(|server| server_rows(server, world)),
+        Subject::Message(id) => (world.in_flight().find(|flight| flight.id == id))
+            .map(|flight| on_message(&MessageDetail::new(flight, world), &[])),
+        Subject::Link(one, other) => Some(link_rows(&LinkView::between(world, one, other))),
+        Subject::Entry(server, index) => entry_rows(world, server, index),
+    };
+    restricted(offers.unwrap_or_default(), forbidden)
+}
+
+/// Returns the actions on the whole cluster. Unlike [`on`], it adds no other rows to the first download.
+#[must_use]
+pub fn on_cluster(world: &World, forbidden: &[&str]) -> Vec<Offer> {
+    restricted(cluster_rows(world), forbidden)
+}
+
+/// Returns the actions on a message, which may have arrived since it was selected.
+#[must_use]
+pub fn on_message(detail: &MessageDetail, forbidden: &[&str]) -> Vec<Offer> {
+    let (from, to) = &detail.ends;
+    let offers = message_rows(detail.id, detail.held).into_iter().map(|offer| {
+        let name = raftglass_text::message_button(offer.text.label, detail.title, from, to);
+        Offer { name, ..offer.needs(detail.in_flight, text::NOT_IN_FLIGHT) }
+    });
+    restricted(offers.collect(), forbidden)
+}
+
+/// Returns the subject whose rows contain `action`, or `None` for an action that only scripts and panels have.
+#[must_use]
+pub fn subject_of(action: &Action) -> Option<Subject> {
+    use Action::*;
+    match *action {
+        Propose { server, .. }
+        | Read { server, .. }
+        | Transfer { server, .. }
+        | SetTimer { server, .. }
+        | Timeout { server }
+        | Crash { server }
+        | Restart { server }
+        | Reload { server }
+        | Disconnect { server }
+        | Connect { server }
+        | Pause { server }
+        | Resume { server }
+        | Freeze { server }
+        | Thaw { server }
+        | FillDisk { server }
+        | FreeDisk { server }
+        | FailDisk { server }
+        | SlowDisk { server, .. }
+        | Lie { server }
+        | Sync { server }
+        | Wipe { server }
+        | Repair { server } => Some(Subject::Server(server)),
+        Hold { message } | Release { message } | Duplicate { message } | Drop { message } => {
+            Some(Subject::Message(message))
+        }
+        Cut { from, to } | Heal { from, to } | SlowLink { from, to, .. } => Some(Subject::Link(from, to)),
+        HealAll | Partition { .. } => Some(Subject::Cluster),
+        Ask { .. } | Turn { .. } | SetCell { .. } | ReloadAll => None,
+    }
+}
+
+fn cluster_rows(world: &World) -> Vec<Offer> {
+    let QuickActions { leader, stopped, has_faulty_link, partition } = QuickActions::of(world);
+    let with_leader = |offer: Offer| offer.needs(leader.is_some(), text::NO_LEADER);
+    let (partitions, heals) =
+        if has_faulty_link { (Group::More, Group::Main) } else { (Group::Main, Group::More) };
+    let mut rows = vec![
+        with_leader(Group::Main.offer(text::SEND, Effect::Send(None))),
+        with_leader(Group::Main.row(text::CRASH_LEADER, leader.map(|server| Action::Crash { server }))),
+        with_leader(
+            partitions.row(text::PARTITION, partition).needs(world.members().len() > 1, text::ONE_SERVER),
+        ),
+        heals
+            .row(ActionText::new(HEAL, HEAL), [Action::HealAll])
+            .needs(has_faulty_link, text::NETWORK_IS_WHOLE),
+    ];
+    rows.extend(
+        stopped.map(|server| Group::Main.row(text::RESTART, [Action::Restart { server }]).of(server)),
+    );
+    rows
+}
+
+#[rustfmt::skip]
+fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
+    use Group::{DiskFault, DiskRepair, Form, Main, More};
+    let (server, disk) = (state.id(), state.disk());
+    let (runs, paused, frozen) = (state.running().is_some(), state.paused(), state.frozen().is_some());
+    let leads = state.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
+    let connected = !world.disconnected().contains(server);
+    let (is_broken, is_slow) = (disk.full() || disk.failing(), disk.extra_latency() != Span::NONE);
+    let lies = disk.cells_after_crash().is_some();
+    let is_corrupt = matches!(state.state(), State::Stopped(StopReason::Corrupt(_)));
+    let running = |offer: Offer| offer.needs(runs, text::NOT_RUNNING);
+    let active = |offer: Offer| running(offer).needs(!paused, text::SUSPENDED);
+    let leading = |offer: Offer| active(offer).needs(leads, text::NOT_LEADING);
+    let time_out = if leads { text::TIME_OUT_LEADER } else { text::TIME_OUT };
+    // Whether the row exists in this state, and the row.
+    let rows = [
+        (runs,        Main.row(text::CRASH, [Action::Crash { server }]).key(Command::CrashOrRestart)),
+        (!runs,       Main.row(text::RESTART, [Action::Restart { server }]).key(Command::CrashOrRestart)),
+        (true,        active(Main.row(time_out, [Action::Timeout { server }]).key(Command::TimeOut))),
+        (true,        running(Main.row(text::RELOAD, [Action::Reload { server }]).key(Command::Reload))),
+        (connected,   Main.row(text::DISCONNECT, [Action::Disconnect { server }])),
+        (!connected,  Main.row(text::CONNECT, [Action::Connect { server }])),
+        (true,        running(Main.offer(text::PROPOSE, Effect::TypeCommand(server)))),
+        (!paused,     running(More.row(text::PAUSE, [Action::Pause { server }]))),
+        (paused,      running(More.row(text::RESUME, [Action::Resume { server }]))),
+        (!frozen,     More.row(text::FREEZE, [Action::Freeze { server }])),
+        (frozen,      More.row(text::THAW, [Action::Thaw { server }])),
+        (true,        running(Form.row(text::SET_TIMER, [Action::SetTimer { server, after: Micros::ZERO }]))),
+        (true,        leading(Form.row(text::TRANSFER, [Action::Transfer { server, to: server }]))),
+        (true,        leading(Form.row(text::READ, [Action::Read { server, key: String::new() }]))),
+        (!is_broken,  DiskFault.row(text::FILL_DISK, [Action::FillDisk { server }])),
+        (is_broken,   DiskRepair.row(text::FREE_DISK, [Action::FreeDisk { server }])),
+        (true,        DiskFault.row(text::FAIL_DISK, [Action::FailDisk { server }]).needs(!disk.failing(), text::DISK_IS_FAILING)),
+        (!is_slow,    DiskFault.row(text::SLOW_DISK, [Action::SlowDisk { server, extra: SLOW_DISK_LATENCY }])),
+        (is_slow,     DiskRepair.row(text::QUICK_DISK, [Action::SlowDisk { server, extra: Span::NONE }])),
+        (!lies,       DiskFault.row(text::LIE, [Action::Lie { server }])),
+        (lies,        DiskRepair.row(text::SYNC, [Action::Sync { server }])),
+        (true,        DiskFault.row(text::WIPE, [Action::Wipe { server }]).needs(!runs, text::STILL_RUNNING)),
+        (is_corrupt,  DiskRepair.row(text::REPAIR, [Action::Repair { server }])),
+    ];
+    rows.into_iter().filter(|(exists, _)| *exists).map(|(_, offer)| offer.of(server)).collect()
+}
+
+fn message_rows(message: MessageId, held: bool) -> Vec<Offer> {
+    let hold = match held {
+        true => Group::Main.row(text::RELEASE, [Action::Release { message }]),
+        false => Group::Main.row(text::HOLD, [Action::Hold { message }]),
+    };
+    vec![
+        hold.key(Command::Hold),
+        Group::Main.row(text::DUPLICATE, [Action::Duplicate { message }]).key(Command::Duplicate),
+        Group::Main.row(text::DROP, [Action::Drop { message }]).key(Command::Drop),
+    ]
+}
+
+fn link_rows(&LinkView { one, other, there, back }: &LinkView) -> Vec<Offer> {
+    type Change = fn(LinkState, ServerId, ServerId) -> Vec<Action>;
+    let changes: [(Label, Change); 3] =
+        [(ways::CUT, LinkState::cut), (ways::SLOW, LinkState::slowed), (ways::HEAL, LinkState::healed)];
+    let mut rows = Vec::new();
+    for (label, change) in changes {
+        let (there, back) = (change(there, one, other), change(back, other, one));
+        for group in [Group::Main, Group::Direction(one, other), Group::Direction(other, one)] {
+            let (name, actions) = match group {
+                Group::Direction(from, to) => (
+                    raftglass_text::link_direction_button(label, from, to),
+                    if from == one { there.clone() } else { back.clone() },
+                ),
+                _ => (raftglass_text::link_button(label, one, other), [&there[..], &back[..]].concat()),
+            };
+            let has_effect = !actions.is_empty();
+            let row = group.row(ActionText::new(label, label), actions);
+            rows.push(Offer { name, ..row.needs(has_effect, text::LINK_UNCHANGED) });
+        }
+    }
+    rows
+}
+
+fn entry_rows(world: &World, server: ServerId, index: Index) -> Option<Vec<Offer>> {
+    let server = world.server(server)?;
+    let log = server.raft().map_or(server.disk().durable().log(), |raft| raft.log());
+    let Payload::Command(bytes) = &log.get(index)?.payload else { return None };
+    // Without the client's name and serial number, or the command would be suppressed as a duplicate.
+    let command = std::str::from_utf8(bytes).ok()?.parse::<kv::Proposal>().ok()?.command.to_string();
+    Some(vec![Group::Main.offer(ActionText::new(PROPOSE_AGAIN, PROPOSE_AGAIN), Effect::Send(Some(command)))])
+}
+
+/// Disables the actions whose first word in a script is `forbidden`.
+fn restricted(mut offers: Vec<Offer>, forbidden: &[&str]) -> Vec<Offer> {
+    let forbids = |line: &str| line.split(' ').next().is_some_and(|word| forbidden.contains(&word));
+    for offer in offers.iter_mut().filter(|_| !forbidden.is_empty()) {
+        let is_forbidden = match &offer.effect {
+            Effect::Apply(actions) => actions.iter().any(|action| forbids(&print_action(action))),
+            Effect::Send(_) | Effect::TypeCommand(_) => forbids("propose"),
+        };
+        if is_forbidden {
+            offer.refusal = Some(text::FORBIDDEN);
+        }
+    }
+    offers
 }
 
 impl Group {
-    fn button(self, text: ActionText) -> ButtonRow {
-        ButtonRow { text, group: self, key: None, enabled: true, shown: true }
+    fn offer(self, text: ActionText, effect: Effect) -> Offer {
+        Offer { text, name: text.label.to_string(), group: self, key: None, effect, refusal: None }
+    }
+
+    fn row(self, text: ActionText, actions: impl IntoIterator<Item = Action>) -> Offer {
+        self.offer(text, Effect::Apply(actions.into_iter().collect()))
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::common::views;
-    use raftglass_raft::ServerId;
-    use raftglass_sim::{Micros, Setup};
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn timeout_of_a_leader_is_labelled_as_a_heartbeat() {
-        let mut world = World::new(Setup::new(7, 3)).expect("a world");
-        world.advance_to(Micros::from_millis(1_000));
-        let (leader, _) = views::leader(&world).expect("a leader");
-        for server in world.servers() {
-            let expected = if server.id() == leader { "Time out (heartbeat)" } else { "Time out" };
-            assert_eq!(server_buttons(server, &world)[0].1.text.label.as_str(), expected);
-        }
+impl Offer {
+    /// Returns whether a challenge does not allow the action. It then has no button.
+    #[must_use]
+    pub fn is_forbidden(&self) -> bool {
+        self.refusal == Some(text::FORBIDDEN)
     }
 
-    #[test]
-    fn simulator_accepts_every_enabled_action() {
-        let id = ServerId::new(1).expect("S1");
-        let mut worlds = vec![World::new(Setup::new(1, 3)).expect("a world")];
-        let mut pressed = BTreeSet::new();
-        for _ in 0..3 {
-            for world in std::mem::take(&mut worlds) {
-                let buttons = server_buttons(world.server(id).expect("S1"), &world);
-                let keys: Vec<_> = buttons.iter().filter_map(|(_, row)| row.key).collect();
-                assert_eq!(keys, [Command::TimeOut, Command::Reload, Command::CrashOrRestart]);
-                for (action, row) in buttons.into_iter().filter(|(_, row)| row.enabled) {
-                    let mut world = world.clone();
-                    let outcome = world.act(action.clone());
-                    assert!(outcome.is_ok(), "{action:?}: {outcome:?}");
-                    pressed.insert(row.text.name(id));
-                    worlds.push(world);
-                }
-            }
-        }
-        // Every row except the one that repairs a corrupt disk.
-        assert_eq!(pressed.len(), 18, "{pressed:?}");
-        assert!(pressed.contains("Crash S1") && pressed.contains("Fill disk of S1"), "{pressed:?}");
+    fn key(self, key: Command) -> Offer {
+        Offer { key: Some(key), ..self }
+    }
+
+    fn of(self, server: ServerId) -> Offer {
+        Offer { name: self.text.name(server), ..self }
+    }
+
+    /// Disables the action unless `condition` holds. The first reason is the one that the user sees.
+    fn needs(self, condition: bool, reason: Label) -> Offer {
+        Offer { refusal: self.refusal.or((!condition).then_some(reason)), ..self }
     }
 }

@@ -50,12 +50,12 @@ pub const TIMER_GAP: f64 = 6.0;
 const CAPTION_GAP: f64 = 6.0;
 
 /// Returns the padding above and below the ring of servers, in CSS pixels: little in a short drawing area,
-/// enough for a leader's halo in a tall one.
+/// more in a tall one.
 fn padding(height: f64) -> f64 {
     ((height - 160.0) * 0.08).clamp(0.0, 24.0)
 }
 
-/// Maximum radius of a server's disc in a ring that shares the screen with panels, in CSS pixels.
+/// Maximum radius of a server's disc in a ring that fills its area, in CSS pixels.
 const MAX_RADIUS: f64 = 46.0;
 
 /// Desired minimum gap between two servers without captions, in CSS pixels.
@@ -67,7 +67,7 @@ const ONE_LINE_CAPTION: Point = Point { x: 130.0, y: 18.0 };
 /// Width and height of a server's two-line caption, in CSS pixels.
 const TWO_LINE_CAPTION: Point = Point { x: 82.0, y: 32.0 };
 
-/// Distance by which a leader's halo extends beyond its disc, in CSS pixels.
+/// Minimum distance from a server's disc to the side of the stage, in CSS pixels.
 pub const HALO: f64 = 26.0;
 
 /// Distance in CSS pixels from a server's timer arc to the center of a departing or arriving message, so that

@@ -89,7 +89,7 @@ impl Motion for World {
                 held: flight.held.is_some(),
             };
             visit(moving, &|| MessageLabel {
-                icon: Glyph::of(message).into(),
+                icon: Glyph::in_cluster(message, self).into(),
                 kind: message.kind().name(),
                 from: message.from,
                 to: message.to,

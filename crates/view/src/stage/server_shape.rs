@@ -3,12 +3,12 @@
 use crate::common::server_names::Names;
 use crate::common::shape::Shape;
 use crate::common::views::{RoleView, ServerView, term_colour};
-use crate::stage::geometry::{Caption, HALO, TIMER_GAP};
+use crate::stage::geometry::{Caption, TIMER_GAP};
 use raftglass_raft::Term;
 use raftglass_text as text;
 
 /// The drawing of a server, relative to its position on the ring. A leader has a filled disc and a crown, a
-/// candidate has a dashed edge, and a stopped server has a cross on its rim.
+/// candidate has a dashed edge, and a stopped server has a cross and its disk on its rim.
 #[derive(Clone, Copy)]
 pub struct ServerShape<'a> {
     pub view: &'a ServerView,
@@ -18,14 +18,12 @@ pub struct ServerShape<'a> {
     pub names: &'a Names,
 }
 
-const CYLINDER: &str = "M-9-7A9 3.5 0 0 1 9-7V7A9 3.5 0 0 1-9 7ZM9-7A9 3.5 0 0 1-9-7";
+/// SVG path of the icon for a disk.
+pub const CYLINDER: &str = "M-9-7A9 3.5 0 0 1 9-7V7A9 3.5 0 0 1-9 7ZM9-7A9 3.5 0 0 1-9-7";
 
-const DISK_ICON: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-2-4.5V-1.5H2V-4.5M-2.5 4.5V1H2.5V4.5";
-
-/// The SVG gradients of a disc's sheen and shadow, as markup.
-pub const SHADES: &str = "<radialGradient id=\"sheen\" cx=\".35\" cy=\".25\" r=\".85\"><stop offset=\"0\" class=\"sheen-light\"/>\
-    <stop offset=\".55\" class=\"sheen-none\"/><stop offset=\"1\" class=\"sheen-dark\"/></radialGradient>\
-    <radialGradient id=\"shade\"><stop offset=\".5\" class=\"shade-near\"/><stop offset=\"1\" class=\"shade-far\"/></radialGradient>";
+/// The SVG definitions that the shapes need. There are none any more.
+#[doc(hidden)]
+pub const SHADES: &str = "";
 
 /// SVG path of the icon for a disk that loses writes that it has reported as durable.
 pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
@@ -62,20 +60,11 @@ impl ServerShape<'_> {
     /// Returns the shapes of the server's disc, which are drawn beneath the timer arc.
     #[must_use]
     pub fn disc(&self) -> Vec<Shape> {
-        let ServerShape { view, radius, .. } = *self;
-        let mut shapes = vec![Shape::Circle { class: "shade", at: (0, radius / 6), radius: radius + 16 }];
-        if view.standing == RoleView::Leader {
-            // Its colour is the term's, so each leader has a gradient of its own.
-            let id = format!("glow-{}-{}", view.id, term_colour(view.term));
-            shapes.push(Shape::Glow { id, from: radius, to: radius + HALO as i32 });
-        }
-        shapes.extend([
+        vec![
             Shape::circle("focus", self.ring() + 5),
             Shape::circle("timer-track", self.ring()),
-            Shape::circle("disc", radius),
-            Shape::circle("sheen", radius),
-        ]);
-        shapes
+            Shape::circle("disc", self.radius),
+        ]
     }
 
     /// Returns the shapes of the server's labels, emblem and badges.
@@ -90,8 +79,9 @@ impl ServerShape<'_> {
         let diagonal = ring * 7 / 10;
         if view.disk_lies {
             shapes.push(badge("lies", LIES, (diagonal, -diagonal), "1.35"));
-        } else if view.writes > 0 {
-            shapes.push(badge("writing", DISK_ICON, (diagonal, -diagonal), "1"));
+        }
+        if view.writes > 0 || view.standing == RoleView::Stopped {
+            shapes.push(self.disk());
         }
         if view.cut_off {
             shapes.push(badge("unplugged", UNPLUGGED, (-diagonal, -diagonal), "1.35"));
@@ -100,22 +90,13 @@ impl ServerShape<'_> {
         shapes
     }
 
-    /// Returns the server's disk, a small cylinder on its rim, with the term for a stopped server to show.
+    /// Returns the server's disk, a cylinder on its rim. It is drawn during a write, and when nothing else is left.
     #[must_use]
     pub fn disk(&self) -> Shape {
-        let offset = self.ring() * 3 / 4;
-        let term = Shape::words("", 0, 7, self.view.term.to_string());
-        let cylinder = Shape::Group {
-            class: "",
-            transform: String::new(),
-            shapes: vec![Shape::path("", CYLINDER), term],
-        };
-        let size = if self.radius < SMALL_RADIUS { "0.7" } else { "1" };
-        Shape::Group {
-            class: "disk",
-            transform: format!("translate({offset} {offset}) scale({size})"),
-            shapes: vec![cylinder],
-        }
+        let offset = self.ring() * 4 / 5;
+        let size = if self.radius < SMALL_RADIUS { "0.8" } else { "1.1" };
+        let transform = Some(format!("translate({offset} {offset}) scale({size})"));
+        Shape::Path { class: "disk".into(), d: CYLINDER.into(), transform }
     }
 
     /// Returns the status that follows the role in the server's caption, such as that it is paused or whom it

@@ -24,7 +24,7 @@ impl LessonTools {
     }
 
     /// Handles a key of the slides, or returns it to them if the figure has no step in its direction.
-    pub(super) fn handle_slide_key(&mut self, context: &mut PanelContext, key: &'static str) {
+    pub(super) fn route_slide_key(&mut self, context: &mut PanelContext, key: &'static str) {
         let has_step = |press: &Press| match self.learning.has_steps() {
             true => self.learning.step_message(*press).is_some(),
             false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),

@@ -3,8 +3,10 @@
 use super::OpenRun;
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::dom::query::find;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::panels::dock::resize_handle;
+use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
 use raftglass_run::Pace;
 use raftglass_view::learn::staging::is_staging;
@@ -125,18 +127,25 @@ impl OpenRun {
         if std::mem::take(&mut self.docks_changed) {
             resize_handle::update_aria_values(&page);
         }
+        if let Some(panel) = self.revealed_panel.take().filter(|_| !docks_are_beside_stage()) {
+            find(&format!(".page:not(.figure) .shows-{}", panel.name()))
+                .inspect(|dock| dock.scroll_into_view_with_bool(false));
+        }
     }
 
     /// Lays out the ring of servers for an area of this size in CSS pixels. Returns `true` if the layout has
     /// changed.
     pub(super) fn layout_ring(&mut self, width: f64, height: f64) -> bool {
         self.docks_changed = true;
-        let layout = if self.is_stage_only() { Ring::round } else { Ring::new };
-        let ring = layout(self.world().members().len(), width, height);
+        let ring = Ring::round(self.world().members().len(), width, height);
         let changed = *self.ring != ring;
         if changed {
             self.scale = scale_transform(&ring);
             self.ring = Rc::new(ring);
+            // The place of the selection's card depends on the window.
+            if self.panels_open && self.selection != Selection::Nothing {
+                self.refresh_now();
+            }
         }
         changed
     }

@@ -1,21 +1,18 @@
 //! Drives the open run through the steps of the introduction.
 
 use super::OpenRun;
+use crate::page::app::lazy;
+use crate::page::app::tools::RunEvent;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::opening;
 use crate::page::common::widgets::buttons::Button;
-use crate::page::lazy;
 use crate::page::learn::introduction::IntroductionCard;
 use crate::page::learn::next_task::{FinishedTask, next_button};
-use raftglass_embed::Layout;
 use raftglass_raft::{Index, ServerId};
-use raftglass_sim::{Action, Micros, RequestOutcome};
-use raftglass_text::learn::introduction as text;
+use raftglass_sim::{Action, Micros};
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::introduction::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
-use std::mem;
-use yew::{Html, html};
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
@@ -28,8 +25,6 @@ pub struct Introduction {
     guess: Option<bool>,
     /// Whether `prefers-reduced-motion` is set, so that nothing moves while a card is read.
     reduced_motion: bool,
-    /// The layout to restore when the introduction ends.
-    layout: Layout,
 }
 
 /// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
@@ -59,13 +54,7 @@ impl OpenRun {
             step_start: self.session.now(),
             guess: None,
             reduced_motion: reduced_motion.is_some_and(|query| query.matches()),
-            layout: mem::take(&mut self.layout),
         });
-    }
-
-    /// Returns the user's layout, even while the introduction replaces it.
-    pub fn user_layout(&self) -> Layout {
-        self.introduction.as_ref().map_or(self.layout, |introduction| introduction.layout)
     }
 
     pub fn is_introducing(&self) -> bool {
@@ -80,10 +69,9 @@ impl OpenRun {
         matches!(self.introduction_moment(), Some(Moment::Committed(..)))
     }
 
-    /// Returns the page's CSS classes: `introducing` during the introduction, `introduced` after it, and
-    /// `None` if there was none.
+    /// Returns the page's CSS classes: `None` outside the introduction.
     pub fn introduction_class(&self) -> Option<&'static str> {
-        self.introduction_moment().map(page_classes).or(self.introduced.then_some("introduced"))
+        self.introduction_moment().map(page_classes)
     }
 
     /// Maps shortcuts and selections to their meaning during the introduction. Other shortcuts end the
@@ -101,7 +89,7 @@ impl OpenRun {
             Msg::Key(Command::SelectServer(_)) if self.is_asking() => Msg::IntroductionNext,
             Msg::Key(Command::Back) => Msg::IntroductionBack,
             Msg::Key(Command::Deselect) => Msg::EndIntroduction,
-            // The inspector is hidden during the introduction, so a click only advances it.
+            // There is no card during the introduction, so a click only advances it.
             Msg::Select(_) => Msg::Select(Selection::Nothing),
             Msg::Key(_) => {
                 self.end_introduction();
@@ -112,11 +100,11 @@ impl OpenRun {
     }
 
     pub(super) fn end_introduction(&mut self) {
-        if let Some(introduction) = self.introduction.take() {
-            (self.layout, self.introduced) = (introduction.layout, true);
+        if self.introduction.take().is_some() {
             if self.session.is_past() {
                 self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
+            self.notify(RunEvent::IntroductionEnded);
             self.playback.playing = true;
         }
     }
@@ -235,19 +223,5 @@ impl OpenRun {
             lesson: is_last.then(lesson_button).flatten().map(|button| button.label),
             on,
         })
-    }
-
-    /// Renders the client whose command the introduction follows.
-    pub(super) fn view_client(&self) -> Html {
-        let request = self.world().requests().last();
-        let answered =
-            request.is_some_and(|request| matches!(request.outcome, RequestOutcome::Answered { .. }));
-        html! {
-            <p class="client">
-                <b>{ text::CLIENT }</b>
-                <code>{ raftglass_text::COMMAND_HINT }</code>
-                <span>{ text::client(request.map(|request| request.server), answered) }</span>
-            </p>
-        }
     }
 }

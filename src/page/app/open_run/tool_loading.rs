@@ -1,11 +1,11 @@
 //! The level of the tools that the run needs, and the messages that wait for it.
 
 use super::OpenRun;
+use crate::page::app::lazy::{self, Level, Loaded};
 use crate::page::common::browser::{PageSession, task_runs};
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Msg, ToolMsg};
-use crate::page::lazy::{self, Level, Loaded};
 use raftglass_node::kv;
 use raftglass_script::script;
 use raftglass_sim::Setup;
@@ -21,13 +21,14 @@ pub(super) fn may_have_task(session: &PageSession) -> bool {
 
 impl OpenRun {
     pub fn needed_level(&self) -> Level {
-        let of_screen = if !self.is_stage_only() && !self.is_introducing() {
-            Level::Panels
-        } else if self.may_have_task {
-            Level::Lessons
-        } else {
-            Level::Stage
-        };
+        let of_screen =
+            if self.shows_panels() || self.tools.as_ref().is_some_and(|tools| tools.needs_panels()) {
+                Level::Panels
+            } else if self.may_have_task {
+                Level::Lessons
+            } else {
+                Level::Stage
+            };
         self.deferred.iter().map(|msg| self.level_of_message(msg)).fold(of_screen, Level::max)
     }
 
@@ -53,7 +54,8 @@ impl OpenRun {
                 ToolMsg::Learn(_) | ToolMsg::Task(_) => Level::Lessons,
                 _ => Level::Panels,
             },
-            Msg::Key(Command::Present) => Level::Stage,
+            Msg::Key(Command::Present | Command::TimeOut | Command::CrashOrRestart | Command::Reload)
+            | Msg::Key(Command::Drop | Command::Hold | Command::Duplicate) => Level::Stage,
             Msg::Key(Command::PreviousDecision | Command::NextDecision) => Level::Panels,
             // While no tools can be loaded, a typing error is still reported.
             Msg::Propose(input) if self.tools.is_some() && may_be_script_line(input) => Level::Panels,

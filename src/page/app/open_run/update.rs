@@ -1,9 +1,9 @@
 //! The open run's message handler: actions, commands, playback, selection and keyboard shortcuts.
 
-use super::{OpenRun, ShownReason};
+use super::{BriefNotice, OpenRun, ShownReason};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::{Msg, Selection, ToolMsg};
-use crate::page::stage::command_input;
+use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::{CommandError, LastCommand, refusal_message};
 use raftglass_embed::{Layout, Panel};
 use raftglass_node::kv;
@@ -13,7 +13,6 @@ use raftglass_script::script;
 use raftglass_sim::{Action, Micros, Outcome, Place};
 use raftglass_view::common::keys::Command;
 use raftglass_view::common::views;
-use raftglass_view::stage::actions::{message_buttons, server_buttons};
 use raftglass_view::stage::narration::is_worth_telling;
 use raftglass_view::stage::quick_actions::next_command;
 use raftglass_view::stage::speed_slider;
@@ -29,6 +28,7 @@ impl OpenRun {
             self.deferred.push(msg);
             return true;
         }
+        self.age_notices(&msg);
         let actions = self.world().record().actions().len();
         match msg {
             Msg::Frame(elapsed_ms) => return self.frame(elapsed_ms),
@@ -47,14 +47,12 @@ impl OpenRun {
             Msg::Act(action) => self.act_for_user(&[action]),
             Msg::ActAll(actions) => self.act_for_user(&actions),
             Msg::Propose(command) => self.propose(&command),
-            Msg::ProposeExample => {
-                self.target = None;
-                self.propose(&next_command(self.world()));
-            }
+            Msg::ProposeExample => self.propose(&next_command(self.world())),
+            Msg::BriefNotice(text) => self.notice = Some(BriefNotice { text, age_ms: 0.0 }),
             Msg::SetTarget(target) => self.target = target,
             Msg::FocusCommandLine(server) => {
                 self.target = Some(server);
-                command_input::focus();
+                focus_command();
             }
             Msg::PlayPause => self.play_pause(),
             Msg::RetrySaving => self.retry_saving(),
@@ -69,11 +67,12 @@ impl OpenRun {
             Msg::Speed(speed) => self.playback.set_speed(speed),
             Msg::Select(selection) => self.select(selection),
             Msg::ShowPanel(panel) => {
-                self.set_panels(self.layout.with(panel), self.panels_open || self.has_optional_panels())
+                self.revealed_panel = Some(panel);
+                self.set_panels(self.layout.with(panel), true);
             }
             Msg::RaisePanel(panel) => self.set_panels(self.layout.with(panel), self.panels_open),
             Msg::TogglePanels => self.set_panels(self.layout, !self.panels_open),
-            Msg::SetLayout(layout) => self.set_panels(layout, self.panels_open || self.has_optional_panels()),
+            Msg::SetLayout(layout) => self.set_panels(layout, true),
             Msg::Tool(msg) => return self.forward_to_tools(&msg),
             Msg::Key(command) | Msg::Command(command) => self.handle_key(command),
             _ => return false,
@@ -97,8 +96,8 @@ impl OpenRun {
 
     /// Closes a message's card once the user `has_acted`, and continues a run that the card has paused.
     fn close_message_card(&mut self, has_acted: bool) {
-        self.resumes_after_card &= self.is_stage_only() && !self.playback.playing;
-        if has_acted && self.is_stage_only() && matches!(self.selection, Selection::Message(_)) {
+        self.resumes_after_card &= !self.panels_open && !self.playback.playing;
+        if has_acted && !self.panels_open && matches!(self.selection, Selection::Message(_)) {
             self.selection = Selection::Nothing;
         }
         if !matches!(self.selection, Selection::Message(_)) {
@@ -126,7 +125,7 @@ impl OpenRun {
     /// Applies an action, or shows a notice with the reason why it was rejected.
     pub(super) fn act(&mut self, action: Action) {
         if let Err(error) = self.try_act(action) {
-            self.on.emit(Msg::Notice(refusal_message(&error)));
+            self.on.emit(Msg::BriefNotice(refusal_message(&error).into()));
         }
     }
 
@@ -187,6 +186,10 @@ impl OpenRun {
     }
 
     fn select(&mut self, selection: Selection) {
+        // The selection takes the place of *Why?*.
+        if self.reason().is_some() {
+            self.toggle_why();
+        }
         self.set_selection(selection);
         if selection != Selection::Nothing {
             self.layout = self.layout.raising(Panel::Details);
@@ -246,12 +249,18 @@ impl OpenRun {
                 self.select_server(views::leader(self.world()).map(|(leader, _)| leader))
             }
             Command::NextMessage => self.select_next_message(),
-            Command::CommandLine => command_input::focus(),
+            Command::CommandLine => focus_command(),
             Command::Deselect if self.reason().is_some() => self.toggle_why(),
             Command::Deselect if !self.notify(RunEvent::Escape) => {
                 self.selection = Selection::Nothing;
             }
-            other => self.act_on_selection(other),
+            key => {
+                let action =
+                    self.tools.as_ref().zip(self.selection.subject()).and_then(|(tools, subject)| {
+                        tools.action_for_key(subject, self.world(), &self.forbidden, key)
+                    });
+                action.map(|msg| self.handle_message(msg));
+            }
         }
     }
 
@@ -269,21 +278,6 @@ impl OpenRun {
         };
         if let Some(next) = next {
             self.select(Selection::Message(next));
-        }
-    }
-
-    /// Applies the selected server's or message's action that has this shortcut, if any.
-    fn act_on_selection(&mut self, key: Command) {
-        let world = self.world();
-        let buttons = match (self.selection, self.selection.server().and_then(|id| world.server(id))) {
-            (Selection::Message(id), _) => {
-                message_buttons(id, world.in_flight().any(|flight| flight.id == id && flight.held.is_some()))
-            }
-            (_, Some(server)) => server_buttons(server, world),
-            _ => return,
-        };
-        if let Some((action, _)) = buttons.into_iter().find(|(_, row)| row.key == Some(key)) {
-            self.act_for_user(&[action]);
         }
     }
 }

@@ -4,7 +4,7 @@ use super::web_storage::{Area, WebStorage};
 use super::{failed_writes, wait};
 use js_sys::{Date, Object, Reflect};
 use raftglass_node::store::Storage as _;
-use raftglass_run::RunId;
+use raftglass_run::{Header, RunId};
 use raftglass_text as text;
 use wasm_bindgen::JsValue;
 
@@ -55,4 +55,9 @@ pub fn format_date_time(milliseconds: f64, language: &str) -> String {
         let _ = Reflect::set(&style, &part.into(), &length.into());
     }
     Date::new(&JsValue::from_f64(milliseconds)).to_locale_string(language, &style).into()
+}
+
+/// Returns the header of a stored run, if it is readable.
+pub fn run_header(storage: &WebStorage, run: &RunId) -> Option<Header> {
+    Header::parse(&storage.get(&run.header_key())?).ok()
 }

@@ -1,4 +1,4 @@
-//! Finds and focuses elements of the document.
+//! Finds, focuses and styles elements of the document.
 
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, SvgElement, window};
@@ -20,4 +20,9 @@ pub fn focus(element: &Element) {
     } else if let Some(element) = element.dyn_ref::<SvgElement>() {
         element.focus().ok();
     }
+}
+
+/// Sets a style property of an HTML element.
+pub fn set_style(element: &Element, name: &str, value: &str) {
+    element.unchecked_ref::<HtmlElement>().style().set_property(name, value).ok();
 }

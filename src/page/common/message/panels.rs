@@ -100,8 +100,6 @@ pub enum InvariantsMsg {
 /// A message for the network panel.
 #[derive(Debug)]
 pub enum NetworkMsg {
-    /// Turns on or off the mode in which a drag across the cluster draws a partition.
-    PartitionMode(bool),
     /// Moves a server to the other group of the planned partition.
     ToggleGroup(ServerId),
     /// Applies the planned partition.

@@ -7,7 +7,7 @@ use crate::page::common::message::{Msg, Selection, exits};
 use raftglass_raft::ServerId;
 use raftglass_text::{self as text, Label};
 use raftglass_view::common::keys::Command;
-use raftglass_view::stage::actions::ActionButton;
+use raftglass_view::stage::actions::{Group, Offer};
 use yew::{AttrValue, Callback, Html, html};
 
 /// A text button. `name` is its accessible name, for screen readers.
@@ -29,14 +29,14 @@ impl Button {
         Button { name: label.clone(), label, tooltip: "", class: "", enabled: true, key: "", msg }
     }
 
-    /// Creates the button for an action, with `name` as its accessible name.
-    pub fn of_action((action, row): &ActionButton, name: String) -> Button {
+    /// Creates the button for an action. If that is disabled, the button says why.
+    pub fn of_action(offer: &Offer) -> Button {
         Button {
-            name: name.into(),
-            tooltip: row.text.tooltip.as_str(),
-            enabled: row.enabled,
-            key: row.key.and_then(Command::letter).unwrap_or_default(),
-            ..Button::new(row.text.label, Msg::Act(action.clone()))
+            name: offer.name.clone().into(),
+            tooltip: offer.refusal.unwrap_or(offer.text.tooltip).as_str(),
+            enabled: offer.refusal.is_none(),
+            key: offer.key.and_then(Command::letter).unwrap_or_default(),
+            ..Button::new(offer.text.label, offer.into())
         }
     }
 
@@ -50,12 +50,25 @@ impl Button {
         if exits::is_disabled(&msg) {
             return Html::default();
         }
+        // A button that says why it is disabled has to take clicks and the focus.
+        let has_reason = matches!(msg, Msg::BriefNotice(_));
         html! {
-            <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled} onclick={on_click(on, msg)}>
+            <button type="button" {class} aria-label={name} title={tooltip} disabled={!enabled && !has_reason}
+                aria-disabled={has_reason.then_some("true")} onclick={on_click(on, msg)}>
                 { label }
             </button>
         }
     }
+}
+
+/// Returns the buttons of those `offers` that are in one of `groups`, unless a challenge forbids them.
+pub fn action_buttons(offers: &[Offer], groups: &[Group]) -> Vec<Button> {
+    let is_shown = |offer: &&Offer| groups.contains(&offer.group) && !offer.is_forbidden();
+    offers.iter().filter(is_shown).map(Button::of_action).collect()
+}
+
+pub fn action_row(offers: &[Offer], groups: &[Group], on: &Callback<Msg>) -> Html {
+    button_row("action-row", action_buttons(offers, groups), on)
 }
 
 pub fn button_row(class: &'static str, buttons: Vec<Button>, on: &Callback<Msg>) -> Html {

@@ -30,17 +30,13 @@ pub const APPLIED: Mark = Mark {
 /// The matchIndex mark, below the last entry that the leader has confirmed on a follower.
 pub const MATCH: Mark = Mark {
     class: "match-mark",
-    d: "M11 12A3 3 0 1 1 17 12A3 3 0 1 1 11 12Z",
+    d: "M10 12A4 4 0 1 1 18 12A4 4 0 1 1 10 12Z",
     name: text::LEGEND_MATCH,
     description: text::ABOUT_MATCH,
 };
 /// The nextIndex mark, below the entry that the leader sends next.
-pub const NEXT: Mark = Mark {
-    class: "next-mark",
-    d: "M11 8.5 17 12 11 15.5Z",
-    name: text::LEGEND_NEXT,
-    description: text::ABOUT_NEXT,
-};
+pub const NEXT: Mark =
+    Mark { class: "next-mark", d: "M14 7 20 16H8Z", name: text::LEGEND_NEXT, description: text::ABOUT_NEXT };
 
 impl Mark {
     /// Renders the mark's icon for the legend.

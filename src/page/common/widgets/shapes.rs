@@ -21,15 +21,6 @@ fn element(shape: &Shape) -> Html {
         Shape::Words { class, at: (x, y), words } => {
             html! { <text class={*class} x={x.to_string()} y={y.to_string()}>{ words.clone() }</text> }
         }
-        Shape::Glow { id, from, to } => html! {
-            <g class="glow">
-                <radialGradient id={id.clone()}>
-                    <stop offset={format!("{}%", Shape::glow_begins(*from, *to))} class="glow-near" />
-                    <stop offset="1" class="glow-far" />
-                </radialGradient>
-                <circle r={to.to_string()} fill={format!("url(#{id})")} />
-            </g>
-        },
         Shape::Group { class, transform, shapes: children } => {
             html! { <g class={*class} transform={transform.clone()}>{ shapes(children) }</g> }
         }

@@ -3,7 +3,6 @@
 use super::channel::{Channel, Failure, to_host};
 use super::pending_calls::parse_script;
 use super::starts_paused;
-use crate::page::app::empty_state::EmptyState;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Msg, ScriptProblem};
@@ -13,9 +12,8 @@ use yew::Callback;
 
 /// Handles the host page while no run is open: sends it the error, answers queued calls, and returns the
 /// error. While a run is being opened, calls wait for it, except a `reset` with a script, which replaces it.
-pub fn handle_no_run(empty_state: &EmptyState, on: &Callback<Msg>) -> Option<ScriptProblem> {
-    let (problem, channel) = (empty_state.problem(), to_host(on));
-    if let Some(channel) = channel {
+pub fn handle_no_run(problem: Option<ScriptProblem>, on: &Callback<Msg>) -> Option<ScriptProblem> {
+    if let Some(channel) = to_host(on) {
         answer_calls(&channel, problem.clone().map(Failure::from), on);
     }
     problem

@@ -167,7 +167,7 @@ impl Learning {
         self.tried_other_action = false;
         card_focus::reset_scroll();
         if !*run.panels_open && self.scene.is_some() {
-            // The selection's card would cover the next step's picture.
+            // The next step's text needs the room of the selection's card.
             *run.selection = Selection::Nothing;
         }
         match msg {

@@ -97,7 +97,7 @@ impl QuestionTask {
             _ => ".lesson-place",
         };
         let scroll = match (answer, result) {
-            (Some(_), None) if posed.is_demonstration => Scroll::Cluster,
+            (Some(_), None) if posed.is_demonstration => Scroll::Start,
             (Some(_), None) => Scroll::RightAnswer,
             _ => Scroll::Start,
         };

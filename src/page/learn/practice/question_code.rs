@@ -1,14 +1,13 @@
-//! The entry points of the exam questions. Their code is loaded with the panels, which a question's demonstration
-//! needs anyway, so that lessons do not wait for it.
+//! The entry points of the exam questions. Their code is in the chunk `panels`, so that lessons do not wait for it.
 
 use super::question::{QuestionTask, QuestionView};
 use super::question_generation::{QuestionGenerator, open_question};
+use crate::page::common::chunks::fetched_with;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::open_request::OpenRequest;
 use crate::page::common::message::script_start::PosedQuestion;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::common::run_state::RunState;
-use crate::page::lazy::{self, Level};
 use crate::page::learn::card::Card;
 use crate::page::learn::card_focus::CardFocus;
 use crate::page::learn::script_loading::Problems;
@@ -16,6 +15,7 @@ use raftglass_embed::Speed;
 use raftglass_practice::{Question, QuestionFilter};
 use raftglass_run::RunId;
 use raftglass_text::LATER_NOT_FETCHED;
+use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
 use yew::Callback;
@@ -31,23 +31,28 @@ pub struct QuestionCode {
     pub card: fn(&QuestionView, &Callback<Msg>) -> Card,
 }
 
-impl QuestionCode {
-    pub const ENTRY_POINTS: QuestionCode = QuestionCode {
+fetched_with!(panels, fetch_questions() -> QuestionCode {
+    QuestionCode {
         generate: |filter| Box::pin(QuestionGenerator::new(filter, None).finish()),
         open: open_question,
         start: QuestionTask::new,
         handle_message: QuestionTask::handle_message,
         card: QuestionView::card,
-    };
+    }
+});
 
+thread_local! {
+    static LOADED: Cell<Option<QuestionCode>> = const { Cell::new(None) };
+}
+
+impl QuestionCode {
     /// Returns the code if it is loaded, as it is once a question exists.
     pub fn loaded() -> Option<QuestionCode> {
-        lazy::loaded().panels.map(|panels| panels.questions)
+        LOADED.get()
     }
 
     pub async fn load() -> Result<QuestionCode, Problems> {
-        lazy::load(Level::Panels, &Callback::noop()).await;
-        let not_fetched = || vec![ScriptProblem { position: None, message: LATER_NOT_FETCHED.to_string() }];
-        QuestionCode::loaded().ok_or_else(not_fetched)
+        let not_fetched = |_| vec![ScriptProblem { position: None, message: LATER_NOT_FETCHED.to_string() }];
+        fetch_questions().await.map_err(not_fetched).inspect(|code| LOADED.set(Some(*code)))
     }
 }

@@ -5,7 +5,7 @@ use crate::page::common::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT
 use crate::page::common::widgets::memoized_component::Part;
 use raftglass_text::{self as text, Label};
 use raftglass_view::stage::message_icons::Glyph;
-use raftglass_view::stage::server_shape::{CROSS, LIES, UNPLUGGED};
+use raftglass_view::stage::server_shape::{CROSS, CYLINDER, LIES, UNPLUGGED};
 use yew::{Html, html};
 
 #[derive(PartialEq)]
@@ -20,6 +20,12 @@ impl Part for Legend {
             (role("stopped"), text::CRASHED),
             (badge("unplugged", UNPLUGGED), text::DISCONNECTED),
             (badge("lies", LIES), text::DISK_LIES),
+            (
+                symbol(
+                    html! { <path class="disk term-1" transform="translate(14 12) scale(0.9)" d={CYLINDER} /> },
+                ),
+                text::LEGEND_DISK,
+            ),
             (timer(), text::LEGEND_TIMER),
             (term(), text::LEGEND_TERM),
         ];
@@ -132,6 +138,7 @@ fn glyph_name(glyph: Glyph) -> Label {
         Glyph::VoteRefused => text::LEGEND_VOTE_REFUSED,
         Glyph::Append => text::LEGEND_APPEND,
         Glyph::Heartbeat => text::LEGEND_HEARTBEAT,
+        Glyph::HeartbeatReply => text::LEGEND_HEARTBEAT_REPLY,
         Glyph::Appended => text::LEGEND_APPENDED,
         Glyph::AppendRefused => text::LEGEND_APPEND_REFUSED,
     }

@@ -1,17 +1,18 @@
 //! The inspector of a server: its state in memory and on disk, its followers, and its key-value store.
 
-use super::faults;
-use crate::page::common::message::{Msg, Selection};
-use crate::page::common::widgets::buttons::{button_row, close_button};
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::buttons::action_row;
 use crate::page::common::widgets::table::{Row, table};
+use crate::page::stage::card::forms;
+use crate::page::stage::card::server::{header, state_table};
 use raftglass_raft::Replication;
 use raftglass_text::{self as text, Label};
-use raftglass_view::common::views::{KvView, ServerView, term_colour};
-use raftglass_view::panels::details::{Cell, Changes, FollowerLine, MemoryAndDisk, ServerDetail};
-use raftglass_view::stage::actions::Group;
+use raftglass_view::common::views::KvView;
+use raftglass_view::panels::details::{Cell, Changes, FollowerLine, ServerDetail};
+use raftglass_view::stage::actions::{Group, Offer};
 use yew::{AttrValue, Callback, Html, html};
 
-pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Html {
+pub fn view(detail: &ServerDetail, changes: &Changes, actions: &[Offer], on: &Callback<Msg>) -> Html {
     let view = &detail.view;
     html! {
         <>
@@ -19,9 +20,15 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
             if let Some(reason) = &detail.stopped {
                 <p class="stopped-because">{ reason }</p>
             }
-            { button_row("action-row", faults::main_buttons(view.id, detail.running(), &detail.buttons), on) }
-            { faults::action_row(detail, Group::DiskRepair, on) }
-            { faults::more_actions(detail, on) }
+            { action_row(actions, &[Group::Main], on) }
+            { action_row(actions, &[Group::DiskRepair], on) }
+            <details class="more">
+                <summary>{ text::MORE }</summary>
+                { action_row(actions, &[Group::More], on) }
+                { forms::timer(detail, actions, on) }
+                { forms::transfer(detail, actions, on) }
+                { forms::read(detail, actions, on) }
+            </details>
             { state_table(&detail.lines, changes) }
             if let Some(timer) = &detail.timer {
                 <p class="timer-line">{ timer }</p>
@@ -33,22 +40,9 @@ pub fn view(detail: &ServerDetail, changes: &Changes, on: &Callback<Msg>) -> Htm
             { disk_contents(detail) }
             <details class="more">
                 <summary>{ text::DISK_FAULTS }</summary>
-                { faults::action_row(detail, Group::DiskFault, on) }
+                { action_row(actions, &[Group::DiskFault], on) }
             </details>
         </>
-    }
-}
-
-/// Renders a server's name and role, and the button that closes its details.
-pub fn header(view: &ServerView, on: &Callback<Msg>) -> Html {
-    html! {
-        <header>
-            <h2>{ view.id.to_string() }</h2>
-            <p class={format!("badge {} term-{}", view.class(), term_colour(view.term))}>
-                { text::role_in_term(view.role(), view.term) }
-            </p>
-            { close_button(on, Msg::Select(Selection::Nothing)) }
-        </header>
     }
 }
 
@@ -61,30 +55,6 @@ fn disk_contents(detail: &ServerDetail) -> Html {
             { for detail.cells.iter().map(cell) }
         </details>
     }
-}
-
-/// Renders the server's state in memory and on disk side by side, with recent changes marked.
-pub fn state_table(lines: &[MemoryAndDisk], changes: &Changes) -> Html {
-    let cell = |value: &Option<String>, previous: Option<&str>| match (value, previous) {
-        (None, _) => text::NOT_STORED.into(),
-        (Some(value), None) => AttrValue::from(value.clone()),
-        (Some(value), Some(previous)) => text::changed_value(previous, value).into(),
-    };
-    let row = |line: &MemoryAndDisk| {
-        let (memory, disk) = (changes.memory(line.name), changes.disk(line.name));
-        Row {
-            class: match (line.differs(), memory.or(disk).is_some()) {
-                (true, true) => "differs changed",
-                (true, false) => "differs",
-                (false, true) => "changed",
-                (false, false) => "",
-            },
-            name: line.name.into(),
-            cells: vec![cell(&line.memory, memory), cell(&line.disk, disk)],
-        }
-    };
-    let head = [None, Some(text::MEMORY), Some(text::DISK)];
-    table("comparison", text::FIGURE_2, &head, lines.iter().map(row).collect())
 }
 
 fn list(title: Label, lines: &[String]) -> Html {

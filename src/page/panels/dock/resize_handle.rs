@@ -2,6 +2,7 @@
 
 use super::sizes;
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::query::find;
 use crate::page::common::message::Msg;
 use crate::page::common::widgets::memoized_component::{Part, on_event, part};
 use raftglass_embed::{Dock, Layout};
@@ -137,7 +138,9 @@ impl HandleElements {
         let min = i32::from(self.dock.smallest());
         let available = match self.dock {
             Dock::Side => self.page.client_width() - MIN_STAGE.0,
-            Dock::Bottom => self.aside.parent_element().map_or(0, |main| main.client_height()) - MIN_STAGE.1,
+            Dock::Bottom => {
+                find(".page > main").map_or(0, |main| main.client_height()) + self.size() - MIN_STAGE.1
+            }
         };
         (min, available.clamp(min, i32::from(self.dock.largest())))
     }
@@ -160,7 +163,7 @@ impl HandleElements {
     }
 }
 
-/// The minimum width and height of the cluster's drawing in CSS pixels, as in the style sheet.
+/// The minimum width and height of the stage in CSS pixels, as in the style sheet.
 const MIN_STAGE: (i32, i32) = (440, 160);
 
 /// Sets the ARIA values (current, minimum and maximum size) of both resize handles.

@@ -32,3 +32,9 @@ pub fn set(page: &Element, dock: Dock, size: Option<u16>) {
     };
     page.toggle_attribute_with_force(&format!("data-{sized}"), size.is_some()).ok();
 }
+
+/// Returns whether the window has room for the stage and the docks at once. Must match `www/styles/app/layout.css`.
+pub fn docks_are_beside_stage() -> bool {
+    let query = "(min-width: 45em) and (min-height: 32.5em)";
+    web_sys::window().and_then(|window| window.match_media(query).ok()?).is_some_and(|query| query.matches())
+}

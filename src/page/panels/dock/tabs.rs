@@ -23,8 +23,8 @@ impl Part for Tabs {
             let front = layout.front(*dock) == Some(panel);
             html! {
                 <button type="button" class="tab" aria-pressed={if front { "true" } else { "false" }}
-                    title={panel.title()} data-panel={panel.name()} onclick={on_click(on, Msg::ShowPanel(panel))}>
-                    { icons::icon(panel.icon()) }<span>{ panel.title() }</span>
+                    data-panel={panel.name()} onclick={on_click(on, Msg::ShowPanel(panel))}>
+                    { panel.title() }
                 </button>
             }
         };

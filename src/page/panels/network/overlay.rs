@@ -1,18 +1,14 @@
-//! The overlay for drawing partitions over the cluster: group letters, the line being drawn, and the buttons
-//! to partition and heal.
+//! The overlay for drawing partitions over the cluster: group letters, and the line being drawn with its result.
 
 use super::NetworkView;
 use super::link_drawing::{boundary_line, tints};
-use crate::page::common::message::Msg;
-use crate::page::common::message::panels::NetworkMsg;
-use crate::page::common::widgets::memoized_component::{Part, on_click};
+use crate::page::common::widgets::memoized_component::Part;
 use raftglass_raft::{ServerId, ServerSet};
-use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::panels::network::partition::{Groups, Stroke};
 use raftglass_view::stage::geometry::{Point, Ring, TIMER_GAP};
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use yew::{Html, html};
 
 #[derive(PartialEq)]
 pub struct PartitionOverlay {
@@ -21,13 +17,11 @@ pub struct PartitionOverlay {
     pub stroke: Option<Stroke>,
     /// Preview of the groups that the line being drawn, or the planned partition, would create.
     pub planned: Option<Groups>,
-    pub draw_mode: bool,
-    pub on: Callback<Msg>,
 }
 
 impl Part for PartitionOverlay {
     fn view(&self) -> Html {
-        let PartitionOverlay { ring, model, draw_mode, on, .. } = self;
+        let PartitionOverlay { ring, model, .. } = self;
         let groups = &model.groups;
         let view_box = format!("0 0 {} {}", ring.width, ring.height);
         html! {
@@ -39,45 +33,22 @@ impl Part for PartitionOverlay {
                     }
                     { self.letters() }
                     { self.stroke() }
-                    if *draw_mode {
-                        <rect class="catch" width={ring.width.to_string()} height={ring.height.to_string()} />
-                    }
                 </svg>
                 if !groups.is_whole() {
                     <p class="unseen">{ text::parted(groups.iter(), &text::groups_explained(groups.as_slice(), self.model.members)) }</p>
                 }
-                <div class="stage-tools">
-                    <button type="button" aria-pressed={draw_mode.to_string()} title={text::PARTITION_ABOUT}
-                        onclick={on_click(on, NetworkMsg::PartitionMode(!draw_mode).into())}>{ text::PARTITION }</button>
-                    if model.has_faulty_link() {
-                        <button type="button" title={text::HEAL_ALL}
-                            onclick={on_click(on, Msg::Act(Action::HealAll))}>{ text::HEAL_SHORT }</button>
+                <p class="stage-hint" role="status">
+                    if let Some(planned) = self.planned.as_ref().filter(|_| self.stroke.is_some()) {
+                        <b>{ text::groups_in_short(planned.iter()) }</b>{ " " }
+                        { text::groups_explained(planned.as_slice(), model.members) }
                     }
-                    <p class="stage-hint" role="status">
-                        if *draw_mode || self.stroke.is_some() {
-                            { self.hint() }
-                        }
-                    </p>
-                </div>
+                </p>
             </>
         }
     }
 }
 
 impl PartitionOverlay {
-    /// Renders the drawing instructions or the previewed groups. The long form is shown only if there is
-    /// enough space.
-    fn hint(&self) -> Html {
-        let (short, long) = match &self.planned {
-            Some(planned) => (
-                text::groups_in_short(planned.iter()),
-                text::groups_explained(planned.as_slice(), self.model.members),
-            ),
-            None => (text::DRAW.to_string(), text::DRAW_NOW.to_string()),
-        };
-        html! { <><b>{ short }</b><span>{ long }</span></> }
-    }
-
     /// Renders the group letter beside each server, except those that are cut off from all others.
     fn letters(&self) -> Html {
         let drawn = self.model.groups.drawn(self.model.cut_off);

@@ -1,14 +1,13 @@
 //! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
 
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
-use crate::page::common::message::panels::NetworkMsg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::message::tools::PresenterMsg;
 use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::run_state::RunState;
 use crate::page::learn::introduction;
 use raftglass_embed::{Panel, Theme};
 use raftglass_practice::QuestionFilter;
-use raftglass_sim::Action;
 use raftglass_text::embedding::{EMBED, presenter};
 use raftglass_text::learn::introduction::AGAIN;
 use raftglass_text::learn::lessons::{LEARN, LESSONS};
@@ -21,10 +20,11 @@ use raftglass_text::share::picture;
 use raftglass_text::stage::narration;
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
-use raftglass_text::{COMMAND_HINT, Label, Language, stage};
+use raftglass_text::{Label, Language};
 use raftglass_view::common::keys::Command;
 use raftglass_view::embedding::presenter_keys::Press;
 use raftglass_view::search::palette::CommandName;
+use raftglass_view::stage::actions;
 
 pub struct PageCommand {
     pub name_info: CommandName,
@@ -48,18 +48,17 @@ fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
     PageCommand { name_info: name_info.into(), key: "", msg: msg.into() }
 }
 
-/// Returns all page commands. `playing` selects the label of the play/pause command.
-pub fn all(playing: bool) -> Vec<PageCommand> {
+/// Returns all page commands.
+pub fn all(run: &RunState) -> Vec<PageCommand> {
     let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
     let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
     let back = TimelineMsg::Jump { kind: None, forward: false };
     let forward = TimelineMsg::Jump { kind: None, forward: true };
     let mut all = vec![
-        command(if playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
+        command(if run.playback.playing { names::PAUSE } else { names::PLAY }, "Space", Msg::PlayPause),
         command(narration::STEP_ON, ".", Msg::StepToNarration),
         command(names::STEP, "Shift →", Msg::Step),
         key(names::BACK, ",", Command::Back).synonyms(synonyms::PAST),
-        command(stage::SEND_A_COMMAND, "", Msg::Propose(COMMAND_HINT.to_string())),
         command(palette::SETTINGS, "", Msg::ShowPanel(Panel::Network)).synonyms(synonyms::SETTINGS),
         key(names::FASTER, "+", Command::Faster).synonyms(synonyms::SPEED),
         key(names::SLOWER, "−", Command::Slower).synonyms(synonyms::SPEED),
@@ -73,8 +72,6 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
         command(names::BRANCHES, "", TimelineMsg::BranchesDialog(true)).synonyms(synonyms::PAST),
         key(names::LEADER, "0", Command::SelectLeader),
         key(names::COMMAND_LINE, "/", Command::CommandLine),
-        command(names::PARTITION, "", NetworkMsg::PartitionMode(true)),
-        command(names::HEAL, "", Msg::Act(Action::HealAll)),
         dialog(names::NEW_RUN, "N", Dialog::NewRun).synonyms(synonyms::NEW_RUN),
         dialog(names::SHARE, "", Dialog::Share).synonyms(synonyms::SHARE),
         dialog(picture::MAKE, "", Dialog::Picture),
@@ -94,6 +91,8 @@ pub fn all(playing: bool) -> Vec<PageCommand> {
             .synonyms(synonyms::FULL_SCREEN),
         dialog(names::KEYS, "?", Dialog::Help).synonyms(synonyms::KEYS),
     ];
+    let on_cluster = actions::on_cluster(run.session.world(), run.forbidden);
+    all.splice(4..4, on_cluster.iter().map(|offer| command(&offer.name, "", offer)));
     all.extend(Language::ALL.map(|language| command(text::speak_in(language), "", Msg::Language(language))));
     all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0))));
     all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question))));

@@ -5,7 +5,7 @@ use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
-use crate::page::share::import::file_picker;
+use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_run::share::ShareError;
 use raftglass_text as text;
 use web_sys::HtmlInputElement;

@@ -44,8 +44,8 @@ pub struct InspectedEntry {
 /// Height of the space below a row's entries, for the index markers and between two rows, in pixels.
 pub const MARK_AREA_HEIGHT: i32 = 8;
 
-/// Distance of the matchIndex and nextIndex marks from the row's lower edge, in pixels.
-const MARK_OFFSET: i32 = 4;
+/// Distance of the marks from the row's lower edge, in pixels. They touch their own row's entries.
+const MARK_OFFSET: i32 = 7;
 
 impl Part for LogRow {
     fn view(&self) -> Html {
@@ -59,7 +59,6 @@ impl Part for LogRow {
         let entry = |index| self.entry(Index(index), cell);
         html! {
             <svg {class} data-log={view.id.to_string()} width={width.to_string()} height={height.to_string()} role="group" aria-label={summary}>
-                <path class="row-end" d={format!("M0 {}H{width}", height - 1)} />
                 <>{ for self.marked.iter().map(|index| highlight(*index, window, cell)) }</>
                 { for columns.filter_map(entry) }
                 if window.first > last.0.max(1) {
@@ -97,10 +96,13 @@ impl LogRow {
         let inspected = inspected.map_or("", |inspected| inspected.class());
         let doomed = if is_doomed { " doomed" } else { "" };
         let class = format!("{}{doomed}{inspected}", cell::class(view, index, entry));
+        // The first column may be partly out of view.
+        let is_first = index.0 <= window.first + u64::from(window.cut > 0.0);
+        let before = view.log.term_at(index.previous()).filter(|_| !is_first);
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
                 aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
-                { shapes(&cell::shapes(entry, view.conflicts(index), cell)) }
+                { shapes(&cell::shapes_after(before, entry, view.conflicts(index), cell)) }
                 <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
             </g>
         })
@@ -144,7 +146,7 @@ fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
     let x = column_x(window, view.commit_index.0 + 1) - GAP / 2 - 1;
     html! {
         <>
-            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET + 2)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
             { applied_mark(view, window, height) }
         </>
     }
@@ -158,11 +160,11 @@ fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
     }
     let x = column_x(window, view.last_applied.0 + 1) - GAP / 2;
     html! {
-        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET - 1)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET + 1)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
     }
 }
 
-/// Renders matchIndex as a dot below its entry, and nextIndex as a triangle below its column.
+/// Renders matchIndex as a dot on the edge of its entry, and nextIndex as a triangle that points into its cell.
 fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
     let Some(marks) = view.marks else { return Html::default() };
     let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
@@ -180,8 +182,8 @@ fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
     };
     html! {
         <g class="marks">
-            { mark(marks.matched, log_marks::MATCH, "match-mark", "M-2.5 0A2.5 2.5 0 1 1 2.5 0A2.5 2.5 0 1 1-2.5 0Z").unwrap_or_default() }
-            { mark(marks.next, log_marks::NEXT, "next-mark", "M-3-2.5 3 0-3 2.5Z").unwrap_or_default() }
+            { mark(marks.matched, log_marks::MATCH, "match-mark", "M-4 0A4 4 0 1 1 4 0A4 4 0 1 1-4 0Z").unwrap_or_default() }
+            { mark(marks.next, log_marks::NEXT, "next-mark", "M0-6 6 3H-6Z").unwrap_or_default() }
         </g>
     }
 }

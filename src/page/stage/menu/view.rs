@@ -118,7 +118,7 @@ fn group_view(ctx: &Context<MenuView>, group: &Group) -> Html {
         let key = Some(button.key).filter(|key| !key.is_empty());
         html! {
             <button type="button" role="menuitem" tabindex="-1" aria-label={button.name.clone()} title={button.tooltip}
-                data-key={key} aria-keyshortcuts={key}
+                aria-disabled={(!button.enabled).then_some("true")} data-key={key} aria-keyshortcuts={key}
                 onclick={ctx.link().callback(move |_: MouseEvent| Some(msg.clone()))}>
                 <span>{ &button.label }</span>
             </button>

@@ -20,7 +20,7 @@ pub fn view(frame: &Frame, selected: Option<ServerId>, on: &Callback<PlayerMsg>)
         return Html::default();
     }
     html! {
-        <section class="player-inspector" aria-label={text::INSPECTOR} tabindex="0">
+        <section class="stage-card player-inspector" aria-label={text::INSPECTOR} tabindex="0">
             { selected.map(|server| view_server(frame, server, on)) }
             { view_prints(frame, selected, on) }
         </section>

@@ -2,7 +2,6 @@
 
 use crate::common::views::KvView;
 use crate::common::views::{RoleView, ServerView};
-use crate::stage::actions::{ActionButton, server_buttons};
 use raftglass_raft::{Body, Replication, Role, ServerId, Timer};
 use raftglass_sim::{Micros, NotificationKind, Server, State, World};
 use raftglass_text::{self as text, Label};
@@ -66,7 +65,6 @@ pub struct ServerDetail {
     pub cells: Vec<Cell>,
     /// Total number of key-value pairs on the server's disk.
     pub cell_count: usize,
-    pub buttons: Vec<ActionButton>,
     pub others: Vec<ServerId>,
     /// Status text of the latest read request to the server.
     pub read: Option<String>,
@@ -95,7 +93,6 @@ impl ServerDetail {
             state,
             cells: cells(server),
             cell_count: server.disk().cells().iter().len(),
-            buttons: server_buttons(server, world),
             others: world.members().iter().filter(|id| *id != server.id()).collect(),
             read: world.reads().iter().rfind(|read| read.server == server.id()).map(text::read_so_far),
         }

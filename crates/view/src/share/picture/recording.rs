@@ -65,13 +65,13 @@ impl Frame {
 
 impl Flight {
     /// Captures a message in the first frame in which it is visible.
-    pub fn new(flight: &InFlight, frame: usize, now: Micros) -> Flight {
+    pub fn new(flight: &InFlight, frame: usize, world: &World) -> Flight {
         Flight {
-            glyph: Glyph::of(&flight.message),
+            glyph: Glyph::in_cluster(&flight.message, world),
             ends: (flight.message.from.position(), flight.message.to.position()),
             weight: moving::weight(&flight.message),
             first: frame,
-            steps: vec![step(flight, now)],
+            steps: vec![step(flight, world.now())],
         }
     }
 }
@@ -102,7 +102,7 @@ impl Recording {
             for flight in world.in_flight() {
                 match recording.flights.get_mut(flight_ids.intern(flight.id)) {
                     Some(known) => known.steps.push(step(flight, world.now())),
-                    None => recording.flights.push(Flight::new(flight, number, world.now())),
+                    None => recording.flights.push(Flight::new(flight, number, &world)),
                 }
             }
             recording.frames.push(Frame::new(&world, current));

@@ -54,7 +54,7 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     let top = LINE_HEIGHT * (lines.len().max(2) as i32 + 1);
     let height = top + ring_height + 16;
 
-    let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world.now()));
+    let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world));
     let title = title.unwrap_or_else(|| text::still_title(count, world.now()));
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\

@@ -13,7 +13,7 @@ use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::{COLUMN, Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
-use crate::stage::server_shape::{SHADES, ServerShape};
+use crate::stage::server_shape::ServerShape;
 use raftglass_raft::{Index, Term};
 use raftglass_text::share::picture;
 use raftglass_text::{self as text, Sentence};
@@ -130,7 +130,6 @@ fn definitions(recording: &Recording) -> String {
         "<defs><radialGradient id=\"stage\" cy=\".45\" r=\".75\"><stop class=\"stage-middle\"/>\
          <stop offset=\"1\" class=\"stage-edge\"/></radialGradient>",
     );
-    definitions.push_str(SHADES);
     for (number, glyph) in Glyph::ALL.into_iter().enumerate() {
         if recording.flights.iter().any(|flight| flight.glyph == glyph) {
             let _ = write!(

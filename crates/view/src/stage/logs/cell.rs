@@ -36,15 +36,32 @@ impl Cell {
     #[must_use]
     pub fn column_for(&self, letters: usize, term: Term) -> f64 {
         let command = letters as f64 * self.letter + PADDING;
-        let term = self.term_width(term);
-        let inside = if self.is_high() { command.max(term) } else { term + command };
+        let inside = match self.is_high() {
+            true if letters > 1 => command.max(self.label_width(&text::term_badge(term))),
+            true => command.max(self.term_width(term)),
+            false => self.term_width(term) + command,
+        };
         (inside + f64::from(GAP)).ceil()
     }
 
-    /// Returns the width of a term's label in CSS pixels. Its bold digits are slightly wider than the
-    /// characters of a command.
+    /// Returns the width of a term's short label in CSS pixels.
     fn term_width(&self, term: Term) -> f64 {
-        term.0.to_string().len() as f64 * self.letter * 1.15 + PADDING
+        self.label_width(&text::term_in_short(term)) + PADDING / 2.0
+    }
+
+    /// Returns the width of a label in CSS pixels. Its letters are narrower than those of a command.
+    fn label_width(&self, label: &str) -> f64 {
+        text::display_width(label) as f64 * self.letter * 0.9 + PADDING / 2.0
+    }
+
+    /// Returns the longest label of `term` that fits into `width` pixels. A bare number looks like an index, so it
+    /// is the last resort.
+    fn term_label(&self, term: Term, width: i32) -> String {
+        let fits = |label: &String| self.label_width(label) <= f64::from(width + 1);
+        [text::term_badge(term), text::term_in_short(term)]
+            .into_iter()
+            .find(fits)
+            .unwrap_or_else(|| term.to_string())
     }
 
     /// Returns the number of command characters that fit beside or below the term.
@@ -79,11 +96,21 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
 /// command does not fit, only the term is drawn.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
+    shapes_after(None, entry, conflicts, cell)
+}
+
+/// Like [`shapes`], for an entry that is drawn after one of the term `before`. Only the first entry of a term says
+/// that its number is a term.
+#[must_use]
+pub fn shapes_after(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
+    let label = |width| {
+        if before == Some(entry.term) { entry.term.to_string() } else { cell.term_label(entry.term, width) }
+    };
     let (width, height) = (cell.column as i32 - GAP, cell.height - 2);
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
-    let term = entry.term.to_string();
+    let term = label(width);
     let command = text::command_in_short(&entry.payload, cell.max_letters(entry.term));
-    let baseline = |from: i32, to: i32| (from + to) / 2 + 5;
+    let baseline = |from: i32, to: i32| (from + to) / 2 + (cell.letter * 0.68).round() as i32;
     if command.is_empty() {
         shapes.push(Shape::words("entry-term", width / 2, baseline(0, height), term));
     } else if cell.is_high() {
@@ -99,7 +126,7 @@ pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
         let path = format!("M{head} .5V{height}.5H4.5A4 4 0 0 1 .5 {}V4.5A4 4 0 0 1 4.5.5Z", height - 4);
         shapes.extend([
             Shape::path("entry-head", path),
-            Shape::words("entry-term", head / 2, baseline(0, height), term),
+            Shape::words("entry-term", head / 2, baseline(0, height), label(head)),
             Shape::words("entry-command", (head + width) / 2, baseline(0, height), command),
         ]);
     }
@@ -151,6 +178,17 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn the_term_is_labelled_as_far_as_there_is_room() {
+        let label = |column, height| {
+            words(&entry(2, "set x 1"), Cell { column, height, letter: LETTER })[0].0.clone()
+        };
+        assert_eq!(
+            [label(56.0, 34), label(56.0, 22), label(30.0, 34), label(18.0, 34)],
+            ["term 2", "T2", "T2", "2"]
+        );
     }
 
     #[test]

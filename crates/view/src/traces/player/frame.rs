@@ -123,6 +123,9 @@ impl Frame<'_> {
                 let (glyph, kind) = match (message.kind(), agreed) {
                     (Kind::RequestVote, true) => (Glyph::VoteGranted, Kind::RequestVoteReply),
                     (Kind::RequestVote, false) => (Glyph::VoteRefused, Kind::RequestVoteReply),
+                    (_, true) if Glyph::of(message) == Glyph::Heartbeat => {
+                        (Glyph::HeartbeatReply, Kind::AppendEntriesReply)
+                    }
                     (_, true) => (Glyph::Appended, Kind::AppendEntriesReply),
                     (_, false) => (Glyph::AppendRefused, Kind::AppendEntriesReply),
                 };

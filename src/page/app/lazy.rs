@@ -10,33 +10,33 @@
 //! | `write` | *Write Raft* and the lab's tests | when its page opens |
 //! | one per language | the catalogue of a language other than English | when the language is chosen |
 //!
-//! Code that is reachable only through a `fetched_with!` function below belongs to that function's chunk;
-//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](super::common::widgets::loading::Loading)
+//! Code that is reachable only through a `fetched_with!` function belongs to that function's chunk;
+//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](crate::page::common::widgets::loading::Loading)
 //! shows a placeholder.
 
-use super::app::dialogs::{self, DialogProps};
-use super::app::empty_state::EmptyState;
-use super::app::tools::Tools;
-use super::app::{lesson_tools, panel_tools, stage_tools};
-use super::common::dom::style_sheet;
-use super::common::{opening, preferences};
-use super::embedding::host::{handle_calls_while_writing, handle_no_run};
-use super::share::dropped_and_pasted;
-use super::share::saved_runs::{self, SavedRun};
-use super::traces::reader;
-use super::write_raft;
+use super::dialogs::{self, DialogProps};
+use super::empty_state::EmptyState;
+use super::tools::Tools;
+use super::{lesson_tools, panel_tools, stage_tools};
 use crate::page::common::browser::{self, ImportSource};
+use crate::page::common::chunks::fetched_with;
+use crate::page::common::dom::style_sheet;
 use crate::page::common::message::open_request::{Fetching, OpenStepResult, Ticket};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
+use crate::page::common::{opening, preferences};
+use crate::page::embedding::host::{self, handle_calls_while_writing};
 use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::url_script;
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
+use crate::page::share::dropped_and_pasted;
+use crate::page::share::saved_runs::{self, SavedRun};
+use crate::page::write_raft;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_script::script::Script;
-use raftglass_text::{self as text, Catalogue, Language};
+use raftglass_text as text;
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -77,7 +77,6 @@ pub struct Panels {
     pub dialog: fn(Dialog, &DialogProps) -> Html,
     /// Lists the runs that are saved in this browser, given the ID of the open one.
     pub saved_runs: fn(Option<&RunId>) -> Rc<[SavedRun]>,
-    pub questions: QuestionCode,
 }
 
 /// The entry points of the levels that are loaded.
@@ -89,36 +88,19 @@ pub struct Loaded {
     pub panels: Option<Panels>,
 }
 
-/// Defines an async function whose first call fetches a WebAssembly chunk: `fetched_with!(part,
-/// function(arguments) -> Type { … })`.
-///
-/// The chunk `part` contains the function's body and all code that only the body reaches. The function
-/// returns an error if the chunk cannot be fetched. Without the feature `split`, it runs the body directly.
-macro_rules! fetched_with {
-    ($part:ident, $name:ident($($argument:ident: $kind:ty),*) -> $made:ty { $body:expr }) => {
-        #[cfg(feature = "split")]
-        #[wasm_split_helpers::wasm_split($part, fallible)]
-        fn $name($($argument: $kind),*) -> Result<$made, wasm_split_helpers::SplitLoaderError> {
-            Ok($body)
-        }
-
-        #[cfg(not(feature = "split"))]
-        async fn $name($($argument: $kind),*) -> Result<$made, std::convert::Infallible> {
-            Ok($body)
-        }
-    };
-}
-
 fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
 fetched_with!(lessons, fetch_lessons() -> Lessons {
-    Lessons { extend: lesson_tools::extend, handle_no_run, handle_calls_while_writing }
+    Lessons {
+        extend: lesson_tools::extend,
+        handle_no_run: |empty_state, on| host::handle_no_run(empty_state.problem(), on),
+        handle_calls_while_writing,
+    }
 });
 fetched_with!(panels, fetch_panels() -> Panels {
     Panels {
         extend: panel_tools::extend,
         dialog: dialogs::dialog,
         saved_runs: saved_runs::list,
-        questions: QuestionCode::ENTRY_POINTS,
     }
 });
 fetched_with!(panels, fetch_search() -> () { worker::serve() });
@@ -126,28 +108,8 @@ fetched_with!(lessons, read_address(options: Options) -> Fetching { url_script::
 fetched_with!(panels, open_import(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     dropped_and_pasted::open(source, ticket, on)
 });
-fetched_with!(trace, fetch_trace() -> reader::TraceReader { reader::read });
 fetched_with!(write, fetch_write_raft() -> write_raft::Draw { write_raft::draw });
 fetched_with!(write, fetch_tests() -> Pin<Box<dyn Future<Output = ()>>> { Box::pin(write_raft::testing::run()) });
-
-/// Defines `load_language`, and puts each language's catalogue of translations into its own WebAssembly chunk.
-macro_rules! language_chunks {
-    ($($language:ident $tag:literal $own_name:literal $module:ident,)+) => {
-        $(
-            fetched_with!($module, $module() -> Catalogue { text::$module::catalogue() });
-        )+
-
-        /// Fetches a language's catalogue of translations. Returns `Some(None)` for English,
-        /// and `None` if the fetch fails.
-        pub async fn load_language(language: Language) -> Option<Option<Catalogue>> {
-            match language {
-                Language::English => Some(None),
-                $(Language::$language => $module().await.ok().map(Some),)+
-            }
-        }
-    };
-}
-raftglass_text::translations!(language_chunks);
 
 thread_local! {
     static LOADED: Cell<Loaded> =
@@ -190,7 +152,11 @@ pub fn preload(level: Level) {
 async fn fetch(level: Level) -> Option<Loaded> {
     let stage = Some(fetch_stage().await.ok()?);
     let lessons = if level >= Level::Lessons { Some(fetch_lessons().await.ok()?) } else { None };
-    let panels = if level >= Level::Panels { Some(fetch_panels().await.ok()?) } else { None };
+    let mut panels = None;
+    if level >= Level::Panels {
+        QuestionCode::load().await.ok()?;
+        panels = Some(fetch_panels().await.ok()?);
+    }
     Some(Loaded { level, stage, lessons, panels })
 }
 
@@ -233,13 +199,6 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
             _ => OpenStepResult::NotFetched,
         }
     })
-}
-
-/// Loads the trace parser and viewer with their style sheet. Returns `None` if the fetch fails.
-pub async fn load_traces() -> Option<reader::TraceReader> {
-    let read = fetch_trace().await.ok()?;
-    style_sheet::fetch(&["trace.css"]).await;
-    Some(read)
 }
 
 /// Loads *Write Raft* with its style sheet. Returns `None` if the fetch fails.

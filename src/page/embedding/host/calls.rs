@@ -1,15 +1,16 @@
 //! The methods of the embedding API: applies each call of the host page to the run.
 
-use super::{LessonTools, Tools as _};
-use crate::page::app::tools;
+use super::events::{ReadyEvent, State, TimeResult};
+use super::pending_calls::parse_script;
+use super::{Channel, Failure, Host, height, starts_paused};
 use crate::page::common::dom::clock::now_ms;
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::tools::HostMsg;
 use crate::page::common::run_state::RunState;
-use crate::page::embedding::host::{self, Channel, Failure, ReadyEvent, State, TimeResult};
 use crate::page::learn::Player;
+use crate::page::learn::learning::Learning;
 use crate::page::panels::panel::PanelContext;
 use crate::page::timeline::emit_deferred;
 use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
@@ -24,12 +25,25 @@ const TIME_SLICE_MS: f64 = 50.0;
 /// Length of each simulated frame on a hidden page, in milliseconds of real time at maximum speed.
 const SIMULATED_FRAME_MS: f64 = 10.0;
 
-impl LessonTools {
-    pub(super) fn handle_host_message(&mut self, context: &mut PanelContext, msg: HostMsg) {
+/// The tools of a run that the host page controls.
+pub trait Hosted {
+    fn host(&mut self) -> &mut Host;
+    fn learning(&mut self) -> &mut Learning;
+    /// Plays one frame of `elapsed_ms` real time.
+    fn advance(&mut self, context: &mut PanelContext, elapsed_ms: f64);
+    /// Steps to the next event.
+    fn step(&mut self, context: &mut PanelContext);
+    /// Sends the host page its events. Call it before a message can replace the run.
+    fn notify_host(&mut self, context: &mut PanelContext);
+    fn handle_slide_key(&mut self, context: &mut PanelContext, key: &'static str);
+}
+
+impl dyn Hosted {
+    pub fn handle_host_message(&mut self, context: &mut PanelContext, msg: HostMsg) {
         match msg {
             HostMsg::Called => {}
             HostMsg::CheckVisibility => {
-                if self.host.hidden_page.check(context.run.playback.playing) {
+                if self.host().hidden_page.check(context.run.playback.playing) {
                     self.run_while_hidden(context);
                 }
             }
@@ -38,19 +52,15 @@ impl LessonTools {
         }
         // Calls apply to the run at its starting position, so finish fast-forwarding first, even if the page
         // is hidden.
-        if self.learning.is_fast_forwarding() {
+        if self.learning().is_fast_forwarding() {
             self.advance(context, 0.0);
             emit_deferred(context.run.on, HostMsg::Called);
             return;
         }
-        let Some(channel) = self.host.channel() else { return };
+        let Some(channel) = self.host().channel() else { return };
         while let Some(call) = channel.next_call() {
             self.handle_call(context, &channel, call);
         }
-    }
-
-    fn advance(&mut self, context: &mut PanelContext, elapsed_ms: f64) {
-        tools::advance(context, elapsed_ms, |context, event| self.handle(context, event));
     }
 
     /// Runs the host page's script lines at maximum speed for one time slice. Used on a hidden page, which
@@ -58,11 +68,11 @@ impl LessonTools {
     fn run_while_hidden(&mut self, context: &mut PanelContext) {
         let speed = mem::replace(&mut context.run.playback.speed, Speed::MAX);
         let deadline = now_ms() + TIME_SLICE_MS;
-        while self.host.pending_calls.has_lines() && context.run.playback.playing && now_ms() < deadline {
+        while self.host().pending_calls.has_lines() && context.run.playback.playing && now_ms() < deadline {
             self.advance(context, SIMULATED_FRAME_MS);
         }
         context.run.playback.speed = speed;
-        self.host.hidden_page.mark_hidden();
+        self.host().hidden_page.mark_hidden();
     }
 
     fn handle_call(
@@ -76,7 +86,7 @@ impl LessonTools {
             // The host page may have started listening only now.
             Method::Hello => {
                 channel.send_result(call_id, &ReadyEvent::of(run.session.world()));
-                return host::send_height(channel);
+                return height::send_height(channel);
             }
             Method::State => return channel.send_result(call_id, &State::of(run)),
             Method::Play => run.playback.playing = true,
@@ -86,20 +96,20 @@ impl LessonTools {
             }
             Method::Step => {
                 run.playback.playing = false;
-                tools::step(context, |context, event| self.handle(context, event));
+                self.step(context);
             }
             Method::Seek { at } => {
                 safety.before_advance(run);
-                self.host.pending_calls.seek(call_id, at);
+                self.host().pending_calls.seek(call_id, at);
                 return self.continue_seek(context);
             }
             Method::Run { lines } => {
                 let held = run.playback.playing && self.script_is_playing(run);
-                self.host.pending_calls.run(run, timeline, call_id, &lines, held);
+                self.host().pending_calls.run(run, timeline, call_id, &lines, held);
                 return safety.after_change(run);
             }
             Method::Cancel { which: cancelled_id } => {
-                self.host.pending_calls.cancel(run, timeline, cancelled_id)
+                self.host().pending_calls.cancel(run, timeline, cancelled_id)
             }
             Method::Reset { script } => {
                 return match self.reset_request(run, script.as_deref()) {
@@ -122,32 +132,33 @@ impl LessonTools {
     fn script_is_playing(&mut self, run: &RunState) -> bool {
         !run.session.is_past()
             && self
-                .learning
+                .learning()
                 .running_player()
                 .is_some_and(|play| !play.is_paused() && play.is_in_sync(run.session))
     }
 
     /// Starts the host page's queued script lines if the run's own script has ended or is waiting for the
     /// user.
-    pub(super) fn release_held_lines(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext) {
+    pub fn release_held_lines(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext) {
         if !self.script_is_playing(run) {
-            self.host.pending_calls.release(run, timeline);
+            self.host().pending_calls.release(run, timeline);
         }
     }
 
     fn continue_seek(&mut self, PanelContext { run, timeline, safety }: &mut PanelContext) {
-        let scripted = self.learning.running_player().is_some();
-        self.host.pending_calls.continue_seek(run, timeline, scripted);
+        let scripted = self.learning().running_player().is_some();
+        self.host().pending_calls.continue_seek(run, timeline, scripted);
         safety.after_change(run);
     }
 
     /// Returns the request that restarts the run, or that starts `script` if one is given. Fails if the
     /// script is invalid.
-    fn reset_request(&self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
-        let script = script.map(host::parse_script).transpose()?;
+    fn reset_request(&mut self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
+        let script = script.map(parse_script).transpose()?;
         let watch = |script| ScriptStart::new(Rc::new(script), run.session.run().cloned());
-        let start = script.map(watch).or_else(|| self.learning.player.as_ref().map(Player::restart_options));
-        let plays = !host::starts_paused();
+        let start =
+            script.map(watch).or_else(|| self.learning().player.as_ref().map(Player::restart_options));
+        let plays = !starts_paused();
         Ok(match start {
             Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into_request(),
             None => {

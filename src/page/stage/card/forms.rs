@@ -1,9 +1,8 @@
-//! The inspector's controls for a server: crash, pause, disconnect, disk faults, timer, leadership transfer, read.
+//! The actions on a server that need a value: setting its timer, transferring its leadership, and reading a key.
 
 use crate::page::common::dom::key_press::KeyPress;
 use crate::page::common::message::Msg;
-use crate::page::common::widgets::buttons::{Button, button_row};
-use crate::page::common::widgets::memoized_component::on_event;
+use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_raft::ServerId;
 use raftglass_sim::{Action, Micros};
 use raftglass_text as text;
@@ -11,7 +10,7 @@ use raftglass_text::stage::actions;
 use raftglass_text::stage::actions::ActionText;
 use raftglass_view::panels::details::ServerDetail;
 use raftglass_view::panels::network::knobs::Knob;
-use raftglass_view::stage::actions::{ActionButton, Group};
+use raftglass_view::stage::actions::Offer;
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, InputEvent, KeyboardEvent, MouseEvent, TargetCast as _, html};
@@ -22,52 +21,14 @@ const DEFAULT_TIMEOUT: &str = "20";
 /// The placeholder and default of the field with the key to read from a server.
 const DEFAULT_KEY: &str = "x";
 
-/// Returns the buttons of those actions in `all` that belong to one of `groups`.
-pub fn buttons(server: ServerId, all: &[ActionButton], groups: &[Group]) -> Vec<Button> {
-    let in_groups = all.iter().filter(|(_, row)| groups.contains(&row.group));
-    in_groups.map(|button| Button::of_action(button, button.1.text.name(server))).collect()
-}
-
-/// Returns a server's main action buttons, preceded by a button that focuses the input field for client
-/// commands. That one is enabled only if the server is `running`.
-pub fn main_buttons(server: ServerId, running: bool, all: &[ActionButton]) -> Vec<Button> {
-    let send = Button {
-        name: actions::PROPOSE.name(server).into(),
-        tooltip: actions::PROPOSE.tooltip.as_str(),
-        enabled: running,
-        ..Button::new(actions::PROPOSE.label, Msg::FocusCommandLine(server))
-    };
-    [send].into_iter().chain(buttons(server, all, &[Group::Main])).collect()
-}
-
-/// Renders a row with the server's action buttons of one group.
-pub fn action_row(detail: &ServerDetail, group: Group, on: &Callback<Msg>) -> Html {
-    button_row("action-row", buttons(detail.view.id, &detail.buttons, &[group]), on)
-}
-
-/// Renders the collapsed section with pauses, the timer, leadership transfer and reads.
-pub fn more_actions(detail: &ServerDetail, on: &Callback<Msg>) -> Html {
-    let (server, running) = (detail.view.id, detail.running());
-    let is_leader = running && !detail.view.paused && detail.leads();
-    html! {
-        <details class="more">
-            <summary>{ text::MORE }</summary>
-            { action_row(detail, Group::More, on) }
-            { timer_form(server, running, on) }
-            { transfer_form(detail, is_leader, on) }
-            { read_form(detail, is_leader, on) }
-        </details>
-    }
-}
-
-fn timer_form(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
-    let on = on.clone();
+pub fn timer(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> Html {
+    let (server, emitter) = (detail.view.id, on.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
         let Some(field) = sibling_field::<HtmlInputElement>(&event) else { return };
         let after = value_or(&field, DEFAULT_TIMEOUT);
         // The same units and limits as a latency.
         match Knob::Latency.typed(&after, Knob::Latency.most()) {
-            Ok(after) => on.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
+            Ok(after) => emitter.emit(Msg::Act(Action::SetTimer { server, after: Micros(after) })),
             Err(error) => {
                 field.set_custom_validity(&error.message(Knob::Latency, &after));
                 field.report_validity();
@@ -79,35 +40,41 @@ fn timer_form(server: ServerId, enabled: bool, on: &Callback<Msg>) -> Html {
             field.set_custom_validity("");
         }
     });
-    html! {
-        <div class="action-line">
-            <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
-                onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
-            { action_button(actions::SET_TIMER, server, enabled, onclick) }
-        </div>
-    }
+    form(
+        offers,
+        actions::SET_TIMER,
+        onclick,
+        on,
+        html! {
+                <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
+                    onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
+        },
+    )
 }
 
-fn transfer_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+pub fn transfer(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
     let onclick = on_event(on, move |event: MouseEvent| {
         let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
         Some(Msg::Act(Action::Transfer { server, to }))
     });
-    html! {
-        <div class="action-line">
-            <label>{ text::HAND_OVER_TO }<select aria-label={text::transfer_field(server)}>
-                { for detail.others.iter().map(|other| html! {
-                    <option value={other.number().to_string()}>{ other.to_string() }</option>
-                }) }
-            </select></label>
-            { action_button(actions::TRANSFER, server, enabled, onclick) }
-        </div>
-    }
+    form(
+        offers,
+        actions::TRANSFER,
+        onclick,
+        on,
+        html! {
+                <label>{ text::HAND_OVER_TO }<select aria-label={text::transfer_field(server)}>
+                    { for detail.others.iter().map(|other| html! {
+                        <option value={other.number().to_string()}>{ other.to_string() }</option>
+                    }) }
+                </select></label>
+        },
+    )
 }
 
 /// Renders the field and the button that read a key from a leader.
-pub fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Html {
+pub fn read(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> Html {
     let server = detail.view.id;
     let onclick = on_event(on, move |event: MouseEvent| {
         let key = value_or(&sibling_field::<HtmlInputElement>(&event)?, DEFAULT_KEY);
@@ -115,11 +82,10 @@ pub fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Ht
     });
     html! {
         <>
-            <div class="action-line">
+            { form(offers, actions::READ, onclick, on, html! {
                 <label>{ text::READ_KEY }<input type="text" placeholder={DEFAULT_KEY} maxlength="40" spellcheck="false"
                     autocapitalize="off" autocorrect="off" onkeydown={click_on_enter()} autocomplete="off" aria-label={text::read_field(server)} /></label>
-                { action_button(actions::READ, server, enabled, onclick) }
-            </div>
+            }) }
             if let Some(answer) = &detail.read {
                 <p class="hint" role="status">{ answer }</p>
             }
@@ -127,10 +93,24 @@ pub fn read_form(detail: &ServerDetail, enabled: bool, on: &Callback<Msg>) -> Ht
     }
 }
 
-fn action_button(text: ActionText, server: ServerId, enabled: bool, onclick: Callback<MouseEvent>) -> Html {
+/// Renders a `field` and the button of the action with this `text`, unless a challenge forbids it.
+fn form(
+    offers: &[Offer],
+    text: ActionText,
+    submit: Callback<MouseEvent>,
+    on: &Callback<Msg>,
+    field: Html,
+) -> Html {
+    let Some(offer) = offers.iter().find(|offer| offer.text == text && !offer.is_forbidden()) else {
+        return Html::default();
+    };
+    let onclick = if offer.refusal.is_some() { on_click(on, Msg::from(offer)) } else { submit };
     html! {
-        <button type="button" aria-label={text.name(server)} title={text.tooltip}
-            disabled={!enabled} {onclick}>{ text.label }</button>
+        <div class="action-line">
+            { field }
+            <button type="button" aria-label={offer.name.clone()} title={offer.refusal.unwrap_or(text.tooltip)}
+                aria-disabled={offer.refusal.map(|_| "true")} {onclick}>{ text.label }</button>
+        </div>
     }
 }
 
