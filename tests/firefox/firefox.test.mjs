@@ -59,7 +59,6 @@ test("in Firefox", async (t) => {
     await driver.navigate().refresh();
     await page.evaluate(listen);
     await cluster.until((view) => allCommitted(view, 3), "the disks and a leader");
-    assert.ok(await page.evaluate(() => document.querySelector(".notices").innerText.includes("Welcome back.")));
   });
 
   await t.test("every panel is drawn, and nothing is cut or covered", async () => {

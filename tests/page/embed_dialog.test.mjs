@@ -26,7 +26,8 @@ test("choices go into the code, and a page with the code shows what was chosen",
   const hosts = {};
   const respondInstead = (file) => (file in hosts ? { headers: { "content-type": "text/html" }, body: hosts[file] } : null);
   const { page, cluster, url, context } = await openCluster(t, {
-    query: `?${new URLSearchParams({ paused: "", script: SCRIPT, at: 120 })}`,
+    query: `?${new URLSearchParams({ paused: "", script: SCRIPT, at: 120, speed: "1/50" })}`,
+    panels: true,
     policy: { "frame-src": "'self'" },
     respondInstead,
   });

@@ -58,7 +58,7 @@ test("with panels, at every size all is in the frame, without a scroll bar, also
     assert.ok(found.stage >= (height < 450 ? 90 : 200), `${width}×${height}: a stage of ${found.stage} px`);
     if (width > 719) continue;
     await frame.locator('[data-server="S2"]').click();
-    await frame.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "S2" }).waitFor();
+    await frame.getByRole("region", { name: "Selection" }).getByRole("heading", { name: "S2" }).waitFor();
     assert.deepEqual((await measured()).scrolls, [false, false], `${width}×${height}, S2`);
     await frame.locator(".stage").press("Escape");
     assert.deepEqual(await violations(frame), [], `${width}×${height}`);
@@ -180,18 +180,22 @@ test("the wheel over the Details soon scrolls the page around a frame", async (t
 
 test("in the lowest frames nothing lies over the servers", async (t) => {
   const { page } = await openCluster(t, { query: "?embed&panels=details;logs&seed=42&paused", context: { viewport: { width: 640, height: 200 } } });
-  const button = page.locator(".stage-tools");
-  await button.waitFor({ state: "attached" });
-  for (const [width, height, shown] of [[640, 200, false], [800, 240, false], [640, 300, true], [800, 400, true]]) {
+  const bar = page.locator(".action-bar");
+  await bar.waitFor({ state: "attached" });
+  for (const [width, height, shown] of [[640, 200, false], [800, 240, false], [640, 300, false], [640, 360, true], [800, 400, true]]) {
     await page.setViewportSize({ width, height });
-    await button.waitFor({ state: shown ? "visible" : "hidden" });
+    await bar.waitFor({ state: shown ? "visible" : "hidden" });
     await settled(page);
     const covered = await page.evaluate(() => [...document.querySelectorAll("[data-server] .disc")].filter((disc) => {
       const { left, right, top, bottom } = disc.getBoundingClientRect();
       const [x, y, radius] = [(left + right) / 2, (top + bottom) / 2, (right - left) / 2 - 2];
       const around = Array.from({ length: 12 }, (_, at) => (at * Math.PI) / 6);
-      return around.some((angle) => document.elementFromPoint(x + radius * Math.cos(angle), y + radius * Math.sin(angle))?.closest(".stage-tools"));
+      return around.some((angle) => !document.elementFromPoint(x + radius * Math.cos(angle), y + radius * Math.sin(angle))?.closest(".stage"));
     }).length);
     assert.equal(covered, 0, `${width}×${height}`);
   }
+  await page.setViewportSize({ width: 640, height: 200 });
+  await bar.waitFor({ state: "hidden" });
+  await page.keyboard.press("/");
+  await bar.waitFor();
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { until } from "./harness/soon.mjs";
@@ -44,6 +45,7 @@ test("on paper of another width, the highlights stay on their servers", async (t
   const frame = await frameOf("#one");
   await advanceUntil(frame.locator("[data-highlight=S2]"));
   await page.emulateMedia({ media: "print" });
+  await settled(frame);
   // Within one task, as in printing, so that the ring is not measured again.
   const [disc, highlight] = await frame.evaluate(() => {
     document.querySelector(".stage").style.width = "250px";
@@ -73,7 +75,7 @@ test("in a challenge in a small frame, the cluster stays in sight with the butto
     const frame = await (await page.waitForSelector("iframe")).contentFrame();
     await advanceUntil(frame.locator(".goals"));
     await frame.locator(".stage [data-server]").nth(2).click();
-    await frame.locator(".selection-card").waitFor();
-    for (const part of [".selection-card button:has-text('Time out')", ".stage"]) await until(() => isWhole(frame, part), Boolean, `${width}: ${part}`);
+    await frame.locator(".stage-card").waitFor();
+    for (const part of [".stage-card button:has-text('Time out')", ".stage"]) await until(() => isWhole(frame, part), Boolean, `${width}: ${part}`);
   }
 });

@@ -11,6 +11,9 @@ propose S2 "set x 5"
 wait 200ms
 expect S2 commit >= 1`;
 
+/** The narration of a run that continues from its saved disks. */
+const restartNarration = (page) => page.locator(".narration", { hasText: "every running server restarts from its disk" });
+
 const query = (parameters) => `?${new URLSearchParams(parameters)}`;
 
 /** What the root says of virtual time, once the page stands still with the rest of the program there. */
@@ -89,10 +92,8 @@ test("what a host hides is not there, and the rest takes its room", async (t) =>
   for (const gone of [".head", ".strip", ".transport", ".command", ".deck"]) {
     assert.equal(await page.locator(gone).count(), 0, gone);
   }
-  const narration = await page.locator(".narration").boundingBox();
-  assert.deepEqual([narration.x, narration.width], [0, 800]);
-  const main = await page.locator(".page > main").boundingBox();
-  assert.equal(Math.round(main.y + main.height), 580);
+  await page.locator(".narration").waitFor();
+  assert.deepEqual(await page.locator(".page > main").boundingBox(), { x: 0, y: 0, width: 800, height: 580 });
   await page.goto(page.url().replace(/hide=.*/, "hide=narration"));
   await page.locator(".head").waitFor();
   assert.equal((await page.locator(".head").boundingBox()).width, 800);
@@ -113,7 +114,7 @@ test("a frame keeps nothing; with a name it finds its disks again, apart from al
   await open("persist=named&id=other&servers=3&seed=5");
   assert.ok(!(await cluster.states()).includes("x=5"), "it has the other's disks");
   await open("persist=named&id=figure-8&servers=3&seed=5");
-  await page.getByText("Welcome back.").waitFor();
+  await restartNarration(page).waitFor();
   await cluster.until(({ servers }) => servers.every(({ lastIndex }) => lastIndex >= 1), "the disks");
   const named = await keys(page, "localStorage");
   assert.ok(named.includes("raftglass/1/figure-8/header") && named.includes("raftglass/1/other/header"));
@@ -131,12 +132,12 @@ test("a frame keeps nothing; with a name it finds its disks again, apart from al
   await cluster.commit("set y 6");
   assert.ok((await keys(page, "sessionStorage")).includes("raftglass/1/figure-8/header"));
   await page.reload();
-  await page.getByText("Welcome back.").waitFor();
+  await restartNarration(page).waitFor();
   // Another tab has a storage of its own, and no lock in common.
   const other = await context.newPage();
   await other.goto(page.url());
   await other.locator("[data-server]").first().waitFor();
-  assert.equal(await other.getByText("Welcome back.").count(), 0);
+  assert.equal(await restartNarration(other).count(), 0);
 });
 
 test("a script's run that is kept goes on as it stood, and plays unless it shall not", async (t) => {
@@ -145,10 +146,10 @@ test("a script's run that is kept goes on as it stood, and plays unless it shall
   await advanceUntil(page.getByText(/Everything happened as expected/));
   const { timeUs } = await cluster.view();
   await page.reload();
-  await page.getByText("Welcome back.").waitFor();
+  await restartNarration(page).waitFor();
   await cluster.until((now) => now.playing && now.timeUs > timeUs && now.servers.some(({ role }) => role === "leader"), "to go on");
   await page.goto(page.url() + "&paused");
-  await page.getByText("Welcome back.").waitFor();
+  await restartNarration(page).waitFor();
   await cluster.drawn();
   assert.equal((await cluster.view()).playing, false);
 });

@@ -94,7 +94,7 @@ test("it takes what a box of fixed height has left, and ignores a scrolling pane
   await soon(() => page.locator("figure").evaluateAll((all) => all.map((box) => box.offsetHeight)), boxes.map(([, height]) => height));
   await page.getByRole("button").first().click();
   const frame = await frameOf("raft-glass");
-  await advanceUntil(frame.locator(".quick-actions"));
+  await advanceUntil(frame.locator(".action-bar"));
   assert.deepEqual(await frame.evaluate(() => [innerHeight, document.documentElement.scrollHeight]), [400, 400]);
   assert.equal(Math.round((await page.locator("iframe").boundingBox()).height), 340);
 });

@@ -19,11 +19,11 @@ const colour = (page, selector, property) =>
   page.locator(selector).first().evaluate((element, name) => getComputedStyle(element)[name], property);
 
 test("on paper a dark page is dark letters on white, and nothing of it is cut off", async (t) => {
-  const { page, cluster } = await openWhole(t, { query: "?speed=10&seed=141&theme=dark" });
+  const { page, cluster } = await openWhole(t, { query: "?speed=10&seed=141&theme=dark", panels: true });
   await cluster.commit("set x 5");
   await cluster.stop();
   await page.emulateMedia({ media: "print" });
-  assert.equal(await colour(page, "body", "backgroundColor"), "rgb(255, 255, 255)");
+  assert.equal(await colour(page, "html", "backgroundColor"), "rgb(255, 255, 255)");
   assert.deepEqual(await violations(page), []);
   const cut = await page.evaluate(() => [...document.querySelectorAll(".stage, .logs, .details")]
     .filter((part) => part.scrollHeight > part.clientHeight + 1)

@@ -9,7 +9,7 @@ import { showsStep } from "./harness/course-pages.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 test("a speaker steps from one thing worth telling to the next, and back", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=5&present&speed=1" });
+  const { page, cluster } = await openCluster(t, { query: "?seed=5&present&speed=1", panels: true });
   await cluster.leader();
   const bar = page.getByRole("region", { name: "Presenter mode" });
   await bar.waitFor();

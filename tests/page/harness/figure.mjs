@@ -20,7 +20,7 @@ export function showsAllParts(frame) {
     const box = document.querySelector(`.page.figure ${selector}`)?.getBoundingClientRect();
     return !box?.height || box.top < -1 || box.left < -1 || box.bottom > innerHeight + 1 || box.right > innerWidth + 1;
   });
-  return soon(() => frame.evaluate(cutOff, [".lesson-card", ".lesson-go", ".ring", ".stage-logs"]), []);
+  return soon(() => frame.evaluate(cutOff, [".lesson-card", ".lesson-go", ".ring", ".logs"]), []);
 }
 
 /**
