@@ -115,7 +115,15 @@ fn client_view(client: &ClientView, ring: &Ring, outside: bool) -> Option<Html> 
         x: if server.x < ring.center.x - 1.0 { ring.center.x - offset } else { ring.center.x + offset },
         y: (ring.servers.first()?.y - clearance.y - CLIENT_SIZE.y / 2.0).max(corner.y),
     };
-    let at = outside.then_some(beside).into_iter().chain([ring.center]).find(is_free).unwrap_or(corner);
+    let spares_discs = |at: &Point| {
+        ring.servers.iter().all(|other| {
+            let dx = ((other.x - at.x).abs() - CLIENT_SIZE.x / 2.0).max(0.0);
+            dx.hypot(((other.y - at.y).abs() - CLIENT_SIZE.y / 2.0).max(0.0)) >= ring.radius
+        })
+    };
+    // A very small ring does without the client, unless a task discusses it.
+    let free = outside.then_some(beside).into_iter().chain([ring.center]).find(is_free);
+    let at = free.or(Some(corner).filter(|corner| outside || spares_discs(corner)))?;
     let (dx, dy) = (server.x - at.x, server.y - at.y);
     let share = 1.0 - reach / dx.hypot(dy).max(reach);
     let class = match client.state {

@@ -16,6 +16,9 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::NodeRef;
 
+/// Attribute that marks the branches dialog as opened by the page.
+const SHOWN_ATTRIBUTE: &str = "data-shown";
+
 /// Value of the `data-tl` attribute that identifies the timeline's playhead element.
 pub const PLAYHEAD: &str = "playhead";
 /// Value of the `data-tl` attribute that identifies the shading between the playhead and the end of the
@@ -95,8 +98,13 @@ impl Painter {
     fn show_dialog(&self) {
         let dialog = self.dialog.get().and_then(|node| node.dyn_into::<HtmlDialogElement>().ok());
         let Some(dialog) = dialog else { return };
-        if !dialog.open() {
+        // The browser reports Escape a frame late, so a closed dialog must not be opened again.
+        if !dialog.has_attribute(SHOWN_ATTRIBUTE) {
+            dialog.set_attribute(SHOWN_ATTRIBUTE, "").ok();
             dialog.show_modal().ok();
+        }
+        if !dialog.open() {
+            return;
         }
         // The pressed button may be gone or disabled now: move the focus to what replaced it.
         let focused = dialog.owner_document().and_then(|document| document.active_element());

@@ -26,7 +26,12 @@ pub fn weightiest<'a>(
 ) -> Option<&'a Notification> {
     let newest = newest_first.next()?;
     let others = newest_first.take_while(|other| newest.at.since(other.at) <= max_age);
-    Some(others.fold(newest, |one, other| if weight(&other.what) > weight(&one.what) { other } else { one }))
+    let outweighs = |older: &Notification, newer: &Notification| match (&older.what, &newer.what) {
+        // A reload says more than the restarts that it consists of.
+        (NotificationKind::Reloaded, NotificationKind::Started { .. }) if older.at == newer.at => true,
+        (older, newer) => weight(older) > weight(newer),
+    };
+    Some(others.fold(newest, |one, other| if outweighs(other, one) { other } else { one }))
 }
 
 /// Selects the notification that the sentence above the cluster describes, and keeps it for long enough to be
@@ -235,5 +240,13 @@ mod tests {
         assert_eq!(number(&narrator), Some(1));
         narrator.listen(MIN_DISPLAY_MS, true, [].iter());
         assert_eq!(number(&narrator), Some(2));
+    }
+
+    #[test]
+    fn a_reload_is_narrated_instead_of_its_last_restart() {
+        let mut world = World::new(raftglass_sim::Setup::new(1, 3)).expect("a world");
+        world.act(raftglass_sim::Action::ReloadAll).expect("it is accepted");
+        let narrated = weightiest(world.notable().rev(), LATELY).map(|narrated| &narrated.what);
+        assert_eq!(narrated, Some(&NotificationKind::Reloaded));
     }
 }

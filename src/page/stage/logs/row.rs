@@ -45,7 +45,7 @@ pub struct InspectedEntry {
 pub const MARK_AREA_HEIGHT: i32 = 8;
 
 /// Distance of the marks from the row's lower edge, in pixels. They touch their own row's entries.
-const MARK_OFFSET: i32 = 7;
+const MARK_OFFSET: i32 = 5;
 
 impl Part for LogRow {
     fn view(&self) -> Html {
@@ -146,7 +146,7 @@ fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
     let x = column_x(window, view.commit_index.0 + 1) - GAP / 2 - 1;
     html! {
         <>
-            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET + 2)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET + 1)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
             { applied_mark(view, window, height) }
         </>
     }
@@ -160,7 +160,7 @@ fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
     }
     let x = column_x(window, view.last_applied.0 + 1) - GAP / 2;
     html! {
-        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET + 1)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
     }
 }
 
@@ -169,9 +169,15 @@ fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
     let Some(marks) = view.marks else { return Html::default() };
     let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
         let x = column_x(window, index.0) + (window.column as i32 - GAP) / 2;
+        // Beside no entry, a mark on the edge would lie between two rows.
+        let y = if index > view.last().index {
+            (height - MARK_AREA_HEIGHT) / 2 + 2
+        } else {
+            height - MARK_OFFSET
+        };
         window.shows(index).then(|| {
             html! {
-                <g transform={format!("translate({x} {})", height - MARK_OFFSET)}>
+                <g transform={format!("translate({x} {y})")}>
                     // A larger hit area for the tooltip.
                     <path class="hit" d="M-12-6H12V4H-12Z" />
                     <path {class} {d} />
