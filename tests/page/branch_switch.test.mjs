@@ -14,8 +14,8 @@ const inspector = (page) => page.getByRole("region", { name: "Inspector" });
 const slider = (page) => page.getByRole("slider", { name: "Position in the run" });
 
 /** Opens a paused cluster in which S1 is a follower, and no message is in flight. */
-async function open(t) {
-  const opened = await openCluster(t, { query: "?seed=1&servers=3&at=1000&paused&speed=1" });
+async function open(t, options) {
+  const opened = await openCluster(t, { query: "?seed=1&servers=3&at=1000&paused&speed=1", ...options });
   await pastOpen(opened.page);
   return opened;
 }
@@ -32,7 +32,10 @@ async function enter(cluster, ...lines) {
   for (const line of lines) await changeRun(cluster, () => cluster.propose(line));
 }
 
-const undo = (cluster) => changeRun(cluster, () => cluster.frame.locator(".tl-back button").nth(1).click());
+async function undo(cluster) {
+  await cluster.frame.getByRole("textbox", { name: "Command" }).blur();
+  await changeRun(cluster, () => cluster.frame.keyboard.press("Control+z"));
+}
 
 const switchTo = (cluster, name) => changeRun(cluster, () => openBranch(cluster.frame, name));
 
@@ -58,7 +61,7 @@ test("the ring draws the messages of the opened branch", async (t) => {
 });
 
 test("the inspector describes the opened branch's message with the selected ID", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   await twoBranches(cluster, ["set x 1", "wait 4ms"], ["timeout S1", "wait 4ms"]);
   await selectMessage(page);
   await soon(() => inspector(page).locator("h2").allInnerTexts(), ["RequestVote"]);
@@ -67,7 +70,7 @@ test("the inspector describes the opened branch's message with the selected ID",
 });
 
 test("a message that the opened branch lacks is deselected", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   await enter(cluster, "set x 1", "wait 4ms");
   await selectMessage(page);
   await inspector(page).locator(".journey").waitFor();
@@ -76,7 +79,7 @@ test("a message that the opened branch lacks is deselected", async (t) => {
 });
 
 test("an action before the selected message was sent removes it from the inspector", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   await enter(cluster, "set x 1", "wait 4ms");
   await selectMessage(page);
   await inspector(page).locator(".journey").waitFor();
@@ -86,7 +89,7 @@ test("an action before the selected message was sent removes it from the inspect
 });
 
 test("the logs and the stores show the opened branch's commands at equal indexes and terms", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   const shown = async () => ({
     entries: (await page.locator('.log-row [data-index="2"] title').allTextContents()).map((title) => title.match(/set x (\d)/)?.[1]).join(""),
     states: (await cluster.states()).map((state) => state.match(/x\D*(\d)/)?.[1]).join(""),
@@ -100,7 +103,7 @@ test("the logs and the stores show the opened branch's commands at equal indexes
 });
 
 test("the inspector highlights no change of the previous branch", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   await cluster.inspect("S1");
   await twoBranches(cluster, ["crash S3"], ["timeout S1"]);
   await inspector(page).locator(".changed").first().waitFor();
@@ -118,7 +121,7 @@ test("the slider names the term of the opened branch", async (t) => {
 });
 
 test("the record lists the opened branch's actions, although the last one is the same", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   const listed = async () => (await page.locator(".listing").innerText()).match(/set . \d/g);
   await twoBranches(cluster, ["set x 1", "set y 0"], ["set x 2", "set y 0"]);
   await tab(page, "Script").click();
@@ -128,7 +131,7 @@ test("the record lists the opened branch's actions, although the last one is the
 });
 
 test("the Why card drops the decision that was selected in the previous branch", async (t) => {
-  const { page, cluster } = await open(t);
+  const { page, cluster } = await open(t, { panels: true });
   const outcome = async () => (await page.locator(".why-outcome").allInnerTexts()).join("");
   await twoBranches(cluster, ["crash S3"], ["timeout S1"]);
   await tab(page, "Events").click();

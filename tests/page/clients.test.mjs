@@ -57,6 +57,7 @@ test("services differ until all have applied, and each request says how it stand
 
   await t.test("a message says what its receiver would do, and it does", async () => {
     const expected = inspector.getByRole("region", { name: "If it arrived now" });
+    await page.getByRole("textbox", { name: "Command" }).blur();
     for (let tries = 0; !/appends entry 4/.test((await expected.isVisible()) ? await expected.innerText() : ""); tries += 1) {
       assert.ok(tries < 20, "none of the messages carries the entry");
       await page.locator("body").press("m");

@@ -8,7 +8,7 @@ import { openCluster } from "./harness/open.mjs";
 const FAST = { query: "?speed=10&seed=5" };
 
 test("`set x 5` commits on all five, is answered, and is in every state", async (t) => {
-  const { cluster } = await openCluster(t, FAST);
+  const { cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.leader();
   await cluster.propose("set x 5");
   const answer = await cluster.answered(/^set x 5: ok \(committed at index \d+ after [\d.]+ ms\)$/);
@@ -18,7 +18,7 @@ test("`set x 5` commits on all five, is answered, and is in every state", async 
 });
 
 test("what a command answers is what came of it", async (t) => {
-  const { cluster } = await openCluster(t, FAST);
+  const { cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.commit("set x 5");
   for (const [command, answer] of [
     ["get x", "5"],
@@ -62,7 +62,7 @@ test("without a leader the command line says why nothing was sent", async (t) =>
 });
 
 test("a command for a follower is refused, and the leader named", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   const leader = await cluster.leader();
   const follower = (await cluster.view()).servers.find(({ role }) => role === "follower");
   await page.getByRole("combobox", { name: "Send to" }).selectOption({ label: follower.id });
@@ -71,7 +71,7 @@ test("a command for a follower is refused, and the leader named", async (t) => {
 });
 
 test("a command with markup stays text in the log, the answer and the state", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.leader();
   await cluster.propose(`set x "<b id=injected>"`);
   await cluster.answered(/<b id=injected>.*committed/);

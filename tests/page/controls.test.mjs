@@ -38,7 +38,7 @@ for (const key of [" ", "k"]) {
 }
 
 test("a step goes to the very next event and pauses", async (t) => {
-  const { page, cluster } = await openCluster(t, PAUSED);
+  const { page, cluster } = await openCluster(t, { ...PAUSED, panels: true });
   const seen = [(await cluster.view()).digest];
   const step = [
     () => cluster.button("Step to the next event").click(),
@@ -103,7 +103,7 @@ test("virtual time passes at the speed that is set", async (t) => {
 
 for (const opener of ["?", "click"]) {
   test(`the list of keys opens by ${opener}, closes by Escape, and gives the focus back`, async (t) => {
-    const { page, cluster } = await openCluster(t, PAUSED);
+    const { page, cluster } = await openCluster(t, { ...PAUSED, panels: true });
     const button = cluster.button("Keys");
     if (opener === "click") await button.click();
     else await cluster.button("Play").focus().then(() => page.keyboard.press("?"));
@@ -139,19 +139,18 @@ test("a server can be chosen and worked on with the keyboard alone", async (t) =
   await cluster.leader();
   await page.keyboard.press("0");
   const { id } = await cluster.leader();
-  const inspector = page.getByRole("region", { name: "Inspector" });
-  await inspector.getByRole("heading", { name: id }).waitFor();
+  await cluster.inspected(id).waitFor();
   await page.keyboard.press("c");
   await cluster.until((view) => cluster.server(view, id).role === "stopped", `${id} to stop`);
   await page.keyboard.press("c");
   await cluster.until((view) => cluster.server(view, id).role !== "stopped", `${id} to run`);
   await page.keyboard.press("2");
-  await inspector.getByRole("heading", { name: "S2" }).waitFor();
+  await cluster.inspected("S2").waitFor();
   const { term } = cluster.server(await cluster.view(), "S2");
   await page.keyboard.press("t");
   await cluster.until((view) => cluster.server(view, "S2").term > term || leaderOf(view)?.id === "S2", "S2's election");
   await page.keyboard.press("Escape");
-  await inspector.getByRole("heading", { name: "S2" }).waitFor({ state: "detached" });
+  await cluster.inspected("S2").waitFor({ state: "detached" });
   await page.keyboard.press("/");
   await page.keyboard.type("set x 5");
   await page.keyboard.press("Enter");
@@ -165,11 +164,11 @@ test("a server on the ring is reached by Tab and chosen by Enter", async (t) => 
     await page.keyboard.press("Tab");
   }
   await page.keyboard.press("Enter");
-  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "S3" }).waitFor();
+  await page.getByRole("region", { name: "Selection" }).getByRole("heading", { name: "S3" }).waitFor();
 });
 
 test("the inspector shows memory beside disk", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=34" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=34", panels: true });
   const index = await cluster.commit("set x 5");
   await cluster.stop();
   const { id, term } = leaderOf(await cluster.view());
@@ -183,7 +182,7 @@ test("the inspector shows memory beside disk", async (t) => {
 });
 
 test("a message that is clicked shows its fields, and is dropped", async (t) => {
-  const { page, cluster } = await openCluster(t, PAUSED);
+  const { page, cluster } = await openCluster(t, { ...PAUSED, panels: true });
   await cluster.stepUntil(({ messages }) => messages.length >= 4);
   const { messages } = await cluster.view();
   await page.locator("[data-message]").first().click();
@@ -195,7 +194,7 @@ test("a message that is clicked shows its fields, and is dropped", async (t) => 
 });
 
 test("what happened stays listed while only heartbeats follow", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=36" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=36", panels: true });
   const index = await cluster.commit("set x 5");
   const { timeUs } = await cluster.view();
   await cluster.until((view) => view.timeUs > timeUs + 5_000_000, "five seconds of heartbeats");

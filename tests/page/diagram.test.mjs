@@ -24,7 +24,7 @@ const until = (page, holds, what) => eventually(() => page.evaluate(read), holds
 
 /** A paused cluster with a leader, at the same moment on every machine, and the diagram in sight. */
 async function openDiagram(t, seed, context = {}) {
-  const opened = await openCluster(t, { query: `?paused&at=1000&speed=1&seed=${seed}`, context });
+  const opened = await openCluster(t, { query: `?paused&at=1000&speed=1&seed=${seed}`, context, panels: true });
   await opened.cluster.leader();
   await opened.page.locator('button[data-panel="diagram"]').click();
   await opened.page.locator(FIELD).waitFor();

@@ -30,8 +30,8 @@ async function editAndReload(page, cluster, ending, edit) {
 }
 
 /** Opens a cluster with a committed entry, corrupts a follower's disk, and loads the page again. */
-async function corrupted(t) {
-  const opened = await openCluster(t, FAST);
+async function corrupted(t, options) {
+  const opened = await openCluster(t, { ...FAST, ...options });
   const { page, cluster } = opened;
   await cluster.commit("set x 5");
   await editAndReload(page, cluster, "/S2/state", (text) => text.replace("set x 5", "set x 6"));
@@ -39,7 +39,7 @@ async function corrupted(t) {
 }
 
 test("an edited disk is noticed: its server refuses to start and says why, the others run", async (t) => {
-  const { page, cluster } = await corrupted(t);
+  const { page, cluster } = await corrupted(t, { panels: true });
   const { servers } = await cluster.view();
   assert.deepEqual(servers.filter(({ role }) => role === "stopped").map(({ id }) => id), ["S2"]);
   await page.getByText(/changed/i).first().waitFor();
@@ -66,7 +66,7 @@ for (const remedy of ["Repair", "Wipe"]) {
 }
 
 test("a cell that is gone is noticed too", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.leader();
   await cluster.proposeAll(Array.from({ length: 70 }, (_, number) => `set x ${number + 1}`));
   await cluster.commit("set x 71");

@@ -11,8 +11,8 @@ const BOTTOM = ".bottom > .grip";
 
 /** A cluster that stands still, with its docks' edges. */
 async function openDocks(t, { query = "", viewport = { width: 1440, height: 900 }, ...context } = {}) {
-  const opened = await openCluster(t, { query: `?seed=91&paused${query}`, context: { viewport, ...context } });
-  await opened.page.locator(".dock .tabs").first().waitFor();
+  const opened = await openCluster(t, { query: `?seed=91&paused${query}`, context: { viewport, ...context }, panels: true });
+  await opened.page.locator(".side .tabs").first().waitFor();
   return opened;
 }
 
@@ -25,7 +25,7 @@ function sizes(page) {
       const value = (name) => Number(grip?.getAttribute(`aria-value${name}`));
       return grip && { now: value("now"), min: value("min"), max: value("max") };
     };
-    const [side, bottom, stage] = [box(".side"), box(".bottom"), box(".stage")];
+    const [side, bottom, stage] = [box(".side"), box(".bottom"), box(".scene")];
     return {
       side: side?.width, bottom: bottom?.height, stage: { width: stage?.width, height: stage?.height },
       saidSide: said(".side > .grip"), saidBottom: said(".bottom > .grip"),
@@ -52,16 +52,16 @@ const near = (one, other) => Math.abs(one - other) <= 2;
 
 test("docks are dragged and keyed to a size that is remembered, and a double click undoes it", async (t) => {
   const { page } = await openDocks(t);
+  // The logs are on the stage, so their dock has no edge.
+  assert.equal(await page.locator(BOTTOM).count(), 0);
+  await page.locator('.bottom [data-panel="diagram"]').click();
   const usual = await until(page, ({ saidSide, saidBottom }) => saidSide?.now && saidBottom?.now, "the edges");
   assert.ok(near(usual.saidSide.now, usual.side) && near(usual.saidBottom.now, usual.bottom), JSON.stringify(usual));
   await drag(page, SIDE, -150, 0);
   const wide = await until(page, ({ side }) => near(side, usual.side + 150), "a wider side");
   assert.ok(near(wide.stage.width, usual.stage.width - 150) && near(wide.saidSide.now, wide.side), JSON.stringify(wide));
   await drag(page, BOTTOM, 0, -90);
-  await until(page, ({ bottom, saidBottom }) => near(bottom, usual.bottom + 90) && near(saidBottom.now, bottom), "a higher bottom");
-  // Other panels of the dock are as large.
-  await page.locator('.bottom [data-panel="diagram"]').click();
-  const kept = await until(page, ({ bottom }) => near(bottom, usual.bottom + 90), "the diagram as high");
+  const kept = await until(page, ({ bottom, saidBottom }) => near(bottom, usual.bottom + 90) && near(saidBottom.now, bottom), "a higher bottom");
   await page.reload();
   await until(page, ({ side, bottom }) => near(side, kept.side) && near(bottom, kept.bottom), "the sizes again after a reload");
   assert.match(await page.evaluate(() => JSON.stringify({ ...localStorage })), new RegExp(`:${Math.round(kept.side)};`));
@@ -92,7 +92,6 @@ test("docks are dragged and keyed to a size that is remembered, and a double cli
   await drag(page, BOTTOM, 0, 800);
   await until(page, ({ bottom, saidBottom }) => near(bottom, 120) && near(saidBottom.now, 120), "the smallest");
   await page.locator(BOTTOM).dblclick();
-  await page.locator('.bottom [data-panel="logs"]').click();
   await until(page, ({ bottom }) => near(bottom, usual.bottom), "the usual height");
 });
 
@@ -103,7 +102,7 @@ test("a higher dock has higher rows of logs, as far as entries look like entries
     const [one, next] = [...document.querySelectorAll(".log-row")].map((row) => row.getBoundingClientRect());
     return [one.height, next.top - one.top];
   });
-  const rows = { 210: 34, 230: 38, 400: 42, 120: 30 };
+  const rows = { 210: 37, 230: 41, 400: 42, 120: 22 };
   for (const [size, height] of Object.entries(rows)) {
     await page.goto(page.url().replace(/logs:\d+/, `logs:${size}`));
     await page.locator(".log-row").nth(4).waitFor();
@@ -120,10 +119,10 @@ test("in any window the cluster keeps its room, whatever was wished", async (t) 
     assert.ok(seen.sideways <= 0 && seen.side >= 276 && seen.bottom >= 60, JSON.stringify(seen));
   }
   // Larger letters, and a phone: everything stands below one another, as high as usual, and nothing is to be taken.
-  for (const [width, height] of [[720, 450], [390, 844]]) {
+  for (const [width, height, stageHeight] of [[720, 450, 272], [390, 844, 572]]) {
     await page.setViewportSize({ width, height });
     const seen = await until(page, ({ side }) => near(side, width), `docks as wide as ${width}`);
-    assert.ok(seen.sideways <= 0 && seen.bottom <= 420 && seen.stage.height === 320 && seen.apart, JSON.stringify(seen));
+    assert.ok(seen.sideways <= 0 && seen.bottom <= 420 && seen.stage.height === stageHeight && seen.apart, JSON.stringify(seen));
     assert.equal(await page.locator(".grip:visible").count(), 0);
   }
   assert.deepEqual(await violations(page), []);

@@ -123,11 +123,21 @@ test("with a dozen commands, each entry says its term and its command, at every 
     const field = page.getByRole("textbox", { name: "Go to index" });
     await field.fill("9");
     await field.press("Enter");
+    assert.match(await page.locator(".entry-whole").first().innerText(), /^set abcdefghijkl 123456789$/);
+    if (width === 390) {
+      // On a phone, the card takes the place of the logs.
+      assert.deepEqual(await faultsOf(page), [], "the card");
+      await page.getByRole("region", { name: "Selection" }).getByRole("button", { name: "Close" }).click();
+    }
     const entry = page.locator('.log-row[data-log="S1"] [data-index="9"]');
-    assert.equal(await entry.locator(".entry-term").textContent(), "1");
+    await entry.waitFor();
+    // The first entry that is drawn says that its number is a term.
+    const isFirst = await page.locator('.log-row[data-log="S1"] .entry').first().getAttribute("data-index") === "9";
+    assert.equal(await entry.locator(".entry-term").textContent(), isFirst ? "term 1" : "1");
     assert.match(await entry.locator(".entry-command").textContent(), /^abc.*…$/);
     assert.match(await entry.locator("title").textContent(), /set abcdefghijkl 123456789/);
-    assert.match(await page.locator(".entry-whole").innerText(), /^set abcdefghijkl 123456789$/);
     assert.deepEqual(await faultsOf(page), [], `${width}×${height}`);
+    // The first Escape leaves the field, and the second one closes the entry.
+    for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press("Escape");
   }
 });

@@ -37,7 +37,7 @@ const heard = (page) => page.evaluate(() => globalThis.heard);
 test("at ten times real time all that matters is said, and no faster than it can be heard", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=301&speed=10" });
   await cluster.leader();
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   await page.evaluate(listen);
   const begun = await page.evaluate(() => globalThis.frameClock.now());
   for (let crashes = 0; crashes < 4; crashes += 1) {
@@ -71,7 +71,7 @@ test("at ten times real time all that matters is said, and no faster than it can
 
 test("a broken promise is said at once, before all else", async (t) => {
   const { page } = await openCluster(t, { query: "?seed=302&panels=details,script*;logs" });
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   await page.locator(".views").getByRole("button", { name: "Script", exact: true }).click();
   await page.evaluate(listen);
   await page.getByRole("textbox", { name: "Script" }).fill(`raftglass noop=off election-timeout=60..60s commit-only-current-term=off
@@ -147,7 +147,7 @@ test("logs and links are walked with the keyboard alone", async (t) => {
   assert.deepEqual(await violations(page, ".logs"), []);
   await page.keyboard.press("End");
   await page.keyboard.press("Enter");
-  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: "Entry 4" }).waitFor();
+  await page.getByRole("region", { name: "Selection" }).getByRole("heading", { name: "Entry 4" }).waitFor();
   await page.keyboard.press("Escape");
   // Elsewhere nothing is looked at any more.
   await page.keyboard.press("Tab");
@@ -155,7 +155,7 @@ test("logs and links are walked with the keyboard alone", async (t) => {
 
   // Links: one stop of the tab key, arrows between them.
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label"));
-  await page.getByRole("button", { name: "Partition", exact: true }).focus();
+  await page.locator(".log-name").first().focus();
   const stops = [];
   for (let presses = 0; presses < 12; presses += 1) {
     await page.keyboard.press("Shift+Tab");
@@ -169,7 +169,7 @@ test("logs and links are walked with the keyboard alone", async (t) => {
   await page.keyboard.press("End");
   await soon(focused, /^Link S4 – S5/);
   await page.keyboard.press("Enter");
-  await page.getByRole("region", { name: "Inspector" }).getByRole("heading", { name: /S4.*S5/ }).waitFor();
+  await page.getByRole("region", { name: "Selection" }).getByRole("heading", { name: /S4.*S5/ }).waitFor();
   assert.equal(await page.locator('[data-link="S4-S5"] .link-hit').getAttribute("aria-pressed"), "true");
   assert.deepEqual(await violations(page, ".stage"), []);
 });

@@ -79,7 +79,7 @@ test("a hidden page stops, and goes on where it was", async (t) => {
 test("a tick of the clock touches only what moves", async (t) => {
   const { page, cluster } = await openCounting(t, "?speed=1/1000&seed=73");
   // The rest of the page comes by itself, and is drawn then.
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   await settled(page);
   await cluster.until(({ timeUs }) => timeUs > 0, "time to pass");
   const touched = await page.evaluate(async () => {
@@ -101,7 +101,7 @@ test("a tick of the clock touches only what moves", async (t) => {
 test("no digest of the world is worked out for people: it costs as much as the world is large", async (t) => {
   const before = (page) => page.addInitScript(() => Object.defineProperty(Navigator.prototype, "webdriver", { get: () => false }));
   const { page } = await openPage(t, { query: "?paused&seed=74", before });
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   await page.keyboard.press(".");
   await page.waitForFunction(() => document.querySelector("[data-time-us]").dataset.timeUs > 0);
   assert.equal(await page.locator("[data-digest]").count(), 0);

@@ -21,7 +21,7 @@ async function run(page, cluster, name) {
 }
 
 test("all safety properties hold in a cluster that is Raft", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.commit("set x 5");
   await tab(page, "Safety").click();
   await page.getByText("All 33 hold.").waitFor();
@@ -31,7 +31,7 @@ test("all safety properties hold in a cluster that is Raft", async (t) => {
 });
 
 test("Figure 8 without its rule stops where a property is violated, says which, and points at it", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await run(page, cluster, "figure_8_without_its_rule");
   const banner = page.getByRole("alert", { name: "The run is stopped" });
   await advanceUntil(banner);
@@ -66,7 +66,7 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
 });
 
 test("Figure 8 with its rule comes to its end", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await run(page, cluster, "figure_8");
   await advanceUntil(page.locator(".card.good"));
   assert.equal(await page.locator(".run-stopped").count(), 0);

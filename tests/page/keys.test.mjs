@@ -74,7 +74,7 @@ test("keys with Alt and AltGr that type something else are not the page's", asyn
 });
 
 test("a field keeps all keys that are pressed in it", async (t) => {
-  const { page, cluster, press } = await openStill(t);
+  const { page, cluster, press } = await openStill(t, { ...FAST, panels: true });
   await cluster.propose("set x 5");
   await cluster.inspect("S2");
   const inspector = page.getByRole("region", { name: "Inspector" });
@@ -124,7 +124,7 @@ test("presenter mode leaves fields their keys, too", async (t) => {
 });
 
 test("what is typed into a search stays as it was typed", async (t) => {
-  const { page } = await openStill(t);
+  const { page } = await openStill(t, { ...FAST, panels: true });
   await page.locator(".tabs").getByRole("button", { name: "Events", exact: true }).click();
   const search = page.getByRole("searchbox");
   await search.focus();
@@ -156,7 +156,7 @@ test("a key that is held down acts once, and steps again and again", async (t) =
   await press({ key: "Enter", code: "Enter", repeats: 9 });
   await cluster.until((view) => leaderOf(view).lastIndex > lastIndex, "the entry");
   assert.equal(leaderOf(await cluster.view()).lastIndex, lastIndex + 1);
-  await cluster.button("Restart S2").focus();
+  await page.getByRole("region", { name: "Selection" }).getByRole("button", { name: "Restart S2" }).focus();
   await press({ key: "Enter", code: "Enter", repeats: 9 });
   await cluster.until((view) => cluster.server(view, "S2").role !== "stopped", "S2 to start");
   assert.notEqual(cluster.server(await cluster.view(), "S2").role, "stopped");
@@ -196,7 +196,7 @@ test("events without what they are about are ignored, thousands of them", async 
 });
 
 test("the Enter that ends a word of an input method sends nothing", async (t) => {
-  const { page, cluster, press } = await openStill(t);
+  const { page, cluster, press } = await openStill(t, { ...FAST, panels: true });
   const { lastIndex } = leaderOf(await cluster.view());
   // Safari says the word's end first, and then this.
   const late = (field, more = {}) =>
@@ -255,9 +255,10 @@ test("the space bar plays and pauses after a click, and presses what Tab has rea
     await cluster.until((view) => view.playing === playing, playing ? "playing" : "the pause");
   }
   assert.equal(leaderOf(await cluster.view()).lastIndex, lastIndex + 1);
-  // The line's own button leaves no field behind that would take the key.
+  // After a typed command, the button leaves no field behind that would take the key.
   await cluster.button("Inspect").click();
-  await cluster.button("Send to the leader").click();
+  await line(page).fill("set x 5");
+  await cluster.button("Send a command").click();
   await cluster.until((view) => leaderOf(view).lastIndex === lastIndex + 2, "the second entry");
   await page.keyboard.press(" ");
   await cluster.until((view) => view.playing, "playing");
@@ -281,7 +282,7 @@ test("the space bar plays and pauses after a click, and presses what Tab has rea
 for (const [width, height] of [[1440, 900], [800, 580], [390, 844]]) {
   test(`all of the script's box is the editor, at ${width} × ${height}`, async (t) => {
     const hasTouch = width === 390;
-    const { page, cluster } = await openStill(t, { ...FAST, context: { viewport: { width, height }, hasTouch } });
+    const { page, cluster } = await openStill(t, { ...FAST, context: { viewport: { width, height }, hasTouch }, panels: true });
     await page.locator(".tabs").getByRole("button", { name: "Script" }).click();
     await page.locator(".views").getByRole("button", { name: "Script", exact: true }).click();
     const { digest } = await cluster.view();
@@ -310,7 +311,7 @@ for (const [width, height] of [[1440, 900], [800, 580], [390, 844]]) {
 }
 
 test("a dialog gives the focus back, also when its own button closes it", async (t) => {
-  const { page, cluster } = await openStill(t);
+  const { page, cluster } = await openStill(t, { ...FAST, panels: true });
   const dialog = page.getByRole("dialog");
   for (const [name, leaving] of [["Keys", "Close"], ["New run", "Cancel"], ["Search", "Close"]]) {
     const opener = page.getByRole("button", { name, exact: true });
@@ -381,7 +382,7 @@ test("what is typed right after the key for a line is for that line, however bus
 });
 
 test("what is typed stays while the cluster goes on", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.leader();
   const passes = async () => {
     const { timeUs } = await cluster.view();
@@ -409,7 +410,7 @@ test("what is typed stays while the cluster goes on", async (t) => {
 });
 
 test("Enter in a field of the inspector does what its button does", async (t) => {
-  const { page, cluster } = await openStill(t);
+  const { page, cluster } = await openStill(t, { ...FAST, panels: true });
   const { id } = leaderOf(await cluster.view());
   await cluster.inspect(id);
   const inspector = page.getByRole("region", { name: "Inspector" });

@@ -31,7 +31,7 @@ test("a challenge that never ends is refused", async (t) => {
 
 test("Next line advances a long wait by one hour", async (t) => {
   const script = encodeURIComponent("raftglass servers=1 heartbeat=60s\nwait 10000s");
-  const { page, cluster } = await openCluster(t, { query: `?paused&script=${script}` });
+  const { page, cluster } = await openCluster(t, { query: `?paused&script=${script}`, panels: true });
   const next = page.getByRole("button", { name: "Next line" });
   await next.click();
   await next.click();

@@ -23,7 +23,7 @@ test("a menu has what the inspector has, and works by pointer and by keys", asyn
   // Time passes by steps alone: otherwise it is chance whether a message covers the link that is pressed.
   const { page, cluster } = await openCluster(t, { query: "?seed=5&speed=1&paused&at=500" });
   await cluster.leader();
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   const server = (id) => page.locator(`[data-server="${id}"]`);
 
   for (const id of ["S1", "S3", "S5"]) {
@@ -39,23 +39,25 @@ test("a menu has what the inspector has, and works by pointer and by keys", asyn
   await menu(page).waitFor();
   assert.deepEqual(await violations(page, ".menu"), []);
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label"));
-  await soon(focused, "Send a command to S5");
+  await soon(focused, "Crash S5");
   await page.keyboard.press("ArrowUp");
   // Around the end: the last one.
   await soon(focused, await menu(page).getByRole("menuitem").last().getAttribute("aria-label"));
   await page.keyboard.press("Home");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
-  await page.keyboard.press("ArrowDown");
+  await soon(focused, "Reboot S5");
+  await page.keyboard.press("Home");
   await soon(focused, "Crash S5");
   await page.keyboard.press("Enter");
   await cluster.until((view) => cluster.server(view, "S5").role === "stopped", "the crash");
   await soon(() => page.evaluate(() => document.activeElement.dataset.server), "S5");
 
-  // Only what is possible now is offered, and a shown key does it.
+  // What is not possible now is disabled, and a shown key does what is.
   await page.keyboard.press("ContextMenu");
   await item(page, "Restart S5").waitFor();
   assert.equal(await item(page, "Crash S5").count(), 0);
+  assert.equal(await item(page, "Reboot S5").getAttribute("aria-disabled"), "true");
   await page.keyboard.press("c");
   await cluster.until((view) => cluster.server(view, "S5").role !== "stopped", "the restart");
   await menu(page).waitFor({ state: "detached" });
@@ -92,17 +94,18 @@ test("a menu has what the inspector has, and works by pointer and by keys", asyn
   await page.mouse.click(600, 200);
   await menu(page).waitFor({ state: "detached" });
 
-  // Escape leaves the partition mode first, then the selection.
-  await server("S2").click();
-  const mode = page.getByRole("button", { name: "Partition", exact: true });
-  await mode.click();
+  // Escape closes the menu first, then the selection.
+  await cluster.inspect("S2");
+  await server("S2").click({ button: "right" });
+  await item(page, "Crash S2").waitFor();
   await page.keyboard.press("Escape");
-  await soon(() => mode.getAttribute("aria-pressed"), "false");
+  await menu(page).waitFor({ state: "detached" });
   await cluster.inspected("S2").waitFor();
   await page.keyboard.press("Escape");
   await cluster.inspected("S2").waitFor({ state: "detached" });
 
   // Theme and speed are remembered; the address comes first.
+  await cluster.button("Inspect").click();
   await page.getByRole("button", { name: /dark/i }).click();
   await page.getByRole("slider", { name: "Speed" }).fill("22");
   const { speed } = await cluster.until((view) => view.speed < 1, "another speed");
@@ -121,7 +124,7 @@ test("a finger that rests opens a menu on a phone", async (t) => {
   const context = { viewport: { width: 390, height: 844 }, hasTouch: true };
   const { page, cluster } = await openCluster(t, { query: "?seed=5&speed=1", context });
   await cluster.leader();
-  await page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await page.locator(".tl-strip").waitFor();
   const server = page.locator('[data-server="S2"]');
   const { x, y, width, height } = await server.boundingBox();
   const touch = await page.context().newCDPSession(page);
@@ -132,4 +135,21 @@ test("a finger that rests opens a menu on a phone", async (t) => {
   await assertBeside(page, server);
   await item(page, "Crash S2").tap();
   await cluster.until((view) => cluster.server(view, "S2").role === "stopped", "the crash");
+});
+
+test("what a challenge forbids is not in the menu, and its key says why", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?challenge=no-leader" });
+  await page.locator(".lesson-card").waitFor();
+  await cluster.stop();
+  await cluster.inspect("S1");
+  await page.locator('[data-server="S1"]').click({ button: "right" });
+  await item(page, "Time out S1").waitFor();
+  assert.equal(await item(page, /Crash/).count(), 0);
+  await page.keyboard.press("Escape");
+  await menu(page).waitFor({ state: "detached" });
+
+  const before = await cluster.view();
+  await page.keyboard.press("c");
+  await soon(() => page.locator(".notice.brief").allInnerTexts(), ["This challenge does not allow that action."]);
+  assert.deepEqual(await cluster.view(), before);
 });

@@ -12,10 +12,10 @@ import { soon } from "./harness/soon.mjs";
 import { PHONE, swipe } from "./harness/touch.mjs";
 
 /** Opens the page, and waits until it has a leader and its tools. */
-async function openTools(t, query, context) {
-  const opened = await openCluster(t, { query, context });
+async function openTools(t, query, options) {
+  const opened = await openCluster(t, { query, ...options });
   await opened.cluster.leader();
-  await opened.page.getByRole("button", { name: "Partition", exact: true }).waitFor();
+  await opened.page.locator(".tl-strip").waitFor();
   return opened;
 }
 
@@ -48,11 +48,10 @@ async function actions(page, cluster) {
 test("a drawn line parts the servers on its two sides: the majority elects, the minority does not", async (t) => {
   const { page, cluster } = await openTools(t, "?speed=10&seed=71");
   await cluster.stop();
-  await page.getByRole("button", { name: "Partition", exact: true }).click();
   await drag(page, await between(page, "S1", "S5"), await between(page, "S2", "S3"));
   await page.locator(".boundary").waitFor({ state: "attached" });
   assert.deepEqual(await page.locator(".group-letter").allTextContents(), ["A", "A", "B", "B", "B"]);
-  // The button keeps the focus, and Space still plays.
+  // Space still plays.
   await page.keyboard.press("Space");
   const view = await cluster.until(({ servers }) => {
     const [minority, majority] = [servers.slice(0, 2), servers.slice(2)];
@@ -64,17 +63,16 @@ test("a drawn line parts the servers on its two sides: the majority elects, the 
   assert.ok(minority.every(({ term }) => term === 1), "somebody was elected by a minority");
 
   // Dragged to the others, S2 hears the new leader.
-  await page.getByRole("button", { name: "Partition", exact: true }).click();
   await drag(page, await middle(page, "S2"), await middle(page, "S3"));
   await cluster.until((now) => cluster.server(now, "S2").commitIndex >= leaderOf(view).commitIndex, "S2 to catch up");
-  await cluster.button("Heal").click();
+  await cluster.button("Heal the network").click();
   await cluster.until(({ servers }) => servers.every(({ term }) => term === servers[0].term), "one term");
   const lines = await actions(page, cluster);
   assert.deepEqual(lines, ["partition S1 S2 | S3 S4 S5", "partition S1 | S2 S3 S4 S5", "heal-all"]);
 });
 
 test("with Shift held a line can be drawn at any time, and by taps on servers the network is split, too", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=72");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=72", { panels: true });
   await page.keyboard.down("Shift");
   const [x, y] = await middle(page, "S1");
   await drag(page, [x - 150, y + 75], [x + 150, y + 75]);
@@ -86,7 +84,7 @@ test("with Shift held a line can be drawn at any time, and by taps on servers th
   await cluster.button("Heal all links").click();
   for (const id of ["S2", "S4"]) await cluster.button(`${id} in group A`).click();
   await soon(() => page.locator("p.planned").innerText(), /^S1 S3 S5 \| S2 S4\s+S1, S3 and S5 are a majority of 5/);
-  await cluster.button("Partition").last().click();
+  await cluster.button("Partition").click();
   // No line parts servers that are no neighbours.
   await page.locator(".links .group-tint").nth(1).waitFor({ state: "attached" });
   assert.equal(await page.locator(".boundary").count(), 0);
@@ -97,48 +95,38 @@ test("with Shift held a line can be drawn at any time, and by taps on servers th
 });
 
 test("a finger draws a line, too, and the page stands still under it", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=71", PHONE);
+  const { page, cluster } = await openTools(t, "?speed=10&seed=71", { context: PHONE });
   await cluster.stop();
-  await page.getByRole("button", { name: "Partition", exact: true }).tap();
-  await page.locator(".catch").waitFor({ state: "attached" });
   const before = await page.evaluate(() => scrollY);
   // Up and to the side: as a page is scrolled, and as one goes back to the page before.
   await swipe(page, [await between(page, "S2", "S3"), await between(page, "S1", "S5")]);
   await page.locator(".boundary").waitFor({ state: "attached" });
   assert.equal(await page.evaluate(() => scrollY), before, "the page was scrolled");
   assert.deepEqual(await faultsOf(page), []);
-  // With the line the mode has ended: a tap chooses a server again.
-  await page.locator(".catch").waitFor({ state: "detached" });
+  // After the line, a tap still chooses a server.
   await page.locator('[data-server="S4"] .disc').tap();
   await page.getByRole("heading", { name: "S4" }).waitFor();
   assert.deepEqual(await actions(page, cluster), ["partition S1 S2 | S3 S4 S5"]);
 });
 
-test("lines can be drawn until one parts servers, the button is pressed again, or Escape", async (t) => {
+test("a line changes nothing if it parts no servers, is cancelled by Escape, or repeats the partition", async (t) => {
   const { page, cluster } = await openTools(t, "?speed=10&seed=79");
   await cluster.stop();
-  const button = page.getByRole("button", { name: "Partition", exact: true });
-  const [on, off] = ["true", "false"].map((pressed) => page.locator(`.stage-tools button[aria-pressed="${pressed}"]`));
   const [x, y] = await middle(page, "S1");
-  await button.click();
-  await on.waitFor();
-  // Beside all servers: nothing is parted, and the next line may do better.
+  // Beside all servers.
   await drag(page, [x + 150, y - 20], [x + 220, y]);
-  await on.waitFor();
-  await button.click();
-  await off.waitFor();
-  await button.click();
-  await on.waitFor();
+  await page.mouse.move(...await between(page, "S1", "S5"));
+  await page.mouse.down();
+  await page.mouse.move(...await between(page, "S2", "S3"), { steps: 6 });
+  await soon(() => page.locator(".stage-hint").innerText(), /^S1 S2 \| S3 S4 S5/);
   await page.keyboard.press("Escape");
-  await off.waitFor();
+  await page.locator(".stage .stroke").waitFor({ state: "detached" });
+  await page.mouse.up();
   await page.locator('[data-server="S1"] .disc').click();
   await page.getByRole("heading", { name: "S1" }).waitFor();
   for (const line of [[[x - 150, y + 75], [x + 150, y + 75]], [[x + 150, y + 75], [x - 150, y + 75]]]) {
-    // The second is the same again: it changes nothing, and ends the mode as well.
-    await button.click();
-    await on.waitFor();
     await drag(page, ...line);
-    await off.waitFor();
+    await page.locator(".stage .unplugged").waitFor({ state: "attached" });
   }
   assert.deepEqual(await actions(page, cluster), ["partition S1 | S2 S3 S4 S5"]);
 });
@@ -161,7 +149,7 @@ test("a line may begin at a message and end at a server, and neither is chosen b
 });
 
 test("one direction of a link is cut, slow or healed, in the table and at the link itself", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=73");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=73", { panels: true });
   const { id } = await cluster.leader();
   const other = id === "S1" ? "S2" : "S1";
   await cluster.stop();
@@ -189,7 +177,7 @@ test("one direction of a link is cut, slow or healed, in the table and at the li
 });
 
 test("a message is held, released, doubled and dropped, by buttons and by keys", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=74");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=74", { panels: true });
   await cluster.stepUntil(({ messages }) => messages.length > 0);
   const held = page.locator("[data-message].held");
   const messages = async () => (await cluster.view()).messages.length;
@@ -214,7 +202,7 @@ test("a message is held, released, doubled and dropped, by buttons and by keys",
 });
 
 test("a server is paused, its timers are frozen and set, its disk fails, it hands over and is read from", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=75");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=75", { panels: true });
   const { id } = await cluster.leader();
   const other = id === "S1" ? "S2" : "S1";
   await cluster.commit("set x 5");
@@ -256,7 +244,7 @@ const DIALS = [
 ];
 
 test("each dial has its line in the record and its hint, and all go back to how it began", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=76");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=76", { panels: true });
   await cluster.stop();
   await cluster.button("Network").click();
   const hints = page.locator(".hints");
@@ -275,7 +263,7 @@ test("each dial has its line in the record and its hint, and all go back to how 
 });
 
 test("a number means the same however it is typed, and one that no dial can take is told and not taken", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=76");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=76", { panels: true });
   await cluster.stop();
   await cluster.button("Network").click();
   const field = page.getByRole("spinbutton", { name: "Latency in ms", exact: true });
@@ -305,7 +293,7 @@ test("a number means the same however it is typed, and one that no dial can take
 });
 
 test("chaos is seeded and in the record, which replays without it; then everything heals", async (t) => {
-  const { page, cluster } = await openTools(t, "?speed=10&seed=77");
+  const { page, cluster } = await openTools(t, "?speed=10&seed=77", { panels: true });
   await cluster.button("Network").click();
   await page.getByRole("textbox", { name: "Chaos seed" }).fill("4711");
   await page.getByRole("textbox", { name: "Chaos seed" }).press("Enter");
@@ -325,7 +313,7 @@ test("chaos is seeded and in the record, which replays without it; then everythi
 });
 
 test("axe finds nothing in the faults", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=78" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=78", panels: true });
   await cluster.leader();
   await cluster.button("Network").click();
   await cluster.button("Isolate the leader").click();

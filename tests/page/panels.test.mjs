@@ -13,7 +13,7 @@ const place = (page, panel, where) =>
   page.getByRole("radiogroup", { name: panel, exact: true }).getByText(where, { exact: true }).click();
 
 test("a panel is moved, hidden and brought back, and the choice outlives the page", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=11&speed=1" });
+  const { page, cluster } = await openCluster(t, { query: "?seed=11&speed=1", panels: true });
   await cluster.leader();
   await soon(() => front(page, "side"), "details");
   await soon(() => front(page, "bottom"), "logs");
@@ -44,7 +44,7 @@ test("the address says which panels there are, and an empty dock leaves its room
   const { page } = await openCluster(t, { query: "?seed=11&panels=;logs,script*" });
   assert.equal(await page.locator(".dock.side").count(), 0);
   await soon(() => front(page, "bottom"), "script");
-  const stage = await page.locator(".stage").boundingBox();
+  const stage = await page.locator(".scene").boundingBox();
   assert.equal(Math.round(stage.width), page.viewportSize().width);
 
   await page.goto(page.url().replace(/\?.*/, "?panels=logs,loggs"));

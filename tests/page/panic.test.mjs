@@ -13,7 +13,7 @@ import { bootState, openCluster } from "./harness/open.mjs";
 async function panic(page, cluster, id) {
   await cluster.inspect(id);
   await cluster.button(`Crash ${id}`).waitFor();
-  await page.locator(".inspector .action-row").first().evaluate((row) => row.remove());
+  await page.locator(".server.selected .server-words").evaluate((words) => words.replaceChildren());
   await page.keyboard.press("c");
   await bootState(page, "panicked");
 }

@@ -28,7 +28,7 @@ test("a record made by clicks on the page replays natively to the same digest", 
 
   await cluster.stop();
   await dropMessage(page, cluster);
-  await cluster.button("Step to the next event").click();
+  await cluster.step();
   await cluster.act("S3", "Fill disk of S3");
   await cluster.play();
   await cluster.leader();

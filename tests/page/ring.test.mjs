@@ -19,7 +19,7 @@ function assertNear(found, expected, tolerance, what) {
 }
 
 test("a timer's arc is what is left until its deadline", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=1&seed=111" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=1&seed=111", panels: true });
   await cluster.leader();
   await cluster.stop();
   const inspector = page.getByRole("region", { name: "Inspector" });
@@ -38,7 +38,7 @@ test("a timer's arc is what is left until its deadline", async (t) => {
 });
 
 test("the arcs move while time passes", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=112" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=1/50&seed=112" });
   const offsets = () => arcOffsets(page);
   await cluster.leader();
   const before = await offsets();
@@ -105,7 +105,7 @@ test("kinds of messages and roles of servers are told apart by shape, not by col
 });
 
 test("a finger that goes sideways over the ring does not leave the page, one that goes up scrolls it", async (t) => {
-  const { page } = await openCluster(t, { query: "?paused&seed=115", context: PHONE });
+  const { page } = await openCluster(t, { query: "?paused&seed=115", context: PHONE, panels: true });
   await page.evaluate(() => {
     window.taken = 0;
     document.querySelector(".stage").addEventListener("pointercancel", () => { window.taken += 1; });

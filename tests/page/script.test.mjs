@@ -8,7 +8,7 @@ import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
 
-const FAST = { query: "?speed=10&seed=5" };
+const FAST = { query: "?speed=10&seed=5", panels: true };
 
 const tab = (page) => page.locator(".tabs").getByRole("button", { name: "Script" });
 const field = (page) => page.getByRole("textbox", { name: "Script" });
@@ -73,7 +73,7 @@ test("three mistakes are three marks, each with its line, its column and what wo
 });
 
 test("a length of time without a unit is pointed out, and a pasted separator ends its line", async (t) => {
-  const { page } = await openCluster(t, { query: "?paused&seed=5" });
+  const { page } = await openCluster(t, { query: "?paused&seed=5", panels: true });
   await edit(page, "elect S1\u2028wait 50");
   await page.getByText("No errors.").waitFor();
   const lengths = page.getByRole("list", { name: "Durations without a unit" });

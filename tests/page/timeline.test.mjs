@@ -8,8 +8,8 @@ import { openHost } from "./harness/host.mjs";
 import { bootState, openCluster, pastOpen } from "./harness/open.mjs";
 
 /** A paused cluster with a leader that has committed `set x 5`, and its timeline. */
-async function openTimeline(t, seed) {
-  const opened = await openCluster(t, { query: `?speed=10&seed=${seed}` });
+async function openTimeline(t, seed, options) {
+  const opened = await openCluster(t, { query: `?speed=10&seed=${seed}`, ...options });
   const { page, cluster } = opened;
   await cluster.commit("set x 5");
   const strip = page.getByRole("slider", { name: "Position in the run" });
@@ -191,7 +191,7 @@ test("a branch that has begun can be left at once", async (t) => {
 });
 
 test("what was done is taken back and done again", async (t) => {
-  const { page, cluster, head } = await openTimeline(t, 75);
+  const { page, cluster, head } = await openTimeline(t, 75, { panels: true });
   await page.keyboard.press("3");
   await page.keyboard.press("c");
   const crashed = await cluster.until((view) => cluster.server(view, "S3").role === "stopped", "S3 to stop");
