@@ -37,7 +37,8 @@ async function solveChallenge(page) {
 }
 
 async function showsProgress(page, tab, progress) {
-  await page.getByRole("button", { name: "Learn", exact: true }).click();
+  // A challenge has its own button for the dialog.
+  await page.getByRole("button", { name: /^(Learn|All challenges)$/ }).click();
   const dialog = page.getByRole("dialog", { name: "Learn" });
   await dialog.getByRole("button", { name: tab, exact: true }).click();
   await dialog.getByText(progress).waitFor();
@@ -113,7 +114,7 @@ test("Play saves the run again once another application has made space", async (
   await cluster.play();
   await fullBanner(page).waitFor({ state: "detached" });
   await reload(page);
-  await page.getByText("Welcome back.").waitFor();
+  await page.locator(".narration").getByText("The page was reloaded").waitFor();
   assert.ok((await cluster.drawn()).servers.every(({ lastIndex }) => lastIndex >= index));
 });
 

@@ -39,7 +39,7 @@ test("a run is kept and listed while a branch without actions is open", async (t
 test("a run is kept and listed after every action was undone", async (t) => {
   const { page, cluster } = await openCluster(t, OWN);
   await cluster.act("S1", "Crash S1");
-  await cluster.button("Undo").click();
+  await page.keyboard.press("Control+z");
   await notice(page, "Undone: crash S1").waitFor();
   await leaveAndReopen(page);
   assert.deepEqual(await branches(page), ["branch 1", "branch 2 < branch 1 *"]);
@@ -74,12 +74,13 @@ test("a copy in a second tab has the branches", async (t) => {
   assert.deepEqual(await branches(second), ["branch 1", "branch 2 < branch 1 *"]);
 });
 
-test("Undo this keeps a branch on which the user has gone on working", async (t) => {
+test("Undo this is no longer offered for a branch on which the user has gone on working", async (t) => {
   const { page, cluster } = await openCluster(t, OWN);
   await branchOff(page, 0.3, 1);
+  await cluster.button("Undo this").waitFor();
   await cluster.act("S2", "Crash S2");
-  await cluster.button("Undo this").click();
-  assert.deepEqual(await branches(page), ["branch 1 *", "branch 2 < branch 1"]);
+  await cluster.button("Undo this").waitFor({ state: "detached" });
+  assert.deepEqual(await branches(page), ["branch 1", "branch 2 < branch 1 *"]);
 });
 
 test("a damaged branch is reported, and stays in storage when the others are written", async (t) => {
@@ -100,7 +101,7 @@ test("a damaged branch is reported, and stays in storage when the others are wri
 });
 
 test("the branches of a lesson stay in its run when a reload replays the lesson, and outlive the cleanup of task runs", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?lesson=split-vote&speed=10" });
+  const { page, cluster } = await openCluster(t, { query: "?lesson=split-vote&speed=10", panels: true });
   await shows(page, "1 of 7");
   await TASKS.lesson.work(page);
   await branchOff(page, 0.02, 1);
@@ -136,7 +137,7 @@ test("the branches of a challenge keep their names and numbers after a reload", 
   await TASKS.challenge.start(page);
   await command(page, "freeze S2");
   await shows(page, "1 action so far");
-  await page.getByRole("button", { name: "Undo", exact: true }).first().click();
+  await page.keyboard.press("Control+z");
   await command(page, "freeze S4");
   await renameBranch(page, "branch 2", "second try");
   await reload(page);

@@ -46,7 +46,7 @@ async function allChinese(page, where) {
 const lang = (page) => page.evaluate(() => document.documentElement.lang);
 
 test("a browser that prefers Chinese gets all of the page in Chinese", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=7&speed=1", context: CHINESE });
+  const { page, cluster } = await openCluster(t, { query: "?seed=7&speed=1", context: CHINESE, panels: true });
   assert.equal(await lang(page), "zh-Hans");
   await cluster.leader();
   await page.getByRole("button", { name: "脚本", exact: true }).waitFor();
@@ -60,7 +60,7 @@ test("a browser that prefers Chinese gets all of the page in Chinese", async (t)
   await page.locator("summary", { hasText: "更多" }).click();
   await allChinese(page, "a server's inspector");
   await page.getByRole("button", { name: "崩溃 S2", exact: true }).click();
-  await page.getByRole("button", { name: "重启 S2", exact: true }).waitFor();
+  await page.locator(".inspector").getByRole("button", { name: "重启 S2", exact: true }).waitFor();
   await allChinese(page, "a stopped server's inspector");
   for (const panel of await page.locator("nav.tabs button[aria-pressed]").all()) {
     await panel.click();
@@ -144,8 +144,10 @@ test("a program that does not arrive is told of in Chinese", async (t) => {
 });
 
 test("nothing is cut off or overlaps in Chinese", async (t) => {
-  for (const [width, height, query] of [[800, 580, "?seed=7&paused&embed&panels=details;logs"], [390, 844, "?seed=7&paused"]]) {
-    const { page, context } = await openCluster(t, { query, context: { locale: "zh-CN", viewport: { width, height } } });
+  for (const [width, height, query, panels] of [
+    [800, 580, "?seed=7&paused&embed&panels=details;logs"], [390, 844, "?seed=7&paused"], [390, 844, "?seed=7&paused", true],
+  ]) {
+    const { page, context } = await openCluster(t, { query, panels, context: { locale: "zh-CN", viewport: { width, height } } });
     const cut = await page.evaluate(() => {
       const shown = [...document.querySelectorAll("#app button, #app .badge, #app .leads, #app label")];
       const over = ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1;

@@ -39,7 +39,7 @@ test("without a network the whole page runs; with one, a new version takes the o
   const cluster = new Cluster(page);
   await cluster.commit("set x 5");
   await speak(page, "zh-Hans");
-  await page.getByText("命令", { exact: true }).first().waitFor();
+  await page.getByRole("textbox", { name: "命令", exact: true }).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.lang), "zh-Hans");
   // What is fetched later is there, too.
   await page.keyboard.press("?");
@@ -177,7 +177,7 @@ test("the page of a first visit keeps its parts when the host has others", async
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   gone = true;
   await speak(page, "zh-Hans");
-  await page.getByText("命令", { exact: true }).first().waitFor();
+  await page.getByRole("textbox", { name: "命令", exact: true }).waitFor();
 });
 
 test("in another page's frame nothing is kept", async (t) => {

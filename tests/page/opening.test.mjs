@@ -236,7 +236,7 @@ test("a challenge's file that comes when another run is open leaves that one alo
 });
 
 test("a script dropped on a run leaves speed and panels as they are", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?seed=51" });
+  const { page, cluster } = await openCluster(t, { query: "?seed=51&speed=1/50", panels: true });
   await cluster.leader();
   await page.getByRole("button", { name: "Clients", exact: true }).waitFor();
   const before = await cluster.view();
@@ -310,11 +310,14 @@ test("a lesson goes on where it was after a reload, in one run, and the next run
 });
 
 test("what is said of how a run was opened goes with it", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=10&seed=61" });
+  const { context, cluster, url } = await openCluster(t, { query: "?speed=10&seed=61" });
   await cluster.leader();
-  await page.reload();
-  await page.getByText(/^Welcome back/).waitFor();
+  const page = await context.newPage();
+  await page.goto(url);
+  await page.getByRole("button", { name: "Open a copy" }).click();
+  const notice = page.getByRole("alert").filter({ hasText: "This is a copy" });
+  await notice.waitFor();
   await beginNew(page, 3);
-  await cluster.until(({ servers }) => servers.length === 3, "the new run");
-  assert.equal(await page.getByText(/^Welcome back/).count(), 0);
+  await new Cluster(page).until(({ servers }) => servers.length === 3, "the new run");
+  assert.equal(await notice.count(), 0);
 });

@@ -31,7 +31,7 @@ test("the same seed makes the same run, another seed another", async (t) => {
 test("without a seed each first visit is another run", async (t) => {
   const seeds = new Set();
   for (let visit = 0; visit < 3; visit += 1) {
-    const { page } = await openCluster(t, { query: "?paused", test: `visit ${visit}` });
+    const { page } = await openCluster(t, { query: "?paused", test: `visit ${visit}`, panels: true });
     const said = await page.getByText(/seed \d+/).first().innerText();
     seeds.add(said.match(/seed (\d+)/)[1]);
   }

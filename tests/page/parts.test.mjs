@@ -62,7 +62,7 @@ test("with open panels, the rest of the program arrives without being asked for,
   const asked = [];
   // Chromium sometimes reports a body that was read as a stream as aborted, so `requestfinished` may never come.
   const before = (page) => page.on("response", (response) => asked.push(new URL(response.url()).pathname.split("/").pop()));
-  const { page, cluster } = await openCluster(t, { query: "?speed=0.001&seed=11", before });
+  const { page, cluster } = await openCluster(t, { query: "?speed=0.001&seed=11", before, panels: true });
   await soon(() => asked.includes("later.css"), true);
   assert.ok((await cluster.view()).servers.every(({ role }) => role === "follower"));
   const { later } = firstVisit(DIST);
@@ -83,12 +83,13 @@ test("a frame that waits for its button fetches nothing before it is pressed", a
 
 test("servers crash, and that is taken back, before a single panel is there", async (t) => {
   const { before, send } = heldBack();
-  const { page, cluster } = await openCluster(t, { query: FAST, before });
+  const { page, cluster } = await openCluster(t, { query: FAST, before, panels: true });
+  const { id } = await cluster.leader();
   await page.getByRole("button", { name: /^S2: / }).first().click();
-  await page.keyboard.press("c");
-  await cluster.until(({ servers }) => servers[1].role === "stopped", "the crash of S2");
+  await cluster.button("Crash the leader").click();
+  await cluster.until((view) => cluster.server(view, id).role === "stopped", `the crash of ${id}`);
   await page.keyboard.press("Control+z");
-  await cluster.until(({ servers }) => servers[1].role !== "stopped", "S2 as if it had not crashed");
+  await cluster.until((view) => cluster.server(view, id).role !== "stopped", `${id} as if it had not crashed`);
   await cluster.propose("put x 5");
   await cluster.answered(/^Not proposed: .*Try set x 5/);
   await page.getByText("Fetching…").first().waitFor();
@@ -98,7 +99,7 @@ test("servers crash, and that is taken back, before a single panel is there", as
 
 test("the page says that it is busy until its parts are loaded and rendered", async (t) => {
   const { before, send } = heldBack();
-  const { page } = await openPage(t, { query: "?paused&seed=11", before });
+  const { page } = await openPage(t, { query: "?paused&seed=11", before, panels: true });
   await rendered(page);
   assert.equal(await page.evaluate(() => globalThis.pageActivity.pendingWork(true)), "the page is busy");
   send();
@@ -108,7 +109,7 @@ test("the page says that it is busy until its parts are loaded and rendered", as
 
 test("the past of a long paused run opens while no panel is there", async (t) => {
   const { before, send } = heldBack();
-  const { page } = await openPage(t, { query: "?paused&seed=5&at=60000", before });
+  const { page } = await openPage(t, { query: "?paused&seed=5&at=60000", before, panels: true });
   const clock = page.locator(".clock");
   await clock.getByText("60.000 s").waitFor();
   await soon(async () => {
@@ -121,7 +122,7 @@ test("the past of a long paused run opens while no panel is there", async (t) =>
 
 test("panels that cannot be fetched say so, and come at the next try", async (t) => {
   const host = brokenHost("split_stage");
-  const { page, cluster } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead });
+  const { page, cluster } = await openCluster(t, { query: FAST, troublesExpected: true, respondInstead: host.respondInstead, panels: true });
   await cluster.stop();
   const notice = page.locator(".notice").filter({ hasText: "could not be loaded" });
   await notice.waitFor();

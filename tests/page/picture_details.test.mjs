@@ -7,7 +7,7 @@ import { openCluster } from "./harness/open.mjs";
 import { PHONE } from "./harness/touch.mjs";
 
 /**
- * Opens a paused cluster with a leader, a committed command and a stopped server.
+ * Opens a paused cluster with a leader, a committed command and a stopped server. Inspect adds the marks and the theme's button.
  * @param {import("node:test").TestContext} t
  * @param {string} settings the words of the script's header
  * @param {object} context Playwright's context options
@@ -15,13 +15,13 @@ import { PHONE } from "./harness/touch.mjs";
 async function openWithCrash(t, settings, context) {
   const script = `raftglass seed=3 ${settings}\nelect S1\npropose S1 "set y 5"\nwait 100ms\ncrash S2\n`;
   const query = `?paused&at=end&script=${encodeURIComponent(script)}`;
-  const { page } = await openCluster(t, { query, context, respondInstead: withTestFonts });
+  const { page } = await openCluster(t, { query, context, respondInstead: withTestFonts, panels: true });
   await fontsAreThere(page);
   return page;
 }
 
 for (const [servers, width, height] of [[5, 1440, 900], [5, 800, 580], [9, 800, 580]]) {
-  test(`marks stay below the entries, and the cross above the name, with ${servers} servers at ${width} px`, async (t) => {
+  test(`marks stay below the commands, and the cross above the name, with ${servers} servers at ${width} px`, async (t) => {
     const page = await openWithCrash(t, `servers=${servers}`, { viewport: { width, height } });
     const gaps = await page.evaluate(() => {
       const box = (/** @type {Element} */ element) => element.getBoundingClientRect();
@@ -29,8 +29,12 @@ for (const [servers, width, height] of [[5, 1440, 900], [5, 800, 580], [9, 800, 
       const name = document.querySelector(".ring .stopped .server-name");
       // The box of a text includes the space above its capitals, which are about three quarters of the font size high.
       const capitalsTop = name.getScreenCTM().f + name.y.baseVal[0].value - 0.75 * parseFloat(getComputedStyle(name).fontSize);
+      const baseline = (/** @type {SVGTextElement} */ text) => text.getScreenCTM().f + text.y.baseVal[0].value;
+      // A mark touches the edge of its entry. Where there is none, it is in the empty cell.
+      const entriesAt = (/** @type {Element} */ mark) => [...mark.closest(".log-row").querySelectorAll(".entry")]
+        .filter((entry) => box(entry).left < box(mark).right && box(mark).left < box(entry).right);
       return {
-        marks: marks.map((mark) => box(mark).top - box(mark.closest(".log-row").querySelector(".entry rect")).bottom),
+        marks: marks.flatMap((mark) => entriesAt(mark).map((entry) => box(mark).top - baseline(entry.querySelector(".entry-command")))),
         cross: capitalsTop - box(document.querySelector(".ring .halted")).bottom,
       };
     });
@@ -49,9 +53,4 @@ test("a phone's header has room for Not Raft, and no button for keyboard shortcu
   assert.ok(await page.locator(".head").evaluate(fits), "a part of the header is cut");
   assert.equal(await page.getByRole("button", { name: "Keys" }).count(), 0);
   assert.ok(await page.locator(".head .language + button").isVisible(), "the theme's button is hidden");
-});
-
-test("the Chinese label of the introduction's logs is not turned over", async (t) => {
-  const { page } = await openCluster(t, { query: "?lang=zh" });
-  assert.equal(await page.locator(".dock-title", { hasText: "日志" }).evaluate((title) => getComputedStyle(title).rotate), "none");
 });

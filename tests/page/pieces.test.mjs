@@ -27,6 +27,7 @@ function watchRests() {
 test("in whatever pieces the page is drawn, each of them can be looked at", async (t) => {
   const { page, cluster } = await openCluster(t, {
     query: "?speed=10&seed=45",
+    panels: true,
     before: async (page) => {
       await page.addInitScript(restOften);
       await page.addInitScript(watchRests);

@@ -98,7 +98,7 @@ test("another number of servers is a new run, and leaves the old one alone", asy
 });
 
 test("a new run is begun by the dialog, from the seed that it was given", async (t) => {
-  const { page, cluster } = await openCluster(t, FAST);
+  const { page, cluster } = await openCluster(t, { ...FAST, panels: true });
   await cluster.commit("set x 5");
   await cluster.button("New run").click();
   const dialog = page.getByRole("dialog", { name: "New run" });

@@ -23,6 +23,9 @@ const WORD = HOSTILE.replace(/\s+/g, "_").replace(/["']/g, "");
 /** No text becomes markup, code or a script's address: the browser refuses each way in which it could. */
 const NO_SINKS = { "require-trusted-types-for": "'script'", "trusted-types": "'none'" };
 
+/** Answers for the host that the input names, so that a request to it is noticed but never leaves the browser. */
+const mockOtherHost = (page) => page.context().route("https://elsewhere.example/**", (route) => route.fulfill({ status: 404 }));
+
 /** Matches the hostile input where it is shown as text. */
 const AS_TEXT = /<img[ _]src=/;
 
@@ -49,6 +52,8 @@ const quoted = (text) => `"${text.replace(/\\/g, "\\\\").replace(/"/g, '\\"')}"`
 test("hostile commands, scripts, files, links and addresses are text wherever they are shown", async (t) => {
   const { page, cluster, url } = await openCluster(t, {
     query: `?seed=7&speed=10&servers=3`,
+    panels: true,
+    before: mockOtherHost,
     policy: { ...NO_SINKS, "frame-src": "'self'" },
     context: { permissions: ["clipboard-read", "clipboard-write"] },
   });
@@ -120,7 +125,7 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
 });
 
 test("with no policy at all the page asks its own host only, and sets nothing but its own storage", async (t) => {
-  const { page, cluster, url, context } = await openCluster(t, { query: "?seed=7&speed=10", policy: null });
+  const { page, cluster, url, context } = await openCluster(t, { query: "?seed=7&speed=10", policy: null, panels: true, before: mockOtherHost });
   const asked = [];
   context.on("request", (request) => asked.push(request.url()));
   await cluster.leader();
@@ -131,7 +136,7 @@ test("with no policy at all the page asks its own host only, and sets nothing bu
   }
   await page.locator(".dg-arrows path").first().waitFor({ state: "attached" });
   await speak(page, "zh-Hans");
-  await page.getByText("命令", { exact: true }).first().waitFor();
+  await page.getByRole("textbox", { name: "命令", exact: true }).waitFor();
   await page.reload();
   await cluster.drawn();
   const { origin } = new URL(url);

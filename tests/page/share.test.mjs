@@ -238,7 +238,8 @@ test("a dialog that is opened again while a long run is prepared keeps its link"
 
 test("a script's run is shared with its notes and questions", async (t) => {
   const script = "raftglass servers=3 seed=7\nelect S1\n> Look at S1.\ncrash S1\n? Who is stopped?\n+ S1\n- S2\nwait 1ms";
-  const { page, context } = await openCluster(t, { ...FAST, query: `?speed=10&script=${encodeURIComponent(script)}` });
+  // While a script's notes are shown, only Inspect has the Share button.
+  const { page, context } = await openCluster(t, { ...FAST, query: `?speed=10&script=${encodeURIComponent(script)}`, panels: true });
   const lesson = (where) => where.getByRole("region", { name: "Notes of the script" });
   await advanceUntil(lesson(page).getByText("Look at S1."));
   await lesson(page).getByRole("button", { name: "Next" }).click();

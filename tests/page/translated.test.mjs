@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { settled } from "./harness/activity.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
 import { passing } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
@@ -54,7 +55,8 @@ for (const [form, query] of [["whole", ""], ["embedded", "&embed&panels=details;
 test("the original comes back, and goes on as well", async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?paused&seed=132" });
   // The timeline has measured its room.
-  await page.getByText("0.5 s", { exact: true }).waitFor();
+  await page.locator(".tl-scale").first().waitFor({ state: "attached" });
+  await settled(page);
   const before = await page.locator("#app").innerText();
   const said = await page.evaluate(() => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
