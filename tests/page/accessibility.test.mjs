@@ -66,7 +66,7 @@ test("every control has a name that no other has", async (t) => {
 });
 
 test("the colours can be switched", async (t) => {
-  const { page } = await openCluster(t, { query: "?paused", context: { colorScheme: "light" } });
+  const { page } = await openCluster(t, { query: "?paused", panels: true, context: { colorScheme: "light" } });
   const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const light = await background();
   await page.getByRole("button", { name: "Switch to dark colours" }).click();

@@ -65,7 +65,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   const leader = leaderOf(await cluster.view());
   assert.match(said.join("\n"), new RegExp(`A majority voted for ${leader.id}, so`));
   assert.equal(leader.commitIndex, 2);
-  await advanceUntil(page.locator(".client", { hasText: "stored" }));
+  await advanceUntil(page.locator(".sender.done"));
   await answer(page, "Yes");
   const answers = await until(page, /x=5 is not lost/);
   const second = leaderOf(await cluster.view());
@@ -76,7 +76,9 @@ test("Next leads to a question that the run answers, and then to the stage with 
   await read(page);
   await introduction(page).getByRole("button", { name: "Try it yourself" }).click();
   await free(page, cluster);
-  assert.ok((await page.locator(".ring").boundingBox()).height >= ring.height, "the ring has shrunk");
+  const { x, y, width } = await page.locator(".ring").boundingBox();
+  assert.deepEqual([x, y, width], [ring.x, ring.y, ring.width], "the bar takes room only below the ring");
+  await page.getByText("Click a server, or draw a line").waitFor();
   await page.getByRole("button", { name: /^Restart S/ }).click();
   await cluster.button("Partition the network").click();
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2, "a second leader");
@@ -134,10 +136,10 @@ test("each part appears with the sentence that names it, and the count of disks 
   const parts = {
     term: ".server-term",
     follower: ".follower .caption",
-    client: ".client",
+    client: ".sender",
     entry: ".log-row .entry",
     count: ".log-count",
-    unexplained: ".asks .mark, .marks, .commit-mark, .applied-mark, .log-states, .writing",
+    unexplained: ".marks, .commit-mark, .applied-mark, .log-states",
   };
   const shown = async () => {
     const counts = await Promise.all(Object.values(parts).map((part) => page.locator(part).filter({ visible: true }).count()));
@@ -147,13 +149,13 @@ test("each part appears with the sentence that names it, and the count of disks 
     [/no leader yet/, ""],
     [/candidate.*term 1/, "term"],
     [/its followers/, "term follower"],
-    [/A client/, "term follower client"],
+    [/A client/, "term follower"],
     [/no-op/, "term follower client entry count"],
     [/Is x=5 lost/, "term follower client entry count"],
   ];
   for (const [index, [says, expected]] of steps.entries()) {
     await until(page, says);
-    assert.equal(await introduction(page).locator(".hint").innerText(), `${index + 1} of 8`);
+    assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${index + 1} of 8`);
     assert.equal(await shown(), expected, `${says}`);
   }
   assert.match(await page.locator(".log-count").textContent(), /^2: on [345] of 5 disks$/);
@@ -234,8 +236,8 @@ test("a link, an address that asks for a cluster and a frame show it at once", a
 for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a small window", { width: 800, height: 580 }]]) {
   test(`on ${name} the ring, the sentence, the buttons and the logs are in sight together`, async (t) => {
     const { page } = await openCluster(t, { context: { viewport, reducedMotion: "reduce" } });
-    await sentence(page, "nothing yet");
-    for (const part of [page.locator(".ring"), page.locator(".client"), introduction(page).locator(".says"), next(page), page.locator(".logs")]) {
+    await until(page, /no-op/);
+    for (const part of [page.locator(".ring"), page.locator(".sender rect"), introduction(page).locator(".says"), next(page), page.locator(".logs")]) {
       const { x, y, width, height } = await part.boundingBox();
       assert.ok(x >= 0 && y >= 0 && x + width <= viewport.width && y + height <= viewport.height, `${part}: ${x} ${y} ${width} ${height}`);
     }

@@ -40,7 +40,7 @@ test("a vote can be followed by eye at the speed of the first visit", async (t) 
 });
 
 test("the arc around a server is what is left of its real election timeout", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?speed=0.1&seed=5" });
+  const { page, cluster } = await openCluster(t, { query: "?speed=0.1&seed=5", panels: true });
   const leader = await cluster.leader();
   const view = await cluster.stop();
   const { id } = view.servers.find((server) => server.role === "follower" && server.id !== leader.id);
@@ -85,6 +85,6 @@ test("nothing is asked of any other origin while the cluster runs", async (t) =>
 });
 
 test("version and engine are on the page", async (t) => {
-  const { page } = await openPage(t, USUAL);
+  const { page } = await openPage(t, { ...USUAL, panels: true });
   await page.getByText(/\b\d+\.\d+\.\d+, engine \d+/).first().waitFor();
 });

@@ -68,7 +68,7 @@ function mainParts(page) {
     step: page.getByRole("button", { name: "Step to the next important event" }),
     speed: page.getByRole("slider", { name: "Speed" }),
     "command line": page.getByRole("textbox", { name: "Command" }),
-    propose: page.getByRole("button", { name: /^Send to the leader$/ }),
+    propose: page.getByRole("button", { name: "Send a command", exact: true }),
   };
 }
 
@@ -121,7 +121,7 @@ test("embedded at 800×580 the page has no scroll bars, and one way to the whole
 });
 
 test("nothing covers a server or a control", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?paused&seed=64" });
+  const { page, cluster } = await openCluster(t, { query: "?paused&seed=64&at=600" });
   for (const viewport of SIZES.slice(0, 3)) {
     await page.setViewportSize(viewport);
     for (const { id } of (await cluster.view()).servers) {
@@ -132,7 +132,7 @@ test("nothing covers a server or a control", async (t) => {
 });
 
 test("controls are large enough for a finger on a phone", async (t) => {
-  const { page } = await openCluster(t, { query: "?paused&seed=65", context: { viewport: { width: 390, height: 844 } } });
+  const { page } = await openCluster(t, { query: "?paused&seed=65", panels: true, context: { viewport: { width: 390, height: 844 } } });
   const small = await page.evaluate(() => [...document.querySelectorAll("button, select, input, [data-server] .disc")]
     .filter((element) => element.checkVisibility())
     .map((element) => [element.ariaLabel ?? element.textContent, element.getBoundingClientRect()])

@@ -67,11 +67,11 @@ test("on a phone the logs of Figure 7 are whole, and what a tapped server can do
   const crash = page.getByRole("button", { name: "Crash S2", exact: true });
   await soon(async () => {
     const [ring, button] = [await page.locator(".stage").boundingBox(), await crash.boundingBox()];
-    return ring.y === 0 && button.y > ring.height && button.y + button.height < PHONE.viewport.height;
+    return ring.y >= 0 && button.y > ring.y + ring.height && button.y + button.height < PHONE.viewport.height;
   }, true);
 });
 
-test("in a narrow dock the logs have the width, and begin with a whole entry", async (t) => {
+test("as a panel of the side dock, the logs have the width, and begin with a whole entry", async (t) => {
   const script = `elect S1\n${["set x 5", "incr x", "set y 7", "set z 1", "del z"].map((command) => `propose S1 "${command}"\nwait 60ms`).join("\n")}`;
   const { page, cluster } = await openCluster(t, { query: `?paused&panels=logs*;events&at=end&script=${encodeURIComponent(script)}` });
   await cluster.until(({ digest }) => digest, "the end of the script");

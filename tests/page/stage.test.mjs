@@ -56,21 +56,18 @@ test("the bar sends a command, crashes the leader and restarts it, at the automa
 test("a server's card has Crash first, and shows that memory is lost while the disk stays", async (t) => {
   const { page, cluster } = await openStage(t, `${LED}&paused`);
   const marks = page.locator('[data-log="S2"] .commit-mark');
-  assert.equal(await marks.evaluate((mark) => getComputedStyle(mark).visibility), "hidden");
+  assert.equal(await marks.evaluate((mark) => mark.checkVisibility()), false);
   await page.locator('[data-server="S2"]').click();
   const term = () => card(page).getByRole("row", { name: /currentTerm/ }).getByRole("cell").allInnerTexts();
   await soon(term, ["1", "1"]);
-  assert.equal(await marks.evaluate((mark) => getComputedStyle(mark).visibility), "visible");
-  const [server, shown] = [await page.locator('[data-server="S2"]').boundingBox(), await card(page).boundingBox()];
-  const gap = Math.max(shown.x - server.x - server.width, server.x - shown.x - shown.width);
-  assert.ok(gap >= 0 && gap <= 16, `the card is ${gap} px from its server`);
+  assert.equal(await marks.evaluate((mark) => mark.checkVisibility()), true);
   assert.deepEqual(await violations(page), []);
   const first = card(page).locator(".action-row button").first();
   assert.equal(await first.innerText(), "Crash");
   await first.click();
   await soon(async () => (await term()).map((cell) => /\d/.test(cell)), [false, true]);
   assert.equal(await first.innerText(), "Restart");
-  await page.locator("main > .stage").click({ position: { x: 4, y: 4 } });
+  await page.locator("main .stage").click({ position: { x: 4, y: 4 } });
   await card(page).waitFor({ state: "detached" });
   assert.equal(cluster.server(await cluster.view(), "S2").role, "stopped");
 });

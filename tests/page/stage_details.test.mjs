@@ -18,18 +18,19 @@ const focused = (page) => page.evaluate(() => document.activeElement.getAttribut
 function recordAnimations() {
   window.animations = [];
   document.addEventListener("animationstart", ({ animationName, target }) => {
+    if (target.matches(".entry > :not(rect)")) return;
     window.animations.push(`${animationName} ${target.closest("[data-server]")?.dataset.server ?? ""}`.trim());
   });
 }
 
 const started = (page, name) => page.evaluate((name) => window.animations.filter((animation) => animation.startsWith(name)).sort(), name);
 
-test("empty logs take no room", async (t) => {
+test("the ring stays where it is when the first entry appears", async (t) => {
   const { page, cluster } = await openStage(t, "?seed=4&paused");
-  assert.equal((await page.locator("main > .stage").boundingBox()).width, 1366);
-  assert.equal(await page.getByRole("region", { name: "Logs" }).isVisible(), false);
+  const ring = await page.locator(".stage").boundingBox();
   await cluster.play();
-  await advanceUntil(page.getByRole("region", { name: "Logs" }));
+  await advanceUntil(page.locator(".log-row .entry").first());
+  assert.deepEqual(await page.locator(".stage").boundingBox(), ring);
 });
 
 test("the keyboard reaches a server's card, the field for commands and a link, and comes back", async (t) => {
@@ -45,7 +46,6 @@ test("the keyboard reaches a server's card, the field for commands and a link, a
   await soon(() => focused(page), /^S3\b/);
   await page.keyboard.press("/");
   await page.keyboard.type("set name raft");
-  assert.ok((await page.locator(".command").boundingBox()).width > 300, "the field is shown while it has the focus");
   await page.keyboard.press("Enter");
   await cluster.answered(/^set name raft: in S\d's log/);
   await page.keyboard.press("Escape");
@@ -84,17 +84,17 @@ test("on a phone a finger draws a partition and opens a card, and the bar stays 
       const { x, y, width, height } = button.getBoundingClientRect();
       return button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     };
-    assert.ok(await page.locator(".transport, .quick-actions").getByRole("button", { name, exact: true }).evaluate(isOnTop), `${name} is covered or out of sight`);
+    assert.ok(await page.locator(".transport, .action-bar").getByRole("button", { name, exact: true }).evaluate(isOnTop), `${name} is covered or out of sight`);
   }
   assert.deepEqual(await page.evaluate(() => [document.documentElement.scrollWidth, document.documentElement.scrollHeight]), [390, 844]);
   assert.deepEqual(await violations(page), []);
 });
 
-test("entries land in their rows, a crash drains memory, and a restart or a reload reads it back", async (t) => {
+test("entries appear in their rows, a crash drains memory, and a restart or a reload reads it back", async (t) => {
   const { page, cluster } = await openStage(t, LED, {}, { before: (page) => page.addInitScript(recordAnimations) });
   await cluster.button("Send a command").click();
   await cluster.untilStates(Array(5).fill("x=1"));
-  await soon(async () => (await started(page, "land")).length, 5);
+  await soon(async () => (await started(page, "append")).length, 5);
   const { id } = await cluster.leader();
   await cluster.button("Crash the leader").click();
   await soon(() => started(page, "drain"), [`drain ${id}`]);
@@ -118,7 +118,7 @@ test("an entry says that it can never commit", async (t) => {
   const doomed = await page.locator(".entry.doomed").evaluateAll((entries) => entries.map(({ id }) => id));
   assert.deepEqual(doomed, ["S1", "S2"].flatMap((server) => [4, 5, 6].map((index) => `entry-${server}-${index}`)));
   await page.locator("#entry-S1-5").click();
-  await card(page).getByText(/can never be committed|can never commit/).first().waitFor();
+  await card(page).getByText(/^Can never commit/).waitFor();
   assert.deepEqual(await violations(page), []);
 });
 
@@ -144,7 +144,7 @@ test("a trace that is dropped during the introduction shows its logs and terms",
   await page.locator(".player .log-row .entry").first().waitFor();
 });
 
-test("long logs show their newest entries after they have slid in", async (t) => {
+test("long logs show their newest entries", async (t) => {
   const { page } = await openStage(t, after(`elect S2\n${'propose S2 "incr x"\n'.repeat(200)}wait 100ms`));
   await settled(page);
   assert.equal(await page.locator(".log-indexes > text").last().textContent(), "201");

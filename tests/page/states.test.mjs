@@ -20,7 +20,7 @@ const SETTINGS = {
 for (const [name, context] of Object.entries(SETTINGS)) {
   test(`every panel, dialog, menu and mode: ${name}`, async (t) => {
     const options = { context: { ...context, reducedMotion: "reduce" }, respondInstead: withTestFonts };
-    const { page, cluster } = await openCluster(t, { ...options, query: "?seed=5&speed=2" });
+    const { page, cluster } = await openCluster(t, { ...options, query: "?seed=5&speed=2", panels: true });
     await fontsAreThere(page);
     const found = new Set();
     await walk(page, cluster, async (when, selector) => {

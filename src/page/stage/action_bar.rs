@@ -51,7 +51,8 @@ impl Part for ActionBar {
         html! {
             <section class="action-bar" aria-label={text::stage::ACTIONS}>
                 <div>{ for self.actions.iter().map(action) }</div>
-                <output class={status_class} for="command" aria-live="polite">
+                // A long status scrolls, so the keyboard has to reach it.
+                <output class={status_class} for="command" aria-live="polite" tabindex={self.status.as_ref().map(|_| "0")}>
                     { self.status.as_ref().map(|status| status.message.clone()) }
                 </output>
             </section>

@@ -67,6 +67,8 @@ async function choices(page, look) {
   await look("a link", ".side");
   await page.keyboard.press("m");
   await look("a message", ".side");
+  // In a low window, the card has the place of the logs.
+  await page.keyboard.press("Escape");
   await front(page, "logs");
   await page.locator(".log-row [role=option]").first().click();
   await look("an entry", ".side");
@@ -82,13 +84,10 @@ async function choices(page, look) {
 }
 
 async function faults(page, look) {
-  await page.locator(".stage-tools button").first().click();
-  await look("lines can be drawn", ".stage");
-  await page.keyboard.press("Escape");
   await front(page, "network");
   await page.locator(".matrix button").first().click();
   await look("a link that is cut");
-  await page.locator(".stage-tools button").nth(1).click();
+  await page.locator(".action-bar .repair").first().click();
 }
 
 async function dialogs(page, look) {

@@ -179,8 +179,11 @@ impl Palette {
             if offers.is_empty() { self.verbs_by_synonym(query, surroundings) } else { Vec::new() };
         // A short prefix may still become a script line, so completions come first.
         let long_enough = query.is_empty() || query.chars().count() >= MIN_PREFIX;
-        let (first, later) =
-            if long_enough { (found.by_prefix, Vec::new()) } else { (Vec::new(), found.by_prefix) };
+        // Enter after “cras” completes the word, and must not crash the leader.
+        let (first, later) = found
+            .by_prefix
+            .into_iter()
+            .partition(|number| long_enough && (query.is_empty() || !self.index.is_fault(*number)));
         let pages = |numbers: Vec<usize>| numbers.into_iter().map(Row::Page);
         let offered = offers.into_iter().map(Row::Offer);
         let rows = pages(first).chain(offered).chain(pages(later)).chain(pages(found.by_name));

@@ -5,6 +5,7 @@ mod stems;
 
 use raftglass_text::learn::{lesson_title, lessons::Lesson};
 use raftglass_text::search::faq::{QUESTIONS, Question};
+use raftglass_text::stage::{CRASH_THE_LEADER, CUT_THE_NETWORK};
 use ranking::Ranking;
 use std::cell::OnceCell;
 pub(crate) use stems::MIN_PREFIX;
@@ -101,6 +102,13 @@ impl Index {
             }
         };
         Index { entries: names.iter().map(entry).collect(), ranking: OnceCell::new() }
+    }
+
+    /// Returns whether the command with this index crashes a server or partitions the network.
+    pub(crate) fn is_fault(&self, number: usize) -> bool {
+        [CRASH_THE_LEADER, CUT_THE_NETWORK]
+            .iter()
+            .any(|fault| fault.as_str().to_lowercase() == self.entries[number].name)
     }
 
     pub(crate) fn add_questions(&mut self, file: &str) {

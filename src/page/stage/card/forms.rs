@@ -40,16 +40,11 @@ pub fn timer(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> Htm
             field.set_custom_validity("");
         }
     });
-    form(
-        offers,
-        actions::SET_TIMER,
-        onclick,
-        on,
-        html! {
-                <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
-                    onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
-        },
-    )
+    let field = html! {
+        <label>{ text::RUNS_OUT_IN }<input type="text" role="spinbutton" inputmode="decimal" autocomplete="off" placeholder={DEFAULT_TIMEOUT}
+            onkeydown={click_on_enter()} oninput={clear_error} aria-label={text::timer_field(server)} />{ text::MS }</label>
+    };
+    form(offers, actions::SET_TIMER, onclick, on, field)
 }
 
 pub fn transfer(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> Html {
@@ -58,19 +53,14 @@ pub fn transfer(detail: &ServerDetail, offers: &[Offer], on: &Callback<Msg>) -> 
         let to = ServerId::new(sibling_field::<HtmlSelectElement>(&event)?.value().parse().ok()?)?;
         Some(Msg::Act(Action::Transfer { server, to }))
     });
-    form(
-        offers,
-        actions::TRANSFER,
-        onclick,
-        on,
-        html! {
-                <label>{ text::HAND_OVER_TO }<select aria-label={text::transfer_field(server)}>
-                    { for detail.others.iter().map(|other| html! {
-                        <option value={other.number().to_string()}>{ other.to_string() }</option>
-                    }) }
-                </select></label>
-        },
-    )
+    let field = html! {
+        <label>{ text::HAND_OVER_TO }<select aria-label={text::transfer_field(server)}>
+            { for detail.others.iter().map(|other| html! {
+                <option value={other.number().to_string()}>{ other.to_string() }</option>
+            }) }
+        </select></label>
+    };
+    form(offers, actions::TRANSFER, onclick, on, field)
 }
 
 /// Renders the field and the button that read a key from a leader.

@@ -45,7 +45,7 @@ pub struct InspectedEntry {
 pub const MARK_AREA_HEIGHT: i32 = 8;
 
 /// Distance of the marks from the row's lower edge, in pixels. They touch their own row's entries.
-const MARK_OFFSET: i32 = 5;
+const MARK_OFFSET: i32 = 4;
 
 impl Part for LogRow {
     fn view(&self) -> Html {
@@ -146,7 +146,7 @@ fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
     let x = column_x(window, view.commit_index.0 + 1) - GAP / 2 - 1;
     html! {
         <>
-            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET + 1)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
             { applied_mark(view, window, height) }
         </>
     }
@@ -160,7 +160,7 @@ fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
     }
     let x = column_x(window, view.last_applied.0 + 1) - GAP / 2;
     html! {
-        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET - 1)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
     }
 }
 
