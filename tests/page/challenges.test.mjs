@@ -60,7 +60,7 @@ test("a solved challenge shows the next task on a phone, and a reload leaves no 
   await advanceUntil(challenge(page).getByText("Solved with 1 action."));
   await cluster.leader();
   assert.equal(await page.getByText("reload-all").count(), 0);
-  assert.equal(await page.getByRole("button", { name: "Redo", exact: true }).isDisabled(), true);
+  assert.equal(await page.getByRole("button", { name: "Redo", exact: true, includeHidden: true }).isDisabled(), true);
   const { y, height } = await challenge(page).locator(".main").boundingBox();
   assert.ok(y + height <= viewport.height, `the button is at ${y} px`);
 });

@@ -171,7 +171,7 @@ test("a reader may try anything in a lesson, which goes on where it was", async 
 });
 
 test("a lesson still waits after its past was played again", async (t) => {
-  const { page, cluster } = await openCluster(t, { query: "?lesson=split-vote&speed=10" });
+  const { page, cluster } = await openCluster(t, { query: "?lesson=split-vote&speed=10", panels: true });
   await step(page, 1);
   await press(page, "Next");
   await step(page, 2);

@@ -120,7 +120,7 @@ test("the verdict survives reloads on a machine that replays one line per frame"
 test("a challenge offers only the actions that it allows", async (t) => {
   const { page } = await open(t, "challenge=lost-read");
   await shows(page, "The read is lost");
-  await advanceUntil(page.locator('.page[data-playing="false"] .quick-actions'));
+  await advanceUntil(page.locator('.page[data-playing="false"] .action-bar'));
   assert.ok((await counts(page)).controls <= 12);
   await page.locator('[data-server="S1"]').click();
   await selection(page).getByText("More").click();

@@ -42,7 +42,7 @@ async function answer(card, name) {
 const next = (card) => press(card, "Next");
 
 test("it has its title, hides what comes after a question, and ends with a score and a code", async (t) => {
-  const { page } = await openPage(t, { query: "?script-url=my-lesson.raft&speed=10", ...file });
+  const { page } = await openPage(t, { query: "?script-url=my-lesson.raft&speed=10", panels: true, ...file });
   const card = page.locator(".lesson-card");
   await advanceUntil(card.getByText("Will S1 commit it?"));
   assert.match(await card.innerText(), /^A follower crashes/);

@@ -53,7 +53,7 @@ test("a print leads to its server's event and answer, and keys step through the 
   await soon(caption, "S1's timer fires. S1 starts an election in term 1.");
   await page.keyboard.press(" ");
   await player.getByRole("button", { name: "Pause" }).waitFor();
-  await player.evaluate((element) => element.toggleAttribute("hidden"));
+  await player.evaluate((element) => element.style.setProperty("display", "none"));
   await page.locator(".player [aria-label=Play]").waitFor({ state: "attached" });
 });
 

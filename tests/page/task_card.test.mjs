@@ -81,7 +81,7 @@ test("logs in a question, its answers and their reasons are drawn as entries, wi
 });
 
 test("a lesson has the focus, is played with digits and Enter, and does not narrate how it is staged", async (t) => {
-  const { page } = await openPage(t, { query: "?learn&speed=10" });
+  const { page } = await openPage(t, { query: "?learn&speed=10", panels: true });
   await page.getByRole("dialog", { name: "Learn" }).getByRole("button", { name: /The first election/ }).last().click();
   const step = (number) => advanceUntil(page.locator(".lesson-card:not(.passing)").getByText(`${number} of 8`, { exact: true }));
   await step(1);
@@ -95,14 +95,14 @@ test("a lesson has the focus, is played with digits and Enter, and does not narr
   await page.keyboard.press("1");
   await step(3);
   assert.match(await page.locator(".feedback.wrong").innerText(), /The answer is: S3/);
-  assert.equal(await page.locator(".inspecting").count(), 0, "the digit has selected a server");
+  assert.equal(await page.locator(".log-name.selected, .inspector .badge").count(), 0, "the digit has selected a server");
   assert.match(await page.locator(".narration").innerText(), /^S3/);
   await page.keyboard.press("?");
   await page.getByRole("row", { name: /choose an answer/ }).waitFor();
 });
 
 test("the end of a lesson lists no settings, and Enter opens the next task", async (t) => {
-  const { page } = await openPage(t, { query: "?lesson=one-entry&speed=10" });
+  const { page } = await openPage(t, { query: "?lesson=one-entry&speed=10", panels: true });
   await advanceUntil(page.locator(".lesson-card"));
   while (!(await page.locator(".take-home").count())) {
     await page.keyboard.press((await page.locator(".choices").count()) ? "1" : "Enter");

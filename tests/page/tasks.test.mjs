@@ -219,7 +219,8 @@ for (const name of ["lesson", "challenge"]) {
 }
 
 test("a new run and a saved task replace the task in the URL", async (t) => {
-  const { page, cluster } = await openOwnRun(t);
+  // A task has *New run* only with the panels.
+  const { page, cluster } = await openOwnRun(t, { panels: true });
   const showsLesson = await begin(page, TASKS.lesson);
   const dialog = page.getByRole("dialog", { name: "New run" });
   await cluster.button("New run").click();

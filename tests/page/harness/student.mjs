@@ -136,7 +136,7 @@ export class Student {
 
   /** Needs the panels closed. */
   sendCommand() {
-    return this.press(this.page.locator(".quick-actions .send"));
+    return this.press(this.page.locator(".action-bar .send > button"));
   }
 
   /** Tries another action than the step asks for, and then the right one. Needs the panels closed. */
@@ -144,9 +144,9 @@ export class Student {
     const { page } = this;
     const targets = await page.locator(".highlight.target").evaluateAll((circles) => circles.map(({ dataset }) => dataset.highlight));
     await this.select(["S1", "S2", "S3"].find((server) => !targets.includes(server)));
-    await this.press(page.locator(".selection-card .action-row button").first());
+    await this.press(page.locator(".stage-card .action-row button").first());
     await this.card.getByText("That is another action").waitFor();
-    const [own, asked] = [this.card.locator(".prompt button"), page.locator(".selection-card .main")];
+    const [own, asked] = [this.card.locator(".prompt button"), page.locator(".stage-card .main")];
     if (await own.count()) return this.press(own);
     if (targets.length > 1) return this.drawLine();
     if (targets.length === 1) await this.select(targets[0]);

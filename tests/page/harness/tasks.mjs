@@ -57,7 +57,9 @@ export async function press(page, name) {
  * @param {string | RegExp} name an exact title in the course, or a pattern in the other tabs
  */
 async function learn(page, tab, name) {
-  await page.getByRole("button", { name: "Learn", exact: true }).click();
+  // A challenge has the button only with the panels.
+  if (await page.locator(".page.challenge:not(.with-panels):visible").count()) await command(page, "Learn");
+  else await page.getByRole("button", { name: "Learn", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Learn" });
   await dialog.getByRole("button", { name: tab, exact: true }).click();
   if (typeof name === "string") await openFromLearn(page, name);
@@ -207,9 +209,10 @@ export async function reload(page) {
 /**
  * Opens the page with a run of the student's own, which has one command.
  * @param {import("node:test").TestContext} t
+ * @param {{ panels?: boolean }} options
  */
-export async function openOwnRun(t) {
-  const opened = await openCluster(t, { query: `?${OWN_SETUP}&speed=10` });
+export async function openOwnRun(t, options = {}) {
+  const opened = await openCluster(t, { query: `?${OWN_SETUP}&speed=10`, ...options });
   await opened.cluster.commit("set mine 1");
   return opened;
 }
