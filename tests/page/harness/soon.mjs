@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setTimeout as pause } from "node:timers/promises";
 
 /** How long a test waits for what has to come, in milliseconds. Only one that fails waits so long. */
-export const PATIENCE = Number(process.env.TRIAGE ?? 60_000);
+export const PATIENCE = 60_000;
 
 const rest = () => pause(20);
 

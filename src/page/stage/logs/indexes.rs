@@ -15,7 +15,8 @@ pub fn view(window: &Window, quorum: Option<&Quorum>, char_width: f64, width: i3
         let label = format!("{}: {}", quorum.entry.index, quorum.short_summary());
         let half = half_width(&label);
         let x = centre(quorum.entry.index.0).min(width - half).max(half);
-        covered = x - half..x + half;
+        // An index right before the label would read as a part of its number.
+        covered = x - half - char_width as i32..x + half;
         html! { <text class="log-count" x={x.to_string()} y="17">{ label }</text> }
     });
     let index = |index: u64| {
