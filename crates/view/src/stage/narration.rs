@@ -247,6 +247,6 @@ mod tests {
         let mut world = World::new(raftglass_sim::Setup::new(1, 3)).expect("a world");
         world.act(raftglass_sim::Action::ReloadAll).expect("it is accepted");
         let narrated = weightiest(world.notable().rev(), LATELY).map(|narrated| &narrated.what);
-        assert_eq!(narrated, Some(&NotificationKind::Reloaded));
+        assert!(matches!(narrated, Some(NotificationKind::Reloaded)), "{narrated:?}");
     }
 }
