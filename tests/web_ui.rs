@@ -22,6 +22,8 @@ impl Page {
         style.set_text_content(Some(concat!(
             include_str!("../www/styles/common/tokens.css"),
             include_str!("../www/styles/common/elements.css"),
+            include_str!("../www/styles/app/layout.css"),
+            include_str!("../www/styles/stage/layout.css"),
             include_str!("../www/styles/stage/ring.css"),
             include_str!("../www/styles/stage/messages.css"),
             include_str!("../www/styles/stage/logs.css")
@@ -73,7 +75,7 @@ impl Page {
 
     fn propose(&self, command: &str) {
         self.one(".command input").unchecked_into::<HtmlInputElement>().set_value(command);
-        self.one(".command button").unchecked_into::<HtmlElement>().click();
+        self.one(".send button").unchecked_into::<HtmlElement>().click();
     }
 
     /// Proposes `count` commands to the leader, and waits until all servers have committed them.
@@ -130,8 +132,9 @@ async fn five_servers_elect_a_leader_and_commit_what_is_proposed() {
         assert!(server.get_attribute("data-term").unwrap().parse::<u64>().unwrap() >= 1);
     }
     assert!(page.numbers("data-last-index").iter().all(|index| *index >= 3));
+    page.one(".inspect").unchecked_into::<HtmlElement>().click();
     page.wait_until("the states", |page| {
-        page.all(".log-state").iter().all(|state| state.text_content().unwrap() == "x=2")
+        page.all(".log-state").iter().filter(|state| state.text_content().unwrap() == "x=2").count() == 5
     })
     .await;
 }

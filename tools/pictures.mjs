@@ -154,7 +154,7 @@ export async function take(browser, url, { size: [width, height], query, host, b
 async function withPage(use) {
   // The inferred type of the options lacks those that have no default value.
   const server = await serve(/** @type {object} */ ({ respondInstead, policy: { "frame-src": "'self'" } }));
-  const browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text"]);
+  const browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text", "--disable-partial-raster"]);
   try {
     await use(browser, server.url);
   } finally {

@@ -79,8 +79,8 @@ let browser;
 after(() => browser?.close());
 
 test("everything stands where it should, and looks as it did", async (t) => {
-  // Letters are drawn alike on all machines.
-  browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text", "--force-color-profile=srgb"]);
+  // Letters are drawn alike on all machines. Repainting a part of a tile would change the shades of rounded corners.
+  browser = await launchChromium(["--font-render-hinting=none", "--disable-lcd-text", "--force-color-profile=srgb", "--disable-partial-raster"]);
   const server = await serve({ respondInstead: withTestFonts });
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, reducedMotion: "reduce", colorScheme: "light" });
   t.after(async () => {
