@@ -79,5 +79,6 @@ test("as a panel of the side dock, the logs have the width, and begin with a who
   const rows = await page.locator(".log-scroller").boundingBox();
   assert.ok(rows.width > logs.width / 2, `${rows.width} of ${logs.width}`);
   const first = page.locator('[data-log="S1"] .entry rect').first();
-  await soon(async () => (await first.boundingBox()).x >= rows.x, true);
+  // The logs have a fractional width, and scroll by whole pixels.
+  await soon(async () => (await first.boundingBox()).x > rows.x - 0.5, true);
 });

@@ -250,7 +250,6 @@ impl App {
         if starts_introduction {
             run.start_introduction();
         }
-        // A challenge that continues undoes the restart of the servers, which this notice describes.
         self.run_notices = run.opening_notices().map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {
             self.show_notice(notice);
