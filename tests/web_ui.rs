@@ -78,7 +78,7 @@ impl Page {
         self.one(".send button").unchecked_into::<HtmlElement>().click();
     }
 
-    /// Proposes `count` commands to the leader, and waits until all servers have committed them.
+    /// Sends `count` commands, and waits until all servers have committed them.
     async fn commit_commands(&self, count: u64) {
         self.set_max_speed();
         self.wait_for_leader().await;
@@ -86,7 +86,7 @@ impl Page {
             self.propose(&format!("set x {number}"));
         }
         self.wait_until("all entries to be committed everywhere", |page| {
-            page.numbers("data-commit-index").iter().all(|index| *index >= count)
+            page.numbers("data-commit-index").iter().all(|index| *index > count)
         })
         .await;
     }
@@ -132,9 +132,9 @@ async fn five_servers_elect_a_leader_and_commit_what_is_proposed() {
         assert!(server.get_attribute("data-term").unwrap().parse::<u64>().unwrap() >= 1);
     }
     assert!(page.numbers("data-last-index").iter().all(|index| *index >= 3));
-    page.one(".inspect").unchecked_into::<HtmlElement>().click();
-    page.wait_until("the states", |page| {
-        page.all(".log-state").iter().filter(|state| state.text_content().unwrap() == "x=2").count() == 5
+    page.propose("set x 9");
+    page.wait_until("the values", |page| {
+        page.all(".stored").iter().filter(|value| value.text_content().unwrap() == "x = 9").count() == 5
     })
     .await;
 }

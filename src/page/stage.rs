@@ -1,5 +1,5 @@
 //! The stage: the ring, the sentence, the logs, the card and the bar. [`motion`] updates the animated elements in each frame,
-//! bypassing yew. [`annotations`], [`card`] and [`effects`] belong to the lazily loaded tools.
+//! bypassing yew. [`annotations`], [`card`], [`effects`] and [`service`] belong to the lazily loaded tools.
 
 pub mod action_bar;
 pub mod annotations;
@@ -15,3 +15,4 @@ pub mod narration;
 mod pointer;
 pub mod ring;
 mod server_node;
+pub mod service;

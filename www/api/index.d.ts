@@ -58,6 +58,8 @@ export interface ClusterOptions {
   clientAttempts?: number;
   /** Whether the service knows a command that it has had before (§8): on. */
   duplicateTable?: boolean;
+  /** Any running server answers a read from its own state, which may be stale. */
+  localReads?: boolean;
 
   // The rules of the paper. With any of them off, this is not Raft, and what breaks can be seen.
   adoptHigherTerm?: boolean;

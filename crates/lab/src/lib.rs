@@ -22,7 +22,6 @@
 //! | checking a run against Figure 2 | `review.rs`, `evidence.rs` |
 //! | a judged run of a scenario, with hints on its failure | `judged_run.rs`, `observer.rs`, `hints.rs` |
 //! | whether a run passes | `assessment.rs` |
-//! | the linearizability checker | `linearizability.rs` |
 //! | test failures and run statistics | `verdict.rs` |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
@@ -41,7 +40,6 @@ mod evidence;
 mod harness;
 mod hints;
 mod judged_run;
-pub mod linearizability;
 pub mod maelstrom;
 mod network;
 mod observer;
@@ -67,6 +65,8 @@ pub use harness::{ELECTION_TIMEOUT, Lab};
 pub use hints::{Hint, RequestKind};
 pub use judged_run::JudgedRun;
 pub use program::{Lines, NoAnswer, ProgramFailure, ProgramFault, Programs};
+#[doc(inline)]
+pub use raftglass_sim::linearizability;
 pub use review::{Review, WrongStep};
 pub use servers::{Actions, Applied, Call, Event, Exchange, Servers};
 pub use step_log::StepLog;

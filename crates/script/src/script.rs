@@ -30,6 +30,7 @@
 //! | `freeze S1`, `thaw S1`, `timer S1 150ms` | stops a server's timers; continues them; sets the time left on its active timer |
 //! | `transfer S1 S2` | the leader S1 transfers its leadership to S2 |
 //! | `read S1 "KEY"` | a client reads a key from the leader S1 without an entry in the log |
+//! | `ask-read c1 "KEY"` | the client c1 reads a key without an entry in the log, and retries until it gets a reply |
 //! | `dial latency 5..15ms`, also `election-timeout`, `heartbeat`, `disk`, `loss`, `duplication` | changes a setting during the run |
 //! | `disk S1 set "CELL" "TEXT"`, `disk S1 remove "CELL"` | sets or removes a key on the disk |
 //! | `disk S1 wipe`, `disk S1 repair`, `disk S1 fill`, `disk S1 free` | erases the disk; repairs it; makes it full; frees space on it |
@@ -42,7 +43,7 @@
 //! | setting | meaning |
 //! |---|---|
 //! | `pre-vote=on`, `check-quorum=on`, `max-uncommitted=100` | an [option](raftglass_raft::Options) |
-//! | `clients=3`, `commands-per-second=10`, `client-patience=400ms`, `client-attempts=20`, `duplicate-table=off` | [client settings](raftglass_sim::ClientSettings) |
+//! | `clients=3`, `commands-per-second=10`, `client-patience=400ms`, `client-attempts=20`, `duplicate-table=off`, `local-reads=on` | [client settings](raftglass_sim::ClientSettings) |
 //! | `adopt-higher-term=off`, also `ignore-old-replies`, `persist-vote`, `persist-entries`, `rearm-only-as-stated`, `randomize-timeout`, `reply-false-at-once`, `truncate-only-on-conflict`, `commit-to-last-new-entry`, `match-index-from-sent`, `commit-only-current-term` | disables a [rule](raftglass_raft::Rules) of the paper |
 //! | `up-to-date=length-only`, `up-to-date=unchecked` | weakens or skips the check of §5.4.1 |
 //! | `check-prev-log=except-heartbeats`, `check-prev-log=never` | skips step 2 of AppendEntries for heartbeats, or always |
@@ -129,7 +130,7 @@ pub use challenge::{Attempt, Challenge, Goal, Judgement};
 pub use client_results::{Asker, ClientOutcome};
 pub use comparison::{Comparison, Operator};
 pub use complete::{CompletionContext, Offer, OfferKind, complete};
-pub use condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
+pub use condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 pub use driven_cluster::Stage;
 pub use entries::{DiskState, LogEntry};
 pub use execution_transcript::trace;

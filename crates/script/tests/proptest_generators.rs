@@ -51,6 +51,7 @@ fn kind(action: &Action) -> usize {
         Action::Turn { .. } => 32,
         Action::Transfer { .. } => 33,
         Action::Read { .. } => 34,
+        Action::AskRead { .. } => 35,
     }
 }
 
@@ -62,7 +63,7 @@ fn any_action_generates_every_variant() {
         let action = any_action().new_tree(&mut runner).expect("an action").current();
         tried.insert(kind(&action));
     }
-    let last = kind(&Action::Read { server: ServerId::new(1).expect("S1"), key: String::new() });
+    let last = kind(&Action::AskRead { client: ClientId(1), key: String::new() });
     assert_eq!(tried.into_iter().collect::<Vec<_>>(), (0..=last).collect::<Vec<_>>());
 }
 
@@ -117,6 +118,7 @@ pub fn any_fault() -> impl Strategy<Value = Action> {
         any_dial().prop_map(|dial| Action::Turn { dial }),
         two().prop_map(|(server, to)| Action::Transfer { server, to }),
         (any_server(), any::<String>()).prop_map(|(server, key)| Action::Read { server, key }),
+        (any::<u64>(), any::<String>()).prop_map(|(id, key)| Action::AskRead { client: ClientId(id), key }),
     ]
 }
 
@@ -203,11 +205,12 @@ pub fn any_rules() -> impl Strategy<Value = Rules> {
 }
 
 pub fn any_clients() -> impl Strategy<Value = ClientSettings> {
-    (any::<u64>(), any::<[u32; 2]>(), any::<u8>(), any::<bool>()).prop_map(
-        |(patience, [attempts, per_second], count, duplicate_table)| ClientSettings {
+    (any::<u64>(), any::<[u32; 2]>(), any::<u8>(), any::<[bool; 2]>()).prop_map(
+        |(patience, [attempts, per_second], count, [duplicate_table, local_reads])| ClientSettings {
             patience: Micros(patience),
             attempts,
             duplicate_table,
+            local_reads,
             count,
             per_second,
         },

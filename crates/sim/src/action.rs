@@ -219,8 +219,17 @@ pub enum Action {
     },
     /// Reads the value of a key from a leader, without appending a log entry (§8; ReadIndex).
     Read {
-        /// Server that receives the read. Must be a leader.
+        /// Server that receives the read. Must be a leader, unless
+        /// [`ClientSettings::local_reads`](super::ClientSettings::local_reads) is set.
         server: ServerId,
+        /// Key to read, at most [`Action::MAX_COMMAND_BYTES`] long.
+        key: String,
+    },
+    /// Reads the value of a key through a simulated client, without appending a log entry (§8). The client
+    /// retries as for [`Action::Ask`].
+    AskRead {
+        /// Client that reads. Must have no command outstanding. An unknown ID creates a new client.
+        client: ClientId,
         /// Key to read, at most [`Action::MAX_COMMAND_BYTES`] long.
         key: String,
     },

@@ -2,7 +2,8 @@
 //!
 //! A client has one outstanding command at a time. It prefixes the command with its ID and a serial number,
 //! sends it to the presumed leader, and follows redirects. After a timeout it sends the command to the next
-//! server, with the same serial number. If it gives up, the outcome of the command is unknown.
+//! server, with the same serial number. For a read without a log entry, that is the server after the one at which
+//! the last attempt began, so that two servers of a minority cannot keep the client. If it gives up, the outcome of the command is unknown.
 //!
 //! Client messages have the same latency and loss rate as messages between servers, drawn from each client's
 //! own generator. Disconnections and partitions do not affect them. Messages to a stopped server are lost.
@@ -21,7 +22,7 @@ use super::queue::EventKey;
 use super::random::Generator;
 use super::time::Micros;
 use raftglass_node::kv::{Answer, ClientId, RequestTag};
-use raftglass_raft::{EntryId, ServerId, ServerSet};
+use raftglass_raft::{EntryId, ReadId, ServerId, ServerSet};
 
 /// A simulated client, which retries each command until it gets a reply or gives up (§8).
 #[derive(Clone, Debug)]
@@ -50,6 +51,10 @@ pub struct Call {
     pub attempt: u32,
     /// Number of redirects received in the current attempt.
     pub(super) redirects: u32,
+    /// The server to which the current attempt was sent first.
+    pub(super) first_contact: ServerId,
+    /// The key, if the command is a read without a log entry.
+    pub(super) read_key: Option<String>,
 }
 
 /// A progress report for a client's command, from submission to the reply or giving up.
@@ -112,6 +117,8 @@ pub struct ClientMessage {
     pub lost: bool,
     pub(super) attempt: u32,
     pub(super) key: EventKey,
+    /// The key, if the message requests a read without a log entry.
+    pub(super) read_key: Option<String>,
 }
 
 /// Contents of a message between a client and a server.
@@ -141,6 +148,16 @@ pub(super) struct PendingReply {
     pub(super) attempt: u32,
 }
 
+/// A client's read that a leader answers once it has confirmed its leadership.
+#[derive(Clone, Debug)]
+pub(super) struct PendingRead {
+    pub(super) read: ReadId,
+    pub(super) server: ServerId,
+    pub(super) tag: RequestTag,
+    pub(super) attempt: u32,
+    pub(super) key: String,
+}
+
 /// State of all clients, their messages in flight and their pending replies.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
@@ -149,6 +166,7 @@ pub(super) struct Clients {
     pub(super) messages: Vec<ClientMessage>,
     /// Replies that servers will send once they apply a client's command; at most one per unapplied entry.
     pub(super) pending_replies: Vec<PendingReply>,
+    pub(super) pending_reads: Vec<PendingRead>,
     /// Request histories of the most recent commands, for display only.
     pub(super) journeys: Journeys,
 }

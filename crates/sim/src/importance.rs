@@ -1,5 +1,6 @@
 //! Classification of notifications by their importance to an observer.
 
+use super::client::ClientStep;
 use super::network::LossReason;
 use super::notification::{Notification, NotificationKind};
 use raftglass_raft::Decision;
@@ -32,9 +33,9 @@ impl Notification {
 pub fn weight(kind: &NotificationKind) -> Weight {
     match kind {
         NotificationKind::Decided { decision, .. } => weight_of_decision(decision),
-        NotificationKind::Lost { why: LossReason::Dropped, .. } | NotificationKind::Proposed { .. } => {
-            Weight::News
-        }
+        NotificationKind::Lost { why: LossReason::Dropped, .. }
+        | NotificationKind::Proposed { .. }
+        | NotificationKind::Client { step: ClientStep::Taken { .. }, .. } => Weight::News,
         NotificationKind::Lost { why: LossReason::Chance, .. }
         | NotificationKind::Withheld { .. }
         | NotificationKind::Torn { .. }
@@ -59,6 +60,7 @@ fn weight_of_decision(decision: &Decision) -> Weight {
         Decision::Campaign { .. }
         | Decision::Commit { .. }
         | Decision::Truncate { .. }
+        | Decision::ServeRead { .. }
         | Decision::WaitForOwnTerm { .. } => Weight::News,
         Decision::AcceptEntries { new_entries: 0, .. } | Decision::Ignore { .. } => Weight::Routine,
         _ => Weight::Step,

@@ -41,6 +41,7 @@ mod action_list;
 mod block_list;
 pub mod chaos;
 mod client;
+mod client_history;
 mod commit_times;
 mod delta_debugging;
 mod denied_vote_notification;
@@ -50,6 +51,7 @@ mod history;
 mod importance;
 mod invariants;
 mod journal;
+pub mod linearizability;
 mod links;
 mod message_summary;
 mod network;
@@ -75,6 +77,7 @@ pub use client::{
     Call, Client, ClientMessage, ClientMessageBody, ClientSettings, ClientStep, Journey, JourneyEnd, Leg,
     LegOutcome, WhyGaveUp,
 };
+pub use client_history::{Exchange, HistoryVerdict, Origin, Reply, WhyUnchecked, WrongAnswer};
 pub use commit_times::Milestone;
 #[doc(hidden)]
 pub use delta_debugging::Removal;

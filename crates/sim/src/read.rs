@@ -54,19 +54,20 @@ impl Reads {
         &self.recent
     }
 
-    /// Returns the ID that the next read will get.
-    pub(super) fn next_id(&self) -> ReadId {
-        ReadId(self.last_id + 1)
+    /// Returns a new ID. The reads of clients that retry have one, but are not in this buffer.
+    pub(super) fn reserve_id(&mut self) -> ReadId {
+        self.last_id += 1;
+        ReadId(self.last_id)
     }
 
-    /// Adds a pending read with the next ID, evicting the oldest if the buffer is full.
-    pub(super) fn add(&mut self, server: ServerId, key: String, at: Micros) {
+    /// Adds a pending read with a new ID, evicting the oldest if the buffer is full.
+    pub(super) fn add(&mut self, server: ServerId, key: String, at: Micros) -> ReadId {
         if self.recent.len() == Reads::CAPACITY {
             self.recent.pop_front();
         }
-        let id = self.next_id();
-        self.last_id = id.0;
+        let id = self.reserve_id();
         self.recent.push_back(ClientRead { id, server, key, at, result: ReadResult::Pending });
+        id
     }
 
     pub(super) fn get_mut(&mut self, id: ReadId) -> Option<&mut ClientRead> {

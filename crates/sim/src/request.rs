@@ -118,12 +118,23 @@ impl Requests {
     }
 
     /// Resolves the requests pending on `server` at the index of an applied entry. `answer` is `None` for a
-    /// no-op.
-    pub(super) fn on_apply(&mut self, server: ServerId, entry: EntryId, answer: Option<&Answer>, at: Micros) {
+    /// no-op. Returns the request that gets the answer, if any.
+    pub(super) fn on_apply(
+        &mut self,
+        server: ServerId,
+        entry: EntryId,
+        answer: Option<&Answer>,
+        at: Micros,
+    ) -> Option<RequestId> {
+        let mut answered = None;
         self.resolve(server, Some(entry.index), |request| match answer {
-            Some(answer) if request.entry == entry => RequestOutcome::Answered { answer: answer.clone(), at },
+            Some(answer) if request.entry == entry => {
+                answered = Some(request.id);
+                RequestOutcome::Answered { answer: answer.clone(), at }
+            }
             _ => RequestOutcome::Lost { why: WhyLost::Replaced { by: entry }, at },
         });
+        answered
     }
 
     /// Marks the outcome of all requests pending on a stopped server as unknown.
@@ -136,7 +147,7 @@ impl Requests {
         &mut self,
         server: ServerId,
         index: Option<Index>,
-        outcome: impl Fn(&Request) -> RequestOutcome,
+        mut outcome: impl FnMut(&Request) -> RequestOutcome,
     ) {
         let mut waiting = mem::take(&mut self.waiting);
         waiting.retain(|id| {

@@ -8,9 +8,11 @@ mod effects;
 mod events;
 mod network_actions;
 mod pauses;
+mod reads;
 mod timers;
 
 use super::client::Clients;
+use super::client_history::ClientHistory;
 use super::commit_times::{Milestone, Milestones};
 use super::digest::{Digest, RunningDigest};
 use super::disk::{Disk, DiskChange};
@@ -46,6 +48,7 @@ pub struct World {
     requests: Requests,
     clients: Clients,
     reads: Reads,
+    client_history: ClientHistory,
     notifications: NotificationBuffer,
     milestones: Milestones,
     digest_state: RunningDigest,
@@ -95,6 +98,7 @@ impl World {
             requests: Requests::default(),
             clients: Clients::default(),
             reads: Reads::default(),
+            client_history: ClientHistory::default(),
             notifications: NotificationBuffer::default(),
             milestones: Milestones::default(),
             digest_state: RunningDigest::new(),

@@ -1,5 +1,7 @@
 //! Tests of the simulated cluster: time, randomness, disks, network, clients and replay.
 
+mod client_history;
+mod client_reads;
 mod client_retries;
 mod counting_observer;
 mod crash_points;

@@ -104,7 +104,7 @@ pub use panels::network::*;
 pub use share::links_and_files::*;
 pub use share::saved_runs::*;
 pub use stage::command_status::{
-    CommandState, no_command, no_leader, not_taken, request, superseded_request,
+    CommandState, journey_status, no_command, no_leader, not_taken, read_status, request, superseded_request,
 };
 pub use stage::legend::*;
 pub use stage::narration::{

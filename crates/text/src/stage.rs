@@ -8,8 +8,9 @@ pub(crate) mod legend;
 pub(crate) mod logs;
 pub mod menu;
 pub mod narration;
+pub mod service;
 
-use super::{CommandState, Label};
+use super::Label;
 use raftglass_raft::{Index, ServerId};
 
 /// The button that opens and closes the panels.
@@ -17,7 +18,7 @@ pub const INSPECT: Label = label!("Inspect");
 /// The accessible name of the bar's buttons that act on the cluster.
 pub const ACTIONS: Label = label!("Actions");
 pub const SEND: Label = label!("Send a command");
-pub const SEND_A_COMMAND: Label = label!("Send set x 5");
+pub const SEND_A_COMMAND: Label = label!("Set x to 5");
 pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
 pub const CUT_THE_NETWORK: Label = label!("Partition the network");
 pub const HINT: Label = label!("Click a server, or draw a line to split the ring.");
@@ -34,16 +35,6 @@ pub const AUTOMATIC_PACE: Label = label!("Automatic pace");
 pub const CARD: Label = label!("Selection");
 /// The card's button that opens the Details panel.
 pub const ALL_DETAILS: Label = label!("All details");
-
-/// Returns what a client knows about its command, in a word or two.
-pub fn client(state: CommandState) -> Label {
-    match state {
-        CommandState::Waiting => label!("Client: waiting"),
-        CommandState::Done => label!("Client: done"),
-        CommandState::Failed => label!("Client: lost"),
-        CommandState::Unknown => label!("Client: no reply"),
-    }
-}
 
 /// Returns the note in the row of a log whose entries are all scrolled out of sight.
 pub fn log_ends_at(index: Index) -> String {

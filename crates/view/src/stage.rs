@@ -2,7 +2,6 @@
 
 pub mod actions;
 pub mod announcements;
-pub mod client;
 pub mod geometry;
 pub mod leadership;
 pub mod lines_between_servers;
@@ -15,6 +14,7 @@ pub mod narration;
 pub mod pace;
 pub mod quick_actions;
 pub mod server_shape;
+pub mod service;
 pub mod speed_slider;
 
 // Names from earlier releases.

@@ -14,6 +14,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
+use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
@@ -93,6 +94,10 @@ impl Tools for LessonTools {
 
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         self.stage.overlay(ring, selection, on)
+    }
+
+    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
+        self.stage.service()
     }
 
     fn task_kind(&self) -> Option<TaskKind> {
@@ -209,6 +214,7 @@ impl LessonTools {
     }
 
     pub fn refresh_stage(&mut self, context: &mut PanelContext) {
-        self.stage.refresh(context, self.task_kind().is_some_and(TaskKind::is_staged));
+        let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
+        self.stage.refresh(context, self.learning.scene(), is_staged);
     }
 }

@@ -246,6 +246,7 @@ impl App {
         let starts_introduction = starts_introduction && is_new;
         let playback = Playback::new(playing && !starts_introduction, self.speed);
         let mut run = OpenRun::new(session, playback, self.layout, self.panels_open, self.on.clone());
+        run.is_embedded = self.options.embed;
         run.extend_tools(script);
         if starts_introduction {
             run.start_introduction();

@@ -1,6 +1,7 @@
 //! The open run with its view state: playback, selection, layout, timeline and tools.
 
 mod brief_notice;
+mod commands;
 mod frame;
 mod introduction;
 mod layout;
@@ -29,7 +30,8 @@ use raftglass_embed::{Layout, Panel};
 use raftglass_raft::{Index, ServerId};
 use raftglass_run::{OpenResult, Persistence, RunId};
 use raftglass_script::script::Script;
-use raftglass_sim::{Notification, World};
+use raftglass_sim::World;
+use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
@@ -61,11 +63,13 @@ pub struct OpenRun {
     selection: Selection,
     /// Whether selecting a message has paused the run, which continues when the message's card closes.
     resumes_after_card: bool,
-    /// The decision whose rule is shown after *Why?* was pressed, if any.
+    /// The subject of *Why?*, if it was pressed.
     reason: Option<ShownReason>,
     /// The hovered log entry.
     hovered: Option<(ServerId, Index)>,
-    /// The server that receives commands; `None` for the leader.
+    /// Whether the page is a figure in another page.
+    pub is_embedded: bool,
+    /// The server that receives commands; `None` for the cluster.
     target: Option<ServerId>,
     last_command: LastCommand,
     timeline: Timeline,
@@ -116,18 +120,12 @@ fn while_open(open: &Rc<Cell<bool>>, on: Callback<Msg>) -> Callback<Msg> {
     })
 }
 
-/// The decision whose rule is shown after *Why?* was pressed.
+/// The subject of the explanation that is shown after *Why?* was pressed.
 struct ShownReason {
-    /// The number of the notification that reported the decision.
+    /// See [`OpenRun::narrated_number`].
     number: u64,
     /// Whether the run was playing before *Why?* paused it.
     was_playing: bool,
-}
-
-impl ShownReason {
-    fn is_about(&self, event: Option<&Notification>) -> bool {
-        event.is_some_and(|event| event.number == self.number)
-    }
 }
 
 impl OpenRun {
@@ -179,6 +177,7 @@ impl OpenRun {
             resumes_after_card: false,
             reason: None,
             hovered: None,
+            is_embedded: false,
             target: None,
             last_command: LastCommand::Nothing,
             timeline,
@@ -308,11 +307,20 @@ impl OpenRun {
         is_needed.then(|| self.world().digest().to_string())
     }
 
-    /// Returns the decision whose rule is shown after *Why?* was pressed, as long as the run is paused at its
-    /// event.
+    /// Returns the subject of *Why?*, as long as the run is paused and the sentence is about it.
     fn reason(&self) -> Option<&ShownReason> {
         let paused = !self.playback.playing;
-        self.reason.as_ref().filter(|reason| paused && reason.is_about(self.narrator.current()))
+        self.reason.as_ref().filter(|reason| paused && Some(reason.number) == self.narrated_number())
+    }
+
+    /// Returns the number of the notification that the sentence is about, or 0 for a wrong answer.
+    fn narrated_number(&self) -> Option<u64> {
+        self.wrong_answer().map(|_| 0).or_else(|| Some(self.narrator.current()?.number))
+    }
+
+    /// Returns the sentence about a wrong answer to a client, which takes the place of the narration.
+    fn wrong_answer(&self) -> Option<&Rc<Sentence>> {
+        self.tools.as_ref()?.service().1
     }
 
     /// Returns the run's ID in the browser's storage, or `None` for a run in memory.

@@ -18,6 +18,7 @@ use crate::page::search::palette::PaletteTool;
 use crate::page::share::links_and_files::Share;
 use crate::page::share::picture::SvgExportTool;
 use crate::page::stage::ring::Overlay;
+use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
@@ -113,6 +114,10 @@ impl Tools for PanelTools {
 
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         self.lessons.overlay(ring, selection, on)
+    }
+
+    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
+        self.lessons.service()
     }
 
     fn task_kind(&self) -> Option<TaskKind> {

@@ -1,4 +1,4 @@
-//! The tools of the stage: the timeline, cards, menus, partitions and presenter mode.
+//! The tools of the stage: the service, the timeline, cards, menus, partitions and presenter mode.
 
 use super::tools::{RunEvent, Slot, Tools};
 use crate::page::common::browser;
@@ -17,12 +17,15 @@ use crate::page::stage::card::{self, SelectionCard};
 use crate::page::stage::effects::Effects;
 use crate::page::stage::menu::Menus;
 use crate::page::stage::ring::Overlay;
+use crate::page::stage::service::Service;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
+use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::prompt::PromptedAction;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::stage::geometry::Ring;
+use raftglass_view::stage::service::Parts;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -32,6 +35,7 @@ pub struct StageTools {
     pub presenter: Presenter,
     menus: Menus,
     card: SelectionCard,
+    service: Service,
     annotations: Annotations,
     effects: Effects,
     violation: ViolationHighlight,
@@ -45,6 +49,7 @@ pub fn create(PanelContext { run, .. }: &mut PanelContext) -> Box<dyn Tools> {
         presenter: Presenter::new(run),
         menus: Menus::new(run.on),
         card: SelectionCard::default(),
+        service: Service::default(),
         annotations: Annotations::default(),
         effects: Effects::default(),
         violation: ViolationHighlight::default(),
@@ -68,7 +73,7 @@ impl Tools for StageTools {
             RunEvent::IntroductionEnded => self.annotations.end_introduction(run),
             RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
-            RunEvent::Changed => self.refresh(context, false),
+            RunEvent::Changed => self.refresh(context, None, false),
             RunEvent::Paint => {
                 timeline.paint(run);
                 self.card.move_focus();
@@ -89,6 +94,10 @@ impl Tools for StageTools {
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay {
         self.network.overlay(ring, selection, on)
     }
+
+    fn service(&self) -> (&str, Option<&Rc<Sentence>>) {
+        (self.service.key(), self.service.wrong_answer().map(|wrong| &wrong.sentence))
+    }
 }
 
 impl StageTools {
@@ -107,7 +116,14 @@ impl StageTools {
                 self.card.view(scene.is_some_and(|scene| scene.forbidden.is_some()), prompted, on)
             }
             Slot::Reason(decision) => card::reason(decision, on),
-            Slot::OnStage(ring) => self.annotations.view(ring, scene, prompted),
+            Slot::WrongAnswer => self
+                .service
+                .wrong_answer()
+                .map(|wrong| card::wrong_answer::view(wrong, on))
+                .unwrap_or_default(),
+            Slot::OnStage(ring) => html! {
+                <>{ self.service.view(ring) }{ self.annotations.view(ring, scene, prompted) }</>
+            },
             Slot::TopLayer => html! {
                 <>
                     { self.presenter.view(on) }
@@ -136,7 +152,7 @@ impl StageTools {
     }
 
     /// Updates the view models. With `omits_staging`, the actions that set up a lesson are not announced.
-    pub fn refresh(&mut self, context: &mut PanelContext, omits_staging: bool) {
+    pub fn refresh(&mut self, context: &mut PanelContext, scene: Option<&Scene>, omits_staging: bool) {
         self.network.refresh(context, true);
         let PanelContext { run, timeline, .. } = context;
         timeline.update_view_models(run);
@@ -146,6 +162,14 @@ impl StageTools {
         self.card.refresh(run, if has_details { Selection::Nothing } else { *run.selection });
         self.annotations.refresh(run);
         self.live_region.refresh(run, timeline.past(run.session).journal, omits_staging);
+        let parts = match scene {
+            None => Parts::ALL,
+            Some(_) if *run.panels_open => Parts::USED,
+            Some(scene) => scene.service,
+        };
+        if let Some(wrong_answer) = self.service.refresh(run.session.world(), parts) {
+            self.live_region.announce(&wrong_answer.sentence);
+        }
     }
 }
 

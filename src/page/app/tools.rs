@@ -8,6 +8,7 @@ use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
 use raftglass_sim::{Action, NotificationKind, World};
+use raftglass_text::Sentence;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
@@ -29,6 +30,9 @@ pub trait Tools: Any {
 
     /// Returns the links and the partition line to draw over the cluster.
     fn overlay(&self, ring: &Rc<Ring>, selection: Selection, on: &Callback<Msg>) -> Overlay;
+
+    /// Returns the key whose values are shown, and the wrong answer that the sentence has to tell, if any.
+    fn service(&self) -> (&str, Option<&Rc<Sentence>>);
 
     /// Returns the message of the action on `subject` that has this shortcut, if any.
     fn action_for_key(
@@ -130,7 +134,9 @@ pub enum Slot<'a> {
     Selection,
     /// The explanation of the Raft rule behind a server's decision.
     Reason(&'a NotificationKind),
-    /// The client, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
+    /// The requests that show why an answer is wrong.
+    WrongAnswer,
+    /// The service, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
     OnStage(&'a Rc<Ring>),
     /// The layer over the whole page: the context menu, presenter controls and live region.
     TopLayer,

@@ -5,7 +5,7 @@ use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{Digest, Notification, World};
 use raftglass_text::CommandState;
 use raftglass_text::{self as text, Sentence};
-use raftglass_view::common::views::{self, KvView, LogView, ServerView};
+use raftglass_view::common::views::{self, LogView, ServerView};
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -17,7 +17,6 @@ pub struct Snapshot {
     cache_key: Option<(Digest, usize)>,
     pub servers: Rc<[ServerView]>,
     pub logs: Rc<[LogView]>,
-    pub states: Rc<[KvView]>,
     pub leader: Option<(ServerId, Term)>,
     pub term: Term,
     /// The sentence that describes the current event.
@@ -48,28 +47,13 @@ impl Snapshot {
         let leader_id = leader.map(|(leader, _)| leader);
         changed |=
             update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, leader_id)));
-        changed |= self.refresh_states(world);
         (self.leader, self.term) = (leader, views::latest_term(world));
         changed || narration_changed
     }
 
     /// Drops the cache, after the language has changed.
     pub fn invalidate(&mut self) {
-        (self.narration_number, self.cache_key, self.states) = (0, None, Rc::default());
-    }
-
-    fn refresh_states(&mut self, world: &World) -> bool {
-        let up_to_date = self.states.len() == world.servers().len()
-            && self
-                .states
-                .iter()
-                .zip(world.servers())
-                .all(|(view, server)| view.is_of(server.incarnation(), server.kv()));
-        if !up_to_date {
-            self.states =
-                world.servers().map(|server| KvView::new(server.incarnation(), server.kv())).collect();
-        }
-        !up_to_date
+        (self.narration_number, self.cache_key) = (0, None);
     }
 
     fn narrate(&mut self, event: Option<&Notification>) -> bool {

@@ -41,10 +41,12 @@ pub enum Msg {
     /// Applies an action to the simulated cluster.
     Act(Action),
     ActAll(Rc<[Action]>),
-    /// Proposes a client command to the selected target server, or else to the leader.
+    /// Sends a client command to the selected target server, or else to the cluster.
     Propose(String),
     /// Proposes a new example command.
     ProposeExample,
+    /// Reads the shown key on this server, or else on the selected target server or through a client.
+    Read(Option<ServerId>),
     /// Sets the server that receives commands; `None` for the leader.
     SetTarget(Option<ServerId>),
     /// Makes this server the target of client commands, and focuses their input field.
@@ -175,6 +177,7 @@ impl From<&Offer> for Msg {
             (Some(reason), _) => Msg::BriefNotice(reason.into()),
             (None, Effect::Apply(actions)) => Msg::ActAll(actions[..].into()),
             (None, Effect::Send(command)) => command.clone().map_or(Msg::ProposeExample, Msg::Propose),
+            (None, Effect::Read(server)) => Msg::Read(*server),
             (None, Effect::TypeCommand(server)) => Msg::FocusCommandLine(*server),
         }
     }

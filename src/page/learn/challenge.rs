@@ -156,8 +156,8 @@ impl ChallengeTask {
 }
 
 impl ChallengeView {
-    pub fn scene(&self, world: &World) -> Scene {
-        Scene::of_challenge(&self.loaded.challenge, self.judgement.reached, world)
+    pub fn scene(&self) -> Scene {
+        Scene::of_challenge(&self.loaded.challenge, self.judgement.reached)
     }
 
     pub fn card(&self, on: &Callback<Msg>) -> Card {

@@ -52,6 +52,7 @@ impl Part for ClientsView {
                 <section class="panel">
                     <h2>{ text::STATE_MACHINES }</h2>
                     { key_value_table(clients, on) }
+                    <p class={if clients.verdict.1 { "history-verdict incorrect" } else { "history-verdict hint" }}>{ &clients.verdict.0 }</p>
                 </section>
                 if !clients.paths.is_empty() {
                     { commands_section(clients, on) }

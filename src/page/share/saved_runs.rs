@@ -154,9 +154,11 @@ pub struct NewRunDialog {
 impl Part for NewRunDialog {
     fn view(&self) -> Html {
         let NewRunDialog { servers, seed, saved_runs, fields: (servers_field, seed_field), on } = self;
-        let (pre_vote, check_quorum) = (NodeRef::default(), NodeRef::default());
-        let on_start =
-            start_callback([servers_field, seed_field, &pre_vote, &check_quorum].map(NodeRef::clone), on);
+        let [pre_vote, check_quorum, local_reads] = <[NodeRef; 3]>::default();
+        let on_start = start_callback(
+            [servers_field, seed_field, &pre_vote, &check_quorum, &local_reads].map(NodeRef::clone),
+            on,
+        );
         html! {
             <>
                 <div class="new-run">
@@ -178,6 +180,7 @@ impl Part for NewRunDialog {
                     <div>
                         <label class="check"><input ref={pre_vote} type="checkbox" />{ text::PRE_VOTE }</label>
                         <label class="check"><input ref={check_quorum} type="checkbox" />{ text::CHECK_QUORUM }</label>
+                        <label class="check"><input ref={local_reads} type="checkbox" />{ text::LOCAL_READS }</label>
                     </div>
                     <footer>
                         { Button::new(text::CANCEL, Msg::Dialog(None)).view(on) }
@@ -194,7 +197,7 @@ impl Part for NewRunDialog {
 
 /// Returns the callback that validates the fields and starts a new run.
 fn start_callback(
-    [servers_field, seed_field, pre_vote, check_quorum]: [NodeRef; 4],
+    [servers_field, seed_field, pre_vote, check_quorum, local_reads]: [NodeRef; 5],
     on: &Callback<Msg>,
 ) -> Callback<()> {
     let on = on.clone();
@@ -207,6 +210,7 @@ fn start_callback(
             let mut setup = Setup::new(seed, servers);
             setup.options.pre_vote = is_checked(&pre_vote);
             setup.options.check_quorum = is_checked(&check_quorum);
+            setup.clients.local_reads = is_checked(&local_reads);
             on.emit(OpenRequest::new(RunSource::New(Rc::new(setup))).into());
         }
     })

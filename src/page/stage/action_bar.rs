@@ -1,4 +1,4 @@
-//! The bar's actions: the command field with *Send a command*, and the faults with their repairs.
+//! The bar's actions: the command field with *Send a command*, *Read*, and the faults with their repairs.
 
 use crate::page::common::cached_view_models::CommandStatus;
 use crate::page::common::dom::query::{self, find};
@@ -14,6 +14,8 @@ use yew::{AttrValue, Callback, Event, Html, MouseEvent, NodeRef, TargetCast as _
 
 /// A paper plane.
 const SEND_ICON: &str = "M2.5 3 18.5 10 2.5 17l2-6.1L12 10 4.5 9.1z";
+/// An eye.
+const READ_ICON: &str = "M1 10c4-8 14-8 18 0-4 8-14 8-18 0zm6 0a3 3 0 1 0 6 0 3 3 0 1 0-6 0z";
 /// A flash of lightning.
 const CRASH_ICON: &str = "M12 1.5 4 11.2h4.8L7.5 18.5 16 8.3h-5z";
 /// Two dots with a dashed line between them.
@@ -61,8 +63,8 @@ impl Part for ActionBar {
 }
 
 impl ActionBar {
-    /// Renders the field, its target and its button. Without a leader, the button still reads the field, which may
-    /// have a script line. The status then says what is missing.
+    /// Renders the field, its target and its button. The button works even if a challenge forbids commands,
+    /// because the field may have a script line.
     fn command(&self, offer: &Offer) -> Html {
         let ActionBar { example, servers, target, field, on, .. } = self;
         let (input, on_send) = (field.clone(), on.clone());
@@ -104,6 +106,7 @@ impl ActionBar {
 fn button(offer: &Offer, refusal: Option<text::Label>, onclick: Callback<MouseEvent>) -> Html {
     let (class, path) = match offer.text {
         text if text == actions::SEND => ("", SEND_ICON),
+        text if text == actions::READ_VALUE => ("read", READ_ICON),
         text if text == actions::CRASH_LEADER => ("fault", CRASH_ICON),
         text if text == actions::PARTITION => ("fault", PARTITION_ICON),
         text if text == actions::RESTART => ("repair", icons::NEW_RUN),

@@ -36,6 +36,12 @@ impl LiveRegion {
         }
     }
 
+    /// Announces a sentence that is not about an event.
+    pub fn announce(&mut self, sentence: &str) {
+        self.announcement = sentence.to_owned().into();
+        self.speaker.postpone();
+    }
+
     pub fn view(&self) -> Html {
         html! { <p class="unseen" role="log" aria-live="polite" aria-atomic="true" aria-label={text::NARRATION}>{ self.announcement.clone() }</p> }
     }

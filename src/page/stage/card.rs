@@ -7,6 +7,7 @@ pub mod link;
 pub mod message;
 pub mod selected;
 pub mod server;
+pub mod wrong_answer;
 
 use crate::page::common::dom::key_press::is_in;
 use crate::page::common::dom::query::{find, focus, focused};
@@ -69,7 +70,7 @@ impl SelectionCard {
                             { action_row(actions, &[Group::More, Group::DiskFault, Group::DiskRepair], on) }
                         </details>
                     }
-                    { server::state_table(&detail.lines, changes) }
+                    { server::state_table(&[&[detail.data()], &detail.lines[..]].concat(), changes) }
                 </>
             },
             InspectorContent::Message(detail) => message::view(detail, main_actions, on),

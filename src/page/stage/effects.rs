@@ -6,7 +6,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::stage::logs::entry_element_id;
 use gloo_timers::callback::Timeout;
 use raftglass_raft::{Decision, Index, ServerId};
-use raftglass_sim::{Micros, NotificationKind, World};
+use raftglass_sim::{ClientStep, Micros, NotificationKind, World};
 use web_sys::Element;
 
 /// Real time after which every animation has ended, in milliseconds.
@@ -57,7 +57,8 @@ impl Effects {
                     animate_memory(world, server);
                 }),
                 _ if age > MAX_ENTRY_AGE => {}
-                NotificationKind::Proposed { server, entry, .. } => {
+                NotificationKind::Proposed { server, entry, .. }
+                | NotificationKind::Client { step: ClientStep::Taken { server, entry }, .. } => {
                     animate_entry(server, entry.index);
                 }
                 NotificationKind::Decided { server, decision: Decision::AcceptEntries { matched, .. } } => {

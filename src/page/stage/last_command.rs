@@ -1,9 +1,9 @@
-//! The status line of the command field: the last command and its result.
+//! The status line of the command field: the last command or read, and its result.
 
 use crate::page::common::cached_view_models::CommandStatus;
 use raftglass_node::kv::ParseError;
 use raftglass_run::Refused;
-use raftglass_sim::{RequestId, World};
+use raftglass_sim::{Origin, World};
 use raftglass_text::{self as text, CommandState};
 use raftglass_view::common::quorum::request_status;
 use raftglass_view::common::views;
@@ -13,7 +13,7 @@ pub enum LastCommand {
     Nothing,
     /// The command was not proposed. The error is formatted when it is shown, since the language may change.
     Failed(CommandError),
-    Request(RequestId),
+    Sent(Origin),
 }
 
 pub enum CommandError {
@@ -36,8 +36,14 @@ impl LastCommand {
             LastCommand::Failed(CommandError::Refused(_, refused)) => {
                 (CommandState::Failed, self::refusal_message(refused))
             }
-            LastCommand::Request(id) => {
+            LastCommand::Sent(Origin::Proposal(id)) => {
                 request_status(world, world.requests().iter().rev().find(|request| request.id == *id)?)
+            }
+            LastCommand::Sent(Origin::Read(id)) => {
+                text::read_status(world.reads().iter().find(|read| read.id == *id)?)
+            }
+            LastCommand::Sent(Origin::Client(tag)) => {
+                text::journey_status(world.journeys().find(|journey| journey.tag == *tag)?)
             }
         };
         Some(CommandStatus { state, message: message.into() })

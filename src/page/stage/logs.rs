@@ -15,20 +15,21 @@ use raftglass_raft::{Index, Payload, ServerId, Term};
 use raftglass_text::{self as text, Language};
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
-use raftglass_view::common::views::{KvView, LogView, ServerView, term_colour};
+use raftglass_view::common::views::{LogView, ServerView, term_colour};
 use raftglass_view::stage::logs::cell::{self, Cell};
 use raftglass_view::stage::logs::keyboard_navigation;
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
 use std::rc::Rc;
 use web_sys::Element;
-use yew::{AttrValue, Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
+use yew::{Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub logs: Rc<[LogView]>,
-    /// The key-value states, in the order of `logs`. Empty for a trace, which has no marks and no legend either.
-    pub states: Rc<[KvView]>,
+    /// Whether the marks have a legend. A trace has neither.
+    #[prop_or_default]
+    pub has_legend: bool,
     /// The servers, in the order of `logs`.
     pub servers: Rc<[ServerView]>,
     /// The server in the inspector.
@@ -64,8 +65,6 @@ pub struct Logs {
     row_height: i32,
     /// Width of one character of a command, in pixels.
     char_width: f64,
-    /// Whether commands are single letters, as in the figures of the paper. No key has a value then.
-    single_letter_commands: bool,
     column_keys: ColumnKeys,
     /// The scroll position, in pixels.
     scroll_left: f64,
@@ -101,7 +100,6 @@ impl Component for Logs {
             extent: Extent::default(),
             row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
-            single_letter_commands: false,
             column_keys: ColumnKeys::default(),
             scroll_left: 0.0,
             follow_position: 0.0,
@@ -179,11 +177,19 @@ impl Component for Logs {
 
     fn view(&self, ctx: &Context<Logs>) -> Html {
         let Props {
-            logs, states, servers, selected, quorum, on, names, has_jump_field, in_task, marked, ..
+            logs,
+            has_legend,
+            servers,
+            selected,
+            quorum,
+            on,
+            names,
+            has_jump_field,
+            in_task,
+            marked,
+            ..
         } = ctx.props();
         let window = self.window();
-        // Hide the state column until a command has been applied. A lesson may discuss that none has.
-        let applied = !self.single_letter_commands && (*in_task || states.iter().any(KvView::has_applied));
         let (width, height) = (self.extent.view as i32, self.row_height);
         // A lesson may speak of the next index.
         let filled = (self.extent.last_index + 1 + u64::from(*in_task))
@@ -223,22 +229,12 @@ impl Component for Logs {
                     // As wide as all columns together: gives the scrollbar its range.
                     <svg class="log-spacer" aria-hidden="true" width={((self.extent.end() + self.extent.view) as i32).to_string()} height="1" />
                 </div>
-                <div class="log-states">
-                    <div class="log-head">
-                        <span>{ applied.then_some(text::DATA.as_str()) }</span>
-                    </div>
-                    { for states.iter().zip(servers.iter()).map(|(state, server)| html! {
-                        // The inspector shows this in full.
-                        <span class="log-state" hidden={!applied} title={AttrValue::from(state.summary.clone())}
-                            onclick={on_click(on, Msg::Select(Selection::Server(server.id)))}>{ AttrValue::from(state.summary.clone()) }</span>
-                    }) }
-                </div>
                 if !self.follows {
                     <button class="follow" type="button" aria-label={text::FOLLOW} title={text::FOLLOW}
                         onclick={ctx.link().callback(|_| LogsMsg::Follow)}>{ icons::icon(icons::STEP) }</button>
                 }
             </section>
-            if !states.is_empty() {
+            if *has_legend {
                 { log_marks::legend(logs, quorum.as_deref(), names) }
             }</>
         }
@@ -249,14 +245,15 @@ impl Logs {
     /// Recomputes the column width from the newest commands.
     fn update_layout(&mut self, ctx: &Context<Logs>) {
         let Props { logs, at, .. } = ctx.props();
-        self.single_letter_commands = logs.iter().all(|view| {
+        // As in the figures of the paper.
+        let single_letter_commands = logs.iter().all(|view| {
             let newest = view.log.get(view.last().index);
             newest
                 .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
         });
         let cell = Cell { column: 0.0, height: self.row_height - MARK_AREA_HEIGHT, letter: self.char_width };
         let (term, longest) = term_and_command_width(logs);
-        let min_chars = if self.single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
+        let min_chars = if single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
         let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);
@@ -264,7 +261,7 @@ impl Logs {
             *view,
             *last_index,
             (preferred_width, cell.column_for(min_chars, term)),
-            self.single_letter_commands,
+            single_letter_commands,
         );
         let end = self.extent.end();
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));

@@ -22,6 +22,8 @@ pub struct Narration {
     pub text: Option<Rc<Sentence>>,
     /// The cluster's status, if it explains more than the last event does. It precedes the sentence.
     pub warning: Option<Leadership>,
+    /// Whether the sentence is about a wrong answer to a client.
+    pub is_wrong_answer: bool,
     /// Whether there has been an election.
     pub had_election: bool,
     /// Whether the explanation of the event is expanded; `None` if it has none.
@@ -32,7 +34,7 @@ pub struct Narration {
 impl Part for Narration {
     fn view(&self) -> Html {
         html! {
-            <section class="narration" aria-label={text::NARRATION}>
+            <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
                 <div>
                     if let Some(warning) = self.warning {
                         <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.name() }</b>{" "}

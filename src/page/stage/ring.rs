@@ -113,9 +113,9 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
             EntryPresence::Another => "another",
             EntryPresence::Nothing => return None,
         };
-        // On a small disc, shrink the mark and move it to the rim, so that the term stays legible.
-        let (offset_y, scale) = if ring.radius < MIN_RADIUS_FOR_FULL_MARK { (2, "0.8") } else { (-4, "1") };
-        let (x, y) = (px(centre.x), px(centre.y + ring.radius) + offset_y);
+        // On a small disc, shrink the mark and move it outwards, so that the name stays legible.
+        let (offset, scale) = if ring.radius < MIN_RADIUS_FOR_FULL_MARK { (-3, "0.8") } else { (0, "1") };
+        let (x, y) = (px(centre.x - ring.radius) + offset, px(centre.y) - 6);
         Some(html! {
             <g class={format!("entry-mark entry term-{term} {state}")} transform={format!("translate({x} {y}) scale({scale})")}>
                 <rect class="behind" x="-14" y="-10" width="28" height="20" rx="6" />

@@ -341,7 +341,7 @@ impl RunPlayer {
             run.playback.mistake_at(run.position).map(|mistake| mistake.cells[..].into()).unwrap_or_default();
         html! {
             <>
-                <Logs logs={run.logs.views.clone()} states={Rc::default()} servers={run.servers.clone()} {marked}
+                <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked}
                     selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}
                     language={text::language()} names={run.names.clone()} on={self.on_select.clone()} />
                 <p class="hint">

@@ -95,23 +95,43 @@ export class Cluster {
     return this.frame.getByRole("button", { name, exact: true });
   }
 
-  /** Types a command into the command line, whose target is the leader, and sends it. */
-  async propose(command) {
+  /** Types a command into the command line and sends it. In free play, a client takes it to the leader as time passes. */
+  async send(command) {
     const line = this.frame.getByRole("textbox", { name: "Command" });
     await line.fill(command);
     await line.press("Enter");
   }
 
+  /** Sends a command straight to the chosen target, or else to the leader, which appends it at once. */
+  propose(command) {
+    return this.#withTarget(() => this.send(command));
+  }
+
+  /** Calls `send` with the leader as the command line's target, unless it has one or there is no leader. */
+  async #withTarget(send) {
+    const choose = (value) => this.frame.evaluate((value) => {
+      const list = document.querySelector(".command select");
+      list.value = value;
+      list.dispatchEvent(new Event("change", { bubbles: true }));
+    }, value);
+    const leader = leaderOf(await this.drawn());
+    const isUnset = await this.frame.evaluate(() => document.querySelector(".command select")?.value === "0");
+    if (!leader || !isUnset) return send();
+    await choose(leader.id.slice(1));
+    await send();
+    await choose("0");
+  }
+
   /** Sends many commands by the same line, in the page itself: each by its own takes a tenth of a second. */
-  async proposeAll(commands) {
-    await this.frame.evaluate(async (commands) => {
+  proposeAll(commands) {
+    return this.#withTarget(() => this.frame.evaluate(async (commands) => {
       const line = document.getElementById("command");
       for (const command of commands) {
         line.value = command;
         line.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", code: "Enter", bubbles: true }));
         await scheduler.postTask(() => {});
       }
-    }, commands);
+    }, commands));
   }
 
   /** What the command line says of the last command. */
@@ -184,9 +204,9 @@ export class Cluster {
     await this.frame.getByRole("menuitem", { name, exact: true }).click();
   }
 
-  /** What the page says each server's key-value state is, S1 first. */
+  /** Each server's key-value state as screen readers get it, S1 first. */
   states() {
-    return this.frame.locator(".log-state").allTextContents();
+    return this.frame.locator(".stage .pairs").allTextContents();
   }
 
   /** Waits until the page says that the key-value states are these. */

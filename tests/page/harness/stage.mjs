@@ -22,7 +22,8 @@ export async function openStage(t, query, context = {}, more = {}) {
 }
 
 /**
- * Counts what is visible: controls outside the ring and the logs, and words, which have at least one letter. Also measures
+ * Counts what is visible: controls outside the ring and the logs, and words, which have at least one letter and are not
+ * a value such as `x = 5` or `x=5`. Also measures
  * the smallest text, the sentence, and the share of the window that the servers' bounding box has.
  */
 export function counts(page) {
@@ -35,7 +36,7 @@ export function counts(page) {
     const walker = document.createTreeWalker(document.getElementById("app"), NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const { parentElement, data } = walker.currentNode;
-      if (data.trim() && isVisible(parentElement) && !parentElement.closest("select")) texts.push({ parentElement, tokens: data.trim().split(/\s+/) });
+      if (data.trim() && isVisible(parentElement) && !parentElement.closest("select")) texts.push({ parentElement, tokens: data.trim().replaceAll(" = ", "=").split(/\s+/) });
     }
     const tokens = texts.flatMap((text) => text.tokens);
     const discs = [...document.querySelectorAll("main .timer-track")].filter(isVisible).map((disc) => disc.getBoundingClientRect());
@@ -44,7 +45,7 @@ export function counts(page) {
     const body = texts.filter(({ parentElement }) => !parentElement.closest(".tl-strip, .flights, .disk"));
     return {
       controls: controls.filter((control) => isVisible(control) && !control.closest(".stage, .logs")).length,
-      words: tokens.filter((token) => /\p{L}/u.test(token)).length,
+      words: tokens.filter((token) => /\p{L}/u.test(token) && !token.includes("=")).length,
       withNumbers: tokens.length,
       ringShare: Math.round((extent("left", "right") * extent("top", "bottom") * 1000) / (innerWidth * innerHeight)) / 1000,
       smallestText: Math.min(...body.map(({ parentElement }) => size(parentElement))),

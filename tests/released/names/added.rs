@@ -52,3 +52,13 @@ fn renamed_methods<H: raftglass::cli::Host, S: node::tcp::TextService>() {
     let _ = (sim::World::notification_count, sim::World::happening_count, Label::as_str, Label::say, Outcome::INVALID_INPUT, Mistaken);
     let _ = (sim::History::snapshot_before_notification, sim::History::snapshot_before_happening);
 }
+
+fn client_history(world: &raftglass::sim::World, client: raftglass::kv::ClientId) {
+    use raftglass::script::{Condition, HistoryStatus};
+    use raftglass::sim::{self, Exchange, HistoryVerdict, Origin, Reply, WhyUnchecked, WrongAnswer, linearizability};
+    let HistoryVerdict { wrong, unchecked, .. } = world.check_client_history();
+    let _: (&[WrongAnswer], Option<WhyUnchecked>, usize) = (wrong, unchecked, HistoryVerdict::MAX_REQUESTS);
+    let _ = (Exchange::revealed_value, Origin::Client, Condition::History(HistoryStatus::NotChecked));
+    let _ = (sim::Action::AskRead { client, key: String::new() }, world.setup().clients.local_reads, sim::LegOutcome::Confirming);
+    let _: fn(&[raftglass::lab::linearizability::Operation]) -> _ = linearizability::check;
+}

@@ -9,7 +9,14 @@ use raftglass_sim::{ClientSettings, Micros, Setup, World};
 /// Runs five clients with short timeouts under random faults, followed by a period without faults.
 fn run_with_faults(seed: u64, rules: Rules, duplicate_table: bool) -> (World, History) {
     let patience = Micros::from_millis(150);
-    let clients = ClientSettings { count: 5, per_second: 40, patience, attempts: 8, duplicate_table };
+    let clients = ClientSettings {
+        count: 5,
+        per_second: 40,
+        patience,
+        attempts: 8,
+        duplicate_table,
+        local_reads: false,
+    };
     let mut world = World::new(Setup { clients, rules, ..chaos::setup(seed) }).unwrap();
     // Other tests check the invariants.
     world.disregard_invariants();

@@ -105,6 +105,7 @@ action_lines! {
     "timer" => SetTimer { server, after },
     "transfer" => Transfer { server, to },
     "read" => Read { server, key },
+    "ask-read" => AskRead { client, key },
     "dial" => Turn { dial },
     disk {
         "wipe" => Wipe {},

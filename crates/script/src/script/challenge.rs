@@ -267,9 +267,11 @@ impl Checkpoint {
     }
 }
 
-/// Returns whether the script line of `action` starts with `verb`.
+/// Returns whether the script line of `action` starts with `verb`. A challenge that forbids `ask` or `read`
+/// also forbids `ask-read`.
 fn has_verb(action: &Action, verb: &str) -> bool {
-    print_action(action).split(' ').next() == Some(verb)
+    matches!((action, verb), (Action::AskRead { .. }, "ask" | "read"))
+        || print_action(action).split(' ').next() == Some(verb)
 }
 
 // Names from earlier releases.

@@ -26,6 +26,19 @@ pub enum Condition {
     Violated(Invariant, Option<ServerId>),
     /// `S1 leader and S5 leader`: two or more conditions hold at the same time.
     And(Vec<Condition>),
+    /// `history linearizable`: the check of the answers to clients has this result.
+    History(HistoryStatus),
+}
+
+/// The result of [checking the answers to clients](raftglass_sim::World::check_client_history).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum HistoryStatus {
+    /// `linearizable`: all answers were checked, and none is wrong.
+    Linearizable,
+    /// `not-linearizable`: an answer is wrong.
+    NotLinearizable,
+    /// `not-checked`: no wrong answer was found, but some were not checked.
+    NotChecked,
 }
 
 /// Selects the servers that must satisfy a [`Fact`].

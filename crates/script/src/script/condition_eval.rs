@@ -2,7 +2,7 @@
 
 use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
-use super::condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
+use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_node::kv::ClientId;
@@ -67,6 +67,7 @@ impl Condition {
             Condition::Leader(expected) => has_leader(world) == *expected,
             Condition::Messages(pattern, comparison) => comparison.holds(stats.count(pattern)),
             Condition::Asked(asker, outcome) => stats.outcome(*asker, world).as_ref() == Some(outcome),
+            Condition::History(status) => HistoryStatus::of(world) == *status,
             Condition::InvariantsHold => world.violations().is_empty(),
             Condition::Violated(invariant, server) => world.violations().iter().any(|violation| {
                 violation.invariant == *invariant && server.is_none_or(|server| server == violation.server)
@@ -107,6 +108,7 @@ impl Condition {
                     .map(|server| Condition::Servers(ServerSelector::One(server.id()), fact.observed(server)))
                     .collect()
             }
+            Condition::History(_) => vec![Condition::History(HistoryStatus::of(world))],
             Condition::Leader(expected) => vec![Condition::Leader(!expected)],
             Condition::Messages(pattern, _) => {
                 vec![Condition::Messages(*pattern, Comparison::exactly(stats.count(pattern)))]
@@ -136,6 +138,17 @@ fn has_leader(world: &World) -> bool {
     let running = || world.servers().filter_map(Server::raft);
     let newest = running().map(|raft| raft.term()).max();
     running().any(|raft| matches!(raft.role(), Role::Leader(_)) && Some(raft.term()) == newest)
+}
+
+impl HistoryStatus {
+    fn of(world: &World) -> HistoryStatus {
+        let verdict = world.check_client_history();
+        match (verdict.wrong, verdict.unchecked) {
+            ([], None) => HistoryStatus::Linearizable,
+            ([], Some(_)) => HistoryStatus::NotChecked,
+            _ => HistoryStatus::NotLinearizable,
+        }
+    }
 }
 
 impl ServerSelector {

@@ -2,7 +2,7 @@
 
 use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
-use super::condition::{Condition, Fact, Number, PeerNumber, ServerSelector, ServerStatus};
+use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::{Entries, read_entries, read_entry};
 use super::line_error::{Expected, LineError};
 use super::message::Pattern;
@@ -31,6 +31,16 @@ const CONDITION_WORDS: &[&str] = &[
     "request",
     "invariants",
     "violated",
+    "history",
+];
+
+/// The words that can follow `history`.
+const HISTORY_WORDS: [&str; 3] = ["linearizable", "not-linearizable", "not-checked"];
+
+const HISTORY_STATUSES: [(HistoryStatus, &str); 3] = [
+    (HistoryStatus::Linearizable, HISTORY_WORDS[0]),
+    (HistoryStatus::NotLinearizable, HISTORY_WORDS[1]),
+    (HistoryStatus::NotChecked, HISTORY_WORDS[2]),
 ];
 
 /// The words that can start a fact about a server.
@@ -123,6 +133,13 @@ impl Condition {
                 reader.expect("hold")?;
                 Ok(Condition::InvariantsHold)
             }
+            "history" => {
+                let word = reader.word();
+                let status = lookup(&HISTORY_STATUSES, word);
+                status
+                    .map(Condition::History)
+                    .ok_or_else(|| reader.error(word, Expected::OneOf(&HISTORY_WORDS)))
+            }
             "violated" => Ok(Condition::Violated(read_invariant(reader)?, read_server(reader)?)),
             _ => Err(reader.error(word, Expected::OneOf(CONDITION_WORDS))),
         }
@@ -176,6 +193,7 @@ impl fmt::Display for Condition {
             Condition::Leader(false) => f.write_str("no leader"),
             Condition::Messages(pattern, comparison) => write!(f, "messages {pattern} {comparison}"),
             Condition::Asked(asker, outcome) => write!(f, "{asker} {outcome}"),
+            Condition::History(status) => write!(f, "history {}", name_of(&HISTORY_STATUSES, status)),
             Condition::InvariantsHold => f.write_str("invariants hold"),
             Condition::Violated(invariant, None) => write!(f, "violated {}", invariant.name()),
             Condition::Violated(invariant, Some(server)) => {

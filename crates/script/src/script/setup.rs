@@ -69,6 +69,7 @@ const SETTINGS: &[Setting] = &[
     if_not_default("client-patience", |setup| &mut setup.clients.patience),
     if_not_default("client-attempts", |setup| &mut setup.clients.attempts),
     if_not_default("duplicate-table", |setup| &mut setup.clients.duplicate_table),
+    if_not_default("local-reads", |setup| &mut setup.clients.local_reads),
     if_not_default("adopt-higher-term", |setup| &mut setup.rules.adopt_higher_term),
     if_not_default("ignore-old-replies", |setup| &mut setup.rules.ignore_old_replies),
     if_not_default("persist-vote", |setup| &mut setup.rules.persist_vote_before_answer),

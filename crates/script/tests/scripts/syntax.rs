@@ -115,6 +115,12 @@ fn any_one_condition() -> impl Strategy<Value = Condition> {
         (any_pattern(), any_comparison()).prop_map(|(p, c)| Condition::Messages(p, c)),
         any_client_condition(),
         Just(Condition::InvariantsHold),
+        proptest::sample::select(vec![
+            HistoryStatus::Linearizable,
+            HistoryStatus::NotLinearizable,
+            HistoryStatus::NotChecked
+        ])
+        .prop_map(Condition::History),
         (invariant, proptest::option::of(any_server()))
             .prop_map(|(i, server)| Condition::Violated(i, server)),
     ]

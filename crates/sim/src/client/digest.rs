@@ -1,6 +1,6 @@
 //! Hashing of client state and client messages into digests.
 
-use super::{ClientMessage, ClientMessageBody, Clients, PendingReply};
+use super::{ClientMessage, ClientMessageBody, Clients, PendingRead, PendingReply};
 use crate::digest::DigestInput;
 use raftglass_node::kv::RequestTag;
 
@@ -16,6 +16,9 @@ impl Clients {
             if let Some(call) = &client.call {
                 input.tag(33).bytes(call.command.as_bytes()).time(call.since);
                 input.number(u64::from(call.attempt)).number(u64::from(call.redirects));
+                if call.read_key.is_some() {
+                    input.tag(36).server(call.first_contact);
+                }
             }
         }
         for message in &self.messages {
@@ -23,6 +26,9 @@ impl Clients {
         }
         for PendingReply { server, entry, tag, attempt } in &self.pending_replies {
             input.tag(35).server(*server).entry(*entry).request_tag(*tag).number(u64::from(*attempt));
+        }
+        for PendingRead { read, server, tag, attempt, .. } in &self.pending_reads {
+            input.tag(37).number(read.0).server(*server).request_tag(*tag).number(u64::from(*attempt));
         }
     }
 }
@@ -37,6 +43,9 @@ impl DigestInput {
         self.number(id.0).request_tag(*tag).server(*server).time(*arrives).tag(u8::from(*lost));
         self.number(u64::from(*attempt));
         match says {
+            ClientMessageBody::Ask { command } if message.read_key.is_some() => {
+                self.tag(3).bytes(command.as_bytes())
+            }
             ClientMessageBody::Ask { command } => self.tag(0).bytes(command.as_bytes()),
             ClientMessageBody::NotLeader { leader } => self.tag(1).vote(*leader),
             ClientMessageBody::Answer(answer) => self.tag(2).bytes(answer.to_string().as_bytes()),

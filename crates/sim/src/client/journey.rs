@@ -4,7 +4,7 @@
 use super::WhyGaveUp;
 use crate::time::Micros;
 use raftglass_node::kv::{Answer, RequestTag};
-use raftglass_raft::{EntryId, ServerId};
+use raftglass_raft::{EntryId, Index, ServerId};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -67,6 +67,13 @@ pub enum LegOutcome {
         /// Log entry that holds the client's command and was applied.
         entry: EntryId,
     },
+    /// The leader accepted a read without a log entry, and is confirming its leadership.
+    Confirming,
+    /// The server answered a read without a log entry.
+    Read {
+        /// Log index up to which the server had applied entries.
+        index: Index,
+    },
 }
 
 /// Final result of a client's command.
@@ -103,9 +110,12 @@ impl LegOutcome {
             LegOutcome::Taken { entry } | LegOutcome::Replaced { entry } | LegOutcome::Answered { entry } => {
                 Some(entry)
             }
-            LegOutcome::Asked | LegOutcome::Lost | LegOutcome::Ignored | LegOutcome::Redirected { .. } => {
-                None
-            }
+            LegOutcome::Asked
+            | LegOutcome::Lost
+            | LegOutcome::Ignored
+            | LegOutcome::Redirected { .. }
+            | LegOutcome::Confirming
+            | LegOutcome::Read { .. } => None,
         }
     }
 }
@@ -162,6 +172,11 @@ impl Journeys {
         if let Some(leg) = self.leg_mut(tag, server, attempt) {
             leg.heard = true;
         }
+    }
+
+    /// Returns the log entry that `server` created for this `attempt` of the command `tag`, if any.
+    pub(crate) fn entry(&mut self, tag: RequestTag, server: ServerId, attempt: u32) -> Option<EntryId> {
+        self.leg_mut(tag, server, attempt)?.fate.entry()
     }
 
     pub(crate) fn end(&mut self, tag: RequestTag, at: Micros, end: JourneyEnd) {

@@ -19,6 +19,9 @@ pub struct ClientSettings {
     /// Total rate of generated commands per virtual second if replies were instant, at least 1. The actual
     /// rate is lower, because each client waits for its reply. Default: 2.
     pub per_second: u32,
+    /// Whether any running server answers a read from its own state, which may be stale. If `false`, only a
+    /// leader answers, after a majority has confirmed its term. Default: `false`.
+    pub local_reads: bool,
 }
 
 impl Default for ClientSettings {
@@ -29,6 +32,7 @@ impl Default for ClientSettings {
             duplicate_table: true,
             count: 0,
             per_second: 2,
+            local_reads: false,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::World;
 use crate::action::{Action, ActionError, Outcome};
+use crate::client_history::{EventKind, Origin};
 use crate::digest::DigestInput;
 use crate::network::LossReason;
 use crate::notification::NotificationKind;
@@ -9,7 +10,7 @@ use crate::place::Placed;
 use crate::request::WhyUnknown;
 use crate::server::{Running, Server, StopReason};
 use crate::wasm_preallocation::reserve_memory;
-use raftglass_raft::{Index, Refusal, Role, ServerId};
+use raftglass_raft::{Index, Refusal, ServerId};
 use std::sync::Arc;
 
 /// Bytes that identify each kind of action in the incremental hash of the run.
@@ -87,7 +88,11 @@ impl World {
             Action::Repair { server } => return self.repair(*server).map(done),
             Action::FillDisk { server } => return self.fill_disk(*server).map(done),
             Action::FreeDisk { server } => return self.free_disk(*server).map(done),
-            Action::Ask { client, command } => return self.ask(*client, command),
+            Action::Ask { client, command } => {
+                check_length(command)?;
+                return self.ask(*client, command.clone(), None);
+            }
+            Action::AskRead { client, key } => return self.ask_read(*client, key),
             Action::Transfer { server, to } => return self.transfer(*server, *to).map(done),
             Action::Read { server, key } => return self.read(*server, key),
             // The remaining actions are reported as `NotificationKind::Done`.
@@ -116,15 +121,19 @@ impl World {
 
     fn propose(&mut self, id: ServerId, command: &str) -> Result<Outcome, ActionError> {
         self.require_unpaused(id)?;
-        if command.len() > Action::MAX_COMMAND_BYTES {
-            return Err(ActionError::CommandTooLong { bytes: command.len() });
-        }
+        check_length(command)?;
         let entry = self
             .step_server(id, |raft, output| raft.propose(command.as_bytes(), output))
             .ok_or(ActionError::Stopped { server: id })?
             .map_err(|refusal| refusal_to_error(id, refusal))?;
         let request = self.requests.add(id, command.to_owned(), self.now, entry);
         self.digest_state.input().tag(DigestTag::Proposed as u8).server(id).bytes(command.as_bytes());
+        self.record_client_event(
+            Origin::Proposal(request),
+            id,
+            Some(entry),
+            EventKind::Sent { command: command.to_owned() },
+        );
         self.notifications.add(NotificationKind::Proposed { request, server: id, entry });
         Ok(Outcome::Proposed { request, entry })
     }
@@ -136,22 +145,6 @@ impl World {
             .map_err(|refusal| refusal_to_error(id, refusal))?;
         self.digest_state.input().tag(DigestTag::Transferred as u8).direction((id, to));
         Ok(())
-    }
-
-    fn read(&mut self, id: ServerId, key: &str) -> Result<Outcome, ActionError> {
-        let raft = &self.require_unpaused(id)?.raft;
-        if !matches!(raft.role(), Role::Leader(_)) {
-            return Err(ActionError::NotLeader { server: id, leader: raft.leader() });
-        }
-        if key.len() > Action::MAX_COMMAND_BYTES {
-            return Err(ActionError::CommandTooLong { bytes: key.len() });
-        }
-        let read = self.reads.next_id();
-        self.digest_state.input().tag(DigestTag::ReadAccepted as u8).server(id).bytes(key.as_bytes());
-        self.reads.add(id, key.to_owned(), self.now);
-        // A leader accepts every read.
-        let _ = self.step_server(id, |raft, output| raft.read(read, output));
-        Ok(Outcome::Reading { read })
     }
 
     fn time_out(&mut self, id: ServerId) -> Result<(), ActionError> {
@@ -249,6 +242,15 @@ impl World {
     pub(super) fn require_unpaused(&mut self, id: ServerId) -> Result<&mut Running, ActionError> {
         let running = self.require_running(id)?;
         if running.paused.is_some() { Err(ActionError::Paused { server: id }) } else { Ok(running) }
+    }
+}
+
+/// Checks the length of a command, or of a key to read.
+pub(super) fn check_length(text: &str) -> Result<(), ActionError> {
+    if text.len() > Action::MAX_COMMAND_BYTES {
+        Err(ActionError::CommandTooLong { bytes: text.len() })
+    } else {
+        Ok(())
     }
 }
 

@@ -1,11 +1,12 @@
 //! Client requests, retries and redirects in the simulated cluster, and the servers' replies (§8).
 
 use super::World;
-use crate::action::{Action, ActionError, Outcome};
+use crate::action::{ActionError, Outcome};
 use crate::client::{
     Call, Client, ClientMessage, ClientMessageBody, ClientStep, Journey, JourneyEnd, LegOutcome,
     PendingReply, WhyGaveUp,
 };
+use crate::client_history::{self, EventKind, HistoryVerdict, Origin};
 use crate::message_summary::MessageId;
 use crate::notification::NotificationKind;
 use crate::queue::Event;
@@ -46,6 +47,23 @@ impl World {
         self.clients.journeys.recent().iter()
     }
 
+    /// Checks that the answers to all proposals, reads and clients are linearizable. The check runs in the first
+    /// call after an answer has arrived; other calls return its result.
+    #[must_use]
+    pub fn check_client_history(&self) -> HistoryVerdict<'_> {
+        self.client_history.verdict()
+    }
+
+    pub(super) fn record_client_event(
+        &mut self,
+        origin: Origin,
+        server: ServerId,
+        entry: Option<EntryId>,
+        kind: EventKind,
+    ) {
+        self.client_history.record(client_history::Event { origin, at: self.now, server, entry, kind });
+    }
+
     /// Creates the clients of the generated workload, and schedules their first commands.
     pub(super) fn start_workload(&mut self) {
         for number in 1..=self.setup().clients.count {
@@ -56,15 +74,17 @@ impl World {
         }
     }
 
-    /// Submits a command through a client, creating the client if necessary.
-    pub(super) fn ask(&mut self, id: ClientId, command: &str) -> Result<Outcome, ActionError> {
-        if command.len() > Action::MAX_COMMAND_BYTES {
-            return Err(ActionError::CommandTooLong { bytes: command.len() });
-        }
+    /// Submits a command through a client, creating the client if necessary. With a `read_key`, the command is a read without a log entry.
+    pub(super) fn ask(
+        &mut self,
+        id: ClientId,
+        command: String,
+        read_key: Option<String>,
+    ) -> Result<Outcome, ActionError> {
         if self.clients.get_mut(id).is_some_and(|client| client.call.is_some()) {
             return Err(ActionError::ClientWaits { client: id });
         }
-        let tag = self.begin_call(id, command.to_owned());
+        let tag = self.begin_call(id, command, read_key);
         tag.map(|tag| Outcome::Asked { tag }).ok_or(ActionError::ClientWaits { client: id })
     }
 
@@ -76,12 +96,27 @@ impl World {
         self.clients.get_mut(id)
     }
 
-    fn begin_call(&mut self, id: ClientId, command: String) -> Option<RequestTag> {
+    fn begin_call(&mut self, id: ClientId, command: String, read_key: Option<String>) -> Option<RequestTag> {
         let now = self.now;
         let client = self.get_or_create_client(id)?;
         client.serial += 1;
         let tag = RequestTag { client: id, serial: client.serial };
-        client.call = Some(Call { tag, command: command.clone(), since: now, attempt: 0, redirects: 0 });
+        let contact = client.contact;
+        client.call = Some(Call {
+            tag,
+            command: command.clone(),
+            since: now,
+            attempt: 0,
+            redirects: 0,
+            first_contact: contact,
+            read_key,
+        });
+        self.record_client_event(
+            Origin::Client(tag),
+            contact,
+            None,
+            EventKind::Sent { command: command.clone() },
+        );
         self.digest_state.input().tag(DigestTag::Began as u8).request_tag(tag).bytes(command.as_bytes());
         self.clients.journeys.begin(tag, command.clone(), now);
         self.report_client_step(tag, ClientStep::Began { command });
@@ -93,7 +128,8 @@ impl World {
     /// timeout.
     fn start_attempt(&mut self, id: ClientId) {
         let until = self.now.plus(self.setup().clients.patience);
-        let Some(call) = self.clients.get_mut(id).and_then(|client| client.call.as_mut()) else { return };
+        let Some(Client { call: Some(call), contact, .. }) = self.clients.get_mut(id) else { return };
+        call.first_contact = *contact;
         call.attempt += 1;
         call.redirects = 0;
         self.set_client_timer(id, until);
@@ -118,11 +154,12 @@ impl World {
         match &client.call {
             None => {
                 let command = client.random_command();
-                self.begin_call(id, command);
+                self.begin_call(id, command, None);
             }
             Some(call) if call.attempt >= attempts => self.give_up(id, WhyGaveUp::NoAnswer),
-            Some(_) => {
-                client.contact = next_after(members, client.contact);
+            Some(call) => {
+                let previous = if call.read_key.is_some() { call.first_contact } else { client.contact };
+                client.contact = next_after(members, previous);
                 self.start_attempt(id);
             }
         }
@@ -144,12 +181,12 @@ impl World {
             }
             ClientMessageBody::Answer(answer) => {
                 self.digest_client_message(DigestTag::Arrived, id);
-                self.on_reply(message.tag, answer);
+                self.on_reply((message.tag, message.server, message.attempt), answer);
             }
         }
     }
 
-    /// Handles a client's request on a server: proposes the command, or redirects the client if the server is
+    /// Handles a client's request on a server: proposes the command or starts the read, or redirects the client if the server is
     /// not the leader.
     fn on_client_request(&mut self, message: ClientMessage) {
         let ClientMessage { id, tag, server, attempt, says: ref body, .. } = message;
@@ -160,7 +197,12 @@ impl World {
         }
         self.digest_client_message(DigestTag::Arrived, id);
         let leg = (tag, server, attempt);
-        let leader = match self.step_server(server, |raft, output| raft.propose(text.as_bytes(), output)) {
+        let result = match message.read_key {
+            Some(key) if self.accepts_reads(server) => return self.on_client_read(leg, key),
+            Some(_) => self.step_server(server, |raft, _| Err(Refusal::NotLeader { leader: raft.leader() })),
+            None => self.step_server(server, |raft, output| raft.propose(text.as_bytes(), output)),
+        };
+        let leader = match result {
             Some(Ok(entry)) => {
                 self.clients.pending_replies.push(PendingReply { server, entry, tag, attempt });
                 self.clients.journeys.set_outcome(leg, LegOutcome::Taken { entry });
@@ -198,6 +240,7 @@ impl World {
     /// Discards the pending replies of a stopped server.
     pub(super) fn drop_pending_replies(&mut self, server: ServerId) {
         self.clients.take_pending_replies(|pending| pending.server == server);
+        self.clients.pending_reads.retain(|pending| pending.server != server);
     }
 
     /// Follows a redirect, or tries the next server if it names no leader. Redirects are limited, because two
@@ -217,8 +260,10 @@ impl World {
         self.send_to_contact(tag.client);
     }
 
-    fn on_reply(&mut self, tag: RequestTag, answer: Answer) {
+    fn on_reply(&mut self, (tag, server, attempt): (RequestTag, ServerId, u32), answer: Answer) {
         if self.end_call(tag) {
+            let entry = self.clients.journeys.entry(tag, server, attempt);
+            self.record_client_event(Origin::Client(tag), server, entry, EventKind::Answered(answer.clone()));
             self.digest_state.input().tag(DigestTag::Answered as u8).request_tag(tag);
             self.clients.journeys.end(tag, self.now, JourneyEnd::Answered(answer.clone()));
             self.report_client_step(tag, ClientStep::Answered { answer });
@@ -292,7 +337,7 @@ impl World {
         client.timer = Some(self.queue.schedule(at, Event::Client(id)));
     }
 
-    fn send_client_message(
+    pub(super) fn send_client_message(
         &mut self,
         tag: RequestTag,
         attempt: u32,
@@ -304,9 +349,11 @@ impl World {
         // Always two draws, as for messages between servers.
         let arrives = self.now.plus(client.generator.within(dials.latency));
         let lost = client.generator.chance(dials.loss_ppm);
+        let is_request = matches!(body, ClientMessageBody::Ask { .. });
+        let read_key = client.call.as_ref().filter(|_| is_request).and_then(|call| call.read_key.clone());
         let id = self.network.next_id();
         let key = self.queue.schedule(arrives, Event::ClientMessage(id));
-        let message = ClientMessage { id, tag, server, says: body, arrives, lost, attempt, key };
+        let message = ClientMessage { id, tag, server, says: body, arrives, lost, attempt, key, read_key };
         self.digest_state.input().tag(DigestTag::Sent as u8).client_message(&message);
         self.clients.messages.push(message);
     }

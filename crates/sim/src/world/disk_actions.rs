@@ -3,6 +3,7 @@
 use super::World;
 use super::actions::DigestTag;
 use crate::action::ActionError;
+use crate::client_history::WhyUnchecked;
 use crate::notification::NotificationKind;
 use crate::server::Server;
 use crate::setup::{Dial, check_range};
@@ -22,6 +23,7 @@ impl World {
             None => Change::Remove { key: key.into() },
         };
         self.require_server(id)?;
+        self.client_history.close(WhyUnchecked::DiskEdited);
         self.change_cells(id, &[change]);
         Ok(())
     }

@@ -2,13 +2,13 @@
 
 use super::World;
 use crate::action::Outcome;
+use crate::client_history::{EventKind, Origin};
 use crate::disk::PendingWrite;
 use crate::network::InFlight;
 use crate::notification::NotificationKind;
 use crate::queue::{Event, EventKey};
 use crate::random::Generator;
-use crate::read::ReadResult;
-use crate::server::{Armed, Running, Server, State, StopReason};
+use crate::server::{Armed, Running, State, StopReason};
 use raftglass_node::kv::KvStore;
 use raftglass_node::node::{Effects, execute_output};
 use raftglass_raft::{
@@ -20,7 +20,7 @@ use std::mem;
 /// Bytes that identify each kind of server effect in the incremental hash of the run.
 #[derive(Clone, Copy)]
 #[repr(u8)]
-enum DigestTag {
+pub(super) enum DigestTag {
     Started = 32,
     Refused,
     Stopped,
@@ -231,20 +231,6 @@ impl World {
         delivery.duplicated
     }
 
-    /// Completes a pending read with the key's value, or marks it as lost.
-    pub(super) fn answer_read(&mut self, id: ServerId, outcome: ReadOutcome) {
-        let at = self.now;
-        self.digest_state.input().tag(DigestTag::Read as u8).number(outcome.read.0);
-        let Some(read) = self.reads.get_mut(outcome.read) else { return };
-        let kv = self.servers.get(id.position()).and_then(Server::kv);
-        read.result = match (outcome.index, kv) {
-            (Some(index), Some(kv)) => {
-                ReadResult::Answered { value: kv.get(&read.key).map(str::to_owned), index, at }
-            }
-            _ => ReadResult::Lost { at },
-        };
-    }
-
     fn apply(&mut self, id: ServerId, apply: Apply) {
         let entry = EntryId { term: apply.entry.term, index: apply.index };
         self.digest_state.input().tag(DigestTag::Applied as u8).entry(entry);
@@ -258,7 +244,15 @@ impl World {
         let answer = running.kv.apply(&apply);
         debug_assert!(answer.is_ok(), "{answer:?}: entries are applied in order, once");
         let answer = answer.unwrap_or_default();
-        self.requests.on_apply(id, entry, answer.as_ref(), self.now);
+        let request = self.requests.on_apply(id, entry, answer.as_ref(), self.now);
+        if let (Some(request), Some(answer)) = (request, &answer) {
+            self.record_client_event(
+                Origin::Proposal(request),
+                id,
+                Some(entry),
+                EventKind::Answered(answer.clone()),
+            );
+        }
         self.reply_to_clients(id, entry, answer.as_ref());
         self.notifications.add(NotificationKind::Applied { server: id, apply, answer });
     }

@@ -1,7 +1,7 @@
-//! The introduction shown on a first visit: one text for each step from the first election to the second.
+//! The introduction shown on a first visit: one text for each step from the first election to the read after the second.
 
 use crate::Label;
-use raftglass_raft::{ServerId, ServerSet, Term};
+use raftglass_raft::{ServerId, Term};
 
 /// A step of the introduction for first-time visitors, with the servers involved in it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -10,19 +10,18 @@ pub enum Moment {
     NoLeader,
     /// This server's election timer has expired, and its vote requests for this term are in flight.
     Election(ServerId, Term),
-    /// This server has won the election with the votes of these servers.
-    Leader(ServerId, ServerSet),
-    /// All followers have had contact with this leader, so it can accept the introduction's command,
-    /// `set x 5`.
+    /// This server has won the election, and the reader sends it the introduction's command, `set x 5`.
     Ready(ServerId),
     /// This leader's AppendEntries with the client's command are in flight.
     Copies(ServerId),
-    /// This leader has committed the command, which these servers have on disk. The leader crashes next.
-    Committed(ServerId, ServerSet),
+    /// All servers have applied the command. This leader crashes next.
+    Committed(ServerId),
     /// This leader has crashed, and no new one is elected yet.
     Crashed(ServerId),
-    /// This server is the new leader, and its log still has the committed command.
+    /// This server is the new leader, and the reader sends it a read.
     Kept(ServerId),
+    /// The read has returned the value.
+    Read,
 }
 
 impl Moment {
@@ -33,12 +32,12 @@ impl Moment {
         match self {
             Moment::NoLeader => 1,
             Moment::Election(..) => 2,
-            Moment::Leader(..) => 3,
-            Moment::Ready(_) => 4,
-            Moment::Copies(_) => 5,
-            Moment::Committed(..) => 6,
-            Moment::Crashed(_) => 7,
-            Moment::Kept(_) => Moment::STEPS,
+            Moment::Ready(_) => 3,
+            Moment::Copies(_) => 4,
+            Moment::Committed(_) => 5,
+            Moment::Crashed(_) => 6,
+            Moment::Kept(_) => 7,
+            Moment::Read => Moment::STEPS,
         }
     }
 
@@ -46,35 +45,31 @@ impl Moment {
     pub fn text(self) -> String {
         match self {
             Moment::NoLeader => t!(
-                "Five servers, and no leader yet. The arc around each server is its timer. Which one runs out first?"
+                "Five servers keep one value, x, so that it survives crashes. First they need a leader. Each arc is a timer: which runs out first?"
             )
             .to_string(),
             Moment::Election(server, term) => t!(
-                "{server}'s timer ran out first, so it is a candidate. It starts a round of voting, term {term}, and asks the others to vote for it.",
+                "{server}'s timer ran out first. It starts a round of voting, term {term}, and asks the others to vote for it.",
                 server,
                 term
             ),
-            Moment::Leader(server, _) => t!(
-                "A majority voted for {server}, so {server} is the leader. Its messages, the heartbeats, restart its followers' timers.",
-                server
-            ),
             Moment::Ready(server) => {
-                t!("A client wants to store x=5. It sends the command to the leader, {server}.", server)
+                t!("A majority voted for {server}, so it leads, and clients talk to it. Be a client: give x a value.", server)
             }
             Moment::Copies(server) => {
-                t!("{server} adds x=5 to its log, after the empty entry (no-op) that began its term. It sends a copy to each follower.", server)
+                t!("{server} adds x=5 to its log and copies it to the others. Once a majority has it on disk, the servers set x to 5.", server)
             }
-            Moment::Committed(leader, _) => t!(
-                "A majority has x=5 on disk, so it is committed: {leader}'s box is filled in. {leader} crashes next. Is x=5 lost?",
-                leader
-            ),
+            Moment::Committed(leader) => {
+                t!("The client is done, and all five servers have x = 5. Their leader, {leader}, crashes next. Is the value lost?", leader)
+            }
             Moment::Crashed(server) => {
-                t!("{server} has crashed. Its heartbeats stop, and the others' timers run out.", server)
+                t!("{server} has crashed, and its value is gone. Without its messages, the others' timers run out, and they vote again.", server)
             }
-            Moment::Kept(server) => t!(
-                "x=5 is not lost: {server} leads now and has it. A server only votes for a candidate whose log is as up-to-date as its own, and a majority has x=5.",
-                server
-            ),
+            Moment::Kept(server) => t!("{server} is the new leader. Does it know x? Ask it.", server),
+            Moment::Read => t!(
+                "The client still reads 5. A majority had x=5 in their logs, and they vote only for a server whose log has it, too."
+            )
+            .to_string(),
         }
     }
 
@@ -82,7 +77,8 @@ impl Moment {
     pub fn next(self) -> Label {
         match self {
             Moment::Ready(_) => crate::stage::SEND_A_COMMAND,
-            Moment::Kept(_) => label!("Try it yourself"),
+            Moment::Kept(_) => label!("Read x"),
+            Moment::Read => label!("Try it yourself"),
             _ => NEXT,
         }
     }

@@ -9,7 +9,9 @@ use crate::common::servers::server_list;
 use crate::common::units::milliseconds;
 use crate::common::violations::invariant_name;
 use crate::common::votes::{log_comparison, refusal};
+use crate::stage::service;
 use raftglass_raft::{Decision, Kind, ServerId, ServerSet};
+use raftglass_script::script::HistoryStatus;
 use raftglass_script::script::{
     ClientOutcome, Condition, Fact, JudgedAnswer, LogEntry, Number, Obstacle, Pattern, PeerNumber,
     ServerSelector, ServerStatus,
@@ -120,6 +122,13 @@ fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
         Condition::Leader(false) => t!("No server leads the latest term.").to_owned(),
         Condition::Messages(pattern, count) => describe_message_count(pattern, count.number),
         Condition::Asked(_, fate) => client_outcome(fate),
+        Condition::History(HistoryStatus::Linearizable) => service::LINEARIZABLE.to_string(),
+        Condition::History(HistoryStatus::NotLinearizable) => {
+            t!("A client got an answer that is not linearizable.").to_owned()
+        }
+        Condition::History(HistoryStatus::NotChecked) => {
+            t!("The answers to clients were not checked.").to_owned()
+        }
         Condition::InvariantsHold => t!("No safety property is violated.").to_owned(),
         Condition::Violated(invariant, _) => {
             t!("This safety property is violated: {name}.", name = invariant_name(*invariant))

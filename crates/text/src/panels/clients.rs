@@ -26,7 +26,13 @@ pub(crate) fn client_step(tag: RequestTag, step: &ClientStep) -> String {
             )
         }
         ClientStep::Taken { server, entry } => {
-            t!("{server} appends {tag} to its log at index {index}.", server, tag, index = entry.index)
+            t!(
+                "{server} appends {client}'s command #{serial} to its log at index {index}.",
+                server,
+                client,
+                serial = tag.serial,
+                index = entry.index
+            )
         }
         ClientStep::Answered { answer } => {
             t!(
@@ -78,6 +84,7 @@ pub const ASKED_AGAIN: Label = label!("retried at");
 pub const ASKED_FIRST: Label = label!("sent to");
 pub const NOT_REACHED: Label = label!("lost in transit");
 pub const IGNORED: Label = label!("no reply: too many uncommitted commands there");
+pub const READ_WITHOUT_ENTRY: Label = label!("read without a log entry");
 pub const NOT_HEARD: Label = label!("its reply is lost");
 pub const WAITS: Label = label!("Waiting for a reply");
 /// Status of a log entry that holds a client's command and is not committed yet.

@@ -71,6 +71,7 @@ fn verb_explained(verb: Verb) -> &'static str {
         Verb::SetTimer => t!("set when a server's timer runs out"),
         Verb::Transfer => t!("transfer the leadership to another server"),
         Verb::Read => t!("read a key from the leader without a log entry (§8)"),
+        Verb::AskRead => t!("read a key without a log entry, as a client that retries"),
         Verb::Turn => t!("change a setting: latency, loss, timeouts, heartbeat, disk latency"),
         Verb::Disk => t!("make a disk full, slow or faulty, or change what it holds"),
     }
@@ -104,6 +105,7 @@ pub fn setting_explained(name: &str) -> &'static str {
         "client-patience" => t!("how long a client waits for a reply"),
         "client-attempts" => t!("attempts per command"),
         "duplicate-table" => t!("run a repeated command only once (§8)"),
+        "local-reads" => t!("any server answers a read from its own state, which is unsafe"),
         _ => RULE.as_str(),
     }
 }
@@ -133,6 +135,7 @@ pub fn word_explained(word: &str) -> &'static str {
         "messages" => t!("messages sent since the last mark"),
         "invariants" => t!("no safety property is violated"),
         "violated" => t!("this safety property is violated"),
+        "history" => t!("whether the answers to clients are linearizable"),
         "request" => t!("the last proposed command"),
         "read" => t!("the last read"),
         "fill" => t!("no space is left: the next write fails"),

@@ -45,5 +45,6 @@ pub const SERVERS: Label = label!("Servers");
 pub const SEED: Label = label!("Seed");
 pub const PRE_VOTE: Label = label!("Pre-vote: hold an election only if it can be won");
 pub const CHECK_QUORUM: Label = label!("Check-quorum: a leader without a majority steps down");
+pub const LOCAL_READS: Label = label!("Unsafe reads: any server answers from its own state");
 pub const BEGIN: Label = label!("Start");
 pub const CANCEL: Label = label!("Cancel");

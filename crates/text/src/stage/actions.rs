@@ -35,6 +35,11 @@ impl ActionText {
 }
 
 pub const SEND: ActionText = ActionText::new(super::SEND, label!("Send the command in the field"));
+pub const READ_VALUE: ActionText =
+    ActionText::new(READ.label, label!("Let a client read the value, without a log entry"));
+pub const READ_LOCALLY: ActionText =
+    ActionText::new(READ.label, label!("Read the value from this server's own state, which may be old"))
+        .with_name(label!("Read the value on {server}"));
 pub const CRASH_LEADER: ActionText = ActionText::new(super::CRASH_THE_LEADER, CRASH.tooltip);
 pub const PARTITION: ActionText =
     ActionText::new(super::CUT_THE_NETWORK, label!("Cut the leader off from the majority"));
@@ -185,6 +190,7 @@ pub fn done(action: &Action) -> String {
         // These cause events that have their own sentences.
         Action::Propose { .. }
         | Action::Ask { .. }
+        | Action::AskRead { .. }
         | Action::Timeout { .. }
         | Action::Crash { .. }
         | Action::Restart { .. }

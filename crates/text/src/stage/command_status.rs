@@ -2,9 +2,14 @@
 
 use crate::common::errors::refused;
 use crate::common::units::milliseconds;
+use crate::panels::clients::gave_up;
+use crate::panels::details::read_so_far;
 use raftglass_node::kv::{Answer, Argument, BadTag, ParseError};
-use raftglass_raft::Index;
-use raftglass_sim::{ActionError, Request, RequestOutcome, WhyLost, WhyUnknown};
+use raftglass_raft::{Index, ServerId};
+use raftglass_sim::{
+    ActionError, ClientRead, Journey, JourneyEnd, LegOutcome, Micros, ReadResult, Request, RequestOutcome,
+    WhyLost, WhyUnknown,
+};
 
 /// The status of a client's command, as the page displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,25 +26,10 @@ pub enum CommandState {
 pub fn request(request: &Request) -> (CommandState, String) {
     let Request { command, server, entry, at, .. } = request;
     match &request.outcome {
-        RequestOutcome::Pending => (
-            CommandState::Waiting,
-            t!(
-                "{command}: in {server}'s log at index {index}, waiting for a majority.",
-                command,
-                server,
-                index = entry.index
-            ),
-        ),
-        RequestOutcome::Answered { answer, at: answered } => (
-            CommandState::Done,
-            t!(
-                "{command}: {answer} (committed at index {index} after {time})",
-                command,
-                answer = reply(answer),
-                index = entry.index,
-                time = milliseconds(answered.since(*at).0)
-            ),
-        ),
+        RequestOutcome::Pending => (CommandState::Waiting, in_log(command, *server, entry.index)),
+        RequestOutcome::Answered { answer, at: answered } => {
+            (CommandState::Done, committed(command, answer, entry.index, answered.since(*at)))
+        }
         RequestOutcome::Lost { why: WhyLost::Replaced { by }, .. } => (
             CommandState::Failed,
             t!(
@@ -65,6 +55,70 @@ pub fn request(request: &Request) -> (CommandState, String) {
             },
         ),
     }
+}
+
+/// Returns the state of a command whose client retries, and a status message for it.
+pub fn journey_status(Journey { tag, command, since, legs, end, .. }: &Journey) -> (CommandState, String) {
+    let client = tag.client;
+    match (end, legs.last()) {
+        (Some((_, JourneyEnd::GaveUp(why))), _) => {
+            (CommandState::Unknown, format!("{command}: {}", gave_up(*why)))
+        }
+        (Some((at, JourneyEnd::Answered(answer))), _) => {
+            let entry = legs.iter().rev().find_map(|leg| match leg.fate {
+                LegOutcome::Answered { entry } if leg.heard => Some(entry),
+                _ => None,
+            });
+            let time = at.since(*since);
+            (
+                CommandState::Done,
+                match entry {
+                    Some(entry) => committed(command, answer, entry.index, time),
+                    None => t!(
+                        "{command}: {answer} (after {time})",
+                        command,
+                        answer = reply(answer),
+                        time = milliseconds(time.0)
+                    ),
+                },
+            )
+        }
+        (None, leg) => (
+            CommandState::Waiting,
+            match leg.map(|leg| (leg.server, leg.fate)) {
+                Some((server, LegOutcome::Taken { entry })) => in_log(command, server, entry.index),
+                _ => t!(
+                    "{command}: {client} waits for a reply, and retries until it gets one.",
+                    command,
+                    client
+                ),
+            },
+        ),
+    }
+}
+
+/// Returns the state of a read that was sent directly to a server, and a status message for it.
+pub fn read_status(read: &ClientRead) -> (CommandState, String) {
+    let state = match read.result {
+        ReadResult::Pending => CommandState::Waiting,
+        ReadResult::Answered { .. } => CommandState::Done,
+        ReadResult::Lost { .. } => CommandState::Failed,
+    };
+    (state, read_so_far(read))
+}
+
+fn in_log(command: &str, server: ServerId, index: Index) -> String {
+    t!("{command}: in {server}'s log at index {index}, waiting for a majority.", command, server, index)
+}
+
+fn committed(command: &str, answer: &Answer, index: Index, time: Micros) -> String {
+    t!(
+        "{command}: {answer} (committed at index {index} after {time})",
+        command,
+        answer = reply(answer),
+        index,
+        time = milliseconds(time.0)
+    )
 }
 
 /// Returns the status of a pending request whose entry conflicts with the committed entry at `index`.

@@ -33,9 +33,16 @@ pub fn on_the_ring(world: &World) -> impl Iterator<Item = ServerView> {
         ServerView {
             follows: view.follows.filter(|leader| hears(world, view.id, *leader)),
             cut_off: cut_off.contains(view.id),
+            outdated: view.standing == RoleView::Leader && is_outdated(world, view.term),
             ..view
         }
     })
+}
+
+/// Returns whether a majority of the servers have a later term than `term`.
+fn is_outdated(world: &World, term: Term) -> bool {
+    let term_of = |server: &Server| server.raft().map_or(server.disk().durable().term(), |raft| raft.term());
+    world.servers().filter(|server| term_of(server) > term).count() >= world.members().majority()
 }
 
 /// Returns whether `from` is running and its messages can reach `server`.

@@ -6,8 +6,8 @@ mod single_candidate;
 pub use single_candidate::with_single_candidate;
 
 use crate::common::views;
-use raftglass_raft::{AppendReply, Body, Decision, ServerId, ServerSet};
-use raftglass_sim::{Action, InFlight, Micros, NotificationKind, World};
+use raftglass_raft::{AppendReply, Body, Decision, ServerId};
+use raftglass_sim::{Action, InFlight, Micros, NotificationKind, ReadResult, Server, World};
 use raftglass_text::COMMAND_HINT;
 use raftglass_text::learn::introduction::Moment;
 
@@ -81,10 +81,10 @@ impl FirstMinute {
         self.shown_for < REACTION_MS && (self.automatic || matches!(self.moment, Moment::Committed(..)))
     }
 
-    /// Returns whether the step stays until the reader makes a choice: the question, and the last step.
+    /// Returns whether the step stays until the reader makes a choice: the write, the question, the read and the last step.
     #[must_use]
     pub fn awaits_choice(&self) -> bool {
-        matches!(self.moment, Moment::Committed(..) | Moment::Kept(_))
+        matches!(self.moment, Moment::Ready(_) | Moment::Committed(_) | Moment::Kept(_) | Moment::Read)
     }
 
     /// Records a press of *Next* or an answer, which marks the sentence as read. Returns `false` if it was already marked.
@@ -129,7 +129,7 @@ impl FirstMinute {
         world.in_flight().filter(counts).map(|flight| flight.arrives.since(world.now())).min()
     }
 
-    /// Returns the action (a command or a crash) that leads to the introduction's next step, or `None` if
+    /// Returns the action (a command, a crash or a read) that leads to the introduction's next step, or `None` if
     /// none is needed or it has been applied. The crash waits for a moment at which it leads to an election
     /// with a single candidate.
     #[must_use]
@@ -138,11 +138,14 @@ impl FirstMinute {
             Moment::Ready(server) if world.requests().is_empty() => {
                 Some(Action::Propose { server, command: COMMAND_HINT.to_string() })
             }
-            Moment::Committed(server, _)
+            Moment::Committed(server)
                 if world.server(server)?.running().is_some()
                     && single_candidate::has_single_successor(world, server) =>
             {
                 Some(Action::Crash { server })
+            }
+            Moment::Kept(server) if world.reads().is_empty() => {
+                Some(Action::Read { server, key: "x".into() })
             }
             _ => None,
         }
@@ -162,15 +165,10 @@ impl FirstMinute {
     }
 
     fn next_moment(&self, world: &World) -> Option<Moment> {
-        let leader = || elected(world).map(|(leader, votes)| Moment::Leader(leader, votes));
+        let leader = || elected(world).map(Moment::Ready);
         match self.moment {
             Moment::NoLeader => leader().or_else(|| election(world)),
             Moment::Election(..) => leader(),
-            Moment::Leader(leader, _) => {
-                let follows = |server: ServerId| world.server(server)?.raft()?.leader();
-                let all = world.members().iter().all(|server| follows(server) == Some(leader));
-                all.then_some(Moment::Ready(leader))
-            }
             Moment::Ready(_) => {
                 let entry = world.requests().last()?.entry;
                 let carries = |body: &Body| match body {
@@ -183,18 +181,18 @@ impl FirstMinute {
             }
             Moment::Copies(leader) => {
                 let entry = world.requests().last()?.entry;
-                find_decision(world, |_, decision| match decision {
-                    Decision::Commit { to, stored_on, .. } if *to >= entry.index => {
-                        Some(Moment::Committed(leader, *stored_on))
-                    }
-                    _ => None,
-                })
+                let has_applied =
+                    |server: &Server| server.kv().is_some_and(|kv| kv.last_applied() >= entry.index);
+                world.servers().all(has_applied).then_some(Moment::Committed(leader))
             }
-            Moment::Committed(leader, _) => {
+            Moment::Committed(leader) => {
                 world.server(leader)?.running().is_none().then_some(Moment::Crashed(leader))
             }
-            Moment::Crashed(_) => elected(world).map(|(leader, _)| Moment::Kept(leader)),
-            Moment::Kept(_) => None,
+            Moment::Crashed(_) => elected(world).map(Moment::Kept),
+            Moment::Kept(_) => {
+                matches!(world.reads().back()?.result, ReadResult::Answered { .. }).then_some(Moment::Read)
+            }
+            Moment::Read => None,
         }
     }
 }
@@ -206,17 +204,17 @@ pub fn page_classes(moment: Moment) -> &'static str {
     match moment {
         Moment::NoLeader => "introducing before-terms before-followers before-entries",
         Moment::Election(..) => "introducing before-followers before-entries",
-        Moment::Leader(..) | Moment::Ready(_) => "introducing before-entries",
+        Moment::Ready(_) => "introducing before-entries awaits-choice",
         Moment::Copies(_) | Moment::Crashed(_) => "introducing",
-        Moment::Committed(..) | Moment::Kept(_) => "introducing awaits-choice",
+        Moment::Committed(_) | Moment::Kept(_) | Moment::Read => "introducing awaits-choice",
     }
 }
 
-/// Returns the current leader and the servers that voted for it, once its election is visible.
-fn elected(world: &World) -> Option<(ServerId, ServerSet)> {
+/// Returns the current leader, once its election is visible.
+fn elected(world: &World) -> Option<ServerId> {
     let (leader, _) = views::leader(world)?;
     find_decision(world, |server, decision| match decision {
-        Decision::BecomeLeader { votes, .. } if server == leader => Some((leader, *votes)),
+        Decision::BecomeLeader { .. } if server == leader => Some(leader),
         _ => None,
     })
 }

@@ -1,10 +1,10 @@
 //! The action that a lesson's `!` line hands to the reader.
 
 use crate::stage::actions::{Effect, Group, Subject, on, subject_of};
-use crate::stage::client::abbreviate;
-use raftglass_raft::{ServerId, ServerSet};
+use raftglass_raft::{Payload, ServerId, ServerSet};
 use raftglass_script::script::{Line, Step};
 use raftglass_sim::{Action, MessageId, World};
+use raftglass_text::command_in_short;
 use raftglass_text::learn::lessons;
 use raftglass_text::stage::actions;
 
@@ -66,7 +66,8 @@ impl PromptedAction {
 fn control(action: &Action, world: &World) -> Option<(Target, String)> {
     match action {
         Action::Propose { server, command } => {
-            Some((Target::Server(*server), lessons::send(&abbreviate(command, MAX_COMMAND_WIDTH))))
+            let command = command_in_short(&Payload::Command(command.as_bytes().into()), MAX_COMMAND_WIDTH);
+            Some((Target::Server(*server), lessons::send(&command)))
         }
         Action::Read { server, .. } => Some((Target::Server(*server), actions::READ.label.to_string())),
         Action::Partition { groups } if groups.len() <= 2 => {

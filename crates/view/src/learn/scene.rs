@@ -1,7 +1,7 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
 use crate::common::views::LogView;
-use crate::stage::client::ClientView;
+use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_script::script::{Challenge, Detail, Line, Step, Subject};
 use raftglass_sim::{Action, MessageId, World};
@@ -19,7 +19,7 @@ pub struct Scene {
     pub entries: Vec<(ServerId, Index)>,
     /// The highlighted messages.
     pub messages: Vec<MessageId>,
-    pub client: Option<ClientView>,
+    pub service: Parts,
     /// The first words of the actions that a challenge forbids; `None` in a lesson.
     pub forbidden: Option<Vec<&'static str>>,
 }
@@ -27,12 +27,12 @@ pub struct Scene {
 impl Scene {
     /// Returns the picture of a challenge, which highlights the servers that its next goal names.
     #[must_use]
-    pub fn of_challenge(challenge: &Challenge, goals_reached: usize, world: &World) -> Scene {
+    pub fn of_challenge(challenge: &Challenge, goals_reached: usize) -> Scene {
         let goal = challenge.goals.get(goals_reached);
         Scene {
             has_logs: has_commands(&challenge.script.lines),
             details: vec![Detail::Votes, Detail::Values],
-            client: ClientView::of(world),
+            service: Parts::USED,
             servers: goal.iter().flat_map(|goal| named_servers(&goal.text)).collect(),
             forbidden: Some(challenge.forbidden.clone()),
             ..Scene::default()
@@ -42,7 +42,7 @@ impl Scene {
     /// Returns the picture of a lesson after the text at index `line`, without highlights. A script without
     /// `show` lines gets each optional part that its texts may discuss.
     #[must_use]
-    pub fn after(lines: &[Line], line: usize, world: &World) -> Scene {
+    pub fn after(lines: &[Line], line: usize) -> Scene {
         let subjects = subjects(lines, line);
         let is_shown = |detail: &Detail| match detail {
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
@@ -50,15 +50,18 @@ impl Scene {
             Detail::NextIndex => mentions(lines, ["nextIndex", "matchIndex"]),
             _ => true,
         };
-        let details = Detail::ALL.iter().copied().filter(is_shown).collect();
-        Scene { has_logs: has_commands(lines), details, client: ClientView::of(world), ..Scene::default() }
+        let details: Vec<Detail> = Detail::ALL.iter().copied().filter(is_shown).collect();
+        let values = if details.contains(&Detail::Values) { Values::OnceUsed } else { Values::Hidden };
+        let service = Parts { values, clients: Clients::Recent };
+        Scene { has_logs: has_commands(lines), details, service, ..Scene::default() }
     }
 
     /// Returns the picture of a lesson that waits at `text`, which begins at index `line`.
     #[must_use]
     pub fn at(lines: &[Line], line: usize, text: &str, world: &World) -> Scene {
-        let mut scene = Scene::after(lines, line, world);
-        scene.client = ClientView::latest(world).filter(|_| scene.details.contains(&Detail::Client));
+        let mut scene = Scene::after(lines, line);
+        scene.service.clients =
+            if scene.details.contains(&Detail::Client) { Clients::Latest } else { Clients::Hidden };
         for subject in subjects(lines, line) {
             match *subject {
                 Subject::Server(server) => drop(scene.servers.insert(server)),

@@ -10,6 +10,7 @@ use raftglass_raft::ServerId;
 use raftglass_sim::{ClientMessage, ClientMessageBody, Request, Server, World};
 use raftglass_text::CommandState;
 use raftglass_text::panels::clients as text;
+use raftglass_text::stage::service::history_verdict;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -46,6 +47,8 @@ pub struct ClientRequest {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
     pub columns: Vec<Column>,
+    /// The result of checking the answers, and whether one is wrong.
+    pub verdict: (String, bool),
     /// Rows of the key-value table for the first keys, in sorted order.
     pub pairs: Vec<KeyRow>,
     /// Number of keys omitted from `pairs`.
@@ -68,12 +71,13 @@ impl Clients {
     #[must_use]
     pub fn of(world: &World) -> Clients {
         let (pairs, more_pairs) = key_rows(world);
-        let entries = CommandEntries::of(world);
+        let (entries, verdict) = (CommandEntries::of(world), world.check_client_history());
         let request = |request| Rc::new(client_request(world, request, &entries));
         let column =
             |server: &Server| Column { id: server.id(), applied: server.kv().map(|kv| kv.last_applied().0) };
         Clients {
             columns: world.servers().map(column).collect(),
+            verdict: (history_verdict(verdict), !verdict.wrong.is_empty()),
             pairs,
             more_pairs,
             requests: world.requests().iter().rev().take(Clients::MAX_ROWS).map(request).collect(),

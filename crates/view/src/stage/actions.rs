@@ -38,8 +38,10 @@ pub enum Subject {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Effect {
     Apply(Vec<Action>),
-    /// Sends this command to the leader, or for `None` the next example.
+    /// Sends this command, or for `None` the next example.
     Send(Option<String>),
+    /// Reads the shown key on this server, or for `None` through a client.
+    Read(Option<ServerId>),
     /// Moves the focus to the command field, with this server as its target.
     TypeCommand(ServerId),
 }
@@ -137,28 +139,29 @@ pub fn subject_of(action: &Action) -> Option<Subject> {
         }
         Cut { from, to } | Heal { from, to } | SlowLink { from, to, .. } => Some(Subject::Link(from, to)),
         HealAll | Partition { .. } => Some(Subject::Cluster),
-        Ask { .. } | Turn { .. } | SetCell { .. } | ReloadAll => None,
+        Ask { .. } | AskRead { .. } | Turn { .. } | SetCell { .. } | ReloadAll => None,
     }
 }
 
 fn cluster_rows(world: &World) -> Vec<Offer> {
     let QuickActions { leader, stopped, has_faulty_link, partition } = QuickActions::of(world);
     let with_leader = |offer: Offer| offer.needs(leader.is_some(), text::NO_LEADER);
-    let (partitions, heals) =
-        if has_faulty_link { (Group::More, Group::Main) } else { (Group::Main, Group::More) };
+    // The bar has room for two faults or repairs, and repairs come first.
+    let in_bar = |is_in_bar: bool| if is_in_bar { Group::Main } else { Group::More };
+    let crash = in_bar(stopped.is_none() || !has_faulty_link)
+        .row(text::CRASH_LEADER, leader.map(|server| Action::Crash { server }));
+    let partition = in_bar(stopped.is_none() && !has_faulty_link).row(text::PARTITION, partition);
+    let heal = in_bar(has_faulty_link).row(ActionText::new(HEAL, HEAL), [Action::HealAll]);
     let mut rows = vec![
-        with_leader(Group::Main.offer(text::SEND, Effect::Send(None))),
-        with_leader(Group::Main.row(text::CRASH_LEADER, leader.map(|server| Action::Crash { server }))),
-        with_leader(
-            partitions.row(text::PARTITION, partition).needs(world.members().len() > 1, text::ONE_SERVER),
-        ),
-        heals
-            .row(ActionText::new(HEAL, HEAL), [Action::HealAll])
-            .needs(has_faulty_link, text::NETWORK_IS_WHOLE),
+        Group::Main.offer(text::SEND, Effect::Send(None)),
+        Group::Main.offer(text::READ_VALUE, Effect::Read(None)),
+        with_leader(crash),
     ];
     rows.extend(
         stopped.map(|server| Group::Main.row(text::RESTART, [Action::Restart { server }]).of(server)),
     );
+    rows.push(with_leader(partition.needs(world.members().len() > 1, text::ONE_SERVER)));
+    rows.push(heal.needs(has_faulty_link, text::NETWORK_IS_WHOLE));
     rows
 }
 
@@ -175,6 +178,7 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
     let running = |offer: Offer| offer.needs(runs, text::NOT_RUNNING);
     let active = |offer: Offer| running(offer).needs(!paused, text::SUSPENDED);
     let leading = |offer: Offer| active(offer).needs(leads, text::NOT_LEADING);
+    let is_local = world.setup().clients.local_reads;
     let time_out = if leads { text::TIME_OUT_LEADER } else { text::TIME_OUT };
     // Whether the row exists in this state, and the row.
     let rows = [
@@ -185,13 +189,14 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
         (connected,   Main.row(text::DISCONNECT, [Action::Disconnect { server }])),
         (!connected,  Main.row(text::CONNECT, [Action::Connect { server }])),
         (true,        running(Main.offer(text::PROPOSE, Effect::TypeCommand(server)))),
+        (is_local,    active(Main.offer(text::READ_LOCALLY, Effect::Read(Some(server))))),
         (!paused,     running(More.row(text::PAUSE, [Action::Pause { server }]))),
         (paused,      running(More.row(text::RESUME, [Action::Resume { server }]))),
         (!frozen,     More.row(text::FREEZE, [Action::Freeze { server }])),
         (frozen,      More.row(text::THAW, [Action::Thaw { server }])),
         (true,        running(Form.row(text::SET_TIMER, [Action::SetTimer { server, after: Micros::ZERO }]))),
         (true,        leading(Form.row(text::TRANSFER, [Action::Transfer { server, to: server }]))),
-        (true,        leading(Form.row(text::READ, [Action::Read { server, key: String::new() }]))),
+        (true,        active(Form.row(text::READ, [Action::Read { server, key: String::new() }])).needs(leads || is_local, text::NOT_LEADING)),
         (!is_broken,  DiskFault.row(text::FILL_DISK, [Action::FillDisk { server }])),
         (is_broken,   DiskRepair.row(text::FREE_DISK, [Action::FreeDisk { server }])),
         (true,        DiskFault.row(text::FAIL_DISK, [Action::FailDisk { server }]).needs(!disk.failing(), text::DISK_IS_FAILING)),
@@ -256,6 +261,7 @@ fn restricted(mut offers: Vec<Offer>, forbidden: &[&str]) -> Vec<Offer> {
         let is_forbidden = match &offer.effect {
             Effect::Apply(actions) => actions.iter().any(|action| forbids(&print_action(action))),
             Effect::Send(_) | Effect::TypeCommand(_) => forbids("propose"),
+            Effect::Read(_) => forbids("read"),
         };
         if is_forbidden {
             offer.refusal = Some(text::FORBIDDEN);

@@ -119,6 +119,11 @@ impl Speaker {
         self.has_played = true;
     }
 
+    /// Records that something else was announced just now.
+    pub fn postpone(&mut self) {
+        self.since_announcement_ms = 0.0;
+    }
+
     /// Processes the notifications up to the sequence number `now`, and returns an announcement if one is
     /// due. When playback stops `running`, the pending summary is announced at once; going back in time or
     /// to another branch discards it.

@@ -11,7 +11,7 @@ pub struct Point {
 }
 
 impl Point {
-    fn distance(&self, other: &Point) -> f64 {
+    pub(super) fn distance(&self, other: &Point) -> f64 {
         (self.x - other.x).hypot(self.y - other.y)
     }
 }
@@ -179,7 +179,7 @@ impl Ring {
     }
 
     /// Returns the top left and bottom right corners of a server's caption.
-    fn caption(&self, server: &Point, caption: Caption) -> (Point, Point) {
+    pub(super) fn caption(&self, server: &Point, caption: Caption) -> (Point, Point) {
         let away = self.radius + TIMER_GAP + CAPTION_GAP;
         let (left, top, size) = match caption {
             Caption::Above => {

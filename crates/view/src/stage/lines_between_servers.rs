@@ -3,17 +3,25 @@
 use crate::common::shape::Shape;
 use crate::common::views::{ServerView, term_colour};
 use crate::stage::geometry::{Point, Ring};
+use raftglass_raft::ServerId;
 
 /// Returns an SVG line for the network link between each pair of servers. The lines of a server that is cut
 /// off from all others are dotted.
 #[must_use]
 pub fn links(ring: &Ring, servers: &[ServerView]) -> Vec<Shape> {
+    links_with_cuts(ring, servers, &[])
+}
+
+/// Like [`links`], with dotted lines also between the pairs in `cuts`, which have the lower ID first.
+#[must_use]
+pub fn links_with_cuts(ring: &Ring, servers: &[ServerView], cuts: &[(ServerId, ServerId)]) -> Vec<Shape> {
     let ends: Vec<(&ServerView, &Point)> = servers.iter().zip(&ring.servers).collect();
     let pairs =
         ends.iter().enumerate().flat_map(|(index, one)| ends[..index].iter().map(move |other| (one, other)));
     pairs
         .map(|((one, from), (other, to))| {
-            let class = if !one.cut_off && !other.cut_off { "link" } else { "link cut" };
+            let is_cut = one.cut_off || other.cut_off || cuts.contains(&(other.id, one.id));
+            let class = if is_cut { "link cut" } else { "link" };
             Shape::path(class, straight(from, to))
         })
         .collect()

@@ -1,8 +1,10 @@
 //! The actions that the bar offers in the cluster's current state.
 
 use crate::common::views;
+use raftglass_node::kv::ClientId;
 use raftglass_raft::{ServerId, ServerSet};
-use raftglass_sim::{Action, World};
+use raftglass_sim::{Action, Journey, World};
+use std::sync::Arc;
 
 /// The actions that the bar offers. Those that are `None` are not possible now.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -30,11 +32,32 @@ impl QuickActions {
     }
 }
 
-/// Returns a command that differs from those sent before: `set x 1`, `set y 2`, and so on.
+/// The number of clients that take turns to send the user's commands, unless more are waiting.
+const CLIENTS: u64 = 3;
+
+/// Returns a command that overwrites the value of the one before it: `set x 1`, `set x 2`, and so on.
 #[must_use]
 pub fn next_command(world: &World) -> String {
-    let sent = world.requests().last().map_or(0, |request| request.id.0);
-    format!("set {} {}", ["x", "y", "z"][(sent % 3) as usize], sent + 1)
+    let value = |command: &str| command.strip_prefix("set x ")?.parse::<u32>().ok();
+    let proposed = world.requests().iter().rev().find_map(|request| value(&request.command));
+    let asked = user_journeys(world).find_map(|journey| value(&journey.command));
+    format!("set x {}", proposed.max(asked).map_or(1, |value| value.wrapping_add(1)))
+}
+
+/// Returns an idle client for the user's next command or read. It is not one of the generated workload.
+#[must_use]
+pub fn next_client(world: &World) -> ClientId {
+    let first = u64::from(world.setup().clients.count) + 1;
+    let turn = user_journeys(world).next().map_or(0, |journey| (journey.tag.client.0 - first) % CLIENTS + 1);
+    let is_idle =
+        |id: &ClientId| !world.clients().iter().any(|client| client.id() == *id && client.call().is_some());
+    let numbers = (turn..turn + CLIENTS).map(|number| number % CLIENTS).chain(CLIENTS..);
+    numbers.map(|number| ClientId(first + number)).find(is_idle).unwrap_or(ClientId(first))
+}
+
+/// Returns the latest commands of clients outside the generated workload, newest first.
+fn user_journeys(world: &World) -> impl Iterator<Item = &Arc<Journey>> {
+    world.journeys().rev().filter(|journey| journey.tag.client.0 > u64::from(world.setup().clients.count))
 }
 
 /// Returns an action that partitions the network with the leader in a minority, or `None` without a leader or
@@ -49,8 +72,12 @@ pub fn two_groups(world: &World) -> Option<Action> {
         |first: usize| ring.iter().cycle().skip(first).take(size).copied().collect::<ServerSet>();
     let with_leader = (0..ring.len()).map(group_from).filter(|minority| minority.contains(leader));
     // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
-    let minority = with_leader
-        .max_by_key(|minority| stopped_servers(world).filter(|server| minority.contains(*server)).count())?;
+    let stopped =
+        |minority: &ServerSet| stopped_servers(world).filter(|server| minority.contains(*server)).count();
+    // A client retries at the server after the leader. In the minority, that one would send it back.
+    let after_leader = *ring.iter().cycle().nth(leader.position() + 1)?;
+    let minority =
+        with_leader.max_by_key(|minority| (stopped(minority), !minority.contains(after_leader)))?;
     let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
     (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
 }
@@ -94,18 +121,41 @@ mod tests {
     }
 
     #[test]
-    fn commands_differ() {
+    fn commands_overwrite_one_key() {
         let (mut world, server) = led_cluster();
-        for expected in ["set x 1", "set y 2", "set z 3", "set x 4"] {
+        for expected in ["set x 1", "set x 2", "set x 3"] {
             let command = next_command(&world);
             assert_eq!(command, expected);
             world.act(Action::Propose { server, command }).expect("it is accepted");
         }
     }
 
+    #[test]
+    fn three_clients_take_turns_and_a_waiting_one_is_skipped() {
+        let next = |lines: &str| {
+            let world = world(lines);
+            (next_client(&world).0, next_command(&world))
+        };
+        assert_eq!(next("raftglass clients=2\nwait 5s"), (3, "set x 1".into()));
+        assert_eq!(next("ask c1 \"set x 7\"\nask-read c2 \"x\""), (3, "set x 8".into()));
+        assert_eq!(next("ask c3 \"a\"\nwait 2s").0, 1);
+        assert_eq!(next("ask c1 \"a\"\nask c2 \"a\"\nask c3 \"a\"").0, 4);
+    }
+
     fn world(lines: &str) -> World {
         let script = Script::parse(lines).map_err(|errors| errors[0].to_string()).expect("a script");
         run(&script).expect("a run")
+    }
+
+    #[test]
+    fn a_client_of_the_minority_retries_on_the_other_side() {
+        for leader in 1..=5 {
+            let mut world = world(&format!("elect S{leader}\nask c1 \"set x 1\"\nwait until c1 answered ok"));
+            world.act(two_groups(&world).expect("a partition")).expect("it is accepted");
+            world.act(Action::Ask { client: ClientId(1), command: "set x 2".into() }).expect("it is idle");
+            world.advance_to(world.now().plus(Micros::from_millis(2_000)));
+            assert!(world.journeys().all(|journey| journey.end.is_some()), "S{leader}");
+        }
     }
 
     #[test]

@@ -40,6 +40,12 @@ const SMALL_RADIUS: i32 = 27;
 /// Radius in pixels from which a disc has larger labels.
 const LARGE_RADIUS: i32 = 47;
 
+/// Returns the distance in pixels from the centre of a disc of this radius down to the middle of its value, which
+/// is below its term.
+pub(super) fn value_offset(radius: i32) -> i32 {
+    if radius >= LARGE_RADIUS { 39 } else { 33 }
+}
+
 impl ServerShape<'_> {
     /// Returns the CSS classes of the server's SVG group.
     #[must_use]
@@ -48,7 +54,8 @@ impl ServerShape<'_> {
         let cut = if view.cut_off { " cut" } else { "" };
         let still = if view.paused || view.frozen { " still" } else { "" };
         let large = if self.radius >= LARGE_RADIUS { " large" } else { "" };
-        format!("server {} term-{}{cut}{still}{large}", view.class(), term_colour(view.term))
+        let outdated = if view.outdated { " outdated" } else { "" };
+        format!("server {} term-{}{cut}{still}{large}{outdated}", view.class(), term_colour(view.term))
     }
 
     /// Returns the radius of the server's timer arc, in pixels.
@@ -86,7 +93,10 @@ impl ServerShape<'_> {
         if view.cut_off {
             shapes.push(badge("unplugged", UNPLUGGED, (-diagonal, -diagonal), "1.35"));
         }
-        self.push_caption(ring, &mut shapes);
+        // The service has a label for an outdated leader.
+        if !view.outdated {
+            self.push_caption(ring, &mut shapes);
+        }
         shapes
     }
 
@@ -132,7 +142,7 @@ impl ServerShape<'_> {
     fn votes(&self) -> Vec<Shape> {
         let RoleView::Candidate { votes } = self.view.standing else { return Vec::new() };
         let needed = i32::try_from(self.view.majority).unwrap_or(0);
-        let (y, spacing) = (self.radius * 7 / 10, 9);
+        let (y, spacing) = (-self.radius * 7 / 10, 9);
         let dot = |number: i32| Shape::Circle {
             class: if (number as usize) < votes.len() { "vote-dot got" } else { "vote-dot" },
             at: (number * spacing - (needed - 1) * spacing / 2, y),
@@ -141,12 +151,11 @@ impl ServerShape<'_> {
         (0..needed).map(dot).collect()
     }
 
-    /// Returns the y offset of the server's name in pixels, which leaves space for a leader's crown above or
-    /// a candidate's votes below.
+    /// Returns the y offset of the server's name in pixels, which leaves space for a leader's crown or a
+    /// candidate's votes above it.
     fn name_baseline(&self) -> i32 {
         match self.view.standing {
-            RoleView::Leader => 3,
-            RoleView::Candidate { .. } => -4,
+            RoleView::Leader | RoleView::Candidate { .. } => 3,
             RoleView::Follower | RoleView::Stopped | RoleView::Unknown => 0,
         }
     }
@@ -172,7 +181,7 @@ impl ServerShape<'_> {
         let (class, x, y) = match self.caption {
             Caption::Hidden => return,
             Caption::Above => ("caption", 0, -ring - 11),
-            Caption::Below => ("caption", 0, ring + 20),
+            Caption::Below => ("caption", 0, (ring + 20).max(value_offset(self.radius) + 23)),
             Caption::Right => ("caption right", ring + 10, 0),
             Caption::Left => ("caption left", -ring - 10, 0),
         };

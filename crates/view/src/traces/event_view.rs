@@ -41,6 +41,7 @@ impl Moment {
             last: state.log.last(),
             majority: members.majority(),
             connected: is_connected(test, event, state.server),
+            outdated: false,
             cut_off: !is_connected(test, event, state.server),
             crashed: false,
             paused: false,

@@ -24,7 +24,12 @@ impl OpenRun {
             }
             _ => matches!(
                 msg,
-                Msg::Act(_) | Msg::ActAll(_) | Msg::Propose(_) | Msg::ProposeExample | Msg::Select(_)
+                Msg::Act(_)
+                    | Msg::ActAll(_)
+                    | Msg::Propose(_)
+                    | Msg::ProposeExample
+                    | Msg::Read(_)
+                    | Msg::Select(_)
             ),
         };
         let elapsed_ms = match msg {

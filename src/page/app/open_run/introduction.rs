@@ -9,7 +9,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::introduction::IntroductionCard;
 use crate::page::learn::next_task::{FinishedTask, next_button};
 use raftglass_raft::{Index, ServerId};
-use raftglass_sim::{Action, Micros};
+use raftglass_sim::Micros;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::introduction::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
@@ -116,9 +116,7 @@ impl OpenRun {
         match progress.moment() {
             _ if progress.is_unseen() => {}
             Moment::Committed(..) => {}
-            Moment::Kept(_) => {
-                self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg))
-            }
+            Moment::Read => self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg)),
             _ => self.hurry_introduction(false),
         }
     }
@@ -158,7 +156,6 @@ impl OpenRun {
         }
         // In the past, the recorded action is replayed instead.
         match introduction.progress.action(world).filter(|_| !past) {
-            Some(Action::Propose { command, .. }) => self.propose(&command),
             Some(action) => self.act(action),
             None => return false,
         }
@@ -214,7 +211,7 @@ impl OpenRun {
 
     pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {
         let Introduction { progress, history, guess, .. } = self.introduction.as_ref()?;
-        let is_last = matches!(progress.moment(), Moment::Kept(_));
+        let is_last = progress.moment() == Moment::Read;
         let on = self.on.clone();
         Some(IntroductionCard {
             moment: progress.moment(),

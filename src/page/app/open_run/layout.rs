@@ -131,10 +131,11 @@ impl OpenRun {
     }
 
     fn card(&self) -> Html {
-        match self.reason().and(self.narrator.current()) {
-            Some(event) => self.slot(Slot::Reason(&event.what)),
-            None => self.slot(Slot::Selection),
-        }
+        self.slot(match (self.reason(), self.narrator.current()) {
+            (Some(_), _) if self.wrong_answer().is_some() => Slot::WrongAnswer,
+            (Some(_), Some(event)) => Slot::Reason(&event.what),
+            _ => Slot::Selection,
+        })
     }
 
     /// Returns the bar's actions. The faults of a challenge need a chosen target, so they are in its cards.
@@ -144,6 +145,7 @@ impl OpenRun {
         actions.retain(|offer| {
             let is_offered = match &offer.effect {
                 Effect::Apply(actions) => has_faults && (!in_challenge || actions[..] == [Action::HealAll]),
+                Effect::Read(_) => self.scene().is_none(),
                 _ => true,
             };
             // With the panels, the field also takes script lines.
@@ -180,11 +182,14 @@ impl OpenRun {
         let decided = |event: &Notification| {
             matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
         };
+        let wrong_answer = self.wrong_answer();
         part(Narration {
-            text: self.snapshot.narration.clone(),
+            text: wrong_answer.or(self.snapshot.narration.as_ref()).cloned(),
+            is_wrong_answer: wrong_answer.is_some(),
             warning: warning(Leadership::of(&self.snapshot.servers)),
             had_election: self.snapshot.term > Term::ZERO,
-            reason_expanded: event.is_some_and(decided).then_some(self.reason().is_some()),
+            reason_expanded: (wrong_answer.is_some() || event.is_some_and(decided))
+                .then_some(self.reason().is_some()),
             on: self.on.clone(),
         })
     }
@@ -242,7 +247,7 @@ impl OpenRun {
         let marked: Rc<[_]> = self.scene().map(|scene| scene.entries[..].into()).unwrap_or_default();
         html! {
             if is_shown {
-                <Logs logs={snapshot.logs.clone()} states={snapshot.states.clone()}
+                <Logs logs={snapshot.logs.clone()} has_legend=true
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                     {marked} has_jump_field={self.shows_panels()} in_task={self.scene().is_some()}
                     language={text::language()} on={self.on.clone()} />

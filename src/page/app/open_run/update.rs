@@ -1,15 +1,13 @@
-//! The open run's message handler: actions, commands, playback, selection and keyboard shortcuts.
+//! The open run's message handler: actions, playback, selection and keyboard shortcuts.
 
 use super::{BriefNotice, OpenRun, ShownReason};
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::{Msg, Selection, ToolMsg};
 use crate::page::stage::action_bar::focus_command;
-use crate::page::stage::last_command::{CommandError, LastCommand, refusal_message};
+use crate::page::stage::last_command::refusal_message;
 use raftglass_embed::{Layout, Panel};
-use raftglass_node::kv;
 use raftglass_raft::ServerId;
 use raftglass_run::Refused;
-use raftglass_script::script;
 use raftglass_sim::{Action, Micros, Outcome, Place};
 use raftglass_view::common::keys::Command;
 use raftglass_view::common::views;
@@ -48,6 +46,7 @@ impl OpenRun {
             Msg::ActAll(actions) => self.act_for_user(&actions),
             Msg::Propose(command) => self.propose(&command),
             Msg::ProposeExample => self.propose(&next_command(self.world())),
+            Msg::Read(server) => self.read(server),
             Msg::BriefNotice(text) => self.notice = Some(BriefNotice { text, age_ms: 0.0 }),
             Msg::SetTarget(target) => self.target = target,
             Msg::FocusCommandLine(server) => {
@@ -129,7 +128,7 @@ impl OpenRun {
         }
     }
 
-    fn try_act(&mut self, action: Action) -> Result<Outcome, Refused> {
+    pub(super) fn try_act(&mut self, action: Action) -> Result<Outcome, Refused> {
         self.with_context(|context, _| {
             let outcome = context.timeline.act(context.run, action);
             context.safety.after_change(context.run);
@@ -147,11 +146,11 @@ impl OpenRun {
         }
     }
 
-    /// Shows or hides the rule behind the narrated decision (*Why?*). The run pauses while it is shown.
+    /// Shows or hides the reason behind the sentence (*Why?*). The run pauses while it is shown.
     fn toggle_why(&mut self) {
-        if let Some(shown) = self.reason.take().filter(|shown| shown.is_about(self.narrator.current())) {
+        if let Some(shown) = self.reason.take().filter(|shown| Some(shown.number) == self.narrated_number()) {
             self.playback.playing |= shown.was_playing;
-        } else if let Some(number) = self.narrator.current().map(|event| event.number) {
+        } else if let Some(number) = self.narrated_number() {
             let was_playing = std::mem::take(&mut self.playback.playing);
             self.narrator.stay();
             self.reason = Some(ShownReason { number, was_playing });
@@ -202,33 +201,6 @@ impl OpenRun {
             self.resumes_after_card |= std::mem::take(&mut self.playback.playing);
         }
         self.selection = selection;
-    }
-
-    /// Parses a client command that the user typed, and proposes it to the target server or the leader.
-    pub(super) fn propose(&mut self, input: &str) {
-        let command = &*script::command(input);
-        let leader = || views::leader(self.world()).map(|(leader, _)| leader);
-        self.last_command = match (command.parse::<kv::Proposal>(), self.target.or_else(leader)) {
-            // Text that does not start like a client command may be a script line.
-            (Err(kv::ParseError::UnknownVerb { .. }), _) if self.notify(RunEvent::Typed(input)) => {
-                LastCommand::Nothing
-            }
-            (Err(error), _) => LastCommand::Failed(CommandError::Parse(error)),
-            (Ok(_), None) => LastCommand::Failed(CommandError::NoLeader(command.to_string())),
-            (Ok(_), Some(server)) => self.propose_to(server, command),
-        };
-    }
-
-    fn propose_to(&mut self, server: ServerId, command: &str) -> LastCommand {
-        let action = Action::Propose { server, command: command.to_owned() };
-        if self.notify(RunEvent::BeforeActions(std::slice::from_ref(&action))) {
-            return LastCommand::Nothing;
-        }
-        match self.try_act(action) {
-            Ok(Outcome::Proposed { request, .. }) => LastCommand::Request(request),
-            Ok(_) => LastCommand::Nothing,
-            Err(refused) => LastCommand::Failed(CommandError::Refused(command.to_string(), refused)),
-        }
     }
 
     fn handle_key(&mut self, command: Command) {

@@ -24,7 +24,7 @@ impl Learning {
 
     pub(super) fn build_scene(&self, world: &World) -> Option<Scene> {
         if let Some(OpenTask::Challenge(challenge)) = &self.task {
-            return Some(challenge.view.scene(world));
+            return Some(challenge.view.scene());
         }
         let is_open = self.task.is_none() && !self.is_closed;
         let is_shown = |player: &&Player| player.is_interactive() || player.in_figure && self.has_text();
@@ -34,7 +34,7 @@ impl Learning {
             Some(step) if !step.between_steps && !step.diverged => {
                 Scene::at(lines, step.line, step.text(), world)
             }
-            step => Scene::after(lines, step.as_ref().map_or(0, |step| step.line), world),
+            step => Scene::after(lines, step.as_ref().map_or(0, |step| step.line)),
         };
         if let Some(PromptedAction { target: Target::Message(message), .. }) = self.prompted() {
             scene.messages = vec![*message];

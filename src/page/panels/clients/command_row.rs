@@ -72,6 +72,8 @@ fn delivery(delivery: &Delivery, on: &Callback<Msg>) -> Html {
         LegOutcome::Ignored => (symbol("–", "", text::IGNORED.as_str()), false),
         LegOutcome::Redirected { leader } => (symbol("", "", &text::redirects(leader)), true),
         LegOutcome::Taken { .. } => (Html::default(), false),
+        LegOutcome::Confirming => (symbol("?", "", text::READ_WITHOUT_ENTRY.as_str()), false),
+        LegOutcome::Read { .. } => (symbol("?", "", text::READ_WITHOUT_ENTRY.as_str()), true),
         LegOutcome::Replaced { .. } | LegOutcome::Answered { .. } => (Html::default(), true),
     };
     let reply = match delivery.reply_received {

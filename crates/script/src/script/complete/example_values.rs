@@ -71,7 +71,7 @@ impl Examples<'_> {
     fn quoted(&self) -> Vec<String> {
         let mut words = self.before.split_whitespace();
         let texts = match (words.next(), words.nth(1)) {
-            (Some("read"), _) => self.keys(),
+            (Some("read" | "ask-read"), _) => self.keys(),
             (Some("disk"), Some("set" | "remove")) => vec!["state".to_owned(), "log/1".to_owned()],
             _ => self.commands(),
         };

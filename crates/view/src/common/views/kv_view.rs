@@ -8,7 +8,7 @@ use std::rc::Rc;
 /// Maximum number of key-value pairs shown per server.
 const MAX_PAIRS: usize = 50;
 
-/// Maximum number of key-value pairs in the one-line summary beside a server's log.
+/// Maximum number of key-value pairs in a one-line summary.
 const MAX_SUMMARY_PAIRS: usize = 8;
 
 /// A snapshot of the first pairs in a server's key-value store.
@@ -20,8 +20,6 @@ pub struct KvView {
     pub pairs: Rc<[(String, String)]>,
     /// The number of pairs in the store.
     pub count: usize,
-    /// One-line summary of the first few pairs.
-    pub summary: Rc<str>,
 }
 
 impl PartialEq for KvView {
@@ -37,24 +35,18 @@ impl KvView {
     /// Builds the view of a server's store. `store` is `None` for a stopped server.
     #[must_use]
     pub fn new(incarnation: u32, store: Option<&KvStore>) -> KvView {
-        let pairs: Rc<[(String, String)]> = store
-            .into_iter()
-            .flat_map(KvStore::pairs)
-            .take(MAX_PAIRS)
-            .map(|(key, value)| (key.to_string(), value.to_string()))
-            .collect();
+        let pairs: Rc<[(String, String)]> = first_pairs(store, MAX_PAIRS).into();
         KvView {
             key: KvView::key(incarnation, store),
             count: store.map_or(0, |store| store.pairs().len()),
-            summary: text::pairs_in_short(pairs.iter().take(MAX_SUMMARY_PAIRS)).into(),
             pairs,
         }
     }
 
-    /// Returns whether the server has applied more than the no-op of the first election.
+    /// Formats the first pairs of a store in one line.
     #[must_use]
-    pub fn has_applied(&self) -> bool {
-        self.count > 0 || self.key.1 > Index(1)
+    pub fn summary(store: Option<&KvStore>) -> String {
+        text::pairs_in_short(first_pairs(store, MAX_SUMMARY_PAIRS).iter())
     }
 
     /// Returns whether the view is still up to date for a server's incarnation (number of starts) and
@@ -68,4 +60,9 @@ impl KvView {
         // No running server has the incarnation 0.
         store.map_or((0, Index::ZERO), |store| (incarnation, store.last_applied()))
     }
+}
+
+fn first_pairs(store: Option<&KvStore>, count: usize) -> Vec<(String, String)> {
+    let pairs = store.into_iter().flat_map(KvStore::pairs).take(count);
+    pairs.map(|(key, value)| (key.to_string(), value.to_string())).collect()
 }

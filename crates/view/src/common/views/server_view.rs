@@ -37,6 +37,8 @@ pub struct ServerView {
     pub connected: bool,
     /// Whether the server is isolated from all others, by being disconnected or by cut links.
     pub cut_off: bool,
+    /// Whether the server leads although a majority has a later term. Only an observer knows this.
+    pub outdated: bool,
     /// Whether the server is stopped because it crashed, rather than because of a disk error.
     pub crashed: bool,
     /// Whether the server's process is paused.
@@ -66,6 +68,7 @@ impl ServerView {
             majority: members.majority(),
             connected,
             cut_off: !connected,
+            outdated: false,
             crashed: matches!(server.state(), State::Stopped(StopReason::Crashed)),
             paused: server.paused(),
             frozen: server.frozen().is_some(),

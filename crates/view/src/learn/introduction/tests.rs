@@ -54,13 +54,13 @@ impl Visit {
         }
     }
 
-    /// Plays until the step with this number is shown. A `hasty` reader presses *Next* as soon as possible.
+    /// Plays until the step with this number is shown. The reader acts when asked to, and if `hasty` also presses *Next* as soon as possible.
     fn play_to(&mut self, step: usize, hasty: bool) {
         for _ in 0..2_400 {
             if self.introduction.moment().step() == step {
                 return;
             }
-            if hasty && !self.introduction.is_unseen() {
+            if (hasty || self.introduction.awaits_choice()) && !self.introduction.is_unseen() {
                 self.introduction.hurry();
             }
             self.frame();
@@ -73,7 +73,9 @@ impl Visit {
     }
 }
 
-const QUESTION: usize = 6;
+const WRITE: usize = 3;
+const QUESTION: usize = 5;
+const READ: usize = 7;
 
 #[test]
 fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
@@ -88,13 +90,15 @@ fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
         visit.wait(100);
         let Visit { world, moments, candidates, .. } = visit;
         assert!(moments.iter().map(|moment| moment.step()).eq(1..=Moment::STEPS), "{moments:?}");
-        let [_, Moment::Election(first, _), Moment::Leader(leader, votes), .., Moment::Kept(second)] =
-            moments[..]
+        let [_, Moment::Election(first, _), Moment::Ready(leader), .., Moment::Kept(second), _] = moments[..]
         else {
             panic!("{moments:?}")
         };
         assert_eq!(candidates, [(Term(1), first), (Term(2), second)], "seed {seed}");
-        assert!(leader == first && votes.contains(leader) && votes.len() >= 3);
+        assert_eq!(leader, first);
+        assert!(moments.iter().all(|moment| !moment.text().contains("no-op")));
+        let read = &world.reads().back().expect("a read").result;
+        assert!(matches!(read, ReadResult::Answered { value: Some(value), .. } if value == "5"), "{read:?}");
         assert!(moments[2].text().contains(&format!("voted for {leader}")));
         let entry = world.requests().last().expect("a command").entry;
         let log = world.server(second).and_then(|server| server.raft()).expect("it runs").log();
@@ -117,10 +121,24 @@ fn question_and_last_step_wait_for_the_reader() {
 }
 
 #[test]
+fn write_and_read_wait_for_the_reader() {
+    let mut visit = Visit::new(1);
+    for step in [WRITE, READ] {
+        visit.play_to(step, false);
+        let actions = visit.world.record().actions().len();
+        visit.wait(1_000);
+        assert_eq!(
+            (visit.introduction.moment().step(), visit.world.record().actions().len()),
+            (step, actions)
+        );
+    }
+}
+
+#[test]
 fn no_majority_is_reached_while_the_sentence_before_it_is_read() {
     for seed in 0..50 {
         let mut visit = Visit::new(seed * 100);
-        for step in [2, 5] {
+        for step in [2, 4] {
             visit.play_to(step, false);
             visit
                 .wait((READ_MS_PER_BYTE * visit.introduction.moment().text().len() as f64 / FRAME_MS) as u64);

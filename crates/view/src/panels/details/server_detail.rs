@@ -98,6 +98,17 @@ impl ServerDetail {
         }
     }
 
+    /// Returns the server's key-value pairs as a row of the state table.
+    #[must_use]
+    pub fn data(&self) -> MemoryAndDisk {
+        let KvView { pairs, count, .. } = &self.state;
+        let mut all = text::pairs_in_short(pairs.iter());
+        if *count > pairs.len() {
+            all = format!("{all} {}", text::more_pairs(count - pairs.len()));
+        }
+        MemoryAndDisk { name: text::DATA, memory: self.running().then_some(all), disk: None }
+    }
+
     #[must_use]
     pub fn running(&self) -> bool {
         self.view.standing != RoleView::Stopped

@@ -2,10 +2,11 @@
 
 use super::clip::{Clip, FPS, Refusal};
 use super::interner::Interner;
-use crate::common::views::{self, LogView, ServerView};
+use crate::common::views::{self, LinkState, LinkView, LogView, ServerView};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
 use crate::stage::narration::Narrator;
+use crate::stage::service::{Parts, ServiceView, current_wrong_answer};
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::{InFlight, Micros, Notification, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
@@ -26,6 +27,9 @@ pub struct Frame {
     /// The remaining time of each server's timer, from 0 to [`moving::WHOLE`] (a full arc).
     pub timers: Vec<u64>,
     pub logs: Vec<LogView>,
+    pub service: ServiceView,
+    /// The pairs of servers between which no message passes.
+    pub cut_links: Vec<(ServerId, ServerId)>,
     pub leader: Option<(ServerId, Term)>,
     /// The sentence that narrates the latest notable event; `None` before the first.
     pub sentence: Option<Sentence>,
@@ -45,7 +49,7 @@ pub struct Flight {
 }
 
 impl Frame {
-    /// Captures the current state of `world`, with the sentence about `narrated`.
+    /// Captures the current state of `world`, with the sentence about a wrong answer or else about `narrated`.
     pub fn new(world: &World, narrated: Option<&Notification>) -> Frame {
         let leader = views::leader(world);
         let leader_id = leader.map(|(leader, _)| leader);
@@ -53,8 +57,14 @@ impl Frame {
             servers: views::on_the_ring(world).collect(),
             timers: world.servers().map(|server| moving::timer(world, server.id())).collect(),
             logs: world.servers().map(|server| LogView::new(server, world, leader_id)).collect(),
+            service: ServiceView::of(world, Parts::USED),
+            cut_links: (LinkView::all(world).iter())
+                .filter(|link| [link.there, link.back] == [LinkState::Cut; 2])
+                .map(|link| (link.one, link.other))
+                .collect(),
             leader,
-            sentence: narrated.map(|narrated| text::notification(&narrated.what)),
+            sentence: (current_wrong_answer(world).map(text::stage::service::wrong_answer))
+                .or_else(|| narrated.map(|narrated| text::notification(&narrated.what))),
         }
     }
 

@@ -56,10 +56,12 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
 
     let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world));
     let title = title.unwrap_or_else(|| text::still_title(count, world.now()));
+    let [behind, in_front] = svg::service(&ring, &frame).map(|shapes| markup(&shapes));
+    let description = [vec![sentence.sentence.clone()], frame.service.description()].concat().join(" ");
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
-         <g transform=\"translate(0 {})\">{}{}{}<g transform=\"translate({logs_left} {})\">{logs}</g></g></svg>\n",
-        svg::header(width, height, &title, &sentence.sentence),
+         <g transform=\"translate(0 {})\">{behind}{}{}{}{in_front}<g transform=\"translate({logs_left} {})\">{logs}</g></g></svg>\n",
+        svg::header(width, height, &title, &description),
         svg::sheet(width, height),
         width - 1,
         lines.concat(),

@@ -14,6 +14,7 @@ use crate::stage::logs::window::{COLUMN, Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
 use crate::stage::server_shape::ServerShape;
+use crate::stage::service::Drawing;
 use raftglass_raft::{Index, Term};
 use raftglass_text::share::picture;
 use raftglass_text::{self as text, Sentence};
@@ -52,11 +53,12 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
         ring: Ring::new(servers, f64::from(WIDTH), f64::from(stage)),
         animations: Animations::new(last, PAUSE_FRAMES, recording.still),
     };
+    let [behind, in_front] = writer.service();
     let parts = [
         writer.sentence(),
         // Servers are drawn last, so that messages pass beneath their sender and receiver.
         format!(
-            "<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{}{}{}</g>",
+            "<g transform=\"translate(0 {SENTENCE_HEIGHT})\">{behind}{}{}{}{in_front}</g>",
             writer.lines(),
             writer.flights(),
             writer.servers()
@@ -176,6 +178,21 @@ impl SvgWriter<'_> {
         self.layer(|frame, show| {
             lines(&ring, frame).iter().for_each(|line| show("", line.to_string()));
         })
+    }
+
+    /// Renders the parts of the service that are behind the ring, and those in front of it.
+    fn service(&mut self) -> [String; 2] {
+        let (mut layers, mut number) = ([Layer::default(), Layer::default()], 0);
+        for frames in self.recording.frames.chunk_by(|one, other| one.service == other.service) {
+            let parts = frames.first().map(|frame| service(&self.ring, frame)).unwrap_or_default();
+            for _ in frames {
+                for (layer, shapes) in layers.iter_mut().zip(&parts) {
+                    shapes.iter().for_each(|shape| layer.show(number, "", shape.to_string()));
+                }
+                number += 1;
+            }
+        }
+        layers.map(|layer| self.animations.layer(&layer))
     }
 
     fn servers(&mut self) -> String {
@@ -358,8 +375,15 @@ impl SvgWriter<'_> {
 
 /// Returns the network links, and the lines from each leader to its followers.
 pub fn lines(ring: &Ring, frame: &Frame) -> Vec<Shape> {
-    let links = lines_between_servers::links(ring, &frame.servers);
+    let links = lines_between_servers::links_with_cuts(ring, &frame.servers, &frame.cut_links);
     links.into_iter().chain(lines_between_servers::following(ring, &frame.servers)).collect()
+}
+
+/// Returns the shapes of the service that are behind the ring, and those in front of it.
+pub fn service(ring: &Ring, frame: &Frame) -> [Vec<Shape>; 2] {
+    let Drawing { tints, boundaries, values, labels, clients } = Drawing::new(&frame.service, ring);
+    let clients = clients.into_iter().map(|(_, shape)| shape).collect();
+    [[tints, boundaries].concat(), [values, clients, labels].concat()]
 }
 
 /// Returns the label of a message that carries several entries.

@@ -79,8 +79,8 @@ pub fn letters(payload: &Payload) -> usize {
     text::display_width(&text::command_in_short(payload, usize::MAX))
 }
 
-/// Returns an entry's CSS classes: its durability, its term colour, and whether it conflicts with the
-/// leader's log.
+/// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
+/// log, and whether it is a no-op.
 #[must_use]
 pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     let state = match view.state(index) {
@@ -89,7 +89,8 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
         EntryState::InMemory => "in-memory",
     };
     let conflicts = if view.conflicts(index) { " conflicts" } else { "" };
-    format!("entry {state} term-{}{conflicts}", term_colour(entry.term))
+    let noop = if entry.payload == Payload::Noop { " noop" } else { "" };
+    format!("entry {state} term-{}{conflicts}{noop}", term_colour(entry.term))
 }
 
 /// Returns the shapes that draw a log entry, underlined if it `conflicts` with the leader's log. If the

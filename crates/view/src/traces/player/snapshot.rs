@@ -162,6 +162,7 @@ impl Rules {
             last: inferred.last,
             majority: self.majority,
             connected: !observed.is_disconnected,
+            outdated: false,
             cut_off: observed.is_disconnected,
             crashed: false,
             paused: false,

@@ -12,21 +12,17 @@ pub enum Verdict {
     Linearizable,
     /// No sequential order of the operations explains all responses.
     NotLinearizable,
-    /// The search gave up after visiting `MAX_STATES` states, without finding a linearization.
+    /// The search gave up at its limit on visited states, without finding a linearization.
     Undecided,
 }
 
-/// Maximum number of partial linearizations that the linearizability search visits before it gives up as
-/// undecided.
-const MAX_STATES: usize = 100_000;
-
 /// Searches for a linearization of one key's operations, which must be sorted by invocation time.
-pub fn linearize(operations: &[&Operation]) -> Verdict {
+pub fn linearize(operations: &[&Operation], max_states: usize) -> Verdict {
     let (answered, pending): (Vec<&Operation>, Vec<&Operation>) =
         operations.iter().partition(|operation| operation.answered.is_some());
     let answered =
         answered.into_iter().filter_map(|operation| Some((operation, operation.answered.as_ref()?)));
-    Search { answered: answered.collect(), pending, seen: BTreeMap::new(), visited: 0 }.run()
+    Search { answered: answered.collect(), pending, seen: BTreeMap::new(), visited: 0 }.run(max_states)
 }
 
 struct Search<'a> {
@@ -59,7 +55,7 @@ struct State {
 }
 
 impl Search<'_> {
-    fn run(mut self) -> Verdict {
+    fn run(mut self, max_states: usize) -> Verdict {
         let linearized = LinearizedSet { first_missing: 0, later: Vec::new() };
         let mut stack =
             vec![State { linearized, linearized_pending: Vec::new(), value: None, unobserved: false }];
@@ -69,7 +65,7 @@ impl Search<'_> {
             }
             if self.visit(&state) {
                 self.visited += 1;
-                if self.visited > MAX_STATES {
+                if self.visited > max_states {
                     return Verdict::Undecided;
                 }
                 stack.append(&mut self.successors(&state));

@@ -15,6 +15,9 @@ use raftglass_node::kv::{Answer, Command};
 use search::Verdict;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Maximum number of partial linearizations that [`check`] visits for one key before it gives up as undecided.
+const MAX_STATES: usize = 100_000;
+
 /// A client's command with its invocation time and its response.
 ///
 /// Times may use any scale that all clients share, such as microseconds or an event count. An operation
@@ -47,7 +50,8 @@ pub fn check(history: &[Operation]) -> Result<(), Box<Evidence>> {
 }
 
 /// Like [`check`], but calls `on_progress` before each key with the numbers of checked keys and of all keys.
-pub(crate) fn check_with_progress(
+#[doc(hidden)]
+pub fn check_with_progress(
     history: &[Operation],
     mut on_progress: impl FnMut(usize, usize),
 ) -> Result<(), Box<Evidence>> {
@@ -59,9 +63,7 @@ pub(crate) fn check_with_progress(
     for (done, mut operations) in keys.into_values().enumerate() {
         on_progress(done, count);
         operations.sort_by_key(|operation| operation.invoked);
-        let verdict = search::linearize(&operations);
-        if verdict != Verdict::Linearizable {
-            let evidence = Box::new(shortest_failing_prefix(&operations, verdict));
+        if let Err(evidence) = check_key(&operations, MAX_STATES) {
             if !evidence.undecided {
                 return Err(evidence);
             }
@@ -71,16 +73,25 @@ pub(crate) fn check_with_progress(
     undecided.map_or(Ok(()), Err)
 }
 
+/// Checks the operations on one key, which must be sorted by invocation time. Each search gives up after
+/// `max_states` states.
+pub(crate) fn check_key(operations: &[&Operation], max_states: usize) -> Result<(), Box<Evidence>> {
+    match search::linearize(operations, max_states) {
+        Verdict::Linearizable => Ok(()),
+        verdict => Err(Box::new(shortest_failing_prefix(operations, verdict, max_states))),
+    }
+}
+
 /// Returns the shortest prefix of one key's history that is not linearizable, as a counterexample. `verdict`
 /// is that of the whole history. Binary search works because every prefix of a linearizable history is
 /// linearizable.
-fn shortest_failing_prefix(operations: &[&Operation], mut verdict: Verdict) -> Evidence {
+fn shortest_failing_prefix(operations: &[&Operation], mut verdict: Verdict, max_states: usize) -> Evidence {
     let answers = operations.iter().filter_map(|operation| operation.answered.as_ref());
     let moments: Vec<u64> = answers.map(|(at, _)| *at).collect::<BTreeSet<u64>>().into_iter().collect();
     let (mut low, mut high) = (0, moments.len().saturating_sub(1));
     while low < high {
         let middle = low.midpoint(high);
-        match check_prefix(operations, moments[middle]) {
+        match check_prefix(operations, moments[middle], max_states) {
             Verdict::Linearizable => low = middle + 1,
             // A proven violation is better evidence than a shorter prefix that is undecided.
             Verdict::Undecided if verdict == Verdict::NotLinearizable => low = middle + 1,
@@ -91,9 +102,9 @@ fn shortest_failing_prefix(operations: &[&Operation], mut verdict: Verdict) -> E
     Evidence { operations: prefix(operations, moment), moment, undecided: verdict == Verdict::Undecided }
 }
 
-fn check_prefix(operations: &[&Operation], moment: u64) -> Verdict {
+fn check_prefix(operations: &[&Operation], moment: u64, max_states: usize) -> Verdict {
     let truncated = prefix(operations, moment);
-    search::linearize(&truncated.iter().collect::<Vec<_>>())
+    search::linearize(&truncated.iter().collect::<Vec<_>>(), max_states)
 }
 
 /// Returns the history as it was at the time `moment`: later invocations and responses are removed.

@@ -1,0 +1,163 @@
+//! The replicated service on the stage: values, clients, the sides of a partition, and wrong answers.
+
+use super::command_status::reply;
+use crate::common::servers::server_list;
+use crate::{Label, Sentence};
+use raftglass_node::kv::{Answer, Command};
+use raftglass_raft::{Index, ServerId, ServerSet};
+use raftglass_sim::{Exchange, HistoryVerdict, WhyUnchecked, WrongAnswer};
+
+/// The accessible name of the list that describes the values, clients and sides.
+pub const SERVICE: Label = label!("Values and clients");
+/// Marks a value that a newer entry has replaced on another server.
+pub const OLD: Label = label!("old");
+pub const OUTDATED: Label = label!("outdated leader");
+pub const UNAWARE: Label = label!("does not know yet");
+
+// A restarted server that has not applied its log yet, and what it waits for.
+pub const NO_VALUE: Label = label!("value not rebuilt");
+pub const REBUILDING: Label = label!("no commit known yet");
+pub const AWAITS_COMMIT: Label = label!("needs the next commit");
+pub const LOCAL_READS: Label = label!("Unsafe reads: any server answers");
+pub const UNCHECKED: Label = label!("Answers are not checked");
+
+// The outcomes of a client's request.
+pub const WILL_RETRY: Label = label!("waiting to retry");
+pub const DONE: Label = label!("done");
+pub const REFUSED: Label = label!("refused");
+pub const UNKNOWN: Label = label!("outcome unknown");
+
+pub fn waiting_for(server: ServerId) -> String {
+    t!("waiting for {server}", server)
+}
+
+/// Returns the outcome of a read, whose `value` is `None` if the key is absent.
+pub fn value_read(value: Option<&str>) -> String {
+    match value {
+        Some(value) => t!("read {value}", value),
+        None => t!("found nothing").to_owned(),
+    }
+}
+
+pub fn marked_wrong(outcome: &str) -> String {
+    t!("{outcome}: wrong", outcome)
+}
+
+pub fn more_clients(count: usize) -> String {
+    t!("+{count} waiting", count)
+}
+
+/// Describes a client for screen readers.
+pub fn client_description(request: &str, server: ServerId, outcome: &str) -> String {
+    t!("{request}, at {server}: {outcome}", request, server, outcome)
+}
+
+pub fn count(servers: usize, all: usize) -> String {
+    t!("{servers} of {all}", servers, all)
+}
+
+/// Returns the count of a side on which some servers are not running.
+pub fn running_count(servers: usize, all: usize) -> String {
+    t!("{servers} of {all} running", servers, all)
+}
+
+pub fn leader_reaches(leader: ServerId, servers: usize, all: usize) -> String {
+    t!("{leader} reaches {servers} of {all}", leader, servers, all)
+}
+
+pub fn majority(is_majority: bool) -> Label {
+    if is_majority { label!("majority") } else { label!("no majority") }
+}
+
+/// Describes a side of a partition for screen readers.
+pub fn side_description(servers: ServerSet, count: &str, is_majority: bool) -> String {
+    t!(
+        "{servers}: {count}, {majority}",
+        servers = server_list(servers),
+        count,
+        majority = majority(is_majority)
+    )
+}
+
+/// Tells a wrong answer in the clients' terms.
+pub fn wrong_answer(WrongAnswer { request, before, .. }: &WrongAnswer) -> Sentence {
+    let name = |exchange: &Exchange, anonymous: &str| {
+        exchange.client.map_or_else(|| anonymous.to_owned(), |client| client.to_string())
+    };
+    let (client, key) = (name(request, t!("A client")), request.command.key());
+    let told = before
+        .as_ref()
+        .and_then(|before| Some((name(before, t!("an earlier one")), before.revealed_value()?)));
+    let sentence = match (&request.command, request.revealed_value(), told) {
+        (Command::Get { .. }, Some(read), Some((other, told))) if read != told => {
+            let read = value_read(read);
+            match told {
+                Some(value) => {
+                    t!(
+                        "{client} {read}, but {other} had already been told that {key} is {value}.",
+                        client,
+                        read,
+                        other,
+                        key,
+                        value
+                    )
+                }
+                None => {
+                    t!(
+                        "{client} {read}, but {other} had already been told that {key} has no value.",
+                        client,
+                        read,
+                        other,
+                        key
+                    )
+                }
+            }
+        }
+        (command, ..) => t!(
+            "{client} got “{answer}” for {command}, but no order of the clients' requests gives that answer.",
+            client,
+            answer = answer(request.reply.as_ref().map(|reply| &reply.answer)),
+            command
+        ),
+    };
+    Sentence::new("§8", sentence)
+}
+
+/// Formats the answer to a request, which is `None` if there was none.
+pub fn answer(answer: Option<&Answer>) -> String {
+    answer.map_or_else(|| t!("no reply").to_owned(), reply)
+}
+
+pub const LINEARIZABLE: Label = label!("All answers so far are linearizable.");
+pub const NOT_LINEARIZABLE: Label = label!("Not linearizable");
+pub const BARS: Label =
+    label!("Each request must take effect at one moment within its bar. No such order gives the red answer.");
+pub const TIME: Label = label!("time →");
+pub const NO_ENTRY: Label = label!("no entry");
+
+pub fn entry(index: Index) -> String {
+    t!("entry {index}", index)
+}
+
+/// Describes a request's bar for screen readers.
+pub fn interval(from: &str, to: Option<&str>) -> String {
+    match to {
+        Some(to) => t!("from {from} to {to}", from, to),
+        None => t!("since {from}", from),
+    }
+}
+
+/// Returns the result of checking the clients' history, with the latest wrong answer if there is one.
+pub fn history_verdict(verdict: HistoryVerdict) -> String {
+    let why = match (verdict.wrong.last(), verdict.unchecked) {
+        (Some(wrong), _) => return t!("Not linearizable: {reason}", reason = wrong_answer(wrong).sentence),
+        (None, None) => return LINEARIZABLE.to_string(),
+        (None, Some(WhyUnchecked::DiskEdited)) => t!("a disk was set or edited").to_owned(),
+        (None, Some(WhyUnchecked::TooManyRequests)) => {
+            t!("there are more than {limit} requests", limit = HistoryVerdict::MAX_REQUESTS)
+        }
+        (None, Some(WhyUnchecked::ReusedSerial)) => t!("two requests have the same serial number").to_owned(),
+        (None, Some(_)) => t!("the requests have too many possible orders").to_owned(),
+    };
+    t!("Linearizability is not checked: {why}.", why)
+}

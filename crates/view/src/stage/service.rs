@@ -1,0 +1,133 @@
+//! The replicated service as the stage shows it: each server's value, the clients, and who can commit.
+
+mod clients;
+mod drawing;
+mod outlines;
+mod placement;
+mod sides;
+#[cfg(test)]
+mod tests;
+mod values;
+mod wrong_answer;
+
+pub use clients::{ClientView, Clients};
+pub use drawing::Drawing;
+pub use sides::Side;
+pub use values::{DEFAULT_KEY, ValueState, ValueView, earlier_values};
+pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
+
+use crate::common::views::{self, RoleView};
+use crate::panels::network::partition::Groups;
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::World;
+use raftglass_text::Label;
+use raftglass_text::stage::service as text;
+
+/// The parts of the service that a picture includes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Parts {
+    pub values: Values,
+    pub clients: Clients,
+}
+
+/// Determines when the servers show their values.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Values {
+    #[default]
+    Hidden,
+    /// Once a command or a read has used a key.
+    OnceUsed,
+    /// Also before that, for [`DEFAULT_KEY`].
+    Always,
+}
+
+impl Parts {
+    /// The parts of the default screen and of the introduction.
+    pub const ALL: Parts = Parts { values: Values::Always, clients: Clients::Recent };
+    /// The parts of a challenge and of an exported picture, which need not be about values.
+    pub const USED: Parts = Parts { values: Values::OnceUsed, clients: Clients::Recent };
+}
+
+/// The view model of the service.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ServiceView {
+    /// The key that was last changed or read.
+    pub key: String,
+    /// The value of `key` on each server, or none if values are hidden.
+    pub values: Vec<ValueView>,
+    pub clients: Vec<ClientView>,
+    /// The number of waiting clients that `clients` has no room for.
+    pub more_clients: usize,
+    pub sides: Vec<Side>,
+    /// The leaders that have not heard of a majority's later term.
+    pub outdated: ServerSet,
+    /// The first server that has not rebuilt its value, and what it waits for.
+    pub rebuilding: Option<(ServerId, Label)>,
+    /// Short remarks on the reads.
+    pub notes: Vec<Label>,
+    /// The groups of servers that reach each other.
+    groups: Groups,
+    /// The groups between which a boundary is drawn.
+    drawn_groups: Groups,
+    /// The servers that have a caption even outside an election.
+    captioned: ServerSet,
+}
+
+impl ServiceView {
+    #[must_use]
+    pub fn of(world: &World, parts: Parts) -> ServiceView {
+        let key = values::latest_key(world);
+        let has_values = parts.values == Values::Always || parts.values == Values::OnceUsed && key.is_some();
+        let key = key.unwrap_or_else(|| DEFAULT_KEY.to_owned());
+        let values = if has_values { values::of(world, &key) } else { Vec::new() };
+        let (clients, more_clients) = clients::of(world, parts.clients);
+        let is_unchecked = || world.check_client_history().unchecked.is_some();
+        let notes = [
+            (has_values && world.setup().clients.local_reads).then_some(text::LOCAL_READS),
+            (clients.iter().any(|client| client.has_read) && is_unchecked()).then_some(text::UNCHECKED),
+        ];
+        let (groups, servers) = (Groups::of(world), || views::on_the_ring(world));
+        ServiceView {
+            key,
+            rebuilding: values::rebuilding(world, &values),
+            values,
+            clients,
+            more_clients,
+            sides: sides::of(world, &groups),
+            outdated: servers().filter(|view| view.outdated).map(|view| view.id).collect(),
+            notes: notes.into_iter().flatten().collect(),
+            drawn_groups: groups.drawn(views::cut_off(world)),
+            groups,
+            captioned: (servers()
+                .filter(|view| view.standing != RoleView::Follower || view.cut_off || view.paused))
+            .map(|view| view.id)
+            .collect(),
+        }
+    }
+
+    /// Describes everything but the values for screen readers, one item per line.
+    #[must_use]
+    pub fn description(&self) -> Vec<String> {
+        let outdated = |server: ServerId| format!("{server}: {}, {}", text::OUTDATED, text::UNAWARE);
+        (self
+            .clients
+            .iter()
+            .map(|client| text::client_description(&client.request, client.server, &client.outcome)))
+        .chain((self.more_clients > 0).then(|| text::more_clients(self.more_clients)))
+        .chain(
+            self.sides.iter().map(|side| text::side_description(side.servers, &side.count, side.is_majority)),
+        )
+        .chain(self.outdated.iter().map(outdated))
+        .chain(self.rebuilding.map(|(server, reason)| format!("{server}: {}, {reason}", text::NO_VALUE)))
+        .chain(self.notes.iter().map(Label::to_string))
+        .collect()
+    }
+}
+
+/// Shortens a user's text to `max_chars` characters, including the ellipsis.
+fn shortened(text: &str, max_chars: usize) -> String {
+    match text.chars().nth(max_chars) {
+        None => text.to_owned(),
+        Some(_) => text.chars().take(max_chars - 1).chain(['…']).collect(),
+    }
+}

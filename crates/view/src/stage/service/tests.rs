@@ -1,0 +1,211 @@
+use super::*;
+use crate::common::shape::Shape;
+use crate::panels::network::partition::boundaries;
+use crate::share::picture::still;
+use crate::stage::geometry::{Point, Ring};
+use raftglass_script::script::{Script, run};
+
+const STORED: &str = "elect S1\nask c1 \"set x 5\"\nwait until all key x 5\nwait 200ms\n";
+
+/// S1 still leads a minority, where c1 waits. S3 leads the majority, and has committed x = 7.
+const TWO_LEADERS: &str = "partition S1 S5 | S2 S3 S4\nask c1 \"set x 1\"\nwait 30ms\nelect S3\n\
+                           propose S3 \"set x 7\"\nwait until majority key x 7\n";
+
+fn world(lines: &str) -> World {
+    run(&Script::parse(lines).expect("a script")).unwrap_or_else(|failure| panic!("{failure}"))
+}
+
+fn view(lines: &str) -> ServiceView {
+    ServiceView::of(&world(lines), Parts::ALL)
+}
+
+fn values(view: &ServiceView) -> Vec<(&str, ValueState)> {
+    view.values.iter().map(|value| (&*value.label, value.state)).collect()
+}
+
+fn clients(lines: &str) -> Vec<String> {
+    view(lines).clients.iter().map(|client| format!("{} ({})", client.request, client.outcome)).collect()
+}
+
+fn sides(lines: &str) -> Vec<(String, bool)> {
+    view(lines).sides.into_iter().map(|side| (side.count, side.is_majority)).collect()
+}
+
+#[test]
+fn all_servers_show_the_key_that_was_last_changed_or_read() {
+    let changed = format!("{STORED}propose S1 \"set y 1\"\n");
+    assert_eq!(view(&changed).key, "x", "y is not changed yet");
+    assert_eq!(view(&format!("{changed}wait 50ms")).key, "y");
+    assert_eq!(view(&format!("{changed}wait 50ms\nask-read c1 \"x\"")).key, "x");
+    assert_eq!(
+        view(&format!("{changed}wait 50ms\nread S1 \"x\"\nwait 1ms\npropose S1 \"del z\"\nwait 50ms")).key,
+        "z"
+    );
+    assert_eq!(
+        view("elect S1\npropose S1 \"set elephant 123456789\"\nwait 1s").values[0].label,
+        "eleph… = 12345…"
+    );
+}
+
+#[test]
+fn a_task_without_keys_has_no_values() {
+    let world = world("elect S1\npropose S1 \"a\"\nwait 100ms");
+    assert_eq!(ServiceView::of(&world, Parts::USED).values, []);
+    assert_eq!(values(&ServiceView::of(&world, Parts::ALL)), [("x = –", ValueState::Current); 5]);
+}
+
+#[test]
+fn a_crash_empties_a_value_and_a_restart_rebuilds_it() {
+    let crashed = format!("{STORED}propose S1 \"incr x\"\npropose S1 \"incr x\"\nwait 100ms\ncrash S2\n");
+    assert_eq!(values(&view(&crashed))[1], ("", ValueState::Empty));
+    let restarted = view(&format!("{crashed}restart S2"));
+    assert_eq!(values(&restarted)[1], ("x = ?", ValueState::Rebuilding));
+    assert_eq!(restarted.rebuilding, Some((restarted.values[1].server, text::REBUILDING)));
+    let rebuilt = world(&format!("{crashed}restart S2\nwait 100ms"));
+    assert_eq!(values(&ServiceView::of(&rebuilt, Parts::ALL))[1], ("x = 7", ValueState::Current));
+    assert_eq!(earlier_values(&rebuilt, restarted.values[1].server, "x"), ["x = 5", "x = 6"]);
+}
+
+#[test]
+fn without_a_noop_values_wait_for_the_next_commit() {
+    let stalled = format!("raftglass noop=off\n{STORED}reload-all\nelect S2\nwait 200ms\n");
+    assert_eq!(view(&stalled).rebuilding.map(|(_, reason)| reason), Some(text::AWAITS_COMMIT));
+    let committed = view(&format!("{stalled}propose S2 \"get x\"\nwait 100ms"));
+    assert_eq!((values(&committed), committed.rebuilding), (vec![("x = 5", ValueState::Current); 5], None));
+}
+
+#[test]
+fn clients_show_each_outcome() {
+    for (lines, expected) in [
+        ("", vec![]),
+        ("ask c1 \"set x 6\"", vec!["c1: set x 6 (waiting for S1)"]),
+        ("ask c1 \"incr x\"\nwait until c1 answered 6", vec!["c1: incr x (done: 6)"]),
+        ("ask-read c1 \"x\"\nwait until c1 answered 5", vec!["c1: get x (read 5)"]),
+        ("read S1 \"y\"\nwait 40ms", vec!["Client: get y (found nothing)"]),
+        ("propose S1 \"c2#4 cas x 1 2\"\nwait 40ms", vec!["c2#4: cas x 1 2 (refused)"]),
+        ("propose S1 \"del x\"\ncrash S1", vec!["Client: del x (outcome unknown)"]),
+        (
+            "disconnect S1\npropose S1 \"a\"\nelect S2\nconnect S1\nwait until request lost",
+            vec!["Client: a (refused)"],
+        ),
+        ("ask c1 \"del x\"\nwait until c1 answered ok\nask c1 \"get x\"", vec!["c1: get x (waiting for S1)"]),
+    ] {
+        assert_eq!(clients(&format!("{STORED}{lines}")), expected, "{lines}");
+    }
+    assert_eq!(
+        clients("raftglass election-timeout=9..9s\nask c1 \"a\"\nwait 390ms"),
+        ["c1: a (waiting to retry)"]
+    );
+}
+
+#[test]
+fn waiting_clients_stay_and_those_beyond_three_are_counted() {
+    assert_eq!(
+        clients(&format!("{STORED}{TWO_LEADERS}")),
+        ["c1: set x 1 (waiting for S1)", "Client: set x 7 (done)"]
+    );
+    for count in [3_usize, 5, 80] {
+        let view = view(&(1..=count).map(|client| format!("ask c{client} \"a\"\n")).collect::<String>());
+        assert_eq!((view.clients.len(), view.more_clients), (3, count - 3));
+    }
+}
+
+#[test]
+fn sides_count_their_running_servers() {
+    let side = |count: &str, is_majority| (count.to_owned(), is_majority);
+    assert_eq!(sides("elect S1\ncrash S2"), []);
+    assert_eq!(sides("partition S1 S2"), [side("2 of 5", false), side("3 of 5", true)]);
+    assert_eq!(sides("partition S1 S2\ncrash S4"), [side("2 of 5", false), side("2 of 5 running", false)]);
+    assert_eq!(sides("elect S1\ncut S1 S2\ncut S3 S1"), [side("S1 reaches 3 of 5", true)]);
+    assert_eq!(sides("elect S1\ncut S1 S2\ncut S3 S1\ncrash S4"), [side("S1 reaches 2 of 5", false)]);
+    assert_eq!(sides("elect S1\ncut S2 S3"), [], "the leader reaches all");
+}
+
+#[test]
+fn a_leader_is_outdated_once_a_majority_has_a_later_term() {
+    let campaign = format!("{STORED}partition S1 S5 | S2 S3 S4\ntimeout S3\n");
+    assert!(view(&campaign).outdated.is_empty());
+    let two_leaders = view(&format!("{STORED}{TWO_LEADERS}"));
+    assert_eq!(two_leaders.outdated.iter().map(ServerId::number).collect::<Vec<_>>(), [1]);
+    let states: Vec<ValueState> = two_leaders.values.iter().map(|value| value.state).collect();
+    assert_eq!(
+        states,
+        [ValueState::Old, ValueState::Current, ValueState::Current, ValueState::Current, ValueState::Old]
+    );
+}
+
+fn position(shape: &Shape) -> Point {
+    let Shape::Group { transform, .. } = shape else { panic!("{shape:?}") };
+    let (x, y) =
+        transform.trim_start_matches("translate(").trim_end_matches(')').split_once(' ').expect("a pair");
+    Point { x: x.parse().expect("a number"), y: y.parse().expect("a number") }
+}
+
+#[test]
+fn a_client_is_drawn_on_the_side_of_its_server_and_changes_sides() {
+    for (width, height) in [(765.0, 620.0), (400.0, 430.0), (390.0, 330.0), (1_070.0, 900.0)] {
+        let ring = Ring::round(5, width, height);
+        for (more, server) in [("", 0), ("wait until c1 answered ok", 2)] {
+            let view = view(&format!("{STORED}{TWO_LEADERS}{more}"));
+            let (drawing, (from, to)) =
+                (Drawing::new(&view, &ring), boundaries(&ring, &view.drawn_groups)[0]);
+            let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
+            let (_, client) = drawing.clients.iter().find(|(key, _)| key == "c1").expect("c1 is drawn");
+            assert_eq!(is_left(position(client)), is_left(ring.servers[server]), "{width}×{height} {more}");
+            assert_eq!(drawing.labels.len(), 3, "two counts and the outdated leader in {width}×{height}");
+        }
+    }
+}
+
+#[test]
+fn any_ring_can_be_drawn() {
+    for servers in 1..=9 {
+        let view = view(&format!(
+            "raftglass servers={servers} clients=4 commands-per-second=50\nwait 1s\ndisconnect S1\nwait 1s"
+        ));
+        for (width, height) in [(0.0, 0.0), (120.0, 40.0), (640.0, 290.0)] {
+            let drawing = Drawing::new(&view, &Ring::round(servers, width, height));
+            assert_eq!(drawing.values.len(), servers);
+        }
+        assert_eq!(Drawing::new(&view, &Ring::default()).clients, []);
+    }
+}
+
+#[test]
+fn a_stale_read_is_told_in_the_clients_terms_until_the_next_action() {
+    let stale = "raftglass local-reads=on\nelect S1\npropose S1 \"set x 5\"\nwait 99ms\nask c2 \"get x\"\nwait 99ms\n\
+                 disconnect S1\nelect S3\nask c1 \"set x 7\"\nwait until c1 answered ok\nwait 300ms\n\
+                 ask-read c2 \"x\"\nwait until c2 answered 5\n";
+    let world = world(stale);
+    let wrong = WrongAnswerView::new(current_wrong_answer(&world).expect("a wrong answer"), &world);
+    assert_eq!(wrong.sentence.sentence, "c2 read 5, but c1 had already been told that x is 7.");
+    let bars: Vec<_> = wrong
+        .bars
+        .iter()
+        .map(|bar| (&*bar.label, bar.span, bar.server.number(), bar.entry.map(|(index, _)| index.0)))
+        .collect();
+    assert_eq!(
+        bars,
+        [
+            ("Client: set x 5 → ok", (0, 20), 1, Some(2)),
+            ("c1: set x 7 → ok", (40, 60), 3, Some(5)),
+            ("c2: get x → 5", (80, 100), 1, None)
+        ]
+    );
+    assert_eq!(clients(stale), ["c1: set x 7 (done)", "c2: get x (read 5: wrong)"]);
+    assert_eq!(current_wrong_answer(&self::world(&format!("{stale}wait 1ms\nheal-all"))), None);
+
+    let svg = still(&world, None).svg;
+    for text in
+        ["c2 read 5, but", ">x = 5 old<", ">x = 7<", ">read 5: wrong<", ">4 of 5<", ">outdated leader<"]
+    {
+        assert!(svg.contains(text), "{text}");
+    }
+}
+
+#[test]
+fn a_read_that_is_not_checked_says_so() {
+    let read = "elect S1\nwait 50ms\nread S1 \"x\"\nwait 40ms";
+    assert_eq!(view(read).notes, []);
+    assert_eq!(view(&format!("disk S5 holds term 0 vote S1\n{read}")).notes, [text::UNCHECKED]);
+}

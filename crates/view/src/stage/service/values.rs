@@ -1,0 +1,137 @@
+//! The value of one key on each server.
+
+use super::shortened;
+use crate::common::views;
+use raftglass_node::kv::{Command, KvStore, Proposal};
+use raftglass_raft::{Apply, Entry, EntryId, Index, Log, Payload, ServerId};
+use raftglass_sim::{Micros, Server, World};
+use raftglass_text::Label;
+use raftglass_text::stage::service as text;
+
+/// The key that the bar's commands use, and that is shown before any other is used.
+pub const DEFAULT_KEY: &str = "x";
+
+/// Maximum number of entries that are searched for the latest key.
+const MAX_ENTRIES_SEARCHED: usize = 32;
+
+/// Maximum number of values that the rebuilding of a state shows before the final one.
+const MAX_EARLIER_VALUES: usize = 4;
+
+/// Maximum lengths of a shown key and value, in characters.
+const MAX_KEY: usize = 6;
+const MAX_VALUE: usize = 6;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ValueState {
+    Current,
+    /// Another server has applied more entries, and has a different value.
+    Old,
+    /// The server has restarted, and does not know yet which of its entries are committed.
+    Rebuilding,
+    /// The server is stopped, and has no state.
+    Empty,
+}
+
+/// A server's value.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ValueView {
+    pub server: ServerId,
+    pub state: ValueState,
+    /// The key and its value, such as `x = 5`; empty for a stopped server.
+    pub label: String,
+    /// The labels that an animation shows first, oldest first; see [`earlier_values`].
+    pub earlier: Vec<String>,
+}
+
+/// Returns the key that was last changed or read. Before the first commit, returns that of the latest entry.
+pub(super) fn latest_key(world: &World) -> Option<String> {
+    let committed =
+        world.servers().filter_map(|server| latest_change(world, log_of(server), world.committed_upto()));
+    let read = world.reads().back().map(|read| (read.at, read.key.clone()));
+    let asked = world.journeys().rev().find_map(|journey| match journey.command.parse() {
+        Ok(Command::Get { key }) => Some((journey.since, key)),
+        _ => None,
+    });
+    let latest = committed.chain(read).chain(asked).max_by_key(|(at, _)| *at).map(|(_, key)| key);
+    latest.or_else(|| {
+        let logs = world.servers().map(log_of);
+        logs.filter_map(|log| newest_first(log, log.last_index()).find_map(|(_, entry)| key_of(entry))).next()
+    })
+}
+
+/// Returns the key of the last committed command in `log`, with the time of its commit.
+fn latest_change(world: &World, log: &Log, committed: Index) -> Option<(Micros, String)> {
+    newest_first(log, committed).find_map(|(index, entry)| {
+        Some((world.committed(EntryId { term: entry.term, index })?.at, key_of(entry)?))
+    })
+}
+
+fn newest_first(log: &Log, from: Index) -> impl Iterator<Item = (Index, &Entry)> {
+    let indexes = (1..=from.min(log.last_index()).0).rev().take(MAX_ENTRIES_SEARCHED).map(Index);
+    indexes.filter_map(|index| Some((index, log.get(index)?)))
+}
+
+fn key_of(entry: &Entry) -> Option<String> {
+    let Payload::Command(bytes) = &entry.payload else { return None };
+    Some(str::from_utf8(bytes).ok()?.parse::<Proposal>().ok()?.command.key().to_owned())
+}
+
+fn log_of(server: &Server) -> &Log {
+    server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
+}
+
+pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
+    let newest = world.servers().filter_map(Server::kv).max_by_key(|kv| kv.last_applied());
+    let is_old = |kv: &KvStore| {
+        newest
+            .is_some_and(|newest| kv.last_applied() < newest.last_applied() && kv.get(key) != newest.get(key))
+    };
+    let view = |server: &Server| {
+        let has_restarted = server.incarnation() > 1 && log_of(server).last_index() > Index::ZERO;
+        let (state, label) = match server.kv() {
+            None => (ValueState::Empty, String::new()),
+            Some(kv) if has_restarted && kv.last_applied() == Index::ZERO => {
+                (ValueState::Rebuilding, label(key, Some("?")))
+            }
+            Some(kv) if is_old(kv) => (ValueState::Old, label(key, kv.get(key))),
+            Some(kv) => (ValueState::Current, label(key, kv.get(key))),
+        };
+        ValueView { server: server.id(), state, label, earlier: Vec::new() }
+    };
+    world.servers().map(view).collect()
+}
+
+fn label(key: &str, value: Option<&str>) -> String {
+    format!("{} = {}", shortened(key, MAX_KEY), shortened(value.unwrap_or("–"), MAX_VALUE))
+}
+
+/// Returns the first server whose value is not rebuilt yet, and what it waits for.
+pub(super) fn rebuilding(world: &World, values: &[ValueView]) -> Option<(ServerId, Label)> {
+    let server = values.iter().find(|value| value.state == ValueState::Rebuilding)?.server;
+    let leader = views::leader(world).and_then(|(leader, _)| world.server(leader)?.raft());
+    // A leader commits earlier entries only together with one of its own term (§5.4.2).
+    let is_stalled =
+        leader.is_some_and(|raft| raft.commit_index() == Index::ZERO && raft.log().last().term < raft.term());
+    Some((server, if is_stalled { text::AWAITS_COMMIT } else { text::REBUILDING }))
+}
+
+/// Returns the labels of the last values that `key` had on a server before its current one, oldest first. It
+/// applies the server's log again.
+#[must_use]
+pub fn earlier_values(world: &World, server: ServerId, key: &str) -> Vec<String> {
+    let Some(raft) = world.server(server).and_then(Server::raft) else { return Vec::new() };
+    let mut kv =
+        if world.setup().clients.duplicate_table { KvStore::default() } else { KvStore::without_sessions() };
+    let mut values: Vec<Option<String>> = Vec::new();
+    for (index, entry) in
+        raft.log().iter_from(Index(1)).take_while(|(index, _)| *index <= raft.last_applied())
+    {
+        let _ = kv.apply(&Apply { index, entry: entry.clone() });
+        if values.last().and_then(Option::as_deref) != kv.get(key) {
+            values.push(kv.get(key).map(str::to_owned));
+        }
+    }
+    values.pop();
+    let skipped = values.len().saturating_sub(MAX_EARLIER_VALUES);
+    values.iter().skip(skipped).map(|value| label(key, value.as_deref())).collect()
+}

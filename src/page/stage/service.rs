@@ -1,0 +1,125 @@
+//! The replicated service on the ring: values, clients and the sides of a partition.
+
+use super::ring::view_box;
+use crate::page::common::widgets::memoized_component::{Part, part};
+use crate::page::common::widgets::shapes::shapes;
+use raftglass_sim::World;
+use raftglass_text::Sentence;
+use raftglass_text::stage::service as text;
+use raftglass_view::common::views::KvView;
+use raftglass_view::stage::geometry::Ring;
+use raftglass_view::stage::service::{
+    DEFAULT_KEY, Drawing, Parts, ServiceView, ValueState, ValueView, WrongAnswerView, current_wrong_answer,
+    earlier_values,
+};
+use std::rc::Rc;
+use std::{mem, slice};
+use yew::{Html, html};
+
+#[derive(Default)]
+pub struct Service {
+    view: Option<Rc<ServiceView>>,
+    /// The first pairs of each server, for screen readers.
+    summaries: Rc<[Rc<str>]>,
+    wrong_answer: Option<WrongAnswerView>,
+}
+
+impl Service {
+    /// Updates the view models. Returns the sentence about a wrong answer if that is new.
+    pub fn refresh(&mut self, world: &World, parts: Parts) -> Option<&Sentence> {
+        let mut view = ServiceView::of(world, parts);
+        let before = self.view.as_ref().map_or(&[][..], |before| &before.values);
+        for (value, before) in view.values.iter_mut().zip(before) {
+            value.earlier = match (before.state, value.state) {
+                (ValueState::Rebuilding, ValueState::Current | ValueState::Old) => {
+                    earlier_values(world, value.server, &view.key)
+                }
+                _ if value.label == before.label => before.earlier.clone(),
+                _ => Vec::new(),
+            };
+        }
+        self.summaries = world.servers().map(|server| KvView::summary(server.kv()).into()).collect();
+        self.view = Some(Rc::new(view));
+        let wrong_answer = current_wrong_answer(world).map(|wrong| WrongAnswerView::new(wrong, world));
+        let before = mem::replace(&mut self.wrong_answer, wrong_answer);
+        let sentence = &self.wrong_answer.as_ref()?.sentence;
+        before.is_none_or(|before| before.sentence != *sentence).then_some(sentence)
+    }
+
+    pub fn wrong_answer(&self) -> Option<&WrongAnswerView> {
+        self.wrong_answer.as_ref()
+    }
+
+    /// Returns the key whose values are shown.
+    pub fn key(&self) -> &str {
+        self.view.as_ref().map_or(DEFAULT_KEY, |view| &view.key)
+    }
+
+    pub fn view(&self, ring: &Rc<Ring>) -> Html {
+        let Some(view) = self.view.clone() else { return Html::default() };
+        html! {
+            <>
+                { part(Picture { view: view.clone(), ring: ring.clone() }) }
+                { part(Description { view, summaries: self.summaries.clone() }) }
+            </>
+        }
+    }
+}
+
+#[derive(PartialEq)]
+struct Picture {
+    view: Rc<ServiceView>,
+    ring: Rc<Ring>,
+}
+
+impl Part for Picture {
+    fn view(&self) -> Html {
+        let Drawing { tints, values, labels, clients, .. } = Drawing::new(&self.view, &self.ring);
+        // A client keeps its element, so that it moves to its next server.
+        let client =
+            |(key, shape): &(String, _)| html! { <g key={&**key}>{ shapes(slice::from_ref(shape)) }</g> };
+        html! {
+            <>
+                if !tints.is_empty() {
+                    <svg class="side-tints" viewBox={view_box(&self.ring)} aria-hidden="true">{ shapes(&tints) }</svg>
+                }
+                <svg class="service" viewBox={view_box(&self.ring)} aria-hidden="true">
+                    <g>{ shapes(&values) }</g>
+                    <g>{ for clients.iter().map(client) }</g>
+                    <g>{ shapes(&labels) }</g>
+                </svg>
+            </>
+        }
+    }
+}
+
+/// The text that screen readers get instead of the picture.
+#[derive(PartialEq)]
+struct Description {
+    view: Rc<ServiceView>,
+    summaries: Rc<[Rc<str>]>,
+}
+
+impl Part for Description {
+    fn view(&self) -> Html {
+        let value = |(value, summary): (&ValueView, &Rc<str>)| {
+            html! {
+                <li>
+                    { format!("{}: ", value.server) }<span class="pairs">{ &**summary }</span>
+                    if value.state == ValueState::Old {
+                        { format!(" ({}: {})", text::OLD, value.label) }
+                    }
+                </li>
+            }
+        };
+        let lines = self.view.description();
+        html! {
+            if !(self.view.values.is_empty() && lines.is_empty()) {
+                <ul class="unseen" aria-label={text::SERVICE}>
+                    { for self.view.values.iter().zip(self.summaries.iter()).map(value) }
+                    { for lines.into_iter().map(|line| html! { <li>{ line }</li> }) }
+                </ul>
+            }
+        }
+    }
+}
