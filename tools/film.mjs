@@ -1,4 +1,4 @@
-// Films the default screen for the README: a command is committed, the leader crashes, and another one is elected.
+// Films the default screen for the README: a client writes a value, the leader crashes, and a read still gets the value.
 
 import gifenc from "gifenc";
 import { PNG } from "pngjs";

@@ -9,6 +9,7 @@ use raftglass::text::{chinese, set_language};
 use raftglass_view::learn::course::{self, Step};
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
+use raftglass_view::stage::service::ServiceView;
 use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
@@ -173,7 +174,12 @@ fn every_shown_message_and_entry_exists_at_its_pause() {
                 let exists = match subject {
                     Subject::Messages(_) => !scene.messages.is_empty(),
                     Subject::Entry(None, _) => !scene.entries.is_empty(),
-                    Subject::Detail(Detail::Client) => scene.client.is_some(),
+                    Subject::Detail(Detail::Client) => {
+                        !ServiceView::of(world, scene.service).clients.is_empty()
+                    }
+                    Subject::Detail(Detail::Values) => {
+                        !ServiceView::of(world, scene.service).values.is_empty()
+                    }
                     _ => true,
                 };
                 assert!(exists, "{place}: nothing matches {subject}");

@@ -495,7 +495,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.1; §8",
         label!("Can a follower answer reads?"),
         label!(
-            "No, clients send their reads to the leader, too. A follower may lack the newest entries or not know yet that they are committed, so it could return an old value."
+            "Not safely, so clients send their reads to the leader, too. A follower may lack the newest entries or not know yet that they are committed, so it could return an old value."
         ),
     ),
     question(
@@ -504,7 +504,7 @@ pub const QUESTIONS: &[Question] = &[
         "§8",
         label!("What is a stale read?"),
         label!(
-            "An old value, from a leader that does not know that it was replaced. Reads are linearizable only if they return the newest committed value. So a leader asks a majority whether it still leads before it replies."
+            "An old value, from a follower that lags or a leader that does not know that it was replaced. Reads are linearizable only if they return the newest committed value. So a leader asks a majority whether it still leads before it replies."
         ),
     ),
     question(
