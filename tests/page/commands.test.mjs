@@ -54,10 +54,20 @@ test("a command that nobody understands is refused with what would be one", asyn
   assert.equal((await cluster.leader()).lastIndex, lastIndex, "it went into the log");
 });
 
-test("without a leader the command line says why nothing was sent", async (t) => {
+test("without a leader a client waits, and its command commits after the election", async (t) => {
+  const { cluster } = await openCluster(t, { query: "?paused&speed=10&seed=5" });
+  await cluster.send("set x 5");
+  await cluster.answered(/^set x 5: c1 waits for a reply/);
+  assert.deepEqual((await cluster.view()).servers.map(({ lastIndex }) => lastIndex), [0, 0, 0, 0, 0]);
+  await cluster.play();
+  await cluster.answered(/^set x 5: ok \(committed at index \d+ after/);
+  await cluster.untilStates(Array(5).fill("x=5"));
+});
+
+test("without a leader the command line says why a command with its own tag was not sent", async (t) => {
   const { cluster } = await openCluster(t, { query: "?paused&seed=5" });
-  await cluster.propose("set x 5");
-  await cluster.answered(/^set x 5: .*no leader/);
+  await cluster.send("c1#1 set x 5");
+  await cluster.answered(/^c1#1 set x 5: .*no leader/);
   assert.deepEqual((await cluster.view()).servers.map(({ lastIndex }) => lastIndex), [0, 0, 0, 0, 0]);
 });
 
