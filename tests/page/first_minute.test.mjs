@@ -1,4 +1,4 @@
-// The introduction of a first visit: an election, a command, a crash, and what is left to try.
+// The introduction of a first visit: an election, a command, a crash, a read, and what is left to try.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -49,7 +49,7 @@ async function until(page, fits, said = []) {
 async function answer(page, name) {
   await read(page);
   await introduction(page).getByRole("button", { name }).click();
-  await advanceUntil(introduction(page).locator(".says", { hasText: "Is x=5 lost" }), { state: "detached" });
+  await advanceUntil(introduction(page).locator(".says", { hasText: "Is the value lost" }), { state: "detached" });
 }
 
 test("Next leads to a question that the run answers, and then to the stage with its actions", async (t) => {
@@ -61,16 +61,18 @@ test("Next leads to a question that the run answers, and then to the stage with 
     assert.equal(await page.locator(hidden).first().isVisible(), false, hidden);
   }
   const ring = await page.locator(".ring").boundingBox();
-  const said = await until(page, /Is x=5 lost/);
+  const said = await until(page, /Is the value lost/);
   const leader = leaderOf(await cluster.view());
   assert.match(said.join("\n"), new RegExp(`A majority voted for ${leader.id}, so`));
   assert.equal(leader.commitIndex, 2);
   await advanceUntil(page.locator(".sender.done"));
   await answer(page, "Yes");
-  const answers = await until(page, /x=5 is not lost/);
+  const answers = await until(page, /still reads 5/);
   const second = leaderOf(await cluster.view());
   assert.notEqual(second.id, leader.id);
-  assert.match(answers.at(-1), new RegExp(`^You said it is lost\\. .*${second.id} leads now`));
+  assert.match(answers.at(-2), new RegExp(`^${second.id} is the new leader`));
+  assert.match(answers.at(-1), /^You said it is lost\. The client still reads 5/);
+  assert.equal(await page.locator(".sender.done .callout-detail").last().textContent(), "read 5");
   assert.equal(await introduction(page).getByText("8 of 8").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
   await read(page);
@@ -84,7 +86,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2, "a second leader");
 });
 
-test("it moves from the first second on, goes on by itself up to its question, and can be paused", async (t) => {
+test("it moves from the first second on, goes on by itself up to each choice, and can be paused", async (t) => {
   const { page, cluster } = await openCluster(t, { before: (page) => page.clock.install() });
   const arcs = async () => (await arcOffsets(page)).join();
   const before = await arcs();
@@ -97,35 +99,40 @@ test("it moves from the first second on, goes on by itself up to its question, a
   await page.clock.runFor(60_000);
   assert.equal(await sentence(page, "nothing yet"), first);
   await page.getByRole("button", { name: "Play" }).click();
-  for (let seconds = 0; !/Is x=5 lost/.test(await sentence(page, "nothing yet")); seconds += 5) {
-    assert.ok(seconds < 90, "the question does not come");
-    await page.clock.runFor(5_000);
-  }
-  await page.clock.runFor(30_000);
-  assert.match(await sentence(page, "nothing yet"), /Is x=5 lost/);
+  const waitsAt = async (step) => {
+    for (let seconds = 0; !step.test(await sentence(page, "nothing yet")); seconds += 5) {
+      assert.ok(seconds < 45, `${step} does not come`);
+      await page.clock.runFor(5_000);
+    }
+    await page.clock.runFor(30_000);
+    assert.match(await sentence(page, "nothing yet"), step);
+  };
+  await waitsAt(/Be a client/);
+  await cluster.button("Set x to 5").click();
+  await waitsAt(/Is the value lost/);
   const { servers } = await cluster.view();
   assert.ok(servers.filter(({ commitIndex }) => commitIndex >= 2).length >= 1, JSON.stringify(servers));
 });
 
 test("Back shows a moment again, keys lead through, and Escape ends it", async (t) => {
   const { page, cluster } = await openCluster(t);
-  await until(page, /is the leader/);
+  await until(page, /ran out first/);
   const { timeUs } = await cluster.view();
-  await until(page, /sends a copy/);
+  await until(page, /copies it/);
   const says = (text) => introduction(page).locator(".says", { hasText: text });
   const shown = (text) => advanceUntil(says(text));
   // Going back needs no time, and a clock that advanced meanwhile would move the run away from the earlier moment.
   await page.keyboard.press("ArrowLeft");
-  await says("A client wants").waitFor();
+  await says("Be a client").waitFor();
   await page.keyboard.press("ArrowLeft");
-  await says("is the leader").waitFor();
+  await says("ran out first").waitFor();
   await cluster.until((view) => view.timeUs < timeUs + 5_000, "the run to return to the election");
   // From there it goes on as it went.
   await page.keyboard.press("Enter");
-  await shown("A client wants");
+  await shown("Be a client");
   await read(page);
   await page.keyboard.press("Space");
-  await shown("sends a copy");
+  await shown("copies it");
   await page.locator('[data-server="S2"]').click();
   await page.keyboard.press("Escape");
   await free(page, cluster);
@@ -139,19 +146,18 @@ test("each part appears with the sentence that names it, and the count of disks 
     client: ".sender",
     entry: ".log-row .entry",
     count: ".log-count",
-    unexplained: ".marks, .commit-mark, .applied-mark, .log-states",
+    unexplained: ".marks, .commit-mark, .applied-mark, .noop .entry-command",
   };
   const shown = async () => {
     const counts = await Promise.all(Object.values(parts).map((part) => page.locator(part).filter({ visible: true }).count()));
     return Object.keys(parts).filter((_, index) => counts[index] > 0).join(" ");
   };
   const steps = [
-    [/no leader yet/, ""],
-    [/candidate.*term 1/, "term"],
-    [/its followers/, "term follower"],
-    [/A client/, "term follower"],
-    [/no-op/, "term follower client entry count"],
-    [/Is x=5 lost/, "term follower client entry count"],
+    [/keep one value/, ""],
+    [/ran out first.*term 1/, "term"],
+    [/Be a client/, "term follower"],
+    [/copies it/, "term follower client entry count"],
+    [/Is the value lost/, "term follower client entry count"],
   ];
   for (const [index, [says, expected]] of steps.entries()) {
     await until(page, says);
@@ -180,13 +186,24 @@ for (const input of ["keyboard", "touch"]) {
         await goOn();
       }
     };
-    await goOnTo("Is x=5 lost");
+    // These steps wait for their button or a key. A tap on the ring does not send the request.
+    const act = async (text, name) => {
+      await goOnTo(text);
+      if (touch) await goOn();
+      await advance(page, 20_000, 100);
+      assert.equal(await says(text).count(), 1);
+      await (touch ? introduction(page).getByRole("button", { name }).tap() : page.keyboard.press("Enter"));
+      await advanceUntil(says(text), { state: "detached" });
+    };
+    await act("Be a client", "Set x to 5");
+    await goOnTo("Is the value lost");
     for (const key of ["Enter", "Space", "ArrowRight", "3"]) await goOn(key);
     await advance(page, 20_000, 100);
-    assert.equal(await says("Is x=5 lost").count(), 1);
+    assert.equal(await says("Is the value lost").count(), 1);
     assert.deepEqual(await violations(page), []);
     await (touch ? introduction(page).getByRole("button", { name: "No", exact: true }).tap() : page.keyboard.press("2"));
-    await advanceUntil(introduction(page).getByText("7 of 8"));
+    await advanceUntil(introduction(page).getByText("6 of 8"));
+    await act("Ask it", "Read x");
     await goOnTo("You are right");
     await advance(page, 20_000, 100);
     assert.deepEqual(await violations(page), []);
@@ -236,8 +253,8 @@ test("a link, an address that asks for a cluster and a frame show it at once", a
 for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a small window", { width: 800, height: 580 }]]) {
   test(`on ${name} the ring, the sentence, the buttons and the logs are in sight together`, async (t) => {
     const { page } = await openCluster(t, { context: { viewport, reducedMotion: "reduce" } });
-    await until(page, /no-op/);
-    for (const part of [page.locator(".ring"), page.locator(".sender rect"), introduction(page).locator(".says"), next(page), page.locator(".logs")]) {
+    await until(page, /copies it/);
+    for (const part of [page.locator(".ring"), page.locator(".sender .plate"), introduction(page).locator(".says"), next(page), page.locator(".logs")]) {
       const { x, y, width, height } = await part.boundingBox();
       assert.ok(x >= 0 && y >= 0 && x + width <= viewport.width && y + height <= viewport.height, `${part}: ${x} ${y} ${width} ${height}`);
     }

@@ -11,6 +11,7 @@ import { soon } from "./harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=33" };
 const line = (page) => page.getByRole("textbox", { name: "Command" });
+const requests = (page) => page.locator(".sender .callout-title").allTextContents();
 const unfocus = (page) => page.evaluate(() => document.activeElement.blur());
 const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent.trim());
 
@@ -151,11 +152,10 @@ test("a key that is held down acts once, and steps again and again", async (t) =
   await cluster.stop();
   await unfocus(page);
   // Enter in the line, and on a button.
-  const { lastIndex } = leaderOf(await cluster.view());
   await line(page).fill("set x 5");
   await press({ key: "Enter", code: "Enter", repeats: 9 });
-  await cluster.until((view) => leaderOf(view).lastIndex > lastIndex, "the entry");
-  assert.equal(leaderOf(await cluster.view()).lastIndex, lastIndex + 1);
+  await cluster.answered(/^set x 5: /);
+  assert.deepEqual(await requests(page), ["c1: set x 5"]);
   await page.getByRole("region", { name: "Selection" }).getByRole("button", { name: "Restart S2" }).focus();
   await press({ key: "Enter", code: "Enter", repeats: 9 });
   await cluster.until((view) => cluster.server(view, "S2").role !== "stopped", "S2 to start");
@@ -197,7 +197,7 @@ test("events without what they are about are ignored, thousands of them", async 
 
 test("the Enter that ends a word of an input method sends nothing", async (t) => {
   const { page, cluster, press } = await openStill(t, { ...FAST, panels: true });
-  const { lastIndex } = leaderOf(await cluster.view());
+  const before = await cluster.view();
   // Safari says the word's end first, and then this.
   const late = (field, more = {}) =>
     field.evaluate((field, more) => field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", keyCode: 229, bubbles: true, cancelable: true, ...more })), more);
@@ -211,9 +211,9 @@ test("the Enter that ends a word of an input method sends nothing", async (t) =>
   await session.send("Input.insertText", { text: "设置" });
   await late(line(page));
   assert.equal(await line(page).inputValue(), "set x 设置");
-  assert.equal(leaderOf(await cluster.view()).lastIndex, lastIndex);
+  assert.equal((await cluster.view()).digest, before.digest);
   await press(enter);
-  await cluster.until((view) => leaderOf(view).lastIndex === lastIndex + 1, "the entry");
+  await soon(() => requests(page), ["c1: set x 设置"]);
 
   const { digest } = await cluster.view();
   await unfocus(page);
@@ -259,9 +259,9 @@ test("the space bar plays and pauses after a click, and presses what Tab has rea
   await cluster.button("Inspect").click();
   await line(page).fill("set x 5");
   await cluster.button("Send a command").click();
-  await cluster.until((view) => leaderOf(view).lastIndex === lastIndex + 2, "the second entry");
+  await cluster.answered(/^set x 5: /);
   await page.keyboard.press(" ");
-  await cluster.until((view) => view.playing, "playing");
+  await cluster.until((view) => view.playing && leaderOf(view).lastIndex === lastIndex + 2, "playing, and the second entry");
   await cluster.stop();
   // So does a dialog that was opened by a click.
   await cluster.button("Keys").click();

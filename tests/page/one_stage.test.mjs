@@ -31,6 +31,15 @@ async function assertInSight(page, locator, when) {
   assert.ok(x >= 0 && y >= 0 && x + width <= window.width + 1 && y + height <= window.height + 1, `${when}: ${locator} is out of sight`);
 }
 
+async function writeInIntroduction(page) {
+  const write = page.getByRole("button", { name: "Set x to 5" });
+  await advanceUntil(write);
+  // A press in the first 700 ms of a step is ignored.
+  await advance(page, 720);
+  await write.click();
+  await advanceUntil(page.locator(".introducing .log-row .entry").first());
+}
+
 async function openDemonstration(page) {
   await advanceUntil(page.locator(".choices"));
   await page.locator(".choices button").first().click();
@@ -41,7 +50,7 @@ async function openDemonstration(page) {
 
 /** The query of each use with a cluster, and the way to its text. */
 const USES = {
-  "the introduction": ["", (page) => advanceUntil(page.locator(".introducing .log-row .entry").first())],
+  "the introduction": ["", writeInIntroduction],
   "free play": [DIVERGED, (page) => page.locator(".narration").waitFor()],
   "a lesson": ["?lesson=figure-8", (page) => advanceUntil(page.locator(".lesson-card"))],
   "a challenge": ["?challenge=majority-lost", (page) => advanceUntil(page.locator(".goals"))],
@@ -122,7 +131,7 @@ test("Inspect removes no action and changes no symbol", async (t) => {
       .evaluateAll((parts) => parts.map((part) => `${part.getAttribute("class").replace(" large", "")} ${getComputedStyle(part).fill}`))),
   });
   const before = await shown();
-  assert.deepEqual(before.actions, ["Send a command", "Crash the leader", "Heal the network"]);
+  assert.deepEqual(before.actions, ["Send a command", "Read", "Crash the leader", "Heal the network"]);
   await cluster.button("Inspect").click();
   await page.locator('[data-panel="events"]').waitFor();
   await settled(page);

@@ -140,7 +140,7 @@ test("the introduction goes back where no panel can be fetched", async (t) => {
   await advanceUntil(introduction.getByText("asks the others to vote"));
   await page.keyboard.press("ArrowLeft");
   await advanceUntil(introduction.getByText("asks the others to vote"), { state: "detached" });
-  await advanceUntil(introduction.getByText("is the leader"));
+  await advanceUntil(introduction.getByText("so it leads"));
   await cluster.leader();
 });
 

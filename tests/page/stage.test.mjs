@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
 import { leaderOf } from "./harness/cluster.mjs";
-import { advance, advanceUntil } from "./harness/frames.mjs";
+import { advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { DIVERGED, LED } from "./harness/scenes.mjs";
 import { soon } from "./harness/soon.mjs";
 import { card, centre, counts, openStage, sentence } from "./harness/stage.mjs";
@@ -24,10 +24,11 @@ test("the screen has few controls and words, large text and a large ring, also a
 });
 
 test("the bar sends a command, crashes the leader and restarts it, at the automatic pace", async (t) => {
-  const { page, cluster } = await openStage(t, LED);
+  // With this seed, the election after the crash has one candidate.
+  const { page, cluster } = await openStage(t, "?servers=5&seed=5&at=600");
   const old = await cluster.leader();
   await cluster.button("Send a command").click();
-  await soon(() => page.locator(".sender").textContent(), "Client: waitingx=1");
+  await soon(() => page.locator(".sender text").allTextContents(), ["c1: set x 1", `waiting for ${old.id}`], passing(page));
   await advanceUntil(page.locator(`.glyph.term-${old.term} .cargo`, { hasText: "x=1" }).first());
   await advanceUntil(page.locator(".sender.done"));
   await cluster.untilStates(Array(5).fill("x=1"));
