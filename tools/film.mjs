@@ -12,16 +12,19 @@ const { GIFEncoder, applyPalette, quantize } = gifenc;
 export const FILM = "stage.gif";
 
 const SIZE = { width: 1024, height: 600 };
-const QUERY = "?servers=5&seed=4&at=600&theme=light";
+const QUERY = "?servers=5&seed=5&at=600&theme=light";
 const FRAME_MS = 80;
 /** The palette index of a pixel that has not changed since the last frame. */
 const UNCHANGED = 255;
 
 /**
- * The buttons that are pressed, each with the time for which the film then runs, in milliseconds.
- * @type {[name: string, ms: number][]}
+ * The buttons that are pressed, each with a selector and the text that ends its scene.
+ * @type {[name: string, selector: string, text: string][]}
  */
-const SCENES = [["Send a command", 5600], ["Crash the leader", 10_400]];
+const SCENES = [["Send a command", ".sender", "done"], ["Crash the leader", ".narration", "is leader of term"], ["Read", ".sender", "read 1"]];
+/** The number of frames for which the film runs on after a scene. */
+const FRAMES_AFTER_SCENE = 32;
+const MAX_FRAMES = 600;
 
 /**
  * Plays one frame, CSS animations included, and returns its pixels as RGBA.
@@ -76,9 +79,12 @@ export async function film(browser, url) {
     await page.locator(".tl-strip").waitFor();
     await fontsAreThere(page);
     const frames = [];
-    for (const [name, ms] of SCENES) {
-      await page.getByRole("button", { name }).click();
-      for (let elapsed = 0; elapsed < ms; elapsed += FRAME_MS) frames.push(await nextFrame(page));
+    for (const [name, selector, text] of SCENES) {
+      await page.getByRole("button", { name, exact: true }).click();
+      do {
+        if (frames.push(await nextFrame(page)) > MAX_FRAMES) throw new Error(`“${text}” did not follow “${name}”`);
+      } while (await page.locator(selector, { hasText: text }).count() === 0);
+      for (let frame = 0; frame < FRAMES_AFTER_SCENE; frame += 1) frames.push(await nextFrame(page));
     }
     return encode(frames);
   } finally {

@@ -64,7 +64,7 @@ test("a partition shows who can commit, and a client that retries changes sides"
   assert.equal(side(await place()), minority);
   await advanceUntil(client.getByText("done"));
   assert.equal(side(await place()), -minority);
-  await soon(texts(page, ".stored.old > text"), ["x = – old", "x = – old"], passing(page));
+  await soon(texts(page, ".stored.old > text"), ["x = –", "x = –"], passing(page));
 });
 
 test("a stale read is told, announced and explained, with links to servers and entries", async (t) => {
@@ -85,6 +85,15 @@ test("a stale read is told, announced and explained, with links to servers and e
   await cluster.button("Inspect").click();
   await page.locator("button[data-panel=clients]").click();
   await soon(() => page.locator(".history-verdict").innerText(), `Not linearizable: ${told}`);
+});
+
+test("a reload ends a client's wait with an unknown outcome, and the run opens with its reads", async (t) => {
+  const { page, cluster } = await openStage(t, "?servers=5&seed=4&paused");
+  await cluster.button("Send a command").click();
+  await cluster.button("Read").click();
+  await page.reload();
+  await soon(clients(page), ["c1: set x 1", "outcome unknown", "c2: get x", "outcome unknown"]);
+  assert.equal(await page.getByRole("textbox", { name: "Command" }).getAttribute("placeholder"), "set x 2");
 });
 
 test("New run can make reads unsafe, and the bar keeps its size with two faults", async (t) => {

@@ -165,7 +165,7 @@ impl StageTools {
         let parts = match scene {
             None => Parts::ALL,
             Some(_) if *run.panels_open => Parts::USED,
-            Some(scene) => scene.service,
+            Some(scene) => scene.service.clone(),
         };
         if let Some(wrong_answer) = self.service.refresh(run.session.world(), parts) {
             self.live_region.announce(&wrong_answer.sentence);

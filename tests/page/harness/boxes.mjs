@@ -6,7 +6,7 @@ import { settled } from "./activity.mjs";
 /** The parts whose places are kept, by what they are called there. */
 const PARTS = {
   head: ".head", notices: ".notices", narration: ".narration", stage: ".stage", text: ".texts",
-  logs: ".logs", "log rows": ".log-scroller", states: ".log-states", side: ".side", "side tabs": ".side > .tabs",
+  logs: ".logs", "log rows": ".log-scroller", side: ".side", "side tabs": ".side > .tabs",
   bottom: ".bottom", "bottom tabs": ".bottom > .tabs", strip: ".strip", deck: ".deck", command: ".command",
   diagram: ".dg-field", inspector: ".inspector", actions: ".action-bar", card: ".stage-card", legend: ".legend",
   dialog: "dialog[open]", presenter: ".presenter",

@@ -5,8 +5,9 @@ use raftglass_input as typed;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, Kind, ServerId, Term};
 use raftglass_script::script::{
-    Asker, ClientOutcome, Comparison, Condition, DiskState, Event, Fact, Header, Line, LogEntry, MessageName,
-    MessageVerb, Number, Operator, Pattern, PeerNumber, Script, ServerSelector, ServerStatus, Step, Wait,
+    Asker, ClientOutcome, Comparison, Condition, DiskState, Event, Fact, Header, HistoryStatus, Line,
+    LogEntry, MessageName, MessageVerb, Number, Operator, Pattern, PeerNumber, Script, ServerSelector,
+    ServerStatus, Step, Wait,
 };
 use raftglass_sim::{Action, Invariant, Micros, Place, Setup};
 

@@ -67,9 +67,9 @@ pub struct Exchange {
     pub sent: Micros,
     /// Position of the request among all requests and answers of the run.
     pub position: u64,
-    /// The server that answered, or else the one that got the request first.
+    /// The server that got the request first.
     pub server: ServerId,
-    /// The request's log entry, if it has one and that is known.
+    /// The log entry of a proposal.
     pub entry: Option<EntryId>,
     /// The answer, if the client has one.
     pub reply: Option<Reply>,
@@ -83,6 +83,10 @@ pub struct Reply {
     pub answer: Answer,
     /// Virtual time at which the client got the answer.
     pub at: Micros,
+    /// The server that answered.
+    pub server: ServerId,
+    /// The log entry that the server answered for, if there is one and it is known.
+    pub entry: Option<EntryId>,
     /// Position of the answer among all requests and answers of the run.
     pub position: u64,
 }
@@ -257,8 +261,13 @@ fn exchanges<'a>(events: impl Iterator<Item = &'a Event>) -> (Vec<Exchange>, boo
             EventKind::Answered(answer) => {
                 let exchange = numbers.get(origin).and_then(|number| exchanges.get_mut(*number));
                 if let Some(exchange) = exchange.filter(|exchange| exchange.reply.is_none()) {
-                    (exchange.server, exchange.entry) = (*server, *entry);
-                    exchange.reply = Some(Reply { answer: answer.clone(), at: *at, position });
+                    exchange.reply = Some(Reply {
+                        answer: answer.clone(),
+                        at: *at,
+                        server: *server,
+                        entry: *entry,
+                        position,
+                    });
                 }
             }
         }

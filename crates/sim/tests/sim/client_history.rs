@@ -4,7 +4,7 @@ use raftglass_node::kv::ClientId;
 use raftglass_script::script::{Script, run};
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{
-    Action, ClientSettings, Generator, HistoryVerdict, Micros, Place, Setup, WhyUnchecked, World,
+    Action, ClientSettings, Generator, HistoryVerdict, LegOutcome, Micros, Place, Setup, WhyUnchecked, World,
 };
 
 fn world(lines: &str) -> World {
@@ -52,7 +52,7 @@ fn tolerated_faults_never_give_a_wrong_answer() {
         let verdict = world.check_client_history();
         assert_eq!(verdict.wrong, [], "seed {seed}");
         checked += usize::from(verdict.unchecked.is_none());
-        let is_read = |fate| matches!(fate, raftglass_sim::LegOutcome::Read { .. });
+        let is_read = |fate| matches!(fate, LegOutcome::Read { .. });
         reads += world.journeys().filter(|journey| journey.legs.iter().any(|leg| is_read(leg.fate))).count();
     }
     assert!(checked >= 140 && reads >= 1_000, "{checked} runs were checked, with {reads} reads by clients");
@@ -84,7 +84,7 @@ fn stale_read_names_the_answer_that_it_contradicts() {
     let before = wrong.before.as_ref().expect("an earlier answer");
     assert_eq!((wrong.request.revealed_value(), wrong.request.server.number()), (Some(Some("5")), 3));
     assert_eq!((before.client, before.revealed_value()), (Some(ClientId(1)), Some(Some("7"))));
-    assert_eq!(before.entry.map(|entry| entry.index.0), Some(3));
+    assert_eq!(before.reply.as_ref().and_then(|reply| Some(reply.entry?.index.0)), Some(3));
     assert_eq!(wrong.others.iter().map(|other| other.command.to_string()).collect::<Vec<_>>(), ["set x 5"]);
 }
 

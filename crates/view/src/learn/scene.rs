@@ -3,8 +3,9 @@
 use crate::common::views::LogView;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Index, ServerId, ServerSet};
-use raftglass_script::script::{Challenge, Detail, Line, Step, Subject};
+use raftglass_script::script::{Challenge, Condition, Detail, Fact, Line, Step, Subject};
 use raftglass_sim::{Action, MessageId, World};
+use std::slice;
 
 /// The picture that goes with a task's text.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -52,7 +53,8 @@ impl Scene {
         };
         let details: Vec<Detail> = Detail::ALL.iter().copied().filter(is_shown).collect();
         let values = if details.contains(&Detail::Values) { Values::OnceUsed } else { Values::Hidden };
-        let service = Parts { values, clients: Clients::Recent };
+        let service =
+            Parts { key: only_key(lines), values, clients: Clients::Recent, explains_restarts: false };
         Scene { has_logs: has_commands(lines), details, service, ..Scene::default() }
     }
 
@@ -132,6 +134,22 @@ fn mentions(lines: &[Line], words: [&str; 2]) -> bool {
     })
 }
 
+/// Returns the key that the script's answers and expectations are about, unless they name none or several.
+fn only_key(lines: &[Line]) -> Option<String> {
+    let conditions = lines.iter().flat_map(|line| match line {
+        Line::Guess { when: Condition::And(all), .. }
+        | Line::Step { step: Step::Expect(Condition::And(all)), .. } => &all[..],
+        Line::Guess { when, .. } | Line::Step { step: Step::Expect(when), .. } => slice::from_ref(when),
+        _ => &[],
+    });
+    let mut keys = conditions.filter_map(|condition| match condition {
+        Condition::Servers(_, Fact::Key { key, .. }) => Some(key),
+        _ => None,
+    });
+    let first = keys.next()?;
+    keys.all(|key| key == first).then(|| first.clone())
+}
+
 fn has_show(lines: &[Line]) -> bool {
     lines.iter().any(|line| matches!(line, Line::Show(_)))
 }
@@ -184,6 +202,13 @@ mod tests {
             scene(&format!("{show}\nwait 1ms\n> y"), ""),
             Scene { has_logs: true, ..Scene::default() }
         );
+    }
+
+    #[test]
+    fn a_lesson_about_one_key_shows_that_key() {
+        let key = |lines| scene(lines, "").service.key;
+        assert_eq!(key("expect S1 leader and S2 key x none\n> y"), Some("x".into()));
+        assert_eq!(key("expect S2 key x none\nexpect S2 key y none\n> y"), None);
     }
 
     #[test]

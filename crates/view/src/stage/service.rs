@@ -16,7 +16,7 @@ pub use sides::Side;
 pub use values::{DEFAULT_KEY, ValueState, ValueView, earlier_values};
 pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
 
-use crate::common::views::{self, RoleView};
+use crate::common::views::{self, RoleView, ServerView};
 use crate::panels::network::partition::Groups;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::World;
@@ -24,10 +24,14 @@ use raftglass_text::Label;
 use raftglass_text::stage::service as text;
 
 /// The parts of the service that a picture includes.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Parts {
+    /// The key whose values are shown, or `None` for the one that was last changed or read.
+    pub key: Option<String>,
     pub values: Values,
     pub clients: Clients,
+    /// Whether a restarted server says what it waits for. A lesson may ask that.
+    pub explains_restarts: bool,
 }
 
 /// Determines when the servers show their values.
@@ -43,15 +47,17 @@ pub enum Values {
 
 impl Parts {
     /// The parts of the default screen and of the introduction.
-    pub const ALL: Parts = Parts { values: Values::Always, clients: Clients::Recent };
+    pub const ALL: Parts =
+        Parts { key: None, values: Values::Always, clients: Clients::Recent, explains_restarts: true };
     /// The parts of a challenge and of an exported picture, which need not be about values.
-    pub const USED: Parts = Parts { values: Values::OnceUsed, clients: Clients::Recent };
+    pub const USED: Parts =
+        Parts { key: None, values: Values::OnceUsed, clients: Clients::Recent, explains_restarts: true };
 }
 
 /// The view model of the service.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ServiceView {
-    /// The key that was last changed or read.
+    /// The key whose values are shown.
     pub key: String,
     /// The value of `key` on each server, or none if values are hidden.
     pub values: Vec<ValueView>,
@@ -69,8 +75,11 @@ pub struct ServiceView {
     groups: Groups,
     /// The groups between which a boundary is drawn.
     drawn_groups: Groups,
+    leaders: ServerSet,
     /// The servers that have a caption even outside an election.
     captioned: ServerSet,
+    /// The servers whose caption names a fault after their role.
+    long_captions: ServerSet,
 }
 
 impl ServiceView {
@@ -78,7 +87,7 @@ impl ServiceView {
     pub fn of(world: &World, parts: Parts) -> ServiceView {
         let key = values::latest_key(world);
         let has_values = parts.values == Values::Always || parts.values == Values::OnceUsed && key.is_some();
-        let key = key.unwrap_or_else(|| DEFAULT_KEY.to_owned());
+        let key = parts.key.or(key).unwrap_or_else(|| DEFAULT_KEY.to_owned());
         let values = if has_values { values::of(world, &key) } else { Vec::new() };
         let (clients, more_clients) = clients::of(world, parts.clients);
         let is_unchecked = || world.check_client_history().unchecked.is_some();
@@ -87,9 +96,10 @@ impl ServiceView {
             (clients.iter().any(|client| client.has_read) && is_unchecked()).then_some(text::UNCHECKED),
         ];
         let (groups, servers) = (Groups::of(world), || views::on_the_ring(world));
+        let has_fault = |view: &ServerView| view.cut_off || view.paused || view.frozen || view.disk_lies;
         ServiceView {
             key,
-            rebuilding: values::rebuilding(world, &values),
+            rebuilding: values::rebuilding(world, &values).filter(|_| parts.explains_restarts),
             values,
             clients,
             more_clients,
@@ -98,10 +108,11 @@ impl ServiceView {
             notes: notes.into_iter().flatten().collect(),
             drawn_groups: groups.drawn(views::cut_off(world)),
             groups,
-            captioned: (servers()
-                .filter(|view| view.standing != RoleView::Follower || view.cut_off || view.paused))
-            .map(|view| view.id)
-            .collect(),
+            leaders: servers().filter(|view| view.standing == RoleView::Leader).map(|view| view.id).collect(),
+            long_captions: servers().filter(has_fault).map(|view| view.id).collect(),
+            captioned: (servers().filter(|view| view.standing != RoleView::Follower || has_fault(view)))
+                .map(|view| view.id)
+                .collect(),
         }
     }
 

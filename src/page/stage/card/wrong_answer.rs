@@ -41,7 +41,7 @@ fn row(bar: &Bar, on: &Callback<Msg>) -> Html {
                     Button { class: "quiet", ..Button::new(text::entry(index), Msg::Select(Selection::Entry(holder, index))) }.view(on)
                 }
                 Some((index, None)) => html! { <span>{ text::entry(index) }</span> },
-                None => html! { <span>{ text::NO_ENTRY }</span> },
+                None => html! { <span>{ bar.is_read.then_some(text::NO_ENTRY.as_str()) }</span> },
             } }
         </li>
     }

@@ -56,7 +56,9 @@ fn a_disabled_action_has_the_reason_that_applies() {
     let (cluster, server) = (Subject::Cluster, |number| Subject::Server(id(number)));
     for (script, subject, name, expected) in [
         ("raftglass", cluster, "Crash the leader", Some(text::NO_LEADER)),
-        ("raftglass", cluster, "Send a command", Some(text::NO_LEADER)),
+        ("raftglass", cluster, "Send a command", None),
+        ("raftglass", cluster, "Read", None),
+        ("raftglass local-reads=on", server(2), "Read from S2", None),
         ("raftglass servers=1\nelect S1", cluster, "Partition the network", Some(text::ONE_SERVER)),
         ("elect S1", cluster, "Partition the network", None),
         ("elect S1", cluster, "Heal the network", Some(text::NETWORK_IS_WHOLE)),

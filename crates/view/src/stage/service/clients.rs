@@ -189,6 +189,8 @@ impl Source<'_> {
             Err(CommandState::Waiting) if is_redirected => text::WILL_RETRY.to_string(),
             Err(CommandState::Waiting) => text::waiting_for(server),
             Ok(Answer::Stale { .. }) | Err(CommandState::Unknown) => text::UNKNOWN.to_string(),
+            // The leader may also have crashed.
+            Err(_) if matches!(self, Source::Read(_)) => text::answer(None),
             Ok(_) | Err(_) => text::REFUSED.to_string(),
         };
         let is_wrong = answer.is_ok()

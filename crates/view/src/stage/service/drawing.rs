@@ -2,6 +2,7 @@
 
 use super::outlines::{around_points, pair, rounded};
 use super::placement::{Anchor, Area, Space};
+use super::values::ABSENT;
 use super::{ClientView, ServiceView, Side, ValueState, ValueView};
 use crate::common::shape::{Shape, lines_of};
 use crate::panels::network::partition::boundaries;
@@ -18,7 +19,7 @@ const LINE_HEIGHT: i32 = 18;
 const PADDING: f64 = 8.0;
 
 /// The width of regular text relative to bold text.
-const REGULAR: f64 = 0.9;
+const REGULAR: f64 = 0.94;
 
 /// Maximum width of a note's line, in the units of [`lines_of`].
 const NOTE_WIDTH: usize = 28;
@@ -26,8 +27,8 @@ const NOTE_WIDTH: usize = 28;
 /// The number of sides whose counts get a place before the clients do.
 const MAIN_SIDES: usize = 2;
 
-/// The width of a caption that has only a role, in CSS pixels.
-const SHORT_CAPTION: f64 = 72.0;
+/// The width of a caption that names a fault, relative to the usual space of a caption.
+const LONG_CAPTION: f64 = 1.35;
 
 /// The distance by which the tint of a side extends beyond its servers' discs, in CSS pixels.
 const TINT_MARGIN: f64 = 18.0;
@@ -55,7 +56,13 @@ impl Drawing {
         let boundary = if let [line] = lines[..] { Some(line) } else { None };
         let mut layout = Layout {
             service,
-            space: Space { ring, captions: captions(service, ring), boundary, taken: Vec::new() },
+            space: Space {
+                ring,
+                captions: captions(service, ring),
+                boundary,
+                busy_links: busy_links(service, ring),
+                taken: Vec::new(),
+            },
         };
         let values = service.values.iter().filter_map(|view| layout.value(view)).collect();
         let (labels, clients) = layout.labels_and_clients();
@@ -121,6 +128,7 @@ impl Layout<'_> {
         let server = ring.servers.get(view.server.position())?;
         let (class, label) = match view.state {
             ValueState::Current => ("stored", view.label.clone()),
+            ValueState::Old if view.label.ends_with(ABSENT) => ("stored old", view.label.clone()),
             ValueState::Old => ("stored old", format!("{} {}", view.label, text::OLD)),
             ValueState::Rebuilding => ("stored rebuilding", view.label.clone()),
             ValueState::Empty => ("stored empty", String::new()),
@@ -250,6 +258,20 @@ impl Layout<'_> {
     }
 }
 
+/// Returns the paths of the messages from each leader to the servers on its side.
+fn busy_links(service: &ServiceView, ring: &Ring) -> Vec<(Point, Point)> {
+    let mut links = Vec::new();
+    for group in service.groups.iter() {
+        for leader in group.iter().filter(|server| service.leaders.contains(*server)) {
+            let at =
+                |follower: ServerId, share| ring.on_the_way(leader.position(), follower.position(), share);
+            let followers = group.iter().filter(|server| *server != leader);
+            links.extend(followers.filter_map(|follower| at(follower, 0.0).zip(at(follower, 1.0))));
+        }
+    }
+    links
+}
+
 fn key(origin: Origin) -> String {
     match origin {
         Origin::Proposal(request) => request.to_string(),
@@ -266,8 +288,8 @@ fn captions(service: &ServiceView, ring: &Ring) -> Vec<(Area, bool)> {
     let area = |(id, (centre, caption)): (ServerId, (&Point, &Caption))| {
         let (from, to) = ring.caption(centre, *caption);
         let (mut area, is_shown) = (Area::between(&from, &to), service.captioned.contains(id));
-        if !is_shown {
-            area.size.x = area.size.x.min(SHORT_CAPTION);
+        if service.long_captions.contains(id) {
+            area.size.x *= LONG_CAPTION;
         }
         (area, is_shown)
     };

@@ -13,9 +13,14 @@ const GAP: f64 = 4.0;
 /// The preferred length of the line from a label to its server, in CSS pixels.
 const LINE_LENGTH: f64 = 26.0;
 
+/// The size of an entry in flight at scale 1, in CSS pixels.
+const ENTRY_SIZE: Point = Point { x: 48.0, y: 28.0 };
+
 // The costs of a place's flaws, in CSS pixels of distance from the preferred place.
-const COVERS_LINK: f64 = 45.0;
-const COVERS_SPARE_CAPTION: f64 = 30.0;
+const COVERS_LINK: f64 = 20.0;
+const MEETS_ENTRIES: f64 = 200.0;
+const NEARER_TO_OTHERS: f64 = 45.0;
+const COVERS_SPARE_CAPTION: f64 = 120.0;
 const LINE_CROSSES_SOMETHING: f64 = 90.0;
 const COVERS_CAPTION: f64 = 400.0;
 const TOUCHES_BOUNDARY: f64 = 250.0;
@@ -43,6 +48,8 @@ pub(super) struct Space<'a> {
     pub(super) captions: Vec<(Area, bool)>,
     /// The line between the two sides of a partition.
     pub(super) boundary: Option<(Point, Point)>,
+    /// The links on which a leader sends entries.
+    pub(super) busy_links: Vec<(Point, Point)>,
     pub(super) taken: Vec<Area>,
 }
 
@@ -101,6 +108,12 @@ impl Space<'_> {
         for (number, server) in servers.iter().enumerate() {
             servers.iter().take(number).for_each(|other| add(area.is_crossed(server, other), COVERS_LINK));
         }
+        let [x, y] = [(area.size.x, ENTRY_SIZE.x), (area.size.y, ENTRY_SIZE.y)]
+            .map(|(own, entry)| own + entry * self.ring.scale());
+        let reached_by_entries = Area { size: Point { x, y }, ..*area };
+        for (from, to) in &self.busy_links {
+            add(reached_by_entries.is_crossed(from, to), MEETS_ENTRIES);
+        }
         for (caption, is_shown) in &self.captions {
             add(area.overlaps(caption), if *is_shown { COVERS_CAPTION } else { COVERS_SPARE_CAPTION });
         }
@@ -125,7 +138,7 @@ impl Space<'_> {
                 Some(((from, to), own)) => {
                     add(offset(&from, &to, &area.centre) * offset(&from, &to, own) < 0.0, ON_OTHER_SIDE);
                     add(area.straddles(&from, &to), TOUCHES_BOUNDARY);
-                    add(!nearest.is_some_and(is_own), COVERS_LINK);
+                    add(!nearest.is_some_and(is_own), NEARER_TO_OTHERS);
                 }
                 None => add(!nearest.is_some_and(is_own), ON_OTHER_SIDE),
             }

@@ -11,6 +11,9 @@ use raftglass_text::stage::service as text;
 /// The key that the bar's commands use, and that is shown before any other is used.
 pub const DEFAULT_KEY: &str = "x";
 
+/// Stands for the value of a key that does not exist.
+pub(super) const ABSENT: &str = "–";
+
 /// Maximum number of entries that are searched for the latest key.
 const MAX_ENTRIES_SEARCHED: usize = 32;
 
@@ -102,7 +105,7 @@ pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
 }
 
 fn label(key: &str, value: Option<&str>) -> String {
-    format!("{} = {}", shortened(key, MAX_KEY), shortened(value.unwrap_or("–"), MAX_VALUE))
+    format!("{} = {}", shortened(key, MAX_KEY), shortened(value.unwrap_or(ABSENT), MAX_VALUE))
 }
 
 /// Returns the first server whose value is not rebuilt yet, and what it waits for.

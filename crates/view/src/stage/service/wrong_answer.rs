@@ -1,6 +1,6 @@
 //! A wrong answer to a client, and the requests that show why it is wrong, as bars over time.
 
-use raftglass_node::kv::ClientId;
+use raftglass_node::kv::{ClientId, Command};
 use raftglass_raft::{Index, ServerId};
 use raftglass_sim::{Exchange, Micros, Server, World, WrongAnswer};
 use raftglass_text::Sentence;
@@ -30,8 +30,9 @@ pub struct Bar {
     pub interval: String,
     pub is_answered: bool,
     pub is_wrong: bool,
+    pub is_read: bool,
     pub server: ServerId,
-    /// The index of the request's log entry, and a server that still has the entry.
+    /// The index of the request's log entry if that is known, and a server that still has the entry.
     pub entry: Option<(Index, Option<ServerId>)>,
 }
 
@@ -57,7 +58,9 @@ impl WrongAnswerView {
         let percent =
             |position: u64| 100 * ends().filter(|end| *end < position).count() / (ends().count() - 1);
         let bar = |exchange: &&Exchange| {
-            let Exchange { client, command, reply, server, entry, .. } = exchange;
+            let Exchange { client, command, reply, .. } = exchange;
+            let (server, entry) =
+                reply.as_ref().map_or((exchange.server, exchange.entry), |reply| (reply.server, reply.entry));
             let seconds = |at: Micros| raftglass_text::seconds(at.0);
             Bar {
                 label: format!(
@@ -72,14 +75,15 @@ impl WrongAnswerView {
                 ),
                 is_answered: reply.is_some(),
                 is_wrong: **exchange == wrong.request,
-                server: *server,
+                server,
+                is_read: matches!(command, Command::Get { .. }),
                 entry: entry.map(|entry| {
                     let holds = |server: &&Server| {
                         server.raft().map_or(server.disk().durable().log(), |raft| raft.log()).contains(entry)
                     };
                     (
                         entry.index,
-                        world.server(*server).into_iter().chain(world.servers()).find(holds).map(Server::id),
+                        world.server(server).into_iter().chain(world.servers()).find(holds).map(Server::id),
                     )
                 }),
             }
