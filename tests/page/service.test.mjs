@@ -37,7 +37,7 @@ test("a command waits through an election, is read back, and is rebuilt after a 
 
   await page.reload();
   await soon(values(page), Array(5).fill("x = ?"));
-  await page.locator(".remark", { hasText: "value not rebuilt" }).waitFor();
+  await page.locator(".remark", { hasText: "restartedno commit known yet" }).waitFor();
   await soon(values(page), Array(5).fill("x = 2"), passing(page));
   assert.deepEqual(await texts(page, ".stored .earlier")(), Array(5).fill("x = 1"));
 });

@@ -203,6 +203,12 @@ impl Findings {
 impl WrongAnswer {
     /// Describes the answer at the position `moment`, given all requests on its key.
     fn at(moment: u64, exchanges: &[Exchange]) -> Option<WrongAnswer> {
+        let as_of_then = |exchange: &Exchange| Exchange {
+            reply: exchange.reply.clone().filter(|reply| reply.position <= moment),
+            ..exchange.clone()
+        };
+        let exchanges: Vec<Exchange> =
+            exchanges.iter().take_while(|exchange| exchange.position < moment).map(as_of_then).collect();
         let request = exchanges.iter().find(|exchange| exchange.answered() == Some(moment))?;
         let is_before = |exchange: &Exchange, position| exchange.answered().is_some_and(|at| at < position);
         let earlier = || exchanges.iter().filter(|exchange| is_before(exchange, request.position));
@@ -212,19 +218,16 @@ impl WrongAnswer {
         let source =
             earlier().rfind(|other| other.may_write() && other.revealed_value() == request.revealed_value());
         let since = before.map_or(0, |before| before.position);
-        let overlapping = exchanges.iter().rev().filter(|other| {
-            other.may_write() && other.position < moment && !is_before(other, since) && Some(*other) != source
-        });
+        let overlapping = exchanges
+            .iter()
+            .rev()
+            .filter(|other| other.may_write() && !is_before(other, since) && Some(*other) != source);
         let others =
             source.into_iter().chain(overlapping).filter(|other| *other != request && Some(*other) != before);
-        let as_of_then = |other: &Exchange| Exchange {
-            reply: other.reply.clone().filter(|reply| reply.position < moment),
-            ..other.clone()
-        };
         Some(WrongAnswer {
             request: request.clone(),
             before: before.cloned(),
-            others: others.take(MAX_INVOLVED - 2).map(as_of_then).collect(),
+            others: others.take(MAX_INVOLVED - 2).cloned().collect(),
         })
     }
 }

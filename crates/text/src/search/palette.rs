@@ -232,6 +232,6 @@ mod tests {
             let OfferKind::Setting(name) = sort else { panic!("{sort:?}") };
             setting_explained(name) != RULE.as_str()
         });
-        assert_eq!(explained.count(), 22);
+        assert_eq!(explained.count(), 23);
     }
 }

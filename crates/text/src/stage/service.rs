@@ -15,7 +15,7 @@ pub const OUTDATED: Label = label!("outdated leader");
 pub const UNAWARE: Label = label!("does not know yet");
 
 // A restarted server that has not applied its log yet, and what it waits for.
-pub const NO_VALUE: Label = label!("value not rebuilt");
+pub const RESTARTED: Label = label!("restarted");
 pub const REBUILDING: Label = label!("no commit known yet");
 pub const AWAITS_COMMIT: Label = label!("needs the next commit");
 pub const LOCAL_READS: Label = label!("Unsafe reads: any server answers");

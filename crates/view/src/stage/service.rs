@@ -129,7 +129,7 @@ impl ServiceView {
             self.sides.iter().map(|side| text::side_description(side.servers, &side.count, side.is_majority)),
         )
         .chain(self.outdated.iter().map(outdated))
-        .chain(self.rebuilding.map(|(server, reason)| format!("{server}: {}, {reason}", text::NO_VALUE)))
+        .chain(self.rebuilding.map(|(server, reason)| format!("{server}: {}, {reason}", text::RESTARTED)))
         .chain(self.notes.iter().map(Label::to_string))
         .collect()
     }

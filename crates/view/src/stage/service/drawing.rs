@@ -117,7 +117,7 @@ impl Layout<'_> {
         }
         labels.extend(sides.iter().skip(MAIN_SIDES).filter_map(|side| self.count(side)));
         labels.extend(service.rebuilding.and_then(|(server, reason)| {
-            self.remark("callout remark plain", [text::NO_VALUE, reason], reason, server)
+            self.remark("callout remark plain", [text::RESTARTED, reason], reason, server)
         }));
         labels.extend(service.notes.iter().filter_map(|note| self.note(note, Point::default())));
         (labels, clients)

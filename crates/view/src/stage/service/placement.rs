@@ -21,7 +21,8 @@ const COVERS_LINK: f64 = 20.0;
 const MEETS_ENTRIES: f64 = 200.0;
 const NEARER_TO_OTHERS: f64 = 45.0;
 const COVERS_SPARE_CAPTION: f64 = 120.0;
-const LINE_CROSSES_SOMETHING: f64 = 90.0;
+const LINE_CROSSES_LABEL: f64 = 90.0;
+const LINE_CROSSES_SERVER: f64 = 600.0;
 const COVERS_CAPTION: f64 = 400.0;
 const TOUCHES_BOUNDARY: f64 = 250.0;
 const ON_OTHER_SIDE: f64 = 2_000.0;
@@ -121,12 +122,12 @@ impl Space<'_> {
             && let Some(own) = servers.get(position)
         {
             let size = Point { x: 1.7 * self.reach(), y: 1.7 * self.reach() };
-            let discs =
-                servers.iter().filter(|server| *server != own).map(|server| Area { centre: *server, size });
-            let captions =
-                self.captions.iter().filter(|(_, is_shown)| *is_shown).map(|(caption, _)| *caption);
-            for other in discs.chain(captions).chain(self.taken.iter().copied()) {
-                add(other.is_crossed(&area.centre, own), LINE_CROSSES_SOMETHING);
+            for server in servers.iter().filter(|server| *server != own) {
+                add(Area { centre: *server, size }.is_crossed(&area.centre, own), LINE_CROSSES_SERVER);
+            }
+            let captions = self.captions.iter().filter(|(_, is_shown)| *is_shown).map(|(caption, _)| caption);
+            for label in captions.chain(&self.taken) {
+                add(label.is_crossed(&area.centre, own), LINE_CROSSES_LABEL);
             }
         }
         if side.len() < servers.len() {
