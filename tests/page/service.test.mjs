@@ -74,7 +74,7 @@ test("a stale read is told, announced and explained, with links to servers and e
   const told = "A client read 5, but c1 had already been told that x is 7.";
   await soon(async () => (await sentence(page)).trim(), told);
   assert.equal(await page.getByRole("log").innerText(), told);
-  assert.deepEqual(await clients(page)(), ["c1: set x 7", "done", "Client: get x", "read 5: wrong"]);
+  assert.deepEqual(await clients(page)(), ["Client: get x", "read 5: wrong", "c1: set x 7", "done"]);
 
   await cluster.button("Why?").press("Enter");
   await soon(texts(page, ".request-bars code"), ["Client: set x 5 → ok", "c1: set x 7 → ok", "Client: get x → 5"]);

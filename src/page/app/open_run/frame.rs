@@ -30,19 +30,23 @@ impl OpenRun {
             return false;
         }
         let moment = self.introduction_moment();
-        let elapsed_ms = self.pace_introduction(elapsed_ms.min(Pace::MAX_FRAME_MS));
+        let elapsed_ms = elapsed_ms.min(Pace::MAX_FRAME_MS);
+        let played_ms = self.pace_introduction(elapsed_ms);
         self.playback.frame_speed = self.narrator.paced.then(|| {
             let reduced_motion = self.painter.as_ref().is_some_and(Painter::reduces_motion);
             let (world, servers) = (self.session.world(), &self.snapshot.servers);
             self.pace.speed(world, servers, &self.narrator, elapsed_ms, reduced_motion)
         });
-        self.advance(elapsed_ms);
+        self.advance(played_ms);
         self.playback.frame_speed = None;
         self.check_introduction();
         self.session.flush();
+        // A new step of the introduction speaks of the values and the client, so they must not lag.
+        if self.introduction_moment() != moment {
+            self.panels_age_ms = f64::INFINITY;
+        }
         // If the run has stopped in this frame, the playback buttons have to be rendered again.
-        let changed =
-            self.refresh(elapsed_ms) || self.introduction_moment() != moment || !self.playback.playing;
+        let changed = self.refresh(elapsed_ms) || !self.playback.playing;
         if !changed {
             self.paint();
         }

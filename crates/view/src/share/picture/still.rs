@@ -38,8 +38,9 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     let frame = Frame::new(world, weightiest(world.notable().rev(), LATELY));
     let count = frame.servers.len();
     let (ring_width, ring_height) = match count {
-        ..=5 => (440, 320),
-        6..=7 => (530, 410),
+        // Clients and counts need room between the servers.
+        ..=5 if frame.service.clients.is_empty() && frame.service.sides.is_empty() => (440, 320),
+        ..=7 => (530, 410),
         _ => (600, 480),
     };
     let ring = Ring::round(count, f64::from(ring_width), f64::from(ring_height));

@@ -62,6 +62,7 @@ impl Drawing {
                 boundary,
                 busy_links: busy_links(service, ring),
                 taken: Vec::new(),
+                allows_crossing: true,
             },
         };
         let values = service.values.iter().filter_map(|view| layout.value(view)).collect();
@@ -91,29 +92,36 @@ impl Layout<'_> {
     /// Places the labels and the clients in the order of their importance, since each takes the best place left.
     fn labels_and_clients(&mut self) -> (Vec<Shape>, Vec<(String, Shape)>) {
         let service = self.service;
-        let mut labels: Vec<Shape> = service
-            .outdated
-            .iter()
-            .filter_map(|server| {
-                self.remark("callout remark", [text::OUTDATED, text::UNAWARE], text::OUTDATED, server)
-            })
-            .collect();
+        // The first client is the subject of the picture: the one with a wrong answer, or else the oldest.
+        let (mut ordered, others): (Vec<&ClientView>, Vec<&ClientView>) =
+            service.clients.iter().partition(|client| client.is_wrong);
+        ordered.extend(others);
+        let mut placed: Vec<Option<Shape>> =
+            ordered.first().map(|first| self.client(first)).into_iter().collect();
+        let first_client = self
+            .space
+            .taken
+            .last()
+            .filter(|_| !placed.is_empty())
+            .map_or(Point::default(), |area| area.centre);
+        self.space.allows_crossing = false;
+        let outdated =
+            |server| self.remark("callout remark", [text::OUTDATED, text::UNAWARE], text::OUTDATED, server);
+        let mut labels: Vec<Shape> = service.outdated.iter().filter_map(outdated).collect();
         let (mut sides, minorities): (Vec<&Side>, Vec<&Side>) =
             service.sides.iter().partition(|side| side.is_majority);
         sides.extend(minorities);
         labels.extend(sides.iter().take(MAIN_SIDES).filter_map(|side| self.count(side)));
-        let (mut clients, mut more, mut last_client) = (Vec::new(), service.more_clients, Point::default());
-        for client in &service.clients {
-            match self.client(client) {
-                Some(shape) => {
-                    clients.push((key(client.origin), shape));
-                    last_client = self.space.taken.last().map_or(last_client, |area| area.centre);
-                }
+        placed.extend(ordered.iter().skip(1).map(|client| self.client(client)));
+        let (mut clients, mut more) = (Vec::new(), service.more_clients);
+        for (client, shape) in ordered.into_iter().zip(placed) {
+            match shape {
+                Some(shape) => clients.push((key(client.origin), shape)),
                 None => more += usize::from(client.state == CommandState::Waiting),
             }
         }
         if more > 0 {
-            labels.extend(self.note(&text::more_clients(more), last_client));
+            labels.extend(self.note(&text::more_clients(more), first_client));
         }
         labels.extend(sides.iter().skip(MAIN_SIDES).filter_map(|side| self.count(side)));
         labels.extend(service.rebuilding.and_then(|(server, reason)| {
@@ -187,10 +195,10 @@ impl Layout<'_> {
         server: ServerId,
         is_crossed_out: bool,
     ) -> Option<Shape> {
-        let size = Point {
-            x: width(&title).max(REGULAR * width(&detail)) + 2.0 * PADDING,
-            y: f64::from(2 * LINE_HEIGHT + 6),
-        };
+        // A client keeps its size, and so its place, when it gets a short answer.
+        let detail_width = REGULAR * width(&detail).max(width(&text::waiting_for(server)));
+        let size =
+            Point { x: width(&title).max(detail_width) + 2.0 * PADDING, y: f64::from(2 * LINE_HEIGHT + 6) };
         let centre = self.space.take(size, Anchor::Server(server.position()), self.side_of(server))?;
         let target = self.space.ring.servers.get(server.position())?;
         let share = 1.0 - (self.space.ring.radius + TIMER_GAP + 2.0) / centre.distance(target);

@@ -52,6 +52,8 @@ pub(super) struct Space<'a> {
     /// The links on which a leader sends entries.
     pub(super) busy_links: Vec<(Point, Point)>,
     pub(super) taken: Vec<Area>,
+    /// Whether a label may have a line across a server, rather than no place.
+    pub(super) allows_crossing: bool,
 }
 
 impl Space<'_> {
@@ -65,7 +67,8 @@ impl Space<'_> {
                 .filter(move |_| spare >= 0.0)
                 .map(move |step| GAP + size / 2.0 + spare * f64::from(step) / steps)
         };
-        let mut best: (f64, Option<Area>) = (ON_OTHER_SIDE, None);
+        let mut best: (f64, Option<Area>) =
+            (if self.allows_crossing { ON_OTHER_SIDE } else { LINE_CROSSES_SERVER }, None);
         for y in places(self.ring.height, size.y) {
             for x in places(self.ring.width, size.x) {
                 let area = Area { centre: Point { x, y }, size };
