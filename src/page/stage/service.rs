@@ -105,7 +105,7 @@ impl Part for Description {
         let value = |(value, summary): (&ValueView, &Rc<str>)| {
             html! {
                 <li>
-                    { format!("{}: ", value.server) }<span class="pairs">{ &**summary }</span>
+                    { format!("{}: ", value.server) }<span class="log-state">{ &**summary }</span>
                     if value.state == ValueState::Old {
                         { format!(" ({}: {})", text::OLD, value.label) }
                     }

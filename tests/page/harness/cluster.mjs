@@ -206,7 +206,7 @@ export class Cluster {
 
   /** Each server's key-value state as screen readers get it, S1 first. */
   states() {
-    return this.frame.locator(".stage .pairs").allTextContents();
+    return this.frame.locator(".log-state").allTextContents();
   }
 
   /** Waits until the page says that the key-value states are these. */

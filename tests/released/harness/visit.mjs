@@ -6,10 +6,13 @@ import { settled } from "../../page/harness/activity.mjs";
 export const PATIENCE = 120_000;
 
 /**
- * What the services of all servers hold.
+ * What the services of all servers hold. The releases showed that beside the logs, so it is empty without them.
  * @param {import("../../page/harness/cluster.mjs").Cluster} cluster
  */
-export const values = async (cluster) => (await cluster.states()).map((text) => text.trim().replace(/\s+/g, " "));
+export async function values(cluster) {
+  const states = await cluster.frame.locator(".logs").count() > 0 ? await cluster.states() : [];
+  return states.map((text) => text.trim().replace(/\s+/g, " "));
+}
 
 /**
  * Place, digest, servers and key-value contents, as soon as all of it is drawn.
