@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { violations } from "./harness/axe.mjs";
-import { advanceUntil, passing } from "./harness/frames.mjs";
+import { advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { after, LED } from "./harness/scenes.mjs";
 import { soon } from "./harness/soon.mjs";
 import { card, centre, counts, openStage, sentence } from "./harness/stage.mjs";
@@ -38,7 +38,9 @@ test("a command waits through an election, is read back, and is rebuilt after a 
   await page.reload();
   await soon(values(page), Array(5).fill("x = ?"));
   await page.locator(".remark", { hasText: "restartedno commit known yet" }).waitFor();
-  await soon(values(page), Array(5).fill("x = 2"), passing(page));
+  const hasCommitted = async () => (await cluster.view()).servers.every(({ commitIndex }) => commitIndex > 0);
+  await soon(hasCommitted, true, () => advance(page, 20));
+  await soon(values(page), Array(5).fill("x = 2"));
   assert.deepEqual(await texts(page, ".stored .earlier")(), Array(5).fill("x = 1"));
 });
 

@@ -79,7 +79,7 @@ impl Tools for LessonTools {
             RunEvent::LanguageChanged => self.learning.retranslate(run),
             RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
-            RunEvent::Typed(_) | RunEvent::Escape | RunEvent::IntroductionEnded => {}
+            RunEvent::Typed(_) | RunEvent::Escape | RunEvent::Applied | RunEvent::IntroductionEnded => {}
         }
         self.stage.handle(context, event)
     }

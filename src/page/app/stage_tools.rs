@@ -74,6 +74,7 @@ impl Tools for StageTools {
             RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => self.refresh(context, None, false),
+            RunEvent::Applied => self.service.refresh_values(run.session.world()),
             RunEvent::Paint => {
                 timeline.paint(run);
                 self.card.move_focus();

@@ -103,6 +103,8 @@ pub enum RunEvent<'a> {
     Message(&'a ToolMsg),
     /// The simulated cluster may have changed.
     Changed,
+    /// A server has applied an entry in a frame without [`RunEvent::Changed`], which is throttled.
+    Applied,
     /// An animation frame is due: the tools update the DOM directly, without a yew render.
     Paint,
     LanguageChanged,

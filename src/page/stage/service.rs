@@ -27,7 +27,21 @@ pub struct Service {
 impl Service {
     /// Updates the view models. Returns the sentence about a wrong answer if that is new.
     pub fn refresh(&mut self, world: &World, parts: Parts) -> Option<&Sentence> {
-        let mut view = ServiceView::of(world, parts);
+        self.show(ServiceView::of(world, parts), world);
+        let wrong_answer = current_wrong_answer(world).map(|wrong| WrongAnswerView::new(wrong, world));
+        let before = mem::replace(&mut self.wrong_answer, wrong_answer);
+        let sentence = &self.wrong_answer.as_ref()?.sentence;
+        before.is_none_or(|before| before.sentence != *sentence).then_some(sentence)
+    }
+
+    pub fn refresh_values(&mut self, world: &World) {
+        if let Some(mut view) = self.view.as_deref().cloned() {
+            view.refresh_values(world);
+            self.show(view, world);
+        }
+    }
+
+    fn show(&mut self, mut view: ServiceView, world: &World) {
         let before = self.view.as_ref().map_or(&[][..], |before| &before.values);
         for (value, before) in view.values.iter_mut().zip(before) {
             value.earlier = match (before.state, value.state) {
@@ -40,10 +54,6 @@ impl Service {
         }
         self.summaries = world.servers().map(|server| KvView::summary(server.kv()).into()).collect();
         self.view = Some(Rc::new(view));
-        let wrong_answer = current_wrong_answer(world).map(|wrong| WrongAnswerView::new(wrong, world));
-        let before = mem::replace(&mut self.wrong_answer, wrong_answer);
-        let sentence = &self.wrong_answer.as_ref()?.sentence;
-        before.is_none_or(|before| before.sentence != *sentence).then_some(sentence)
     }
 
     pub fn wrong_answer(&self) -> Option<&WrongAnswerView> {

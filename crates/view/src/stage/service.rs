@@ -116,6 +116,14 @@ impl ServiceView {
         }
     }
 
+    /// Updates only the values, which is cheap enough for each frame in which a server applies an entry.
+    pub fn refresh_values(&mut self, world: &World) {
+        if !self.values.is_empty() {
+            self.values = values::of(world, &self.key);
+            self.rebuilding = self.rebuilding.and_then(|_| values::rebuilding(world, &self.values));
+        }
+    }
+
     /// Describes everything but the values for screen readers, one item per line.
     #[must_use]
     pub fn description(&self) -> Vec<String> {

@@ -75,6 +75,7 @@ impl OpenRun {
         let narrated = world.notable().filter(|notification| !(is_staged && is_staging(notification)));
         self.narrator.paced = self.playback.automatic && !self.is_guided();
         self.narrator.listen(elapsed_ms, self.playback.playing, narrated);
+        let servers_before = self.snapshot.servers.clone();
         let mut changed = self.snapshot.refresh(world, self.narrator.current());
         self.panels_age_ms += elapsed_ms;
         if !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS {
@@ -86,6 +87,12 @@ impl OpenRun {
                 context.timeline.schedule_work(context.run);
             });
             changed = true;
+        } else if servers_before
+            .iter()
+            .zip(self.snapshot.servers.iter())
+            .any(|(before, now)| before.commit_index != now.commit_index)
+        {
+            self.notify(RunEvent::Applied);
         }
         changed
     }
