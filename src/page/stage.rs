@@ -13,6 +13,7 @@ pub mod menu;
 pub mod motion;
 pub mod narration;
 mod pointer;
+pub mod reason;
 pub mod ring;
 mod server_node;
 pub mod service;

@@ -74,7 +74,7 @@ for (const [name, [query, reach]] of Object.entries(USES)) {
 }
 
 test("the card of a server, a message, an entry and Why? has one place, and covers nothing", async (t) => {
-  const { page } = await openStage(t, DIVERGED);
+  const { page } = await openStage(t, DIVERGED + encodeURIComponent("\nwait until S4 commit 6\ntimeout S4"));
   const opens = {
     server: () => page.keyboard.press("2"),
     message: () => page.keyboard.press("m"),

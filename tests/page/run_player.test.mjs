@@ -6,7 +6,7 @@ import { violations } from "./harness/axe.mjs";
 import { advance, advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
-import { dropTrace, labElection, voteForgotten } from "./harness/traces.mjs";
+import { dropTrace, labElection, voteForOldLog, voteForgotten } from "./harness/traces.mjs";
 import { arcOffsets } from "./harness/timers.mjs";
 
 async function openPlayer(t, trace, context = {}) {
@@ -77,4 +77,14 @@ test("a failed run opens in sight just before its wrong step, and playback stops
   await player.getByRole("button", { name: "First step that breaks Figure 2" }).click();
   await soon(caption, next);
   await page.getByRole("heading", { name: "The servers just before line 19" }).waitFor();
+});
+
+test("the wrong step is drawn with the comparison that Figure 2 requires", async (t) => {
+  const { page, player } = await openPlayer(t, voteForOldLog());
+  const words = () => player.locator(".operands text").allTextContents();
+  await soon(async () => (await words()).join(" "), /length 1 < 3 .*✕ shorter log: no vote/);
+  await player.getByRole("slider").fill("0");
+  await soon(words, []);
+  await dropTrace(page, voteForgotten(), "other");
+  await soon(words, ["voted for S0 in term 1", "Figure 2 requires:", "✕ no second vote"]);
 });

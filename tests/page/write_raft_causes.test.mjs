@@ -19,7 +19,7 @@ const MISTAKES = [
   },
   {
     name: "a commit of an old entry", program: OLD_COMMIT, buttons: [/^Agreement/, /^FailAgree/],
-    caption: /happens here\. S2 gets S\d's reply to AppendEntries\. S2 applies up to index 6/, handler: "reply", server: "S2", cells: 1,
+    caption: /happens here\. S2 gets S\d's reply to AppendEntries\. S2 applies up to index 6/, handler: "reply", server: "S2", cells: 3,
     lesson: "Figure 8: a majority is not enough",
   },
   {
@@ -60,7 +60,7 @@ for (const mistake of MISTAKES) {
       await soon(caption, mistake.caption);
       await soon(() => lines.first().innerText(), new RegExp(`^ +${mistake.handler}\\(`));
       assert.equal(await tests.player.locator("[data-highlight]").getAttribute("data-highlight"), mistake.server);
-      assert.equal(await tests.player.locator(".logs .highlight").count(), mistake.cells);
+      assert.equal(await tests.player.locator(".logs :is(.highlight, .operand-frame)").count(), mistake.cells);
       assert.deepEqual(await tests.shown.locator(".tests-needs").allInnerTexts(), [`Lesson: ${mistake.lesson}`]);
       for (const part of await tests.workbench.locator(".player-caption, .stage, .logs, .tests-needs a, .cm-wrongNote").all()) {
         await soon(() => part.evaluate(isInSight), true);

@@ -132,5 +132,8 @@ pub fn read_cells(storage: &impl Storage, run: &RunId) -> FoundCells {
         let server = ServerId::new(number.parse().ok()?).filter(|id| id.to_string() == server)?;
         Some(((server, cell.to_owned()), value))
     });
-    cells.collect()
+    // `collect` would sort them first, which takes more code than it saves time.
+    let mut found = FoundCells::new();
+    found.extend(cells);
+    found
 }

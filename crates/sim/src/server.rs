@@ -6,7 +6,7 @@ use super::random::Generator;
 use super::time::Micros;
 use raftglass_node::kv::KvStore;
 use raftglass_node::store::Corruption;
-use raftglass_raft::{DurableId, Gated, Index, Raft, Role, ServerId, Timer, TimerReason};
+use raftglass_raft::{DurableId, Gated, Index, Log, Raft, Role, ServerId, Term, Timer, TimerReason};
 
 /// A simulated server, running or stopped, with its disk.
 #[derive(Clone, Debug)]
@@ -18,6 +18,7 @@ pub struct Server {
     pub(super) disk: Disk,
     /// Virtual time since which the server's timers are frozen, or `None` if they are not.
     pub(super) frozen: Option<Micros>,
+    pub(super) deposed_in: Option<Term>,
 }
 
 /// Run state of a simulated server: running or stopped.
@@ -73,6 +74,18 @@ impl Server {
     #[must_use]
     pub fn id(&self) -> ServerId {
         self.id
+    }
+
+    /// Returns the server's log: the one in its memory, or the one on its disk if it is stopped.
+    #[must_use]
+    pub fn log(&self) -> &Log {
+        self.raft().map_or_else(|| self.disk.durable().log(), Raft::log)
+    }
+
+    /// Returns the latest term in which the server was the leader until it saw a higher term, if any.
+    #[must_use]
+    pub fn deposed_in(&self) -> Option<Term> {
+        self.deposed_in
     }
 
     /// Returns the number of times that the server has started, which is 1 at the beginning of a run.

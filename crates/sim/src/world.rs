@@ -394,6 +394,7 @@ fn unstarted_server(id: ServerId) -> Server {
         state: State::Stopped(StopReason::Crashed),
         disk: Disk::default(),
         frozen: None,
+        deposed_in: None,
     }
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod legend;
 pub(crate) mod logs;
 pub mod menu;
 pub mod narration;
+pub mod reason;
 pub mod service;
 
 use super::Label;

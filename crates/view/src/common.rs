@@ -5,6 +5,7 @@ pub mod paper_links;
 pub mod quorum;
 pub mod server_names;
 pub mod shape;
+pub mod sorting;
 #[cfg(test)]
 pub mod test_fixture;
 pub mod views;

@@ -132,7 +132,7 @@ fn narrates_the_last_notable_event_however_old() {
         world.advance_to(Micros::from_millis(seconds * 1_000));
         assert!(world.recent().iter().all(|notification| !notification.is_notable()), "heartbeats alone");
         let mut narrator = Narrator::default();
-        narrator.listen(0.0, false, world.notable());
+        narrator.listen(0.0, false, &world, &|_| false);
         let event =
             narrator.current().map(|event| text::notification(&event.what).sentence).expect("an election");
         assert!(event.starts_with("S2 is leader of term 2"), "{event}");
@@ -144,7 +144,7 @@ fn narrates_the_last_notable_event_however_old() {
     world.act(Action::Propose { server: id(2), command: "set x 5".into() }).expect("it leads");
     world.advance_to(Micros::from_millis(61_000));
     let mut narrator = Narrator::default();
-    narrator.listen(0.0, false, world.notable());
+    narrator.listen(0.0, false, &world, &|_| false);
     let event = narrator.current().map(|event| text::notification(&event.what).sentence).expect("a commit");
     assert!(event.starts_with("S2 commits entry 3"), "{event}");
 }
@@ -153,7 +153,7 @@ fn narrates_the_last_notable_event_however_old() {
 fn narrates_a_new_election_instead_of_the_old_leader() {
     let world = run_script("raftglass servers=5 seed=5\nelect S1\nwait 150ms\ntimeout S3\nwait 3ms");
     let mut narrator = Narrator::default();
-    narrator.listen(0.0, false, world.notable());
+    narrator.listen(0.0, false, &world, &|_| false);
     let event =
         narrator.current().map(|event| text::notification(&event.what).sentence).expect("an election");
     assert!(event.starts_with("S3's election timeout elapsed. It becomes a candidate in term 2"), "{event}");

@@ -3,7 +3,7 @@
 //! | chunk | contents | loaded |
 //! |---|---|---|
 //! | main program | the open run with its history and safety checks; the views that show an election | at once |
-//! | `stage` | timeline, cards, menus, partitions, presenter mode | after the first paint |
+//! | `stage` | narration, timeline, cards, menus, partitions, presenter mode | after the first paint |
 //! | `lessons` | scripts, the course, the host page's interface | with a script, a task or *Learn*, and in an iframe |
 //! | `panels` | panels, dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
 //! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
@@ -32,6 +32,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
 use crate::page::share::dropped_and_pasted;
 use crate::page::share::saved_runs::{self, SavedRun};
+use crate::page::stage::narration::{self, Narrate};
 use crate::page::write_raft;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::RunId;
@@ -54,9 +55,15 @@ pub enum Level {
 }
 
 type AnyTools = Box<dyn Tools>;
-type CreateStage = fn(&mut PanelContext) -> AnyTools;
 type AddLessons =
     fn(AnyTools, &mut PanelContext, Option<Script>, Option<Rc<ScriptStart>>) -> Option<AnyTools>;
+
+/// The entry points of the chunk `stage`.
+#[derive(Clone, Copy)]
+pub struct Stage {
+    pub create_tools: fn(&mut PanelContext) -> AnyTools,
+    pub create_narration: fn() -> Box<dyn Narrate>,
+}
 
 /// The entry points of the chunk `lessons`.
 #[derive(Clone, Copy)]
@@ -83,12 +90,14 @@ pub struct Panels {
 #[derive(Clone, Copy)]
 pub struct Loaded {
     pub level: Level,
-    pub stage: Option<CreateStage>,
+    pub stage: Option<Stage>,
     pub lessons: Option<Lessons>,
     pub panels: Option<Panels>,
 }
 
-fetched_with!(stage, fetch_stage() -> CreateStage { stage_tools::create });
+fetched_with!(stage, fetch_stage() -> Stage {
+    Stage { create_tools: stage_tools::create, create_narration: narration::create }
+});
 fetched_with!(lessons, fetch_lessons() -> Lessons {
     Lessons {
         extend: lesson_tools::extend,

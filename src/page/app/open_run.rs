@@ -23,6 +23,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::share::links_and_files::restore_shared_view;
 use crate::page::stage::last_command::LastCommand;
 use crate::page::stage::motion::Painter;
+use crate::page::stage::narration::{Narrate, Request};
 use crate::page::timeline::Timeline;
 use brief_notice::BriefNotice;
 use introduction::Introduction;
@@ -35,8 +36,6 @@ use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
-use raftglass_view::stage::narration::Narrator;
-use raftglass_view::stage::pace::AutomaticPace;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef};
@@ -53,8 +52,8 @@ pub struct OpenRun {
     continues_unsaved: bool,
     painter: Option<Painter>,
     snapshot: Snapshot,
-    narrator: Narrator,
-    pace: AutomaticPace,
+    /// The sentence, its marks and the automatic pace; `None` until the tools of the stage are loaded.
+    narration: Option<Box<dyn Narrate>>,
     /// Real time since the panels were refreshed, in milliseconds.
     panels_age_ms: f64,
     ring: Rc<Ring>,
@@ -168,8 +167,7 @@ impl OpenRun {
             introduction: None,
             notice: None,
             painter: None,
-            narrator: Narrator::default(),
-            pace: AutomaticPace::default(),
+            narration: None,
             panels_age_ms: f64::INFINITY,
             ring: Rc::default(),
             scale: String::new(),
@@ -209,7 +207,7 @@ impl OpenRun {
 
     /// Rebuilds all cached text after the language has changed.
     pub fn retranslate(&mut self) {
-        self.snapshot.invalidate();
+        self.narrate(Request::Retranslate);
         // The painter caches the messages' labels.
         self.painter = None;
         self.notify(RunEvent::LanguageChanged);
@@ -261,7 +259,7 @@ impl OpenRun {
             }
         }
         self.snapshot = Snapshot::new(self.session.world());
-        (self.narrator, self.pace) = Default::default();
+        self.narrate(Request::Reset);
         self.refresh_now();
     }
 
@@ -269,6 +267,12 @@ impl OpenRun {
     /// `false` if they are not loaded.
     pub fn notify(&mut self, event: RunEvent) -> bool {
         self.with_context(|context, notify| notify(context, event))
+    }
+
+    /// Sends a request to the narration. Returns the result documented on its variant, or `false` if the narration
+    /// is not loaded.
+    fn narrate(&mut self, request: Request) -> bool {
+        self.narration.as_mut().is_some_and(|narration| narration.handle(request))
     }
 
     /// Renders the content of the panels and tools for one area of the page, or nothing if they are not
@@ -315,7 +319,7 @@ impl OpenRun {
 
     /// Returns the number of the notification that the sentence is about, or 0 for a wrong answer.
     fn narrated_number(&self) -> Option<u64> {
-        self.wrong_answer().map(|_| 0).or_else(|| Some(self.narrator.current()?.number))
+        self.wrong_answer().map(|_| 0).or_else(|| Some(self.narration.as_ref()?.event()?.number))
     }
 
     /// Returns the sentence about a wrong answer to a client, which takes the place of the narration.

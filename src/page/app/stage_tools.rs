@@ -122,8 +122,11 @@ impl StageTools {
                 .wrong_answer()
                 .map(|wrong| card::wrong_answer::view(wrong, on))
                 .unwrap_or_default(),
-            Slot::OnStage(ring) => html! {
-                <>{ self.service.view(ring) }{ self.annotations.view(ring, scene, prompted) }</>
+            Slot::OnStage(ring, marks) => html! {
+                <>
+                    { self.service.view(ring, marks.and_then(|marks| marks.reason.as_ref())) }
+                    { self.annotations.view(ring, scene, prompted, marks.and_then(|marks| marks.pointed)) }
+                </>
             },
             Slot::TopLayer => html! {
                 <>

@@ -4,6 +4,7 @@
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::safety_stop::SafetyStop;
 use crate::page::panels::panel::PanelContext;
+use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Overlay;
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
@@ -138,8 +139,8 @@ pub enum Slot<'a> {
     Reason(&'a NotificationKind),
     /// The requests that show why an answer is wrong.
     WrongAnswer,
-    /// The service, a lesson's highlights and the hint for newcomers, which are drawn on the ring.
-    OnStage(&'a Rc<Ring>),
+    /// The service, the narration's marks, highlights and the hint for newcomers, which are drawn on the ring.
+    OnStage(&'a Rc<Ring>, Option<&'a Marks>),
     /// The layer over the whole page: the context menu, presenter controls and live region.
     TopLayer,
 }

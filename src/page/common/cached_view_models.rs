@@ -1,16 +1,13 @@
-//! The view models of the ring, the logs and the narration, recomputed only when the simulated cluster has
-//! changed.
+//! The view models of the ring and the logs, recomputed only when the simulated cluster has changed.
 
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{Digest, Notification, World};
+use raftglass_sim::{Digest, World};
 use raftglass_text::CommandState;
-use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::{self, LogView, ServerView};
 use std::rc::Rc;
 use yew::AttrValue;
 
-/// The cached view models of the ring of servers, the logs and the narration (the sentence about the current
-/// event).
+/// The cached view models of the ring of servers and the logs.
 #[derive(Default)]
 pub struct Snapshot {
     /// The cache key: the hash of the cluster's state, and the number of actions.
@@ -19,9 +16,6 @@ pub struct Snapshot {
     pub logs: Rc<[LogView]>,
     pub leader: Option<(ServerId, Term)>,
     pub term: Term,
-    /// The sentence that describes the current event.
-    pub narration: Option<Rc<Sentence>>,
-    narration_number: u64,
     /// The status of the last client command that the user entered.
     pub command_status: Option<CommandStatus>,
 }
@@ -29,17 +23,16 @@ pub struct Snapshot {
 impl Snapshot {
     pub fn new(world: &World) -> Snapshot {
         let mut snapshot = Snapshot::default();
-        snapshot.refresh(world, None);
+        snapshot.refresh(world);
         snapshot
     }
 
     /// Updates the view models, and returns whether one has changed. In most frames messages only move, and
     /// nothing is rendered.
-    pub fn refresh(&mut self, world: &World, event: Option<&Notification>) -> bool {
-        let narration_changed = self.narrate(event);
+    pub fn refresh(&mut self, world: &World) -> bool {
         let cache_key = Some((world.running_digest(), world.record().actions().len()));
         if self.cache_key == cache_key {
-            return narration_changed;
+            return false;
         }
         self.cache_key = cache_key;
         let leader = views::leader(world);
@@ -48,22 +41,7 @@ impl Snapshot {
         changed |=
             update(&mut self.logs, world.servers().map(|server| LogView::new(server, world, leader_id)));
         (self.leader, self.term) = (leader, views::latest_term(world));
-        changed || narration_changed
-    }
-
-    /// Drops the cache, after the language has changed.
-    pub fn invalidate(&mut self) {
-        (self.narration_number, self.cache_key) = (0, None);
-    }
-
-    fn narrate(&mut self, event: Option<&Notification>) -> bool {
-        let number = event.map_or(0, |event| event.number);
-        if number == self.narration_number {
-            return false;
-        }
-        self.narration_number = number;
-        self.narration = event.map(|event| Rc::new(text::notification(&event.what)));
-        true
+        changed
     }
 }
 

@@ -19,7 +19,7 @@ use raftglass_sim::Micros;
 use raftglass_text::embedding::presenter;
 use raftglass_text::timeline as text;
 use raftglass_view::embedding::presenter_keys::{Press, press};
-use raftglass_view::stage::narration::is_worth_telling;
+use raftglass_view::stage::narration::is_stop;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -152,9 +152,8 @@ impl Presenter {
         while run.session.world().next_event_at().is_some_and(|at| at <= moment) {
             timeline.advance_one_event(run);
             let world = run.session.world();
-            let notable = world
-                .since(seeking.last_notification)
-                .any(|notification| is_worth_telling(&notification.what));
+            let notable =
+                world.since(seeking.last_notification).any(|notification| is_stop(notification, world));
             seeking.last_notification = world.notification_count();
             if notable || run.session.has_new_violations() {
                 self.stop(run);

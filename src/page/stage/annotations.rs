@@ -1,4 +1,4 @@
-//! Additions to the ring: a lesson's highlights, and a hint for newcomers.
+//! Additions to the ring: highlights, and a hint for newcomers.
 
 use super::ring::view_box;
 use crate::page::common::message::Selection;
@@ -9,6 +9,7 @@ use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::stage::geometry::{Ring, TIMER_GAP};
 use raftglass_view::stage::lines_between_servers::px;
+use raftglass_view::stage::reason::Part;
 use yew::{Html, html};
 
 /// The distance of a server's highlight from its timer, in CSS pixels.
@@ -35,26 +36,37 @@ impl Annotations {
             (false, run.session.world().record().actions().len());
     }
 
-    pub fn view(&self, ring: &Ring, scene: Option<&Scene>, prompted: Option<&PromptedAction>) -> Html {
+    pub fn view(
+        &self,
+        ring: &Ring,
+        scene: Option<&Scene>,
+        prompted: Option<&PromptedAction>,
+        pointed: Option<Part>,
+    ) -> Html {
         html! {
-            if let Some(scene) = scene {
-                { highlights(scene, prompted.map(|prompted| prompted.target), ring) }
-            } else if !self.has_interacted {
+            <>
+            if let Some(Part::Server(server)) = pointed {
+                { highlights([server].into_iter().collect(), None, ring) }
+            } else if let Some(scene) = scene {
+                { highlights(scene.servers, prompted.map(|prompted| prompted.target), ring) }
+            }
+            if scene.is_none() && !self.has_interacted {
                 <p class="first-hint">{ text::HINT }</p>
             }
+            </>
         }
     }
 }
 
 /// Renders a circle around each server that the text names, or that the reader is to act on.
-fn highlights(scene: &Scene, target: Option<Target>, ring: &Ring) -> Html {
+fn highlights(named: ServerSet, target: Option<Target>, ring: &Ring) -> Html {
     let (class, servers) = match target {
         Some(Target::Server(server)) => ("highlight target", [server].into_iter().collect()),
         Some(Target::Group(servers)) => ("highlight target", servers),
         Some(Target::Message(_)) => {
             return html! { <svg class="highlights targets-message" aria-hidden="true" /> };
         }
-        Some(Target::Button) | None => ("highlight", scene.servers),
+        Some(Target::Button) | None => ("highlight", named),
     };
     let circle = |server: ServerId| {
         let centre = ring.servers.get(server.position())?;

@@ -19,7 +19,9 @@ use raftglass_view::common::views::{LogView, ServerView, term_colour};
 use raftglass_view::stage::logs::cell::{self, Cell};
 use raftglass_view::stage::logs::keyboard_navigation;
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
+use raftglass_view::stage::reason::Grid;
 use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
+use std::ops::Range;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::{Callback, Component, Context, FocusEvent, Html, NodeRef, Properties, html};
@@ -50,8 +52,29 @@ pub struct Props {
     #[prop_or_default]
     pub at: Option<Index>,
     #[prop_or_default]
+    pub overlay: Option<Overlay>,
+    #[prop_or_default]
     pub names: Names,
     pub on: Callback<Msg>,
+}
+
+/// Marks over the logs, whose code is loaded lazily.
+#[derive(Clone)]
+pub struct Overlay {
+    /// A log index to keep visible, unless the user has scrolled.
+    pub focus: Option<Index>,
+    pub marks: Rc<dyn DrawOverLogs>,
+}
+
+pub trait DrawOverLogs {
+    /// Returns the marks, and the part of the row of indexes that they cover, in pixels.
+    fn draw(&self, grid: &Grid, logs: &[LogView]) -> (Html, Option<Range<i32>>);
+}
+
+impl PartialEq for Overlay {
+    fn eq(&self, other: &Overlay) -> bool {
+        Rc::ptr_eq(&self.marks, &other.marks)
+    }
 }
 
 /// The logs component. It follows the newest entry until the user scrolls back.
@@ -187,6 +210,7 @@ impl Component for Logs {
             has_jump_field,
             in_task,
             marked,
+            overlay,
             ..
         } = ctx.props();
         let window = self.window();
@@ -198,6 +222,8 @@ impl Component for Logs {
         let numbered = Window { columns: filled, ..window };
         let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
+        let (marks, covered) =
+            overlay.as_ref().map(|overlay| overlay.marks.draw(&self.grid(), logs)).unwrap_or_default();
         html! {
             <><section class="logs" aria-label={text::LOGS}>
                 <div class="log-names">
@@ -216,7 +242,7 @@ impl Component for Logs {
                     <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
                         onclick={on_event(on, input::on_click)}>
                         <svg class="log-indexes" width={width.to_string()} height="24" aria-hidden="true">
-                            { indexes::view(&numbered, quorum.as_deref(), self.char_width, width) }
+                            { indexes::view(&numbered, quorum.as_deref(), covered, self.char_width, width) }
                             <g class="entry log-letters"><text class="entry-command" ref={self.sample.clone()}>{ SAMPLE_TEXT }</text></g>
                         </svg>
                         { for logs.iter().map(|view| {
@@ -229,6 +255,7 @@ impl Component for Logs {
                     // As wide as all columns together: gives the scrollbar its range.
                     <svg class="log-spacer" aria-hidden="true" width={((self.extent.end() + self.extent.view) as i32).to_string()} height="1" />
                 </div>
+                { marks }
                 if !self.follows {
                     <button class="follow" type="button" aria-label={text::FOLLOW} title={text::FOLLOW}
                         onclick={ctx.link().callback(|_| LogsMsg::Follow)}>{ icons::icon(icons::STEP) }</button>
@@ -244,7 +271,7 @@ impl Component for Logs {
 impl Logs {
     /// Recomputes the column width from the newest commands.
     fn update_layout(&mut self, ctx: &Context<Logs>) {
-        let Props { logs, at, .. } = ctx.props();
+        let Props { logs, at, overlay, .. } = ctx.props();
         // As in the figures of the paper.
         let single_letter_commands = logs.iter().all(|view| {
             let newest = view.log.get(view.last().index);
@@ -264,6 +291,7 @@ impl Logs {
             single_letter_commands,
         );
         let end = self.extent.end();
+        let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
         self.follow_position = target.unwrap_or(end).floor();
     }
@@ -300,6 +328,12 @@ impl Logs {
 
     fn window(&self) -> Window {
         self.extent.window(if self.follows { self.follow_position } else { self.scroll_left })
+    }
+
+    fn grid(&self) -> Grid {
+        let [top, row, cell_height] =
+            [HEADER_HEIGHT + 1, self.row_height, self.row_height - MARK_AREA_HEIGHT - 1].map(f64::from);
+        Grid { window: self.window(), width: self.extent.view, top, row, cell_height }
     }
 
     /// Handles a key press: arrow keys move to another entry, and Enter and the space bar select it.

@@ -1,67 +1,228 @@
-//! The narration: the sentence about the last notable event.
+//! The narration: the sentence about the latest event, the marks of its reason, and the automatic pace.
 
+mod sentence;
+
+use super::logs::Overlay;
+use super::reason::LogOverlay;
+use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::message::Msg;
-use crate::page::common::widgets::citation::citation;
-use crate::page::common::widgets::memoized_component::{Part, on_click};
-use raftglass_text::{self as text, Sentence};
+use crate::page::common::run_state::Playback;
+use crate::page::common::widgets::memoized_component::part;
+use raftglass_embed::Speed;
+use raftglass_raft::Term;
+use raftglass_script::script::Detail;
+use raftglass_sim::{Notification, NotificationKind, World};
+use raftglass_text::Sentence;
+use raftglass_view::common::server_names::Names;
+use raftglass_view::common::views::ServerView;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::staging::is_staging;
 use raftglass_view::stage::leadership::Leadership;
+use raftglass_view::stage::narration::{Narrator, Story, is_stop};
+use raftglass_view::stage::pace::AutomaticPace;
+use raftglass_view::stage::reason::{Part, Reason};
+use sentence::{SentenceView, Words, warning};
 use std::rc::Rc;
-use yew::{Callback, Html, html};
+use yew::{Callback, Html};
 
-/// Returns `status` if the sentence has to state it: a safety violation, or the reason why no leader is elected.
-pub fn warning(status: Leadership) -> Option<Leadership> {
-    let is_stuck = matches!(status, Leadership::NoMajority { .. } | Leadership::SplitVote { .. });
-    (is_stuck || status.is_violation()).then_some(status)
+/// Maximum fixed speed at which reasons are drawn, in millionths of real time. Above it, the cluster is far ahead of
+/// the sentence.
+const MAX_SPEED: u32 = 100_000;
+
+/// The narration of a run. Dynamic dispatch keeps its code out of the initial wasm module.
+pub trait Narrate {
+    /// Updates the sentence and the marks. Returns whether either has changed.
+    fn refresh(&mut self, input: &Input) -> bool;
+
+    /// Handles a request of the open run. Returns the result documented on its variant, or `false` if there is none.
+    fn handle(&mut self, request: Request) -> bool;
+
+    /// Returns the speed for a frame of `frame_ms` real time, or `None` unless the pace is automatic.
+    fn speed(
+        &mut self,
+        world: &World,
+        servers: &[ServerView],
+        frame_ms: f64,
+        reduced_motion: bool,
+    ) -> Option<Speed>;
+
+    /// Returns the notification that the sentence is about.
+    fn event(&self) -> Option<&Notification>;
+
+    fn marks(&self) -> &Marks;
+
+    /// Renders the sentence, or else `wrong_answer`. `is_explained` is whether *Why?* is open.
+    fn view(
+        &self,
+        snapshot: &Snapshot,
+        wrong_answer: Option<&Rc<Sentence>>,
+        is_explained: bool,
+        on: &Callback<Msg>,
+    ) -> Html;
 }
 
-/// The sentence about the last notable event. It is not an ARIA live region, because it changes about once a
-/// second, too fast for a screen reader. The tools make their own announcements.
-#[derive(PartialEq)]
-pub struct Narration {
-    /// The sentence; `None` if none of the retained events is notable.
-    pub text: Option<Rc<Sentence>>,
-    /// The cluster's status, if it explains more than the last event does. It precedes the sentence.
-    pub warning: Option<Leadership>,
-    /// Whether the sentence is about a wrong answer to a client.
-    pub is_wrong_answer: bool,
-    /// Whether there has been an election.
-    pub had_election: bool,
-    /// Whether the explanation of the event is expanded; `None` if it has none.
-    pub reason_expanded: Option<bool>,
-    pub on: Callback<Msg>,
+/// The state of the open run that the narration depends on.
+pub struct Input<'a> {
+    pub world: &'a World,
+    pub playback: Playback,
+    /// Real time since the last refresh, in milliseconds.
+    pub elapsed_ms: f64,
+    /// Whether the introduction, a task or a script has a text of its own. These have their own speed.
+    pub is_guided: bool,
+    /// Whether the actions that set up a lesson are left out.
+    pub omits_staging: bool,
+    /// The picture of a task whose text takes the place of the sentence.
+    pub scene: Option<&'a Scene>,
+    /// Whether *Why?* is open, which keeps the marks.
+    pub is_explained: bool,
+    /// Whether the sentence is about something else, which has no marks.
+    pub is_replaced: bool,
+    /// Whether the marks are updated even if nothing has happened.
+    pub is_due: bool,
 }
 
-impl Part for Narration {
-    fn view(&self) -> Html {
-        html! {
-            <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
-                <div>
-                    if let Some(warning) = self.warning {
-                        <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.name() }</b>{" "}
-                    }
-                    { match &self.text {
-                        Some(text) => sentence(text),
-                        None if self.had_election => text::NOTHING_LATELY.into(),
-                        None => text::NOTHING_YET.into(),
-                    } }
-                </div>
-                if let Some(shown) = self.reason_expanded {
-                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::ToggleWhy)}>
-                        { text::stage::narration::ASK_WHY }
-                    </button>
-                }
-            </section>
+#[derive(Clone, Copy)]
+pub enum Request<'a> {
+    /// Virtual time has jumped.
+    Reset,
+    Retranslate,
+    /// Nothing has happened for a while.
+    Forget,
+    /// The current sentence stays until a new event occurs.
+    Stay,
+    /// Returns `true` if the latest event had another sentence, which is now shown.
+    TellNext,
+    /// Returns `true` if *Step* stops at a notification after the one with this number.
+    HasStop(&'a World, u64),
+    /// The pointer has entered or left words that name a part of the picture.
+    PointAt(Option<Part>),
+}
+
+/// What the narration draws on the ring and in the logs.
+#[derive(Default)]
+pub struct Marks {
+    pub reason: Option<Rc<Reason>>,
+    /// The part whose name is under the pointer.
+    pub pointed: Option<Part>,
+    pub in_logs: Option<Overlay>,
+}
+
+#[derive(Default)]
+struct Narration {
+    narrator: Narrator,
+    pace: AutomaticPace,
+    /// The sentence, with the number of its notification.
+    words: Option<(u64, Rc<Words>)>,
+    marks: Marks,
+    /// The number of notifications when the marks were updated.
+    marked_at: u64,
+}
+
+pub fn create() -> Box<dyn Narrate> {
+    Box::<Narration>::default()
+}
+
+impl Narrate for Narration {
+    fn refresh(&mut self, input: &Input) -> bool {
+        let Input { world, playback, .. } = *input;
+        self.narrator.paced = playback.automatic && !input.is_guided;
+        let omits = |notification: &Notification| input.omits_staging && is_staging(notification);
+        self.narrator.listen(input.elapsed_ms, playback.playing, world, &omits);
+        let story = self.narrator.story();
+        let is_new =
+            story.map(|story| story.notification.number) != self.words.as_ref().map(|(number, _)| *number);
+        if is_new {
+            self.words = story.map(|story| (story.notification.number, Rc::new(Words::of(story, world))));
         }
+        let has_happened =
+            std::mem::replace(&mut self.marked_at, world.notification_count()) != self.marked_at;
+        if !(is_new || has_happened || input.is_due) {
+            return false;
+        }
+        // Words that have disappeared get no event when the pointer leaves them.
+        let pointed = self.marks.pointed.filter(|_| !is_new);
+        self.mark(self.reason(input).map(Rc::new), pointed) || is_new
+    }
+
+    fn handle(&mut self, request: Request) -> bool {
+        match request {
+            Request::Reset => *self = Narration::default(),
+            Request::Retranslate => self.words = None,
+            Request::Forget => self.narrator.forget(),
+            Request::Stay => self.narrator.stay(),
+            Request::TellNext => return self.narrator.tell_next(),
+            Request::HasStop(world, number) => return world.since(number).any(|fresh| is_stop(fresh, world)),
+            Request::PointAt(part) => return self.mark(self.marks.reason.clone(), part),
+        }
+        false
+    }
+
+    fn speed(
+        &mut self,
+        world: &World,
+        servers: &[ServerView],
+        frame_ms: f64,
+        reduced_motion: bool,
+    ) -> Option<Speed> {
+        self.narrator.paced.then(|| self.pace.speed(world, servers, &self.narrator, frame_ms, reduced_motion))
+    }
+
+    fn event(&self) -> Option<&Notification> {
+        self.narrator.current()
+    }
+
+    fn marks(&self) -> &Marks {
+        &self.marks
+    }
+
+    fn view(
+        &self,
+        snapshot: &Snapshot,
+        wrong_answer: Option<&Rc<Sentence>>,
+        is_explained: bool,
+        on: &Callback<Msg>,
+    ) -> Html {
+        let is_decision = |event: &Notification| {
+            matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
+        };
+        let words = match wrong_answer {
+            Some(sentence) => Some(Rc::new(Words::plain(sentence))),
+            None => self.words.as_ref().map(|(_, words)| words.clone()),
+        };
+        part(SentenceView {
+            classes: words.as_ref().map(|words| words.classes(snapshot)).unwrap_or_default(),
+            words,
+            is_wrong_answer: wrong_answer.is_some(),
+            warning: warning(Leadership::of(&snapshot.servers)),
+            had_election: snapshot.term > Term::ZERO,
+            reason_expanded: (wrong_answer.is_some() || self.event().is_some_and(is_decision))
+                .then_some(is_explained),
+            on: on.clone(),
+        })
     }
 }
 
-fn sentence(text: &Sentence) -> Html {
-    html! {
-        <>
-            { text.sentence.clone() }
-            if !text.section.is_empty() {
-                {" "}{ citation(text.section) }
+impl Narration {
+    fn reason(&self, input: &Input) -> Option<Reason> {
+        let Input { world, playback, .. } = *input;
+        match input.scene {
+            _ if input.is_replaced || playback.playing && playback.speed.millionths() > MAX_SPEED => None,
+            // A lesson chooses its marks, since they could give an answer away.
+            Some(scene) if scene.forbidden.is_none() => {
+                scene.details.contains(&Detail::Reason).then(|| Story::latest_reason(world))?
             }
-        </>
+            _ if input.is_explained => self.narrator.story()?.reason(world),
+            _ => self.narrator.reason(world),
+        }
+    }
+
+    /// Replaces the marks. Returns whether they have changed.
+    fn mark(&mut self, reason: Option<Rc<Reason>>, pointed: Option<Part>) -> bool {
+        let has_changed = (&reason, pointed) != (&self.marks.reason, self.marks.pointed);
+        if has_changed {
+            let in_logs = LogOverlay::of(reason.clone(), pointed, Names::default());
+            self.marks = Marks { reason, pointed, in_logs };
+        }
+        has_changed
     }
 }

@@ -8,6 +8,7 @@ use raftglass_text::Sentence;
 use raftglass_text::stage::service as text;
 use raftglass_view::common::views::KvView;
 use raftglass_view::stage::geometry::Ring;
+use raftglass_view::stage::reason::Reason;
 use raftglass_view::stage::service::{
     DEFAULT_KEY, Drawing, Parts, ServiceView, ValueState, ValueView, WrongAnswerView, current_wrong_answer,
     earlier_values,
@@ -65,11 +66,13 @@ impl Service {
         self.view.as_ref().map_or(DEFAULT_KEY, |view| &view.key)
     }
 
-    pub fn view(&self, ring: &Rc<Ring>) -> Html {
+    /// Renders the service, with the marks of `reason`, which share the ring's space with it.
+    pub fn view(&self, ring: &Rc<Ring>, reason: Option<&Rc<Reason>>) -> Html {
+        let reason = reason.filter(|reason| reason.is_on_ring()).cloned();
         let Some(view) = self.view.clone() else { return Html::default() };
         html! {
             <>
-                { part(Picture { view: view.clone(), ring: ring.clone() }) }
+                { part(Picture { view: view.clone(), ring: ring.clone(), reason }) }
                 { part(Description { view, summaries: self.summaries.clone() }) }
             </>
         }
@@ -80,11 +83,13 @@ impl Service {
 struct Picture {
     view: Rc<ServiceView>,
     ring: Rc<Ring>,
+    reason: Option<Rc<Reason>>,
 }
 
 impl Part for Picture {
     fn view(&self) -> Html {
-        let Drawing { tints, values, labels, clients, .. } = Drawing::new(&self.view, &self.ring);
+        let Drawing { tints, values, labels, clients, reason, .. } =
+            Drawing::with_reason(&self.view, &self.ring, self.reason.as_deref());
         // A client keeps its element, so that it moves to its next server.
         let client =
             |(key, shape): &(String, _)| html! { <g key={&**key}>{ shapes(slice::from_ref(shape)) }</g> };
@@ -97,6 +102,7 @@ impl Part for Picture {
                     <g>{ shapes(&values) }</g>
                     <g>{ for clients.iter().map(client) }</g>
                     <g>{ shapes(&labels) }</g>
+                    <g class="operands">{ shapes(&reason) }</g>
                 </svg>
             </>
         }

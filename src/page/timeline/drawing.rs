@@ -5,6 +5,7 @@ use crate::page::common::message::Msg;
 use crate::page::common::run_state::RunState;
 use raftglass_sim::Place;
 use raftglass_text::timeline as text;
+use raftglass_view::common::sorting::sort_by_numbers;
 use raftglass_view::timeline::{
     Band, Glyph, Kind, Lane, Mark, MarkTarget, Track, Window, bands, glyphs, lanes, ticks,
 };
@@ -141,7 +142,7 @@ impl Timeline {
     /// Returns the timeline markers at which other branches fork from the viewed one, in order.
     fn branch_marks(&self) -> Vec<Mark> {
         let mut places: Vec<Place> = self.other_branches.iter().map(|(_, fork, _)| *fork).collect();
-        places.sort_by_key(|place| (place.events, place.at));
+        sort_by_numbers(&mut places, |place| (place.events, place.at.0));
         places.dedup();
         places.into_iter().map(|place| Mark::new(Kind::Branch, place, MarkTarget::Nothing)).collect()
     }

@@ -7,7 +7,7 @@ use raftglass_run::travel::Stride;
 use raftglass_script::script::Stage;
 use raftglass_sim::{Micros, Notification, Place, ReplayEnd};
 use raftglass_text::timeline as text;
-use raftglass_view::stage::narration::is_worth_telling;
+use raftglass_view::stage::narration::is_stop;
 use raftglass_view::timeline::{Glyph, Kind, Mark, Window, beside};
 
 /// Maximum distance from an event's marker at which a press on the seek bar snaps to it, in CSS pixels.
@@ -148,9 +148,8 @@ impl Timeline {
         self.update_journal(run.session);
         let world = run.session.world();
         let (position, now) = (world.events(), world.notification_count() + 1);
-        let notable = |notification: &&Notification| {
-            notification.event < position && is_worth_telling(&notification.what)
-        };
+        let notable =
+            |notification: &&Notification| notification.event < position && is_stop(notification, world);
         let previous = self.journal.before(now).find(notable).map(|notification| notification.event);
         let Some(events) = previous else { return self.step_by(run, false, Stride::Event) };
         run.playback.playing = false;

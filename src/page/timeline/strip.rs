@@ -10,6 +10,7 @@ use crate::page::common::widgets::memoized_component::{Part, on_event};
 use raftglass_run::travel::Stride;
 use raftglass_sim::ReplayEnd;
 use raftglass_text::timeline as text;
+use raftglass_view::common::shape::one_decimal;
 use raftglass_view::common::views::term_colour;
 use raftglass_view::timeline::{Band, Glyph, Kind, Lane, Sign};
 use wasm_bindgen::JsCast as _;
@@ -92,16 +93,12 @@ fn band(band: &Band, end: i32) -> Html {
     };
     html! {
         <g {class}>
-            <rect x={coordinate(band.x)} y={BAND_TOP.to_string()} width={coordinate(band.width)} height={BAND_HEIGHT.to_string()} />
+            <rect x={one_decimal(band.x)} y={BAND_TOP.to_string()} width={one_decimal(band.width)} height={BAND_HEIGHT.to_string()} />
             if !label.is_empty() {
-                <text x={coordinate(band.x + 5.0)} y={(BAND_TOP + 11).to_string()}>{ label }</text>
+                <text x={one_decimal(band.x + 5.0)} y={(BAND_TOP + 11).to_string()}>{ label }</text>
             }
         </g>
     }
-}
-
-fn coordinate(coordinate: f64) -> String {
-    format!("{coordinate:.1}")
 }
 
 fn commit_ticks_path(xs: &[i32]) -> String {
@@ -111,16 +108,17 @@ fn commit_ticks_path(xs: &[i32]) -> String {
 
 /// Renders another branch as a line from its fork to its end.
 fn branch_lane(lane: &Lane, drawing: &Drawing) -> Html {
-    let x = |at| drawing.window.x(at, f64::from(drawing.width)).clamp(-10.0, f64::from(drawing.width) + 10.0);
+    let x =
+        |at| drawing.window.x(at, f64::from(drawing.width)).min(f64::from(drawing.width) + 10.0).max(-10.0);
     let (from, to) = (x(lane.from), x(lane.to));
     // The cast cannot overflow: there are only a few rows.
     let y = LANES_TOP + LANE_GAP * lane.row as i32;
     let d = format!(
         "M{} {} V{} H{}",
-        coordinate(from),
+        one_decimal(from),
         BAND_TOP + BAND_HEIGHT,
         y,
-        coordinate(to.max(from + 6.0))
+        one_decimal(to.max(from + 6.0))
     );
     html! { <path class="tl-branch" {d} /> }
 }
@@ -131,7 +129,7 @@ fn marker(glyph: &Glyph, title: &AttrValue) -> Html {
         Sign::Kind(_) => String::new(),
     };
     html! {
-        <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", coordinate(glyph.x))}>
+        <g class={format!("tl-sign {} {term}", class(glyph.mark.kind))} transform={format!("translate({} 7)", one_decimal(glyph.x))}>
             <rect class="tl-touch" x="-6" y="-7" width="12" height="14" />
             <path d={shape(glyph.mark.kind)} />
             <title>{ title }</title>

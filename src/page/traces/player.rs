@@ -9,8 +9,10 @@ use crate::page::common::browser::{AnimationLoop, NextFrame};
 use crate::page::common::dom::measure::SizeObserver;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::part;
+use crate::page::common::widgets::shapes::shapes;
 use crate::page::stage::logs::Logs;
 use crate::page::stage::motion::Painter;
+use crate::page::stage::reason::LogOverlay;
 use crate::page::stage::ring::Stage;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -267,7 +269,7 @@ impl Component for RunPlayer {
             selected: run.selected,
             quorum: None,
             overlay: None,
-            annotations: server_mark(run).unwrap_or_default(),
+            annotations: html! { <>{ server_mark(run) }{ reason_on_ring(run) }</> },
             names: run.names.clone(),
             on: self.on_select.clone(),
         };
@@ -337,11 +339,13 @@ impl RunPlayer {
     fn view_logs(&self, run: &Run, frame: &Frame) -> Html {
         let incomplete =
             Some(run.logs.may_have_more).filter(|servers| !servers.is_empty() && !self.playing.get());
-        let marked: Rc<[_]> =
-            run.playback.mistake_at(run.position).map(|mistake| mistake.cells[..].into()).unwrap_or_default();
+        let reason = run.playback.reason_at(run.position);
+        let mistake = run.playback.mistake_at(run.position).filter(|_| reason.is_none());
+        let marked: Rc<[_]> = mistake.map(|mistake| mistake.cells[..].into()).unwrap_or_default();
+        let overlay = LogOverlay::of(reason.cloned().map(Rc::new), None, run.names.clone());
         html! {
             <>
-                <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked}
+                <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked} {overlay}
                     selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}
                     language={text::language()} names={run.names.clone()} on={self.on_select.clone()} />
                 <p class="hint">
@@ -364,6 +368,13 @@ fn server_mark(run: &Run) -> Option<Html> {
             <circle class="highlight" data-highlight={run.names.substitute(server.to_string())} {cx} {cy} {r} />
         </svg>
     })
+}
+
+/// Renders the operands of the wrong step that are not in the logs, while that step is shown.
+fn reason_on_ring(run: &Run) -> Option<Html> {
+    let members = run.playback.members.iter().copied().collect();
+    let marks = run.playback.reason_at(run.position)?.ring_marks(&run.ring, members, &run.names);
+    Some(html! { <svg class="service operands" aria-hidden="true">{ shapes(&marks) }</svg> })
 }
 
 /// Scrolls a part of the player into view. In a small window it may be out of sight.

@@ -121,6 +121,13 @@ impl Leader {
         self.reads.newest()
     }
 
+    /// Returns the servers, including the leader, that have confirmed its term for the oldest read that has not
+    /// been served yet, or `None` if there is no such read.
+    #[must_use]
+    pub fn read_confirmations(&self) -> Option<ServerSet> {
+        self.reads.confirmations()
+    }
+
     pub(crate) fn confirm_reads(&mut self, by: ServerId, read: ReadId) {
         self.reads.confirm(by, read);
     }

@@ -18,6 +18,11 @@ impl Reads {
         self.0.last().map(|(read, _)| *read)
     }
 
+    /// Returns the servers that have confirmed the term for the oldest read.
+    pub(super) fn confirmations(&self) -> Option<ServerSet> {
+        self.0.first().map(|(_, confirmed)| *confirmed)
+    }
+
     /// Records that server `by` confirmed the leader's term for `read` and for all earlier reads, which
     /// arrived before the same request was sent.
     pub(super) fn confirm(&mut self, by: ServerId, read: ReadId) {

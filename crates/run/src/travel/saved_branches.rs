@@ -58,14 +58,11 @@ impl Travel {
 
     /// Serializes all branches. Returns `None` if the result would be too large to load.
     fn branches_as_text(&self, world: &World) -> Option<String> {
-        let mut branches: Vec<_> = self.history.branches().collect();
-        // The sort is stable, so the others stay in creation order.
-        branches.sort_by_key(|branch| branch.id() != self.active());
-        let shared =
-            branches.iter().map(|branch| SharedBranch::up_to(branch.name(), branch.head())).collect();
+        let branches = || self.branches_from(self.active());
+        let shared = branches().map(|branch| SharedBranch::up_to(branch.name(), branch.head())).collect();
         let run =
             SharedRun { setup: world.setup().clone(), branches: shared, shown: None, view: View::default() };
-        StoredBranches::print(&run, branches.iter().map(|branch| self.lineage(branch)))
+        StoredBranches::print(&run, branches().map(|branch| self.lineage(branch)))
     }
 
     fn lineage(&self, branch: &Branch) -> Lineage {

@@ -3,17 +3,22 @@
 use super::Travel;
 use crate::session::Session;
 use raftglass_node::store::Storage;
-use raftglass_sim::{BranchId, Place, ReplayEnd, World};
+use raftglass_sim::{Branch, BranchId, Place, ReplayEnd, World};
 
 impl Travel {
+    /// Returns the branch `first`, and then the others in creation order.
+    pub(super) fn branches_from(&self, first: BranchId) -> impl Iterator<Item = &Branch> {
+        let others = self.history.branches().filter(move |branch| branch.id() != first);
+        self.history.branch(first).into_iter().chain(others)
+    }
+
     /// Returns the name and latest state of every branch, the viewed one first.
     #[must_use]
     pub fn branch_heads<'a, S>(&'a self, session: &'a Session<S>) -> Vec<(&'a str, &'a World)> {
-        let mut branches: Vec<_> = self.history.branches().collect();
-        // The sort is stable, so the others stay in creation order.
-        branches.sort_by_key(|branch| branch.id() != self.viewed);
         let world = |id| self.head(session, id);
-        branches.iter().filter_map(|branch| Some((branch.name(), world(branch.id())?))).collect()
+        self.branches_from(self.viewed)
+            .filter_map(|branch| Some((branch.name(), world(branch.id())?)))
+            .collect()
     }
 
     /// Sets the active branch's name to `name`, and adds `others` as inactive branches, each given by its

@@ -191,8 +191,8 @@ impl Fact {
             }
             Fact::Vote(vote) => voted_for(server) == *vote,
             Fact::Follows(leader) => server.raft().is_some_and(|raft| raft.leader() == *leader),
-            Fact::Log(entries) => log_equals(log(server), entries),
-            Fact::Has(entry) => log(server).iter_from(Index(1)).any(|(_, found)| entry.matches(found)),
+            Fact::Log(entries) => log_equals(server.log(), entries),
+            Fact::Has(entry) => server.log().iter_from(Index(1)).any(|(_, found)| entry.matches(found)),
             Fact::Key { key, value } => server.kv().is_some_and(|kv| kv.get(key) == value.as_deref()),
         }
     }
@@ -209,7 +209,7 @@ impl Fact {
             }
             Fact::Vote(_) => Some(Fact::Vote(voted_for(server))),
             Fact::Follows(_) => server.raft().map(|raft| Fact::Follows(raft.leader())),
-            Fact::Log(_) | Fact::Has(_) => Some(Fact::Log(entries(log(server)))),
+            Fact::Log(_) | Fact::Has(_) => Some(Fact::Log(entries(server.log()))),
             Fact::Key { key, .. } => {
                 server.kv().map(|kv| Fact::Key { key: key.clone(), value: kv.get(key).map(str::to_owned) })
             }
@@ -244,7 +244,7 @@ impl Number {
             Number::Term => Some(raft.map_or(durable.term(), |raft| raft.term()).0),
             Number::Commit => raft.map(|raft| raft.commit_index().0),
             Number::Applied => raft.map(|raft| raft.last_applied().0),
-            Number::Last => Some(log(server).last_index().0),
+            Number::Last => Some(server.log().last_index().0),
             Number::Durable => Some(durable.log().last_index().0),
         }
     }
@@ -263,11 +263,6 @@ impl PeerNumber {
 
 pub(super) fn voted_for(server: &Server) -> Option<ServerId> {
     server.raft().map_or(server.disk().durable().vote(), |raft| raft.voted_for())
-}
-
-/// Returns the server's in-memory log, or the log on its disk if it is stopped.
-fn log(server: &Server) -> &Log {
-    server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
 }
 
 fn log_equals(log: &Log, entries: &[LogEntry]) -> bool {

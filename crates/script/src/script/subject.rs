@@ -34,12 +34,20 @@ pub enum Detail {
     NextIndex,
     /// `client`: the client of the latest request.
     Client,
+    /// `reason`: the values that the latest decision compared.
+    Reason,
 }
 
 impl Detail {
     /// All optional parts.
-    pub const ALL: &[Detail] =
-        &[Detail::Votes, Detail::Values, Detail::CommitIndex, Detail::NextIndex, Detail::Client];
+    pub const ALL: &[Detail] = &[
+        Detail::Votes,
+        Detail::Values,
+        Detail::CommitIndex,
+        Detail::NextIndex,
+        Detail::Client,
+        Detail::Reason,
+    ];
 
     /// Returns the keyword in a script.
     #[must_use]
@@ -49,7 +57,8 @@ impl Detail {
 }
 
 /// The words that can start an item. The first ones are in the order of [`Detail`].
-const KEYWORDS: &[&str] = &["votes", "values", "commit-index", "next-index", "client", "entry", "message"];
+const KEYWORDS: &[&str] =
+    &["votes", "values", "commit-index", "next-index", "client", "reason", "entry", "message"];
 
 impl Subject {
     /// Parses the items up to the end of the line.

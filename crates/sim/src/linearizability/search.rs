@@ -175,8 +175,7 @@ fn is_blind_write(command: &Command) -> bool {
 impl LinearizedSet {
     fn with(&self, number: usize) -> LinearizedSet {
         let mut linearized = self.clone();
-        linearized.later.push(number);
-        linearized.later.sort_unstable();
+        linearized.later.insert(self.later.partition_point(|later| *later < number), number);
         while linearized.later.first() == Some(&linearized.first_missing) {
             linearized.later.remove(0);
             linearized.first_missing += 1;

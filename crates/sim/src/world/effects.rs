@@ -12,7 +12,8 @@ use crate::server::{Armed, Running, State, StopReason};
 use raftglass_node::kv::KvStore;
 use raftglass_node::node::{Effects, execute_output};
 use raftglass_raft::{
-    Apply, EntryId, Gated, Message, Output, Passage, Raft, ReadOutcome, ServerId, Timer, TimerChange, Write,
+    Apply, EntryId, Gated, Message, Output, Passage, Raft, ReadOutcome, Role, ServerId, Timer, TimerChange,
+    Write,
 };
 use std::convert::Infallible;
 use std::mem;
@@ -111,8 +112,12 @@ impl World {
         let before = server.visible_state();
         let raft = &mut server.running_mut()?.raft;
         let end = raft.log().last_index();
+        let led = matches!(raft.role(), Role::Leader(_)).then(|| raft.term());
         let result = call(raft, &mut output);
         self.milestones.record(raft, end, self.now);
+        if led.is_some_and(|term| term < raft.term()) {
+            server.deposed_in = led;
+        }
         if let Some(invariants) = &mut self.invariants {
             invariants.touch(id);
         }

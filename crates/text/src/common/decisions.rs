@@ -337,7 +337,7 @@ fn vote_count(number: usize) -> String {
     if number == 1 { t!("1 vote").to_string() } else { t!("{number} votes", number) }
 }
 
-fn entry_range(from: Index, to: Index) -> String {
+pub(crate) fn entry_range(from: Index, to: Index) -> String {
     if from == to { t!("entry {to}", to) } else { t!("entries {from} to {to}", from, to) }
 }
 

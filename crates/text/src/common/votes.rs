@@ -34,6 +34,12 @@ pub(crate) fn refusal_reason(
         VoteRefusal::AlreadyVoted { voted_for, term } => {
             t!("it has already voted for {voted_for} in term {term}", voted_for, term)
         }
+        VoteRefusal::NewerLog { mine, theirs } if mine < theirs => t!(
+            "its own log ({mine}) is longer than {candidate}'s ({theirs}), and the rule of §5.4.1 is off",
+            mine = log_end(numbering, mine),
+            candidate,
+            theirs = log_end(numbering, theirs)
+        ),
         VoteRefusal::NewerLog { mine, theirs } => t!(
             "its own log ({mine}) is more up-to-date than {candidate}'s ({theirs})",
             mine = log_end(numbering, mine),

@@ -111,7 +111,7 @@ pub fn superseded_at(world: &World, entry: EntryId) -> Option<Index> {
     let index = world.committed_upto().min(entry.index);
     // All logs with the entry are identical up to it (Log Matching, Figure 3).
     let ancestor = |server: &Server| {
-        let log = server.raft().map_or(server.disk().durable().log(), |raft| raft.log());
+        let log = server.log();
         log.get(index).filter(|_| log.contains(entry)).map(|found| EntryId { index, term: found.term })
     };
     let decided = if index == entry.index { entry } else { world.servers().find_map(ancestor)? };

@@ -85,6 +85,17 @@ impl fmt::Display for Shape {
     }
 }
 
+/// Formats a number with at most one decimal place. The standard formatting of floats would add 7 kB to the page.
+#[must_use]
+pub fn one_decimal(number: f64) -> String {
+    let tenths = (number * 10.0).round() as i64;
+    let sign = if tenths < 0 { "-" } else { "" };
+    match (tenths.abs() / 10, tenths.abs() % 10) {
+        (whole, 0) => format!("{sign}{whole}"),
+        (whole, part) => format!("{sign}{whole}.{part}"),
+    }
+}
+
 /// Escapes text for XML content or attributes.
 #[must_use]
 pub fn escaped(text: &str) -> String {

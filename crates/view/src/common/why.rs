@@ -1,6 +1,7 @@
 //! The view model of the *Why?* card: the values that a server compared for a decision, and which comparison
 //! was decisive.
 
+use crate::common::sorting::sort_by_numbers;
 use raftglass_raft::{Decision, EntryId, Index, Matched, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_sim::NotificationKind;
 use raftglass_text::{self as text, Label, Numbering, Rule, why_name as name};
@@ -80,7 +81,7 @@ impl Compared {
     }
 }
 
-fn comparison_sign<T: Ord>(one: T, other: T) -> &'static str {
+pub(crate) fn comparison_sign<T: Ord>(one: T, other: T) -> &'static str {
     match one.cmp(&other) {
         std::cmp::Ordering::Less => "<",
         std::cmp::Ordering::Equal => "=",
@@ -182,7 +183,7 @@ pub(crate) fn decision_rows(numbering: Numbering, decision: &Decision) -> Vec<Co
 /// Returns rows that compare which log is more up-to-date: the one with the later last term or, if the terms
 /// are equal, the longer one (§5.4.1).
 fn up_to_date_rows(numbering: Numbering, theirs: EntryId, mine: EntryId) -> Vec<Compared> {
-    let by_term = theirs.term != mine.term;
+    let by_term = term_decides(theirs, mine);
     vec![
         comparison_row("lastLogTerm", theirs.term, mine.term).decisive_if(by_term),
         comparison_row("lastLogIndex", numbering.index(theirs.index), numbering.index(mine.index))
@@ -190,11 +191,16 @@ fn up_to_date_rows(numbering: Numbering, theirs: EntryId, mine: EntryId) -> Vec<
     ]
 }
 
+/// Returns whether the terms of two last entries decide which log is more up-to-date, rather than their indexes.
+pub(crate) fn term_decides(theirs: EntryId, mine: EntryId) -> bool {
+    theirs.term != mine.term
+}
+
 /// Returns the rows for a commit, with each server's matchIndex in descending order. The index at the
 /// majority's position is stored on a majority.
 fn commit_rows(matched: Matched, from: Index, to: Index, term: Term, current: Term) -> Vec<Compared> {
     let mut servers: Vec<(ServerId, Index)> = matched.iter().collect();
-    servers.sort_by_key(|(server, index)| (std::cmp::Reverse(*index), *server));
+    sort_by_numbers(&mut servers, |(server, index)| (u64::MAX - index.0, server.number().into()));
     let majority = matched.majority();
     let match_rows = servers.iter().enumerate().map(|(rank, (server, index))| {
         let at_majority = rank + 1 == majority;

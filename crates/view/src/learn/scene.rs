@@ -46,6 +46,7 @@ impl Scene {
     pub fn after(lines: &[Line], line: usize) -> Scene {
         let subjects = subjects(lines, line);
         let is_shown = |detail: &Detail| match detail {
+            Detail::Reason => false,
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
             Detail::CommitIndex => mentions(lines, ["commitIndex", "lastApplied"]),
             Detail::NextIndex => mentions(lines, ["nextIndex", "matchIndex"]),
@@ -64,8 +65,12 @@ impl Scene {
         let mut scene = Scene::after(lines, line);
         scene.service.clients =
             if scene.details.contains(&Detail::Client) { Clients::Latest } else { Clients::Hidden };
+        let previous = same_moment(lines, line).find(|line| line.is_text() || matches!(line, Line::Show(_)));
+        let is_first_text = matches!(previous, Some(Line::Show(_)));
         for subject in subjects(lines, line) {
             match *subject {
+                // It could give away the answer to a later question.
+                Subject::Detail(Detail::Reason) if is_first_text => scene.details.push(Detail::Reason),
                 Subject::Server(server) => drop(scene.servers.insert(server)),
                 Subject::Entry(Some(server), index) => scene.entries.push((server, index)),
                 Subject::Entry(None, index) => {
@@ -202,6 +207,12 @@ mod tests {
             scene(&format!("{show}\nwait 1ms\n> y"), ""),
             Scene { has_logs: true, ..Scene::default() }
         );
+    }
+
+    #[test]
+    fn a_reason_is_drawn_only_with_the_text_that_asks_for_it() {
+        assert_eq!(scene("show reason\n> x", "").details, [Detail::Reason]);
+        assert_eq!(scene("show reason\n> x\nexpect S1 leader\n? y", "").details, []);
     }
 
     #[test]

@@ -247,7 +247,7 @@ fn link_rows(&LinkView { one, other, there, back }: &LinkView) -> Vec<Offer> {
 
 fn entry_rows(world: &World, server: ServerId, index: Index) -> Option<Vec<Offer>> {
     let server = world.server(server)?;
-    let log = server.raft().map_or(server.disk().durable().log(), |raft| raft.log());
+    let log = server.log();
     let Payload::Command(bytes) = &log.get(index)?.payload else { return None };
     // Without the client's name and serial number, or the command would be suppressed as a duplicate.
     let command = std::str::from_utf8(bytes).ok()?.parse::<kv::Proposal>().ok()?.command.to_string();

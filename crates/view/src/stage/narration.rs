@@ -1,13 +1,25 @@
 //! Chooses the notification that the narration shows: the most important recent one, for long enough to be
 //! read.
 
-use raftglass_raft::Decision;
-use raftglass_sim::{Micros, Notification, NotificationKind, World};
-pub use raftglass_sim::{Weight, weight};
-use std::mem::discriminant;
+pub(super) mod retained;
+mod story;
+#[cfg(test)]
+mod tests;
+mod topic;
 
-/// Returns whether stepping through the run should stop at a notification: an election, a vote, a crash, a
-/// commit, or an action from outside.
+pub use story::Story;
+pub(super) use topic::Topic;
+pub use topic::is_stop;
+
+use super::reason::Reason;
+use raftglass_raft::{Decision, Gated, Kind};
+use raftglass_sim::{Micros, Notification, NotificationKind, Server, World};
+pub use raftglass_sim::{Weight, weight};
+use retained::newest_first;
+use story::commits_noop;
+
+/// Returns whether a notification is worth a sentence whatever has happened before it: an election, a vote, a
+/// crash, a commit, or an action from outside. See also [`is_stop`].
 #[must_use]
 pub fn is_worth_telling(kind: &NotificationKind) -> bool {
     let vote = matches!(
@@ -26,79 +38,133 @@ pub fn weightiest<'a>(
 ) -> Option<&'a Notification> {
     let newest = newest_first.next()?;
     let others = newest_first.take_while(|other| newest.at.since(other.at) <= max_age);
-    let outweighs = |older: &Notification, newer: &Notification| match (&older.what, &newer.what) {
-        // A reload says more than the restarts that it consists of.
-        (NotificationKind::Reloaded, NotificationKind::Started { .. }) if older.at == newer.at => true,
-        (older, newer) => weight(older) > weight(newer),
+    let outweighs = |older: &Notification, newer: &Notification| {
+        is_part_of(newer, older) || weight(&older.what) > weight(&newer.what)
     };
     Some(others.fold(newest, |one, other| if outweighs(other, one) { other } else { one }))
-}
-
-/// Selects the notification that the sentence above the cluster describes, and keeps it for long enough to be
-/// read.
-#[derive(Clone, Debug, Default)]
-pub struct Narrator {
-    last_number: u64,
-    current: Option<Notification>,
-    /// The most important notification since the one being narrated; the newest on a tie.
-    next: Option<Notification>,
-    /// Time for which the current sentence has been shown, in milliseconds of real time.
-    shown_ms: f64,
-    /// Time that the current sentence takes to read, in milliseconds.
-    reading_ms: f64,
-    /// Whether playback has the [automatic pace](super::pace). Only news is narrated then, and each sentence
-    /// stays until it has been read.
-    pub paced: bool,
-}
-
-/// Returns the time that the sentence about a notification takes to read, in milliseconds: about 300 words a
-/// minute. It counts bytes, of which a Chinese character has three.
-#[must_use]
-pub fn reading_ms(kind: &NotificationKind) -> f64 {
-    (700.0 + 35.0 * raftglass_text::notification(kind).sentence.len() as f64).min(4_200.0)
 }
 
 /// Time for which a sentence is shown before one of equal or lower importance may replace it, in
 /// milliseconds.
 const MIN_DISPLAY_MS: f64 = 900.0;
 
-/// After a jump in time, an older but more important event is narrated instead of the newest if it is at most
-/// this much older. The limit is needed because the cluster also retains much older notable events.
+/// The age up to which an older but more important event is announced instead of the newest.
 pub const LATELY: Micros = Micros::from_millis(100);
+
+/// An event is a repetition if the last one with its topic is at most this old, and the user has not acted since.
+const REPETITION: Micros = Micros::from_millis(300);
+
+/// Selects the story that the sentence beside the cluster tells, and keeps it for long enough to be read.
+#[derive(Clone, Debug, Default)]
+pub struct Narrator {
+    last_number: u64,
+    current: Option<Story>,
+    /// The story that is told next.
+    next: Option<Story>,
+    /// Whether `next` is a refusal that waits for the result of its election. It is told only if nobody wins.
+    is_next_held: bool,
+    /// Time for which the current sentence has been shown, in milliseconds of real time.
+    shown_ms: f64,
+    /// Time that the current sentence takes to read, in milliseconds.
+    reading_ms: f64,
+    /// Whether the current sentence has appeared during playback, rather than after a jump or a step.
+    has_played: bool,
+    /// The time of the latest event of each topic that can become a repetition.
+    last_seen: [Option<Micros>; 9],
+    /// The number of the run's actions when `last_seen` was cleared.
+    actions: usize,
+    /// Whether playback has the [automatic pace](super::pace). Only news is narrated then, and each sentence
+    /// stays until it has been read.
+    pub paced: bool,
+}
+
+/// How a notification is told at the automatic pace.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Urgency {
+    /// It is told only if the current sentence has been read.
+    Repetition,
+    /// It is told after the current sentence, unless something more important happens first.
+    Aside,
+    /// Playback waits for it.
+    News,
+    /// It is the effect of the user's action, and is told at once.
+    Immediate,
+}
 
 impl Narrator {
     #[must_use]
-    pub fn current(&self) -> Option<&Notification> {
+    pub fn story(&self) -> Option<&Story> {
         self.current.as_ref()
     }
 
-    /// Returns the time until the current sentence has been read, in milliseconds.
+    #[must_use]
+    pub fn current(&self) -> Option<&Notification> {
+        self.story().map(|story| &story.notification)
+    }
+
+    /// Returns the number of the notification that is told last of those that have been heard.
+    pub(super) fn latest_number(&self) -> Option<u64> {
+        self.next.as_ref().or(self.story()).map(|latest| latest.notification.number)
+    }
+
+    /// Returns the operands to draw with the sentence: while it is being read, and while it is about the present.
+    #[must_use]
+    pub fn reason(&self, world: &World) -> Option<Reason> {
+        let is_being_read = self.has_played && self.shown_ms < self.reading_ms;
+        if is_being_read { self.story()?.reason(world) } else { self.story()?.current_reason(world) }
+    }
+
+    /// Returns the time until the current sentence has been read, and the queued one, in milliseconds.
     #[must_use]
     pub fn unread_ms(&self) -> f64 {
-        (self.reading_ms - self.shown_ms).max(0.0)
+        let queued = self.next.as_ref().filter(|_| !self.is_next_held);
+        (self.reading_ms - self.shown_ms).max(0.0) + queued.map_or(0.0, Story::reading_ms)
     }
 
-    /// Returns whether a notification gets a sentence at the automatic pace.
-    fn is_news(&self, kind: &NotificationKind) -> bool {
+    /// Returns whether playback should slow down, so that a notification of `world` does not occur before the
+    /// current sentence has been read. Call it for the notifications of a copy of the cluster, in their order.
+    pub(super) fn is_worth_waiting_for(&mut self, notification: &Notification, world: &World) -> bool {
+        self.urgency(notification, world) >= Some(Urgency::News)
+    }
+
+    /// Classifies a notification at the automatic pace, and notes its topic. Returns `None` if it is not told.
+    fn urgency(&mut self, notification: &Notification, world: &World) -> Option<Urgency> {
+        let topic = Topic::of(notification, world)?;
+        let last_seen =
+            topic.repetition_slot().and_then(|slot| self.last_seen[slot].replace(notification.at));
         let latest = self.next.as_ref().or(self.current.as_ref());
-        match (latest.and_then(|latest| decision(&latest.what)), decision(kind)) {
+        let repaired =
+            latest.filter(|latest| latest.topic == Some(Topic::Rejection)).and_then(Story::subject);
+        let tells_campaign = |term| {
+            let told = self.current.iter().chain(&self.next).map(|story| &story.notification.what);
+            told.filter_map(decision)
+                .any(|told| matches!(told, Decision::Campaign { term: rival, .. } if rival == term))
+        };
+        match (topic, &notification.what) {
+            (Topic::Vote, _) => None,
             // A rival candidate can be seen on the ring.
-            (Some(Decision::Campaign { term, .. }), Some(Decision::Campaign { term: rival, .. })) => {
-                term != rival
+            (_, NotificationKind::Decided { decision: Decision::Campaign { term, .. }, .. })
+                if tells_campaign(term) =>
+            {
+                None
             }
-            // This is the new leader's no-op. The reason for its victory says more.
-            (Some(Decision::BecomeLeader { .. }), Some(Decision::Commit { .. })) => false,
-            _ => weight(kind) >= Weight::News,
+            (Topic::Commit, _) if commits_noop(notification, world) => None,
+            // The rival may be about to win.
+            (Topic::Refusal { has_rival: true }, _) => Some(Urgency::Aside),
+            // One repair is told to its end, and no other meanwhile.
+            (Topic::Rejection | Topic::Repaired, NotificationKind::Decided { server, .. })
+                if repaired.is_some() =>
+            {
+                let is_end = topic == Topic::Repaired && repaired == Some(*server);
+                let is_new = last_seen.is_none_or(|seen| notification.at.since(seen) > REPETITION);
+                (is_end || topic == Topic::Rejection && is_new).then_some(Urgency::News)
+            }
+            _ if last_seen.is_some_and(|seen| notification.at.since(seen) <= REPETITION) => {
+                Some(Urgency::Repetition)
+            }
+            (_, NotificationKind::Decided { .. } | NotificationKind::Delivered(_)) => Some(Urgency::News),
+            _ => Some(Urgency::Immediate),
         }
-    }
-
-    /// Returns whether playback should slow down, so that a notification does not occur before the current
-    /// sentence has been read. A series of commits does not wait for each one's sentence.
-    #[must_use]
-    pub fn is_worth_waiting_for(&self, kind: &NotificationKind) -> bool {
-        let current = self.current.as_ref().and_then(|current| decision(&current.what));
-        let repeats = current.map(discriminant) == decision(kind).map(discriminant);
-        self.is_news(kind) && (!repeats || matches!(current, Some(Decision::Campaign { .. })))
     }
 
     /// Clears the narration.
@@ -111,48 +177,128 @@ impl Narrator {
         self.next = None;
     }
 
-    /// Updates the narration after `elapsed_ms` of real time. `running` is whether playback is on, and
-    /// `notable` yields the non-routine notifications so far, oldest first.
+    /// Goes on to the queued sentence. Returns `false` if there is none.
+    pub fn tell_next(&mut self) -> bool {
+        self.next.take().map(|next| self.tell(next)).is_some()
+    }
+
+    fn tell(&mut self, story: Story) {
+        self.reading_ms = story.reading_ms();
+        (self.current, self.shown_ms) = (Some(story), 0.0);
+    }
+
+    /// Updates the narration after `elapsed_ms` of real time. `running` is whether playback is on. Notifications that
+    /// it `omits` are not told.
     ///
     /// During playback, a sentence stays for a minimum time unless a more important notification occurs.
-    /// While paused, a new notification replaces it at once.
-    pub fn listen<'a>(
+    /// While paused and after a jump, the sentence is about the latest event.
+    pub fn listen(
         &mut self,
         elapsed_ms: f64,
         running: bool,
-        notable: impl DoubleEndedIterator<Item = &'a Notification>,
+        world: &World,
+        omits: &dyn Fn(&Notification) -> bool,
     ) {
         self.shown_ms += elapsed_ms;
-        let last_number = self.last_number;
-        let fresh = notable.rev().take_while(|notification| notification.number > last_number);
-        let mut newest = last_number;
-        let fresh = fresh.inspect(|notification| newest = newest.max(notification.number));
-        let is_paced = self.paced && running;
-        let fresh = fresh.filter(|notification| !is_paced || self.is_news(&notification.what));
-        let max_age = if last_number == 0 { LATELY } else { Micros(u64::MAX) };
-        let weight_of = |notification: &Notification| weight(&notification.what);
-        // At the automatic pace, the effect of the user's action is narrated at once.
-        let is_urgent = |notification: &Notification| is_paced && decision(&notification.what).is_none();
-        if let Some(fresh) = weightiest(fresh, max_age)
-            && (!running
-                || is_urgent(fresh)
-                || self.next.as_ref().is_none_or(|next| weight_of(fresh) >= weight_of(next)))
-        {
-            self.next = Some(fresh.clone());
+        let start = std::mem::replace(&mut self.last_number, world.notification_count());
+        if std::mem::replace(&mut self.actions, world.record().actions().len()) != self.actions {
+            self.last_seen = Default::default();
         }
-        self.last_number = newest;
-        let may_change = |next: &Notification| {
-            let current = self.current.as_ref().map(weight_of);
-            !running
-                || is_urgent(next)
-                || self.shown_ms >= if is_paced { self.reading_ms } else { MIN_DISPLAY_MS }
-                || current.is_none_or(|current| !is_paced && weight_of(next) > current)
-        };
-        if let Some(next) = self.next.take_if(|next| may_change(next)) {
-            self.reading_ms = reading_ms(&next.what);
-            (self.current, self.shown_ms) = (Some(next), 0.0);
+        let before = self.current().map(|current| current.number);
+        if !running || start == 0 {
+            let mut stories = Story::latest(world, start, omits).into_iter();
+            if let Some(first) = stories.next() {
+                self.tell(first);
+                (self.next, self.has_played) = (stories.next(), false);
+            } else if self.next.as_ref().map(|next| next.notification.event)
+                != self.current().map(|current| current.event)
+            {
+                self.tell_next();
+            }
+            return;
+        }
+        let fresh = newest_first(world, u64::MAX)
+            .take_while(|fresh| fresh.number > start)
+            .filter(|fresh| !omits(fresh));
+        if self.paced {
+            let fresh: Vec<&Notification> = fresh.collect();
+            fresh.into_iter().rev().for_each(|fresh| self.hear_at_pace(fresh, world));
+        } else {
+            self.hear(fresh, world);
+        }
+        let has_rival = |next: &Story| next.topic == Some(Topic::Refusal { has_rival: true });
+        self.is_next_held = self.paced && self.next.as_ref().is_some_and(has_rival) && is_voting(world);
+        let is_read = self.shown_ms >= if self.paced { self.reading_ms } else { MIN_DISPLAY_MS };
+        let is_outweighed =
+            |next: &Story| self.story().is_none_or(|current| !self.paced && next.weight() > current.weight());
+        if is_read && !self.is_next_held || self.next.as_ref().is_some_and(is_outweighed) {
+            self.tell_next();
+        }
+        self.has_played |= self.current().map(|current| current.number) != before;
+    }
+
+    /// Queues the most important of the notifications of a frame at a fixed speed; the newest on a tie.
+    fn hear<'a>(&mut self, newest_first: impl Iterator<Item = &'a Notification>, world: &World) {
+        let mut best: Option<(Weight, &Notification)> = None;
+        for fresh in newest_first {
+            let own = Topic::of(fresh, world)
+                .map_or_else(|| weight(&fresh.what), |topic| topic.weight(&fresh.what));
+            if best.map_or(own > Weight::Routine, |(most, newer)| own > most || is_part_of(newer, fresh)) {
+                best = Some((own, fresh));
+            }
+        }
+        if let Some((_, best)) =
+            best.filter(|(most, _)| self.next.as_ref().is_none_or(|next| *most >= next.weight()))
+        {
+            self.next = Some(Story::new(best, world));
         }
     }
+
+    fn hear_at_pace(&mut self, notification: &Notification, world: &World) {
+        let Some(urgency) = self.urgency(notification, world) else { return };
+        let is_read = self.next.is_none() && self.shown_ms >= self.reading_ms;
+        let interrupts_repair = || {
+            self.story().is_some_and(|current| {
+                current.topic == Some(Topic::Rejection) && current.current_reason(world).is_some()
+            })
+        };
+        if urgency == Urgency::Repetition && (!is_read || interrupts_repair())
+            || self.current().is_some_and(|current| is_part_of(notification, current))
+        {
+            return;
+        }
+        let story = Story::new(notification, world);
+        let replaces = |next: &Story| story.weight() >= next.weight();
+        if urgency == Urgency::Immediate || is_read && urgency != Urgency::Aside {
+            self.next = None;
+            self.tell(story);
+        } else if self.next.as_ref().is_some_and(|next| {
+            next.topic == Some(Topic::StepDown) && next.notification.event == notification.event
+        }) {
+            // The step-down is told first, and then the server's answer to the same message.
+            self.tell_next();
+            self.next = Some(story);
+        } else if self.next.as_ref().is_none_or(replaces) {
+            self.next = Some(story);
+        }
+    }
+}
+
+/// Returns whether a notification is one of the restarts that the reload `whole` consists of. The reload says more.
+fn is_part_of(notification: &Notification, whole: &Notification) -> bool {
+    matches!(
+        (&whole.what, &notification.what),
+        (NotificationKind::Reloaded, NotificationKind::Started { .. })
+    ) && whole.at == notification.at
+}
+
+/// Returns whether a request for a vote or its reply is on its way, or waits for a disk.
+fn is_voting(world: &World) -> bool {
+    let in_flight = world.in_flight().filter(|flight| flight.held.is_none()).map(|flight| &flight.message);
+    let waiting = world.servers().flat_map(Server::waiting).map(Gated::message);
+    in_flight
+        .chain(waiting)
+        .any(|message| matches!(message.kind(), Kind::RequestVote | Kind::RequestVoteReply))
 }
 
 fn decision(kind: &NotificationKind) -> Option<&Decision> {
@@ -173,80 +319,5 @@ impl RecentEvents {
     /// Returns the most recent non-routine notifications, newest first.
     pub fn of(world: &World) -> impl Iterator<Item = &Notification> {
         world.notable().rev().take(RecentEvents::LINES)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use raftglass_raft::{Decision, Index, Matched, ServerId, ServerSet, Term};
-    use raftglass_sim::NotificationKind;
-
-    fn notification(number: u64, what: NotificationKind) -> Notification {
-        Notification { number, event: number, at: Micros(number), what }
-    }
-
-    fn decided(number: u64, decision: Decision) -> Notification {
-        let server = ServerId::new(1).expect("a server");
-        notification(number, NotificationKind::Decided { server, decision })
-    }
-
-    fn elected(number: u64) -> Notification {
-        decided(number, Decision::BecomeLeader { term: Term(1), votes: ServerSet::up_to(3) })
-    }
-
-    fn commit(number: u64) -> Notification {
-        let (stored_on, term) = (ServerSet::up_to(3), Term(1));
-        let matched = Matched::new(stored_on, |_| Index(1));
-        let (from, to) = (Index(0), Index(1));
-        decided(number, Decision::Commit { from, to, stored_on, term, current: term, matched })
-    }
-
-    fn number(narrator: &Narrator) -> Option<u64> {
-        narrator.current().map(|notification| notification.number)
-    }
-
-    #[test]
-    fn sentence_stays_until_it_expires_or_is_outranked() {
-        let mut narrator = Narrator::default();
-        let mut notifications = vec![commit(1)];
-        narrator.listen(16.0, true, notifications.iter());
-        assert_eq!(number(&narrator), Some(1));
-        notifications.push(commit(2));
-        narrator.listen(16.0, true, notifications.iter());
-        assert_eq!(number(&narrator), Some(1));
-        narrator.listen(MIN_DISPLAY_MS, true, notifications.iter());
-        assert_eq!(number(&narrator), Some(2));
-        notifications.push(elected(3));
-        narrator.listen(16.0, true, notifications.iter());
-        assert_eq!(number(&narrator), Some(3));
-    }
-
-    #[test]
-    fn latest_notification_is_shown_while_paused() {
-        let mut narrator = Narrator::default();
-        let mut notifications = vec![elected(1)];
-        narrator.listen(0.0, false, notifications.iter());
-        notifications.push(commit(2));
-        narrator.listen(0.0, false, notifications.iter());
-        assert_eq!(number(&narrator), Some(2));
-    }
-
-    #[test]
-    fn pending_notification_is_shown_even_after_eviction() {
-        let mut narrator = Narrator::default();
-        narrator.listen(16.0, true, [elected(1)].iter());
-        narrator.listen(16.0, true, [elected(1), elected(2), commit(3)].iter());
-        assert_eq!(number(&narrator), Some(1));
-        narrator.listen(MIN_DISPLAY_MS, true, [].iter());
-        assert_eq!(number(&narrator), Some(2));
-    }
-
-    #[test]
-    fn a_reload_is_narrated_instead_of_its_last_restart() {
-        let mut world = World::new(raftglass_sim::Setup::new(1, 3)).expect("a world");
-        world.act(raftglass_sim::Action::ReloadAll).expect("it is accepted");
-        let narrated = weightiest(world.notable().rev(), LATELY).map(|narrated| &narrated.what);
-        assert!(matches!(narrated, Some(NotificationKind::Reloaded)), "{narrated:?}");
     }
 }

@@ -3,8 +3,9 @@
 //!
 //! The pace only chooses how much virtual time a frame covers, so it has no effect on the run.
 
-use super::narration::Narrator;
-use crate::common::views::{RoleView, ServerView};
+use super::narration::{Narrator, Topic};
+use super::reason::{Operands, Reason};
+use crate::common::views::{RoleView, ServerView, hears};
 use raftglass_embed::Speed;
 use raftglass_raft::{AppendReply, Body, Role};
 use raftglass_sim::{InFlight, Micros, World};
@@ -17,6 +18,11 @@ const ROUTINE_FLIGHT_MS: f64 = 900.0;
 const QUIET_INTERVAL_MS: f64 = 1_500.0;
 /// Real time that the longest election timeout takes while no leader can commit, in milliseconds.
 const TIMEOUT_MS: f64 = 2_000.0;
+/// Real time that the rest of a long back-off would take at its current speed, in milliseconds.
+const BACK_OFF_MS: f64 = 600.0;
+
+/// The number of failed consistency checks after which a back-off speeds up.
+const SLOW_PROBES: usize = 2;
 
 /// Maximum number of events that are simulated in search of the next sentence.
 const MAX_EVENTS_AHEAD: usize = 400;
@@ -24,9 +30,12 @@ const MAX_EVENTS_AHEAD: usize = 400;
 /// Chooses the playback speed for each frame.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct AutomaticPace {
-    /// The narrated notification's number and the number of actions, when `next_sentence` was computed.
+    /// The number of the narrator's latest notification and the number of actions, when `next_sentence` was computed.
     computed_for: Option<(u64, usize)>,
     next_sentence: Option<Micros>,
+    /// The time up to which `next_sentence` was searched for.
+    horizon: Micros,
+    search_again_at: Micros,
 }
 
 impl AutomaticPace {
@@ -62,6 +71,11 @@ impl AutomaticPace {
         if is_quiet {
             speed = speed.min(over(until_next_event, frame_ms.max(1.0)) + over(latency, ROUTINE_FLIGHT_MS));
         }
+        if !reduced_motion && is_backing_off(world, narrator) {
+            // The last round trip is as slow as the first ones.
+            let end = self.next_sentence(world, narrator).unwrap_or(self.horizon);
+            speed = speed.max(over(end.since(world.now().plus(latency).plus(latency)), BACK_OFF_MS));
+        }
         let unread_ms = narrator.unread_ms();
         if unread_ms > 0.0
             && let Some(at) = self.next_sentence(world, narrator).filter(|at| *at > world.now())
@@ -74,21 +88,35 @@ impl AutomaticPace {
 
     /// Returns the virtual time at which the next sentence is due, by running a copy of the cluster.
     fn next_sentence(&mut self, world: &World, narrator: &Narrator) -> Option<Micros> {
-        let key = Some((narrator.current()?.number, world.record().actions().len()));
-        if self.computed_for != key {
+        let key = Some((narrator.latest_number()?, world.record().actions().len()));
+        // The search is repeated when half of the time that it covers has passed.
+        if self.computed_for != key || self.next_sentence.is_none() && world.now() >= self.search_again_at {
             self.computed_for = key;
-            let mut ahead = world.clone();
+            let (mut ahead, mut narrator) = (world.clone(), narrator.clone());
             self.next_sentence = (0..MAX_EVENTS_AHEAD).find_map(|_| {
                 let (seen, at) = (ahead.notification_count(), ahead.next_event_at()?);
                 ahead.advance_to(at);
                 ahead
                     .since(seen)
-                    .any(|notification| narrator.is_worth_waiting_for(&notification.what))
+                    .any(|notification| narrator.is_worth_waiting_for(notification, &ahead))
                     .then_some(at)
             });
+            self.horizon = ahead.now();
+            self.search_again_at = Micros(world.now().0.midpoint(self.horizon.0));
         }
         self.next_sentence
     }
+}
+
+/// Returns whether the sentence is about a repair that has shown its pattern, and is still stepping back.
+fn is_backing_off(world: &World, narrator: &Narrator) -> bool {
+    let story = narrator.story().filter(|story| story.topic == Some(Topic::Rejection));
+    let Some(Reason { server, operands: Operands::Mismatch { leader, probes, .. }, .. }) =
+        story.and_then(|story| story.reason(world))
+    else {
+        return false;
+    };
+    probes.len() >= SLOW_PROBES && hears(world, server, leader) && hears(world, leader, server)
 }
 
 /// Returns whether a leader reaches a majority of the servers, so that no election is needed.

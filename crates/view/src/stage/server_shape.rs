@@ -21,6 +21,9 @@ pub struct ServerShape<'a> {
 /// SVG path of the icon for a disk.
 pub const CYLINDER: &str = "M-9-7A9 3.5 0 0 1 9-7V7A9 3.5 0 0 1-9 7ZM9-7A9 3.5 0 0 1-9-7";
 
+/// SVG path of a leader's crown.
+pub(super) const CROWN: &str = "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z";
+
 /// The SVG definitions that the shapes need. There are none any more.
 #[doc(hidden)]
 pub const SHADES: &str = "";
@@ -164,7 +167,7 @@ impl ServerShape<'_> {
         match self.view.standing {
             RoleView::Leader => Some(Shape::Path {
                 class: "crown".into(),
-                d: "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z".into(),
+                d: CROWN.into(),
                 transform: Some(format!("translate(0 {})", -self.radius - 3)),
             }),
             RoleView::Stopped => {

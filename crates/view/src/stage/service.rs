@@ -2,8 +2,6 @@
 
 mod clients;
 mod drawing;
-mod outlines;
-mod placement;
 mod sides;
 #[cfg(test)]
 mod tests;
@@ -114,6 +112,10 @@ impl ServiceView {
                 .map(|view| view.id)
                 .collect(),
         }
+    }
+
+    fn members(&self) -> ServerSet {
+        self.groups.iter().flat_map(ServerSet::iter).collect()
     }
 
     /// Updates only the values, which is cheap enough for each frame in which a server applies an entry.

@@ -1,5 +1,6 @@
 //! Lays out branches: as a tree for the dialog, and as lanes below the timeline strip.
 
+use crate::common::sorting::sort_by_numbers;
 use raftglass_sim::{BranchId, Micros};
 
 /// A branch and its parent, as input for [`tree`].
@@ -51,7 +52,7 @@ pub struct Lane {
 pub fn lanes(others: impl IntoIterator<Item = (BranchId, Micros, Micros)>, rows: usize) -> Vec<Lane> {
     let mut ends: Vec<Micros> = Vec::new();
     let mut sorted: Vec<(BranchId, Micros, Micros)> = others.into_iter().collect();
-    sorted.sort_by_key(|(id, from, _)| (*from, *id));
+    sort_by_numbers(&mut sorted, |(id, from, _)| (from.0, id.0.into()));
     let assign_row = |(id, from, to): (BranchId, Micros, Micros)| {
         let free = ends.iter().position(|end| *end < from);
         let row = free.unwrap_or(ends.len()).min(rows.saturating_sub(1));

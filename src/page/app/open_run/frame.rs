@@ -8,8 +8,8 @@ use crate::page::common::message::{Msg, Selection};
 use crate::page::panels::dock::resize_handle;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
+use crate::page::stage::narration::Input;
 use raftglass_run::Pace;
-use raftglass_view::learn::staging::is_staging;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
@@ -32,10 +32,9 @@ impl OpenRun {
         let moment = self.introduction_moment();
         let elapsed_ms = elapsed_ms.min(Pace::MAX_FRAME_MS);
         let played_ms = self.pace_introduction(elapsed_ms);
-        self.playback.frame_speed = self.narrator.paced.then(|| {
+        self.playback.frame_speed = self.narration.as_mut().and_then(|narration| {
             let reduced_motion = self.painter.as_ref().is_some_and(Painter::reduces_motion);
-            let (world, servers) = (self.session.world(), &self.snapshot.servers);
-            self.pace.speed(world, servers, &self.narrator, elapsed_ms, reduced_motion)
+            narration.speed(self.session.world(), &self.snapshot.servers, elapsed_ms, reduced_motion)
         });
         self.advance(played_ms);
         self.playback.frame_speed = None;
@@ -71,14 +70,11 @@ impl OpenRun {
     pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
         self.check_save_status();
         let world = self.session.world();
-        let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
-        let narrated = world.notable().filter(|notification| !(is_staged && is_staging(notification)));
-        self.narrator.paced = self.playback.automatic && !self.is_guided();
-        self.narrator.listen(elapsed_ms, self.playback.playing, narrated);
         let servers_before = self.snapshot.servers.clone();
-        let mut changed = self.snapshot.refresh(world, self.narrator.current());
+        let mut changed = self.snapshot.refresh(world);
         self.panels_age_ms += elapsed_ms;
-        if !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS {
+        let is_due = !self.playback.playing || self.panels_age_ms >= PANEL_REFRESH_MS;
+        if is_due {
             self.panels_age_ms = 0.0;
             self.snapshot.command_status = self.last_command.status(world);
             self.with_context(|context, notify| {
@@ -94,7 +90,23 @@ impl OpenRun {
         {
             self.notify(RunEvent::Applied);
         }
-        changed
+        self.refresh_narration(elapsed_ms, is_due) || changed
+    }
+
+    /// Returns whether the sentence or its marks have changed.
+    fn refresh_narration(&mut self, elapsed_ms: f64, is_due: bool) -> bool {
+        let input = Input {
+            world: self.session.world(),
+            playback: self.playback,
+            elapsed_ms,
+            is_guided: self.is_guided(),
+            omits_staging: self.task_kind().is_some_and(TaskKind::is_staged),
+            scene: self.tools.as_ref().and_then(|tools| tools.scene()).filter(|_| !self.panels_open),
+            is_explained: self.reason().is_some(),
+            is_replaced: self.is_introducing() || self.wrong_answer().is_some(),
+            is_due,
+        };
+        self.narration.as_mut().is_some_and(|narration| narration.refresh(&input))
     }
 
     /// Moves messages, timers and the clock without a render.

@@ -15,17 +15,16 @@ use crate::page::panels::dock::tabs::Tabs;
 use crate::page::stage::action_bar::ActionBar;
 use crate::page::stage::controls::Controls;
 use crate::page::stage::logs::Logs;
-use crate::page::stage::narration::{Narration, warning};
+use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
-use raftglass_raft::{Index, Term};
-use raftglass_sim::{Action, Notification, NotificationKind};
+use raftglass_raft::Index;
+use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_text::panels::safety::not_raft;
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::stage::actions::{self, Effect, Group};
-use raftglass_view::stage::leadership::Leadership;
 use raftglass_view::stage::quick_actions::next_command;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
@@ -34,6 +33,11 @@ impl OpenRun {
     pub fn view(&self, notices: Html, dark: bool, options: &Options, loading: Loading) -> Html {
         let shows = |part| !options.hide.has(part);
         let has_bar = !self.is_introducing();
+        let marks = self
+            .narration
+            .as_ref()
+            .filter(|_| shows(embed::Part::Narration))
+            .map(|narration| narration.marks());
         html! {
             <>
                 if shows(embed::Part::Head) {
@@ -46,10 +50,10 @@ impl OpenRun {
                 </div>
                 <main class="scene-frame" onclick={self.on_background_click()}>
                     <div class="scene">
-                        { part(self.ring()) }
+                        { part(self.ring(marks)) }
                         <div class="column">
                             <div class="texts">{ self.texts(shows(embed::Part::Narration)) }</div>
-                            { self.logs() }
+                            { self.logs(marks) }
                             { self.card() }
                             { self.view_brief_notice() }
                         </div>
@@ -100,7 +104,7 @@ impl OpenRun {
         }
     }
 
-    fn ring(&self) -> Stage {
+    fn ring(&self, marks: Option<&Marks>) -> Stage {
         let tools = self.tools.as_ref().filter(|_| !self.is_introducing());
         Stage {
             node_ref: self.stage.clone(),
@@ -109,7 +113,7 @@ impl OpenRun {
             selected: self.selection.server(),
             quorum: self.quorum().filter(|_| !self.is_introducing()),
             overlay: tools.map(|tools| tools.overlay(&self.ring, self.selection, &self.on)),
-            annotations: self.slot(Slot::OnStage(&self.ring)),
+            annotations: self.slot(Slot::OnStage(&self.ring, marks)),
             names: Names::default(),
             on: self.on.clone(),
         }
@@ -131,7 +135,7 @@ impl OpenRun {
     }
 
     fn card(&self) -> Html {
-        self.slot(match (self.reason(), self.narrator.current()) {
+        self.slot(match (self.reason(), self.narration.as_ref().and_then(|narration| narration.event())) {
             (Some(_), _) if self.wrong_answer().is_some() => Slot::WrongAnswer,
             (Some(_), Some(event)) => Slot::Reason(&event.what),
             _ => Slot::Selection,
@@ -177,21 +181,13 @@ impl OpenRun {
     }
 
     fn narration(&self) -> Html {
-        // The reasons for decisions are rendered by the tools.
-        let event = self.narrator.current().filter(|_| self.tools.is_some());
-        let decided = |event: &Notification| {
-            matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
-        };
-        let wrong_answer = self.wrong_answer();
-        part(Narration {
-            text: wrong_answer.or(self.snapshot.narration.as_ref()).cloned(),
-            is_wrong_answer: wrong_answer.is_some(),
-            warning: warning(Leadership::of(&self.snapshot.servers)),
-            had_election: self.snapshot.term > Term::ZERO,
-            reason_expanded: (wrong_answer.is_some() || event.is_some_and(decided))
-                .then_some(self.reason().is_some()),
-            on: self.on.clone(),
-        })
+        match &self.narration {
+            Some(narration) => {
+                narration.view(&self.snapshot, self.wrong_answer(), self.reason().is_some(), &self.on)
+            }
+            // It keeps the sentence's space.
+            None => html! { <div class="narration" /> },
+        }
     }
 
     /// Returns the URL for *Open full page*, which shows this cluster outside of its iframe.
@@ -237,7 +233,7 @@ impl OpenRun {
     }
 
     /// Renders the logs, unless the layout leaves them out, or a task has no use for them.
-    fn logs(&self) -> Html {
+    fn logs(&self, marks: Option<&Marks>) -> Html {
         let snapshot = &self.snapshot;
         let has_entries = || snapshot.logs.iter().any(|view| view.last().index > Index::ZERO);
         let is_shown = match self.shows_panels() {
@@ -249,7 +245,7 @@ impl OpenRun {
             if is_shown {
                 <Logs logs={snapshot.logs.clone()} has_legend=true
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
-                    {marked} has_jump_field={self.shows_panels()} in_task={self.scene().is_some()}
+                    {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()} in_task={self.scene().is_some()}
                     language={text::language()} on={self.on.clone()} />
             }
         }

@@ -56,6 +56,7 @@ impl OpenRun {
             },
             Msg::Key(Command::Present | Command::TimeOut | Command::CrashOrRestart | Command::Reload)
             | Msg::Key(Command::Drop | Command::Hold | Command::Duplicate) => Level::Stage,
+            Msg::StepToNarration | Msg::Key(Command::Step) => Level::Stage,
             Msg::Key(Command::PreviousDecision | Command::NextDecision) => Level::Panels,
             // While no tools can be loaded, a typing error is still reported.
             Msg::Propose(input) if self.tools.is_some() && may_be_script_line(input) => Level::Panels,
@@ -66,14 +67,14 @@ impl OpenRun {
     /// Adds the tools that have been loaded since the last call, starts the `requested` script, and repeats the
     /// messages that have waited.
     pub fn extend_tools(&mut self, requested: Option<Rc<ScriptStart>>) {
-        let Loaded { level, stage: Some(create_stage), lessons, panels } = lazy::loaded() else { return };
+        let Loaded { level, stage: Some(stage), lessons, panels } = lazy::loaded() else { return };
         let before = mem::replace(&mut self.level, level);
         if before == level {
             return;
         }
         let (tools, source_script) = (self.tools.take(), self.source_script.take_if(|_| lessons.is_some()));
         self.tools = self.with_context(|context, _| {
-            let mut tools = tools.unwrap_or_else(|| create_stage(context));
+            let mut tools = tools.unwrap_or_else(|| (stage.create_tools)(context));
             if let Some(lessons) = lessons.filter(|_| before < Level::Lessons) {
                 tools = (lessons.extend)(tools, context, source_script, requested)?;
             }
@@ -82,6 +83,7 @@ impl OpenRun {
                 None => Some(tools),
             }
         });
+        self.narration.get_or_insert_with(stage.create_narration);
         self.docks_changed = true;
         self.refresh_now();
         self.deferred.drain(..).for_each(|msg| self.on.emit(msg));

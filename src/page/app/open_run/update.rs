@@ -5,13 +5,13 @@ use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::message::{Msg, Selection, ToolMsg};
 use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::refusal_message;
+use crate::page::stage::narration::Request;
 use raftglass_embed::{Layout, Panel};
 use raftglass_raft::ServerId;
 use raftglass_run::Refused;
 use raftglass_sim::{Action, Micros, Outcome, Place};
 use raftglass_view::common::keys::Command;
 use raftglass_view::common::views;
-use raftglass_view::stage::narration::is_worth_telling;
 use raftglass_view::stage::quick_actions::next_command;
 use raftglass_view::stage::speed_slider;
 
@@ -38,6 +38,7 @@ impl OpenRun {
             Msg::Hover(hovered) => {
                 return std::mem::replace(&mut self.hovered, hovered) != hovered;
             }
+            Msg::PointAt(part) => return self.narrate(Request::PointAt(part)),
             Msg::StageSize(width, height) => return self.layout_ring(width, height),
             Msg::TimelineWork => {
                 self.with_context(|context, _| context.timeline.run_scheduled_work(context.run))
@@ -152,7 +153,7 @@ impl OpenRun {
             self.playback.playing |= shown.was_playing;
         } else if let Some(number) = self.narrated_number() {
             let was_playing = std::mem::take(&mut self.playback.playing);
-            self.narrator.stay();
+            self.narrate(Request::Stay);
             self.reason = Some(ShownReason { number, was_playing });
         }
     }
@@ -164,22 +165,26 @@ impl OpenRun {
         self.with_context(|context, notify| tools::step(context, notify))
     }
 
-    /// Steps to the next event that is notable enough to be narrated, or by one election timeout if there is
-    /// none.
+    /// Steps to the next sentence, or by one election timeout if there is none.
     fn step_to_narration(&mut self) {
+        self.playback.playing = false;
+        if self.narrate(Request::TellNext) {
+            return;
+        }
         let end = self.world().now().plus(MAX_STEP_TIME);
         loop {
             let before = self.world();
             let (events_before, place) = (before.notification_count(), Place::of(before));
             let can_continue = self.step();
-            let world = self.world();
-            let is_narrated =
-                world.since(events_before).any(|notification| is_worth_telling(&notification.what));
+            let world = self.session.world();
+            let has_stop = Request::HasStop(world, events_before);
+            let is_narrated = self.narration.as_mut().is_some_and(|narration| narration.handle(has_stop));
             if !can_continue || is_narrated || Place::of(world) == place {
                 break;
             }
             if world.now() >= end {
-                return self.narrator.forget();
+                self.narrate(Request::Forget);
+                break;
             }
         }
     }

@@ -6,6 +6,7 @@ use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::{Part, on_event, on_press};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_text as text;
+use raftglass_view::common::shape::one_decimal;
 use raftglass_view::common::views::{LinkState, LinkView};
 use raftglass_view::panels::network::partition::{Groups, boundaries, midpoint};
 use raftglass_view::stage::geometry::{Point, Ring};
@@ -74,11 +75,11 @@ pub fn tints(ring: &Ring, groups: &Groups) -> Html {
             .iter()
             .enumerate()
             .flat_map(|(count, one)| before(count).map(move |other| (*one, *other)));
-        let radius = (ring.radius + TINT_MARGIN).to_string();
+        let radius = one_decimal(ring.radius + TINT_MARGIN);
         html! {
             <g class={format!("group-tint tint-{}", number % TINT_COUNT)}>
                 { for pairs.map(|(one, other)| html! { <path d={line_path(one, other)} /> }) }
-                { for centers.iter().map(|at| html! { <circle cx={at.x.to_string()} cy={at.y.to_string()} r={radius.clone()} /> }) }
+                { for centers.iter().map(|at| html! { <circle cx={one_decimal(at.x)} cy={one_decimal(at.y)} r={radius.clone()} /> }) }
             </g>
         }
     };
@@ -191,10 +192,12 @@ fn focus_target(event: &KeyboardEvent) -> Option<SvgElement> {
 }
 
 fn mark(class: &'static str, d: &'static str, at: Point, angle: f64) -> Html {
-    let transform = format!("translate({:.1} {:.1}) rotate({angle:.0})", at.x, at.y);
+    let [x, y, angle] = [at.x, at.y, angle].map(one_decimal);
+    let transform = format!("translate({x} {y}) rotate({angle})");
     html! { <path class={format!("link-mark {class}")} {d} {transform} /> }
 }
 
 fn line_path(from: Point, to: Point) -> String {
-    format!("M{:.1} {:.1}L{:.1} {:.1}", from.x, from.y, to.x, to.y)
+    let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(one_decimal);
+    format!("M{x1} {y1}L{x2} {y2}")
 }

@@ -5,8 +5,10 @@ use super::link_drawing::{boundary_line, tints};
 use crate::page::common::widgets::memoized_component::Part;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_text as text;
+use raftglass_view::common::shape::one_decimal;
 use raftglass_view::panels::network::partition::{Groups, Stroke};
 use raftglass_view::stage::geometry::{Point, Ring, TIMER_GAP};
+use raftglass_view::stage::lines_between_servers::px;
 use std::rc::Rc;
 use yew::{Html, html};
 
@@ -23,7 +25,7 @@ impl Part for PartitionOverlay {
     fn view(&self) -> Html {
         let PartitionOverlay { ring, model, .. } = self;
         let groups = &model.groups;
-        let view_box = format!("0 0 {} {}", ring.width, ring.height);
+        let view_box = format!("0 0 {} {}", one_decimal(ring.width), one_decimal(ring.height));
         html! {
             <>
                 <svg class="cover" viewBox={view_box} aria-hidden="true">
@@ -61,7 +63,7 @@ impl PartitionOverlay {
         }
         let offset = (self.ring.radius + TIMER_GAP) * 0.72;
         let letter = |(server, at): (ServerId, &Point)| {
-            let transform = format!("translate({:.0} {:.0})", at.x - offset, at.y - offset);
+            let transform = format!("translate({} {})", px(at.x - offset), px(at.y - offset));
             let group = groups.index_of(server);
             html! {
                 <g class="group-letter" {transform}>
@@ -77,11 +79,11 @@ impl PartitionOverlay {
     /// Renders the line drawn so far, or the ghost of the dragged server.
     fn stroke(&self) -> Html {
         let Some(stroke) = &self.stroke else { return Html::default() };
-        let points: Vec<String> = stroke.line.iter().map(|at| format!("{:.0},{:.0}", at.x, at.y)).collect();
+        let points: Vec<String> = stroke.line.iter().map(|at| format!("{},{}", px(at.x), px(at.y))).collect();
         match (stroke.server, stroke.line.last()) {
             (Some(server), Some(at)) => html! {
-                <g class="ghost" transform={format!("translate({:.0} {:.0})", at.x, at.y)}>
-                    <circle r={self.ring.radius.to_string()} />
+                <g class="ghost" transform={format!("translate({} {})", px(at.x), px(at.y))}>
+                    <circle r={one_decimal(self.ring.radius)} />
                     <text y="6">{ server.to_string() }</text>
                 </g>
             },

@@ -3,15 +3,22 @@
 use raftglass_text as text;
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::stage::logs::window::Window;
+use std::ops::Range;
 use yew::{Html, html};
 
-/// Renders the header row, which is `width` pixels wide. The count of disks replaces the indexes that it would
-/// overlap.
-pub fn view(window: &Window, quorum: Option<&Quorum>, char_width: f64, width: i32) -> Html {
+/// Renders the header row, which is `width` pixels wide. Indexes are hidden where a `label` covers the row, or
+/// else where the count of disks does.
+pub fn view(
+    window: &Window,
+    quorum: Option<&Quorum>,
+    label: Option<Range<i32>>,
+    char_width: f64,
+    width: i32,
+) -> Html {
     let centre = |index: u64| (((index - window.first) as f64 + 0.5) * window.column - window.cut) as i32;
     let half_width = |label: &str| (text::display_width(label) as f64 * char_width / 2.0) as i32 + 2;
-    let mut covered = i32::MIN..i32::MIN;
-    let count = quorum.filter(|quorum| window.shows(quorum.entry.index)).map(|quorum| {
+    let mut covered = label.clone().unwrap_or(i32::MIN..i32::MIN);
+    let count = quorum.filter(|quorum| label.is_none() && window.shows(quorum.entry.index)).map(|quorum| {
         let label = format!("{}: {}", quorum.entry.index, quorum.short_summary());
         let half = half_width(&label);
         let x = centre(quorum.entry.index.0).min(width - half).max(half);

@@ -6,6 +6,7 @@ use crate::page::common::dom::query::{focus, focused};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::MenuMsg;
 use crate::page::common::widgets::buttons::Button;
+use raftglass_view::common::shape::one_decimal;
 use raftglass_view::stage::menu_placement::{Area, place};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -105,7 +106,7 @@ impl MenuView {
         let size = (f64::from(root.offset_width()), f64::from(root.offset_height()));
         let place = place(anchor, size, viewport);
         for (name, length) in [("left", place.x), ("top", place.y), ("max-height", place.height)] {
-            style.set_property(name, &format!("{length}px")).ok();
+            style.set_property(name, &format!("{}px", one_decimal(length))).ok();
         }
         root.set_attribute("data-placed", "").ok()
     }

@@ -58,8 +58,7 @@ impl LogView {
     /// Builds the view of a server's log, comparing it with the log of `leader`.
     #[must_use]
     pub fn new(server: &Server, world: &World, leader: Option<ServerId>) -> LogView {
-        let durable = server.disk().durable().log();
-        let log = server.raft().map_or(durable, |raft| raft.log());
+        let log = server.log();
         let leader_raft = leader.and_then(|leader| world.server(leader)?.raft());
         LogView {
             id: server.id(),

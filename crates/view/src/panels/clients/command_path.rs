@@ -2,7 +2,7 @@
 
 use crate::common::quorum::superseded_at;
 use raftglass_node::kv::{Proposal, RequestTag};
-use raftglass_raft::{EntryId, Log, ServerId};
+use raftglass_raft::{EntryId, ServerId};
 use raftglass_sim::{Journey, JourneyEnd, LegOutcome, Request, Server, World};
 use raftglass_text::CommandState;
 use raftglass_text::panels::clients as text;
@@ -92,7 +92,7 @@ impl<'a> CommandEntries<'a> {
     }
 
     fn entry(&self, tag: Option<RequestTag>, entry: EntryId, server: ServerId) -> CommandEntry {
-        let holds = |server: &&Server| log_of(server).contains(entry);
+        let holds = |server: &&Server| server.log().contains(entry);
         let own = self.world.server(server).filter(holds);
         let holder = own.or_else(|| self.world.servers().find(holds)).map(Server::id);
         let fate = if is_committed(self.world, entry) {
@@ -180,11 +180,6 @@ impl<'a> CommandEntries<'a> {
 fn parse_tag(command: &str) -> Option<RequestTag> {
     // Most commands have no tag, so skip parsing them.
     command.contains('#').then(|| command.parse().ok()).flatten().and_then(|proposal: Proposal| proposal.tag)
-}
-
-/// Returns the server's log in memory, or the one on disk if the server is stopped.
-fn log_of(server: &Server) -> &Log {
-    server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
 }
 
 /// Returns whether any server has ever marked the entry as committed.

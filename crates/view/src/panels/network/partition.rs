@@ -9,6 +9,7 @@ pub use boundary::boundaries;
 pub use line::other_side;
 pub use stroke::Stroke;
 
+use crate::common::sorting::sort_by_numbers;
 use crate::stage::geometry::Point;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, World};
@@ -130,7 +131,9 @@ pub fn midpoint(one: &Point, other: &Point) -> Point {
 impl FromIterator<ServerSet> for Groups {
     fn from_iter<I: IntoIterator<Item = ServerSet>>(groups: I) -> Groups {
         let mut groups: Vec<ServerSet> = groups.into_iter().filter(|group| !group.is_empty()).collect();
-        groups.sort_by_key(|group| group.iter().next());
+        sort_by_numbers(&mut groups, |group| {
+            (group.iter().next().map_or(0, |first| first.number().into()), 0)
+        });
         groups.dedup();
         Groups { groups }
     }

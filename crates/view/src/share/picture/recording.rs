@@ -5,10 +5,10 @@ use super::interner::Interner;
 use crate::common::views::{self, LinkState, LinkView, LogView, ServerView};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
-use crate::stage::narration::Narrator;
+use crate::stage::narration::{Narrator, Story};
 use crate::stage::service::{Parts, ServiceView, current_wrong_answer};
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{InFlight, Micros, Notification, Record, ReplayEnd, Weight, World, weight};
+use raftglass_sim::{InFlight, Micros, Record, ReplayEnd, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
@@ -50,7 +50,7 @@ pub struct Flight {
 
 impl Frame {
     /// Captures the current state of `world`, with the sentence about a wrong answer or else about `narrated`.
-    pub fn new(world: &World, narrated: Option<&Notification>) -> Frame {
+    pub fn new(world: &World, narrated: Option<&Story>) -> Frame {
         let leader = views::leader(world);
         let leader_id = leader.map(|(leader, _)| leader);
         Frame {
@@ -64,7 +64,7 @@ impl Frame {
                 .collect(),
             leader,
             sentence: (current_wrong_answer(world).map(text::stage::service::wrong_answer))
-                .or_else(|| narrated.map(|narrated| text::notification(&narrated.what))),
+                .or_else(|| narrated.map(Story::sentence)),
         }
     }
 
@@ -98,7 +98,7 @@ impl Recording {
         for (number, moment) in clip.frames()?.into_iter().enumerate() {
             record.advance_world(&mut world, ReplayEnd::Time(moment), u64::MAX).map_err(Refusal::Replay)?;
             let known = narrator.current().map(|current| current.number);
-            narrator.listen(1_000.0 / FPS as f64, true, world.notable());
+            narrator.listen(1_000.0 / FPS as f64, true, &world, &|_| false);
             let current = narrator.current();
             if let Some(current) = current.filter(|current| known != Some(current.number)) {
                 // Prefer a sentence that appears at once: after a delay the cluster may look different.
@@ -115,7 +115,7 @@ impl Recording {
                     None => recording.flights.push(Flight::new(flight, number, &world)),
                 }
             }
-            recording.frames.push(Frame::new(&world, current));
+            recording.frames.push(Frame::new(&world, narrator.story()));
         }
         Ok(recording)
     }

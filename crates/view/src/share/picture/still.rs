@@ -1,16 +1,19 @@
 //! Lays out a still picture for slides and paper: the sentence above, and the ring beside the logs.
 
 use super::recording::{Flight, Frame};
-use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN, one_decimal};
+use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
 use super::{Picture, attributes};
 use crate::common::server_names::Names;
-use crate::common::shape::Shape;
+use crate::common::shape::{Shape, one_decimal};
 use crate::common::views::LogView;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
+use crate::stage::logs::window::Window;
 use crate::stage::moving::WHOLE;
-use crate::stage::narration::{LATELY, weightiest};
+use crate::stage::narration::Story;
+use crate::stage::reason::{Grid, Reason};
 use crate::stage::server_shape::ServerShape;
+use crate::stage::service::current_wrong_answer;
 use raftglass_raft::Index;
 use raftglass_sim::World;
 use raftglass_text::share::picture as text;
@@ -35,16 +38,25 @@ const MAX_MESSAGES: usize = 200;
 /// for screen readers; `None` generates one.
 #[must_use]
 pub fn still(world: &World, title: Option<String>) -> Picture {
-    let frame = Frame::new(world, weightiest(world.notable().rev(), LATELY));
+    let story = Story::of_moment(world);
+    let frame = Frame::new(world, story.as_ref());
+    // The sentence about a wrong answer takes the place of the story.
+    let story = story.filter(|_| current_wrong_answer(world).is_none());
+    let reason = story.and_then(|story| story.current_reason(world));
     let count = frame.servers.len();
     let (ring_width, ring_height) = match count {
-        // Clients and counts need room between the servers.
-        ..=5 if frame.service.clients.is_empty() && frame.service.sides.is_empty() => (440, 320),
+        // Clients, counts and reasons need room between the servers.
+        ..=5 if frame.service.clients.is_empty()
+            && frame.service.sides.is_empty()
+            && !reason.as_ref().is_some_and(Reason::is_on_ring) =>
+        {
+            (440, 320)
+        }
         ..=7 => (530, 410),
         _ => (600, 480),
     };
     let ring = Ring::round(count, f64::from(ring_width), f64::from(ring_height));
-    let (logs, logs_width) = logs(&frame.logs);
+    let (logs, logs_width) = logs(&frame.logs, reason.as_ref());
     let logs_left = ring_width + SIDE_MARGIN;
     let width = logs_left + logs_width + SIDE_MARGIN;
 
@@ -57,7 +69,7 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
 
     let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world));
     let title = title.unwrap_or_else(|| text::still_title(count, world.now()));
-    let [behind, in_front] = svg::service(&ring, &frame).map(|shapes| markup(&shapes));
+    let [behind, in_front] = svg::service(&ring, &frame, reason.as_ref()).map(|shapes| markup(&shapes));
     let description = [vec![sentence.sentence.clone()], frame.service.description()].concat().join(" ");
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
@@ -124,17 +136,24 @@ fn message(ring: &Ring, flight: &Flight) -> Option<String> {
     ))
 }
 
-/// Renders as many of the newest entries as fit. Returns the markup and its width.
-fn logs(logs: &[LogView]) -> (String, i32) {
+/// Renders as many of the newest entries as fit, or the entries that `reason` is about, with its marks. Returns the
+/// markup and its width.
+fn logs(logs: &[LogView], reason: Option<&Reason>) -> (String, i32) {
     let last = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
-    let newest = |column: i32| last.saturating_sub((MAX_LOGS_WIDTH / column) as u64) + 1..=last;
+    let focus = reason.and_then(Reason::focus).map_or(u64::MAX, |index| index.0);
+    let newest = |column: i32| {
+        let count = (MAX_LOGS_WIDTH / column) as u64;
+        let first = focus.min(last.saturating_sub(count) + 1);
+        first..=last.min(first + count - 1)
+    };
     let entries =
         logs.iter().flat_map(|log| newest(MIN_COLUMN).filter_map(|index| log.log.get(Index(index))));
     let index_width = 9 * last.to_string().len() as i32;
     let column = entries
         .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
         .fold(MIN_COLUMN.max(index_width), i32::max);
-    let columns = (newest(column).count() as i32).max(MIN_LOGS_WIDTH / column);
+    let min_width = if reason.is_some() { MAX_LOGS_WIDTH } else { MIN_LOGS_WIDTH };
+    let columns = (newest(column).count() as i32).max(min_width / column);
     let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
     let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
 
@@ -152,6 +171,14 @@ fn logs(logs: &[LogView]) -> (String, i32) {
         svg::log_column(Index(index), x, cell, rows(), &mut |class, part| {
             let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
         });
+    }
+    if let Some(reason) = reason {
+        let window =
+            Window { first: *newest(column).start(), columns: columns as u64, cut: 0.0, column: cell.column };
+        let [width, top, row, cell_height] =
+            [width, HEADER_HEIGHT, ROW_HEIGHT, CELL.height - 1].map(f64::from);
+        let marks = reason.log_marks(&Grid { window, width, top, row, cell_height }, logs, &Names::default());
+        let _ = write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>", markup(&marks.shapes));
     }
     (svg, NAMES_WIDTH + width)
 }

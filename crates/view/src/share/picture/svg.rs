@@ -5,7 +5,7 @@ use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
 use super::recording::{Flight, Frame, Recording};
 use crate::common::server_names::Names;
-use crate::common::shape::{Shape, escaped, lines_of};
+use crate::common::shape::{Shape, escaped, lines_of, one_decimal};
 use crate::common::views::{LogView, term_colour};
 use crate::stage::geometry::Ring;
 use crate::stage::lines_between_servers;
@@ -13,6 +13,7 @@ use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::{COLUMN, Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
+use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::Drawing;
 use raftglass_raft::{Index, Term};
@@ -184,7 +185,7 @@ impl SvgWriter<'_> {
     fn service(&mut self) -> [String; 2] {
         let (mut layers, mut number) = ([Layer::default(), Layer::default()], 0);
         for frames in self.recording.frames.chunk_by(|one, other| one.service == other.service) {
-            let parts = frames.first().map(|frame| service(&self.ring, frame)).unwrap_or_default();
+            let parts = frames.first().map(|frame| service(&self.ring, frame, None)).unwrap_or_default();
             for _ in frames {
                 for (layer, shapes) in layers.iter_mut().zip(&parts) {
                     shapes.iter().for_each(|shape| layer.show(number, "", shape.to_string()));
@@ -379,11 +380,12 @@ pub fn lines(ring: &Ring, frame: &Frame) -> Vec<Shape> {
     links.into_iter().chain(lines_between_servers::following(ring, &frame.servers)).collect()
 }
 
-/// Returns the shapes of the service that are behind the ring, and those in front of it.
-pub fn service(ring: &Ring, frame: &Frame) -> [Vec<Shape>; 2] {
-    let Drawing { tints, boundaries, values, labels, clients } = Drawing::new(&frame.service, ring);
+/// Returns the shapes of the service and the reason that are behind the ring, and those in front of it.
+pub fn service(ring: &Ring, frame: &Frame, reason: Option<&Reason>) -> [Vec<Shape>; 2] {
+    let Drawing { tints, boundaries, values, labels, clients, reason } =
+        Drawing::with_reason(&frame.service, ring, reason);
     let clients = clients.into_iter().map(|(_, shape)| shape).collect();
-    [[tints, boundaries].concat(), [values, clients, labels].concat()]
+    [[tints, boundaries].concat(), [values, clients, labels, reason].concat()]
 }
 
 /// Returns the label of a message that carries several entries.
@@ -439,14 +441,4 @@ pub fn sentence_lines(text: &Sentence, max_width: usize) -> Vec<String> {
         svg.push(format!("<text x=\"{SIDE_MARGIN}\" y=\"{y}\">{}{section}</text>", escaped(line)));
     }
     svg
-}
-
-/// Formats a number with at most one decimal place.
-pub fn one_decimal(number: f64) -> String {
-    let tenths = (number * 10.0).round() as i64;
-    let sign = if tenths < 0 { "-" } else { "" };
-    match (tenths.abs() / 10, tenths.abs() % 10) {
-        (whole, 0) => format!("{sign}{whole}"),
-        (whole, part) => format!("{sign}{whole}.{part}"),
-    }
 }

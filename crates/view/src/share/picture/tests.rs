@@ -144,6 +144,7 @@ fn style_sheet_matches_the_page() {
         include_str!("../../../../../www/styles/stage/entries.css"),
         include_str!("../../../../../www/styles/stage/links.css"),
         include_str!("../../../../../www/styles/stage/service.css"),
+        include_str!("../../../../../www/styles/stage/reason.css"),
     ];
     let page = rules(&page.concat());
     let copied = own.split("/* The picture's own */").next().unwrap_or_default();

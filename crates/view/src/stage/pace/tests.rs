@@ -1,7 +1,8 @@
 use super::*;
 use crate::common::views;
-use crate::stage::narration::reading_ms;
+use crate::stage::narration::Story;
 use crate::stage::quick_actions::QuickActions;
+use crate::stage::reason::tests::{DIVERGED, world};
 use raftglass_raft::Decision;
 use raftglass_sim::{Action, NotificationKind, Setup};
 
@@ -13,8 +14,8 @@ struct Playing {
     narrator: Narrator,
     pace: AutomaticPace,
     real_ms: f64,
-    /// Each sentence's notification, and the real time at which it appeared.
-    sentences: Vec<(NotificationKind, f64)>,
+    /// Each sentence's story, and the real time at which it appeared.
+    sentences: Vec<(Story, f64)>,
 }
 
 impl Playing {
@@ -22,17 +23,22 @@ impl Playing {
     fn new(seed: u64, servers: u8) -> Playing {
         let mut world = World::new(Setup::new(seed, servers)).expect("a world");
         world.advance_to(Micros::from_millis(1_500 + seed % 50));
+        Playing::of(world)
+    }
+
+    fn of(world: World) -> Playing {
         let mut narrator = Narrator::default();
         narrator.paced = true;
-        narrator.listen(0.0, true, world.notable());
+        narrator.listen(0.0, true, &world, &|_| false);
         Playing { world, narrator, pace: AutomaticPace::default(), real_ms: 0.0, sentences: Vec::new() }
     }
 
     fn listen(&mut self, elapsed_ms: f64) {
         let before = self.narrator.current().map(|notification| notification.number);
-        self.narrator.listen(elapsed_ms, true, self.world.notable());
-        if let Some(current) = self.narrator.current().filter(|current| Some(current.number) != before) {
-            self.sentences.push((current.what.clone(), self.real_ms));
+        self.narrator.listen(elapsed_ms, true, &self.world, &|_| false);
+        if let Some(current) = self.narrator.story().filter(|story| Some(story.notification.number) != before)
+        {
+            self.sentences.push((current.clone(), self.real_ms));
         }
     }
 
@@ -58,6 +64,16 @@ impl Playing {
             self.frame();
         }
         self.real_ms - start
+    }
+
+    /// Plays for some virtual milliseconds. Returns the sentences so far, each of which must have had time to be read.
+    fn told_after(&mut self, millis: u64) -> Vec<String> {
+        let end = self.world.now().plus(Micros::from_millis(millis));
+        self.until(|world| world.now() >= end);
+        for pair in self.sentences.windows(2) {
+            assert!(pair[1].1 - pair[0].1 + FRAME_MS >= pair[0].0.reading_ms(), "{pair:?}");
+        }
+        self.sentences.iter().map(|(story, _)| story.sentence().sentence).collect()
     }
 
     fn crash_leader(&mut self) {
@@ -98,13 +114,16 @@ fn each_sentence_stays_until_it_is_read_and_the_winner_stays() {
         for pair in playing.sentences.windows(2) {
             let shown_ms = pair[1].1 - pair[0].1;
             assert!(
-                shown_ms + 1.0 >= reading_ms(&pair[0].0),
+                shown_ms + 1.0 >= pair[0].0.reading_ms(),
                 "seed {seed}: {shown_ms} ms for {:?}",
                 pair[0].0
             );
         }
         let (last, _) = playing.sentences.last().expect("a sentence");
-        assert!(matches!(last, NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. }));
+        assert!(matches!(
+            last.notification.what,
+            NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. }
+        ));
     }
 }
 
@@ -140,4 +159,69 @@ fn the_pace_does_not_change_the_run() {
     playing.until(|world| world.now() >= Micros::from_millis(2_200));
     at_once.advance_to(playing.world.now());
     assert_eq!(playing.world.digest(), at_once.digest());
+}
+
+#[track_caller]
+fn assert_sentences(told: &[String], expected: &[&str]) {
+    let fits =
+        told.len() == expected.len() && told.iter().zip(expected).all(|(told, part)| told.contains(part));
+    assert!(fits, "{told:#?}");
+}
+
+#[test]
+fn only_the_first_refusal_of_a_candidacy_is_told() {
+    for seed in 1..=10 {
+        let mut playing = Playing::of(world(&format!("seed={seed} {DIVERGED}timeout S4")));
+        assert_sentences(&playing.told_after(100), &["does not vote for S4"]);
+    }
+}
+
+#[test]
+fn a_split_vote_tells_the_vote_that_was_already_given() {
+    for seed in 1..=10 {
+        let mut playing = Playing::of(world(&format!("servers=2 seed={seed}\ntimeout S1\ntimeout S2")));
+        assert_sentences(&playing.told_after(140), &["it has already voted for itself"]);
+    }
+}
+
+#[test]
+fn after_a_heal_the_step_down_and_one_repair_are_told() {
+    for seed in 1..=20 {
+        let script = format!(
+            "seed={seed}\nelect S1\nwait 50ms\npartition S1 S2 | S3 S4 S5\npropose S1 \"a\"\npropose S1 \"b\"\n\
+             elect S3\npropose S3 \"c\"\nwait 200ms\nheal-all"
+        );
+        let told = Playing::of(world(&script)).told_after(300);
+        let count = |part| told.iter().filter(|sentence| sentence.contains(part)).count();
+        assert!(
+            count("S1 steps down") == 1 && count("deletes what conflicts") >= 1 && told.len() <= 4,
+            "seed {seed}: {told:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_long_back_off_is_one_story_and_speeds_up() {
+    let log = |count| vec!["1:a"; count].join(" ");
+    let mut playing = Playing::of(world(&format!(
+        "servers=3 backtracking=one-by-one\ndisk S1 holds term 1 log {0}\ndisk S2 holds term 1 log {0}\n\
+         disk S3 holds term 1 log {1}\nelect S1",
+        log(200),
+        log(3)
+    )));
+    let real_ms = playing.until(|world| world.servers().all(|server| server.log().last_index().0 > 3));
+    assert!(real_ms < 20_000.0, "{real_ms} ms for 197 round trips");
+    let story = playing.told_after(1);
+    assert_sentences(&story, &["S3 has no entry 200, so S1 steps back", "S1 and S3 agree up to entry 3."]);
+}
+
+#[test]
+fn a_busy_cluster_does_not_wait_for_its_sentences() {
+    let busy = world("clients=3 commands-per-second=100\nelect S1\nwait 500ms");
+    let mut playing = Playing::of(busy);
+    let end = playing.world.now().plus(Micros::from_millis(400));
+    let real_ms = playing.until(|world| world.now() >= end);
+    // Messages take 10 ms on average. The first sentence of each kind may add its reading time.
+    assert!(real_ms <= 40.0 * DECISIVE_FLIGHT_MS + 12_000.0, "{real_ms} ms");
+    assert!(playing.sentences.len() as f64 <= real_ms / 2_500.0, "{} sentences", playing.sentences.len());
 }

@@ -1,13 +1,15 @@
 //! The shapes of the service on the ring, for the page and for exported pictures.
 
-use super::outlines::{around_points, pair, rounded};
-use super::placement::{Anchor, Area, Space};
 use super::values::ABSENT;
 use super::{ClientView, ServiceView, Side, ValueState, ValueView};
+use crate::common::server_names::Names;
 use crate::common::shape::{Shape, lines_of};
 use crate::panels::network::partition::boundaries;
 use crate::stage::geometry::{Caption, Point, Ring, TIMER_GAP};
 use crate::stage::lines_between_servers::px;
+use crate::stage::outlines::{around_points, group, outline, pair, width};
+use crate::stage::placement::{Anchor, Area, Space};
+use crate::stage::reason::Reason;
 use crate::stage::server_shape::value_offset;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Origin;
@@ -46,12 +48,20 @@ pub struct Drawing {
     pub labels: Vec<Shape>,
     /// The clients, each with a key that it keeps while it is drawn.
     pub clients: Vec<(String, Shape)>,
+    /// The marks of the reason for a decision.
+    pub reason: Vec<Shape>,
 }
 
 impl Drawing {
     /// Lays out the service. A label for which a small ring has no room is left out.
     #[must_use]
     pub fn new(service: &ServiceView, ring: &Ring) -> Drawing {
+        Drawing::with_reason(service, ring, None)
+    }
+
+    /// Like [`Drawing::new`], with the marks of a reason. They take the space that is left, so that no client moves.
+    #[must_use]
+    pub fn with_reason(service: &ServiceView, ring: &Ring, reason: Option<&Reason>) -> Drawing {
         let lines = boundaries(ring, &service.drawn_groups);
         let boundary = if let [line] = lines[..] { Some(line) } else { None };
         let mut layout = Layout {
@@ -67,6 +77,10 @@ impl Drawing {
         };
         let values = service.values.iter().filter_map(|view| layout.value(view)).collect();
         let (labels, clients) = layout.labels_and_clients();
+        let reason = reason.map(|reason| {
+            let side = layout.side_of(reason.server);
+            reason.place_on_ring(&mut layout.space, service.members(), side, &Names::default())
+        });
         let is_tinted = |side: &&Side| {
             side.leader.is_none() && (boundary.is_some() || lines.is_empty() && side.servers.len() == 1)
         };
@@ -79,6 +93,7 @@ impl Drawing {
             values,
             labels,
             clients,
+            reason: reason.unwrap_or_default(),
         }
     }
 }
@@ -238,8 +253,7 @@ impl Layout<'_> {
     }
 
     fn note(&mut self, note: &str, near: Point) -> Option<Shape> {
-        let everywhere = self.service.groups.iter().flat_map(ServerSet::iter).collect();
-        self.lines("side-count note", lines_of(note, NOTE_WIDTH), near, everywhere)
+        self.lines("side-count note", lines_of(note, NOTE_WIDTH), near, self.service.members())
     }
 
     fn lines(
@@ -311,23 +325,4 @@ fn tint(side: &Side, ring: &Ring) -> Shape {
         side.servers.iter().filter_map(|server| ring.servers.get(server.position())).collect();
     let class = if side.is_majority { "side-tint majority" } else { "side-tint minority" };
     Shape::path(class, around_points(&corners, ring.radius + TINT_MARGIN))
-}
-
-/// Estimates the width of a bold text of 14 px in CSS pixels, since the font is unknown.
-fn width(text: &str) -> f64 {
-    let letter = |letter: char| match letter {
-        ' ' | ':' | '.' | ',' | 'i' | 'j' | 'l' | 't' | 'f' | 'r' => 5.4,
-        'm' | 'w' | 'A'..='Z' | '=' | '+' | '#' => 11.0,
-        '\u{2e80}'.. | '…' => 14.0,
-        _ => 9.0,
-    };
-    text.chars().map(letter).sum()
-}
-
-fn outline(size: Point, radius: i32) -> Shape {
-    Shape::path("plate", rounded(size, radius))
-}
-
-fn group(class: &'static str, at: Point, shapes: Vec<Shape>) -> Shape {
-    Shape::Group { class, transform: format!("translate({})", pair(&at)), shapes }
 }

@@ -49,7 +49,7 @@ pub struct ValueView {
 /// Returns the key that was last changed or read. Before the first commit, returns that of the latest entry.
 pub(super) fn latest_key(world: &World) -> Option<String> {
     let committed =
-        world.servers().filter_map(|server| latest_change(world, log_of(server), world.committed_upto()));
+        world.servers().filter_map(|server| latest_change(world, server.log(), world.committed_upto()));
     let read = world.reads().back().map(|read| (read.at, read.key.clone()));
     let asked = world.journeys().rev().find_map(|journey| match journey.command.parse() {
         Ok(Command::Get { key }) => Some((journey.since, key)),
@@ -57,7 +57,7 @@ pub(super) fn latest_key(world: &World) -> Option<String> {
     });
     let latest = committed.chain(read).chain(asked).max_by_key(|(at, _)| *at).map(|(_, key)| key);
     latest.or_else(|| {
-        let logs = world.servers().map(log_of);
+        let logs = world.servers().map(Server::log);
         logs.filter_map(|log| newest_first(log, log.last_index()).find_map(|(_, entry)| key_of(entry))).next()
     })
 }
@@ -79,10 +79,6 @@ fn key_of(entry: &Entry) -> Option<String> {
     Some(str::from_utf8(bytes).ok()?.parse::<Proposal>().ok()?.command.key().to_owned())
 }
 
-fn log_of(server: &Server) -> &Log {
-    server.raft().map_or(server.disk().durable().log(), |raft| raft.log())
-}
-
 pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
     let newest = world.servers().filter_map(Server::kv).max_by_key(|kv| kv.last_applied());
     let is_old = |kv: &KvStore| {
@@ -90,7 +86,7 @@ pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
             .is_some_and(|newest| kv.last_applied() < newest.last_applied() && kv.get(key) != newest.get(key))
     };
     let view = |server: &Server| {
-        let has_restarted = server.incarnation() > 1 && log_of(server).last_index() > Index::ZERO;
+        let has_restarted = server.incarnation() > 1 && server.log().last_index() > Index::ZERO;
         let (state, label) = match server.kv() {
             None => (ValueState::Empty, String::new()),
             Some(kv) if has_restarted && kv.last_applied() == Index::ZERO => {

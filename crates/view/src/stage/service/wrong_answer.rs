@@ -78,9 +78,7 @@ impl WrongAnswerView {
                 server,
                 is_read: matches!(command, Command::Get { .. }),
                 entry: entry.map(|entry| {
-                    let holds = |server: &&Server| {
-                        server.raft().map_or(server.disk().durable().log(), |raft| raft.log()).contains(entry)
-                    };
+                    let holds = |server: &&Server| server.log().contains(entry);
                     (
                         entry.index,
                         world.server(server).into_iter().chain(world.servers()).find(holds).map(Server::id),

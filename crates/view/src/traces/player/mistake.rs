@@ -4,6 +4,7 @@ use super::cues::CueKind;
 use super::trigger::Trigger;
 use super::{Playback, Position};
 use crate::common::views::RoleView;
+use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Index, ServerId, Term, VoteRefusal};
 use raftglass_trace::{DependentStep, EventKind, Fault, Judgement, Test};
 
@@ -16,6 +17,8 @@ pub struct Mistake {
     pub server: ServerId,
     /// The log cells that the fault concerns.
     pub cells: Vec<(ServerId, Index)>,
+    /// The comparison that Figure 2 requires, if the trace has its operands.
+    pub reason: Option<Reason>,
     /// The name of the event whose handler took the wrong step. `None` if the step may only reveal the mistake
     /// of another handler.
     pub handler: Option<&'static str>,
@@ -29,6 +32,7 @@ impl Mistake {
             shown_at: position - 1,
             server: fault.server(),
             cells: cells(fault),
+            reason: Reason::of_fault(fault),
             handler: None,
         }
     }
@@ -61,6 +65,16 @@ impl Playback {
         self.mistake
             .as_ref()
             .filter(|mistake| self.is_of_program && [position, position + 1].contains(&mistake.position))
+    }
+
+    /// Returns the reason why the first wrong step is wrong, if `position` is that step or just before it.
+    #[must_use]
+    pub fn reason_at(&self, position: Position) -> Option<&Reason> {
+        let Mistake { position: wrong, reason, .. } = self.mistake.as_ref()?;
+        let reason = reason.as_ref()?;
+        // Wrongly accepted entries replace those that were compared.
+        let changes_operands = matches!(reason.operands, Operands::Mismatch { .. });
+        (*wrong == position + 1 || *wrong == position && !changes_operands).then_some(reason)
     }
 
     /// Returns the position at which `server` first applies an entry after the index `known`.

@@ -1,6 +1,7 @@
 //! The geometry of the boundary lines between a partition's groups.
 
 use super::{Groups, midpoint};
+use crate::common::sorting::sort_by_numbers;
 use crate::stage::geometry::{Point, Ring};
 use raftglass_raft::ServerId;
 
@@ -25,7 +26,7 @@ pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
         .enumerate()
         .map(|(index, gap)| (*gap.min(&next(index)), *gap.max(&next(index))))
         .collect();
-    pairs.sort_unstable();
+    sort_by_numbers(&mut pairs, |(one, other)| (*one as u64, *other as u64));
     pairs.dedup();
     pairs.iter().filter_map(|(one, other)| line_through(ring, *one, *other)).collect()
 }

@@ -1,5 +1,6 @@
-//! SVG paths with round corners.
+//! Outlines with round corners, and the other parts of a label.
 
+use crate::common::shape::Shape;
 use crate::stage::geometry::Point;
 use crate::stage::lines_between_servers::px;
 
@@ -30,4 +31,23 @@ pub(super) fn around_points(corners: &[&Point], margin: f64) -> String {
 
 pub(super) fn pair(point: &Point) -> String {
     format!("{} {}", px(point.x), px(point.y))
+}
+
+/// Estimates the width of a bold text of 14 px in CSS pixels, since the font is unknown.
+pub(super) fn width(text: &str) -> f64 {
+    let letter = |letter: char| match letter {
+        ' ' | ':' | '.' | ',' | 'i' | 'j' | 'l' | 't' | 'f' | 'r' => 5.4,
+        'm' | 'w' | 'A'..='Z' | '=' | '+' | '#' | '<' | '>' | '≠' => 11.0,
+        '\u{2e80}'.. | '…' | '●' | '○' | '✓' | '✕' => 14.0,
+        _ => 9.0,
+    };
+    text.chars().map(letter).sum()
+}
+
+pub(super) fn outline(size: Point, radius: i32) -> Shape {
+    Shape::path("plate", rounded(size, radius))
+}
+
+pub(super) fn group(class: &'static str, at: Point, shapes: Vec<Shape>) -> Shape {
+    Shape::Group { class, transform: format!("translate({})", pair(&at)), shapes }
 }

@@ -57,16 +57,16 @@ pub(super) struct Space<'a> {
 }
 
 impl Space<'_> {
+    /// Returns the space around a ring without labels.
+    pub(super) fn empty(ring: &Ring) -> Space<'_> {
+        let (captions, busy_links, taken) = Default::default();
+        Space { ring, captions, boundary: None, busy_links, taken, allows_crossing: true }
+    }
+
     /// Takes the best place for a label of this size, and returns its centre, or `None` if every place would cover
     /// a server or a label, or belong to other servers than those of `side`.
     pub(super) fn take(&mut self, size: Point, anchor: Anchor, side: ServerSet) -> Option<Point> {
-        let places = |length: f64, size: f64| {
-            let spare = length - size - 2.0 * GAP;
-            let steps = (spare / STEP).ceil().max(1.0);
-            (0..=steps as u32)
-                .filter(move |_| spare >= 0.0)
-                .map(move |step| GAP + size / 2.0 + spare * f64::from(step) / steps)
-        };
+        let places = |length: f64, size: f64| places(length - 2.0 * GAP, size).map(|place| place + GAP);
         let mut best: (f64, Option<Area>) =
             (if self.allows_crossing { ON_OTHER_SIDE } else { LINE_CROSSES_SERVER }, None);
         for y in places(self.ring.height, size.y) {
@@ -171,6 +171,15 @@ impl Area {
             && (self.centre.y - other.centre.y).abs() < self.size.y.midpoint(other.size.y) + GAP
     }
 
+    /// Returns the size of the intersection with another area, in square pixels.
+    pub(super) fn overlap(&self, other: &Area) -> f64 {
+        let along = |one: f64, other: f64, distance: f64| {
+            (one.midpoint(other) - distance.abs()).min(one).min(other).max(0.0)
+        };
+        along(self.size.x, other.size.x, self.centre.x - other.centre.x)
+            * along(self.size.y, other.size.y, self.centre.y - other.centre.y)
+    }
+
     /// Returns whether the area has corners on both sides of the line through two points.
     fn straddles(&self, from: &Point, to: &Point) -> bool {
         let extent = ((to.x - from.x).abs() * self.size.y).midpoint((to.y - from.y).abs() * self.size.x);
@@ -180,6 +189,15 @@ impl Area {
     fn is_crossed(&self, from: &Point, to: &Point) -> bool {
         self.straddles(from, to) && self.overlaps(&Area::between(from, to))
     }
+}
+
+/// Returns the centres that are tried for a label of this size between 0 and `length`.
+pub(super) fn places(length: f64, size: f64) -> impl Iterator<Item = f64> {
+    let spare = length - size;
+    let steps = (spare / STEP).ceil().max(1.0);
+    (0..=steps as u32)
+        .filter(move |_| spare >= 0.0)
+        .map(move |step| size / 2.0 + spare * f64::from(step) / steps)
 }
 
 /// Returns the signed distance of `point` from the line through `from` and `to`, times the distance between them.

@@ -1,0 +1,89 @@
+use super::*;
+use crate::stage::reason::tests::{DIVERGED, world};
+use raftglass_sim::Action;
+
+fn sentence(narrator: &Narrator) -> String {
+    narrator.story().map(|story| story.sentence().sentence).unwrap_or_default()
+}
+
+fn listen(narrator: &mut Narrator, elapsed_ms: f64, running: bool, world: &World) -> String {
+    narrator.listen(elapsed_ms, running, world, &|_| false);
+    sentence(narrator)
+}
+
+/// Presses *Step* `count` times, and returns the sentences.
+fn steps(mut world: World, count: usize) -> Vec<String> {
+    let mut narrator = Narrator::default();
+    listen(&mut narrator, 0.0, false, &world);
+    let mut step = |_| {
+        let mut has_stopped = narrator.tell_next();
+        while !has_stopped {
+            let before = world.notification_count();
+            world.step().expect("an event");
+            has_stopped = world.since(before).any(|fresh| is_stop(fresh, &world));
+        }
+        listen(&mut narrator, 0.0, false, &world)
+    };
+    (0..count).map(&mut step).collect()
+}
+
+#[test]
+fn at_a_fixed_speed_a_sentence_stays_until_it_expires_or_is_outranked() {
+    let (mut world, mut narrator) = (world("\nelect S1\nwait 200ms"), Narrator::default());
+    let server = |number| raftglass_raft::ServerId::new(number).expect("a server");
+    assert!(listen(&mut narrator, 16.0, true, &world).contains("is leader"));
+    world.act(Action::Propose { server: server(1), command: "a".into() }).expect("it is accepted");
+    assert!(listen(&mut narrator, 16.0, true, &world).contains("is leader"));
+    // The queued sentence outlives its notification.
+    world.advance_to(world.now().plus(Micros::from_millis(5_000)));
+    assert!(listen(&mut narrator, MIN_DISPLAY_MS, true, &world).contains("commits entry 2"));
+    world.act(Action::Crash { server: server(2) }).expect("it is accepted");
+    assert!(listen(&mut narrator, 16.0, true, &world).contains("S2 crashes"));
+}
+
+#[test]
+fn after_a_jump_the_sentence_is_about_the_moment() {
+    let after = |script: &str| listen(&mut Narrator::default(), 0.0, false, &world(script));
+    let refused = "seed=4\nelect S1\nwait 40ms\ncrash S5\npropose S1 \"a\"\nwait 100ms\ncrash S1\nrestart S5\ntimeout S5\n";
+    assert!(after(refused).starts_with("S5's election timeout elapsed"), "{}", after(refused));
+    assert!(after(&format!("{refused}wait 15ms")).contains("does not vote for S5"));
+    assert!(after("\nelect S1\npropose S1 \"a\"\nwait 60ms").contains("commits entr"));
+    for seed in 1..=30 {
+        let idle = after(&format!("seed={seed} servers=9 latency=1..30ms\nelect S1\nwait 200ms"));
+        assert!(idle.contains("is leader"), "{seed}: {idle}");
+    }
+    assert!(after("\nelect S1\nwait 200ms\nreload-all").starts_with("The page was reloaded"));
+}
+
+#[test]
+fn step_stops_at_each_sentence_of_a_repair() {
+    assert_eq!(
+        steps(world(&format!("{DIVERGED}disconnect S5\nelect S1\nwait 4ms")), 4),
+        [
+            "S4 has no entry 4, so S1 steps back until their logs agree.",
+            "S1 cannot commit entry 4 yet: a majority has it, but it is from term 3. A leader only counts replicas of \
+             entries from its own term, 4.",
+            "S4's entry 3 is from another term, so S1 steps back until their logs agree.",
+            "S1 and S4 agree up to entry 2. S4 deletes what conflicts, and appends entries 3 to 4."
+        ]
+    );
+}
+
+#[test]
+fn step_passes_over_the_middle_of_a_long_back_off() {
+    let log = vec!["1:a"; 50].join(" ");
+    let script =
+        format!("servers=2 noop=off backtracking=one-by-one\ndisk S1 holds term 1 log {log}\nelect S1");
+    let sentences = steps(world(&script), 4);
+    assert!(sentences[2].starts_with("S2 has no entry 48"), "{sentences:?}");
+    assert!(sentences[3].starts_with("S1 sends its log from the start."), "{sentences:?}");
+}
+
+#[test]
+fn a_step_down_is_told_before_the_answer_to_the_same_message() {
+    let sentences = steps(world("servers=2\nelect S1\nwait 200ms\ntimeout S2"), 2);
+    assert!(
+        sentences[0].starts_with("S1 steps down") && sentences[1].starts_with("S1 votes for S2"),
+        "{sentences:?}"
+    );
+}

@@ -1,0 +1,188 @@
+//! Derives the reason for a notification from the decision and from the state of the simulated cluster.
+
+use super::{Check, Operands, Pending, Purpose, Reason, Unsaved, repair};
+use crate::stage::narration::retained::{after, before, decision_of};
+use raftglass_raft::{
+    AppendReply, Body, Decision, EntryId, Kind, Leader, Raft, Role, ServerId, ServerSet, VoteRefusal,
+};
+use raftglass_sim::{ClientStep, MessageSummary, Notification, NotificationKind, Server, World};
+
+impl Reason {
+    /// Returns the reason for a notification of `world`. Returns `None` if it has none to draw, or if the cluster
+    /// has changed so that the marks would point at other values than the server compared.
+    #[must_use]
+    pub fn of(notification: &Notification, world: &World) -> Option<Reason> {
+        let (server, operands, check) = match notification.what {
+            // The leader's answer to a rejection moves the probe.
+            NotificationKind::Decided { server, decision: Decision::BackUp { follower, .. } } => {
+                let is_rejection = |earlier: &&Notification| matches!(decision_of(earlier, follower), Some(Decision::RefuseEntries { leader, .. }) if *leader == server);
+                return Reason::of(before(world, notification).find(is_rejection)?, world);
+            }
+            NotificationKind::Decided { server, decision } => {
+                return decided(notification, world.server(server)?, &decision, world);
+            }
+            NotificationKind::Proposed { server, entry, .. }
+            | NotificationKind::Client { step: ClientStep::Taken { server, entry }, .. } => {
+                (server, running_tally(server, entry, world)?, Check::Made)
+            }
+            NotificationKind::Sent(MessageSummary { kind: Kind::ConfirmTerm, from, term, .. }) => {
+                let raft = world.server(from)?.raft().filter(|raft| raft.term() == term)?;
+                let counted = leader(raft)?.read_confirmations()?;
+                (from, Operands::Replies { purpose: Purpose::PendingRead, counted }, Check::Made)
+            }
+            NotificationKind::Delivered(message) => {
+                (message.to, ignored_term(notification, &message, world)?, Check::Skipped)
+            }
+            NotificationKind::Started { server, incarnation: 2.., .. } => {
+                (server, restart(notification, server, world)?, Check::Made)
+            }
+            NotificationKind::Reloaded => {
+                let server = world.servers().find(|server| server.raft().is_some())?.id();
+                (server, restart(notification, server, world)?, Check::Made)
+            }
+            _ => return None,
+        };
+        Some(Reason { server, operands, check })
+    }
+}
+
+fn decided(
+    notification: &Notification,
+    server: &Server,
+    decision: &Decision,
+    world: &World,
+) -> Option<Reason> {
+    let (id, raft) = (server.id(), server.raft()?);
+    if matches!(
+        decision,
+        Decision::RefuseEntries { .. } | Decision::Truncate { .. } | Decision::AcceptEntries { .. }
+    ) {
+        return repair::reason(notification, server, decision, world);
+    }
+    let mut reason = Reason::of_decision(id, decision)?;
+    let (holds, is_skipped) = match &mut reason.operands {
+        Operands::LastEntries { candidate, mine, theirs } => {
+            let is_refused =
+                matches!(decision, Decision::RefuseVote { because: VoteRefusal::NewerLog { .. }, .. });
+            let is_skipped = is_refused != (theirs < mine);
+            if let Decision::GrantVote { term, .. } = *decision
+                && !is_skipped
+                && (raft.term(), raft.voted_for()) == (term, Some(*candidate))
+                && (raft.durable().term, raft.durable().vote) != (term, Some(*candidate))
+                && (has_slow_disk(server, world) || !raft.rules().persist_vote_before_answer)
+            {
+                return Some(unsaved(id, Unsaved::Vote, raft.rules().persist_vote_before_answer));
+            }
+            (raft.log().last() == *mine && world.server(*candidate)?.log().last() == *theirs, is_skipped)
+        }
+        Operands::GivenVote { term, .. } => (raft.term() == *term, false),
+        Operands::Tally { entry, current, counted, .. } => {
+            let is_commit = matches!(decision, Decision::Commit { .. });
+            let lacks_entry =
+                |holder| world.server(holder).is_some_and(|holder| !holder.log().contains(*entry));
+            let is_miscounted =
+                !raft.rules().match_index_from_what_was_sent && counted.iter().any(lacks_entry);
+            let holds = raft.term() == *current && (raft.commit_index() >= entry.index) == is_commit;
+            (holds && leader(raft).is_some(), is_commit && (entry.term != *current || is_miscounted))
+        }
+        Operands::Terms { own, theirs, was_leader, .. } => {
+            *was_leader = own < theirs && server.deposed_in() == Some(*own);
+            (raft.term() == *own.max(theirs), false)
+        }
+        Operands::Unmatched(_) => (!has_changed(notification, id, world, changes_log), true),
+        _ => (true, false),
+    };
+    holds.then_some(Reason { check: if is_skipped { Check::Skipped } else { Check::Made }, ..reason })
+}
+
+pub(super) fn unsaved(server: ServerId, state: Unsaved, waits: bool) -> Reason {
+    Reason {
+        server,
+        operands: Operands::Unsaved(state),
+        check: if waits { Check::Made } else { Check::Skipped },
+    }
+}
+
+/// Returns whether a write can take longer than any message.
+pub(in crate::stage) fn has_slow_disk(server: &Server, world: &World) -> bool {
+    world.dials().disk.max.plus(server.disk().extra_latency().max) > world.dials().latency.max
+}
+
+pub(super) fn leader(raft: &Raft) -> Option<&Leader> {
+    match raft.role() {
+        Role::Leader(leader) => Some(leader),
+        _ => None,
+    }
+}
+
+/// Returns the copies of a leader's new entry that it knows of now.
+fn running_tally(id: ServerId, entry: EntryId, world: &World) -> Option<Operands> {
+    let raft = world.server(id)?.raft().filter(|raft| raft.term() == entry.term)?;
+    let counted = leader(raft)?.stored_on(entry.index, id);
+    let is_saving =
+        |server: &&Server| server.log().contains(entry) && !server.disk().durable().log().contains(entry);
+    let replies = world.in_flight().filter(|flight| flight.doomed.is_none()).map(|flight| &flight.message);
+    let replying: ServerSet = replies
+        .filter(|message| (message.to, message.term) == (id, entry.term) && !counted.contains(message.from))
+        .filter(|message| {
+            matches!(message.body, Body::AppendEntriesReply(AppendReply::Matched { match_index }) if match_index >= entry.index)
+        })
+        .map(|message| message.from)
+        .collect();
+    let saving = world.servers().filter(is_saving).map(Server::id).collect();
+    let pending = (raft.commit_index() < entry.index).then_some(Pending { saving, replying });
+    Some(Operands::Tally { entry, current: entry.term, counted, pending })
+}
+
+/// Returns the terms that the receiver of a message did not compare, because a rule is off.
+fn ignored_term(delivery: &Notification, message: &MessageSummary, world: &World) -> Option<Operands> {
+    let raft = world.server(message.to)?.raft()?;
+    let (own, theirs, rules) = (raft.term(), message.term, raft.rules());
+    let is_ignored = theirs > own && !rules.adopt_higher_term
+        || theirs < own && !rules.ignore_old_replies && !message.kind.is_request();
+    (is_ignored && !has_changed(delivery, message.to, world, changes_vote)).then_some(Operands::Terms {
+        own,
+        sender: message.from,
+        theirs,
+        was_leader: false,
+    })
+}
+
+/// Returns the state that a server has started with, as long as it still has that state.
+fn restart(start: &Notification, id: ServerId, world: &World) -> Option<Operands> {
+    let raft = world.server(id)?.raft().filter(|raft| raft.commit_index().0 == 0)?;
+    let changes = |decision: &Decision| changes_vote(decision) || changes_log(decision);
+    // A reload is reported before its restarts.
+    let is_own_start = |later: &&Notification| {
+        later.at == start.at && matches!(later.what, NotificationKind::Started { server, .. } if server == id)
+    };
+    let start = after(world, start).find(is_own_start).unwrap_or(start);
+    (!has_changed(start, id, world, changes)).then(|| Operands::Restart {
+        term: raft.term(),
+        vote: raft.voted_for(),
+        last: raft.log().last(),
+    })
+}
+
+/// Returns whether a server has restarted, or made a decision that `changes` its state, after a notification.
+pub(super) fn has_changed(
+    notification: &Notification,
+    id: ServerId,
+    world: &World,
+    changes: impl Fn(&Decision) -> bool,
+) -> bool {
+    after(world, notification).any(|later| match later.what {
+        NotificationKind::Started { server, .. } => server == id,
+        _ => decision_of(later, id).is_some_and(&changes),
+    })
+}
+
+/// Returns whether a decision changes currentTerm or votedFor.
+fn changes_vote(decision: &Decision) -> bool {
+    matches!(decision, Decision::AdoptTerm { .. } | Decision::Campaign { .. } | Decision::GrantVote { .. })
+}
+
+/// Returns whether a decision changes the log, or lets the server append to it.
+pub(super) fn changes_log(decision: &Decision) -> bool {
+    matches!(decision, Decision::AcceptEntries { new_entries: 1.., .. } | Decision::BecomeLeader { .. })
+}

@@ -1,0 +1,118 @@
+//! The sentence about the latest event, in which servers and entries look as they do in the picture.
+
+use crate::page::common::cached_view_models::Snapshot;
+use crate::page::common::message::Msg;
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use raftglass_sim::World;
+use raftglass_text::{self as text, Sentence};
+use raftglass_view::common::views::term_colour;
+use raftglass_view::stage::leadership::Leadership;
+use raftglass_view::stage::narration::Story;
+use raftglass_view::stage::reason::{self, mentions};
+use std::rc::Rc;
+use yew::{Callback, Html, html};
+
+/// Returns `status` if the sentence has to state it: a safety violation, or the reason why no leader is elected.
+pub fn warning(status: Leadership) -> Option<Leadership> {
+    let is_stuck = matches!(status, Leadership::NoMajority { .. } | Leadership::SplitVote { .. });
+    (is_stuck || status.is_violation()).then_some(status)
+}
+
+/// A sentence in pieces, each with the part of the picture that it names, if any.
+#[derive(PartialEq, Eq)]
+pub struct Words {
+    pieces: Vec<(String, Option<reason::Part>)>,
+    section: &'static str,
+}
+
+impl Words {
+    pub fn of(story: &Story, world: &World) -> Words {
+        let Sentence { sentence, section } = story.sentence();
+        let pieces = mentions(&sentence, story.subject(), story.reason(world).as_ref());
+        Words { pieces: pieces.into_iter().map(|(words, part)| (words.to_owned(), part)).collect(), section }
+    }
+
+    pub fn plain(sentence: &Sentence) -> Words {
+        Words { pieces: vec![(sentence.sentence.clone(), None)], section: sentence.section }
+    }
+
+    /// Returns the look of each piece: a server's role or an entry's state, and the colour of its term.
+    pub fn classes(&self, snapshot: &Snapshot) -> Vec<Option<(&'static str, u64)>> {
+        let look = |part: reason::Part| match part {
+            reason::Part::Server(id) => {
+                let server = snapshot.servers.get(id.position())?;
+                Some((server.class(), term_colour(server.term)))
+            }
+            reason::Part::Entries(id, (_, last)) => {
+                let log = snapshot.logs.get(id.position())?;
+                let state = if last <= log.commit_index { "cell filled" } else { "cell" };
+                Some((state, term_colour(log.log.get(last)?.term)))
+            }
+        };
+        self.pieces.iter().map(|(_, part)| part.and_then(look)).collect()
+    }
+}
+
+/// The sentence about the last notable event. It is not an ARIA live region, because it changes about once a
+/// second, too fast for a screen reader. The tools make their own announcements.
+#[derive(PartialEq)]
+pub struct SentenceView {
+    /// The sentence; `None` if none of the retained events is notable.
+    pub words: Option<Rc<Words>>,
+    /// See [`Words::classes`].
+    pub classes: Vec<Option<(&'static str, u64)>>,
+    /// The cluster's status, if it explains more than the last event does. It precedes the sentence.
+    pub warning: Option<Leadership>,
+    /// Whether the sentence is about a wrong answer to a client.
+    pub is_wrong_answer: bool,
+    /// Whether there has been an election.
+    pub had_election: bool,
+    /// Whether the explanation of the event is expanded; `None` if it has none.
+    pub reason_expanded: Option<bool>,
+    pub on: Callback<Msg>,
+}
+
+impl Part for SentenceView {
+    fn view(&self) -> Html {
+        html! {
+            <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
+                <div>
+                    if let Some(warning) = self.warning {
+                        <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.name() }</b>{" "}
+                    }
+                    { match &self.words {
+                        Some(words) => self.sentence(words),
+                        None if self.had_election => text::NOTHING_LATELY.into(),
+                        None => text::NOTHING_YET.into(),
+                    } }
+                </div>
+                if let Some(shown) = self.reason_expanded {
+                    <button type="button" class="quiet ask-why" aria-expanded={shown.to_string()} onclick={on_click(&self.on, Msg::ToggleWhy)}>
+                        { text::stage::narration::ASK_WHY }
+                    </button>
+                }
+            </section>
+        }
+    }
+}
+
+impl SentenceView {
+    fn sentence(&self, words: &Words) -> Html {
+        let piece = |((words, part), look): (&(String, _), &Option<_>)| match look {
+            None => words.clone().into(),
+            Some((state, colour)) => html! {
+                <span class={format!("mention {state} term-{colour}")} onmouseover={on_click(&self.on, Msg::PointAt(*part))}
+                    onmouseout={on_click(&self.on, Msg::PointAt(None))}>{ words.clone() }</span>
+            },
+        };
+        html! {
+            <>
+                <>{ for words.pieces.iter().zip(&self.classes).map(piece) }</>
+                if !words.section.is_empty() {
+                    {" "}{ citation(words.section) }
+                }
+            </>
+        }
+    }
+}
