@@ -98,7 +98,7 @@ pub enum Request<'a> {
     PointAt(Option<Part>),
 }
 
-/// What the narration draws on the ring and in the logs.
+/// The narration's marks on the ring and in the logs.
 #[derive(Default)]
 pub struct Marks {
     pub reason: Option<Rc<Reason>>,

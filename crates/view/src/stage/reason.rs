@@ -104,7 +104,7 @@ pub enum Unsaved {
     Term,
 }
 
-/// What a server needs the replies of a majority for.
+/// The operation that requires replies from a majority.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Purpose {
     /// A read that has not been answered.

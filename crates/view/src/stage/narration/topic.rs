@@ -8,7 +8,7 @@ use raftglass_sim::{ClientStep, Notification, NotificationKind, Weight, World, w
 /// The number of a repair's rejections at which stepping stops. The others are passed over.
 const TOLD_REJECTIONS: usize = 3;
 
-/// What a sentence is about.
+/// The category of a narrated event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::stage) enum Topic {
     Proposal,

@@ -28,7 +28,7 @@ pub(super) enum Tone {
     Plain,
     Yes,
     No,
-    /// Something that has not happened yet.
+    /// A pending step or result.
     Open,
     Warning,
 }
