@@ -4,5 +4,6 @@ mod challenges;
 mod golden;
 mod lessons;
 mod playback;
+mod puzzles;
 mod result_codes;
 mod wrong_answers;

@@ -12,7 +12,7 @@ use raftglass::text::lessons::{self, LESSONS, Lesson};
 use raftglass::text::rules::{self, RULES, Rule};
 use raftglass::text::{scripts, write_raft};
 use raftglass::ui::kit::paper::references;
-use raftglass::ui::learn::course::{self, CHAPTERS, FINAL_STEPS, Step};
+use raftglass::ui::learn::course::{CHAPTERS, FINAL_STEPS, Step};
 use raftglass::ui::picture::{Clip, picture};
 use serde_json::{Value, json};
 use std::error::Error;
@@ -72,7 +72,7 @@ fn chapters() -> Vec<Value> {
     let numbered = CHAPTERS.iter().map(|chapter| {
         describe(chapter.number().to_string(), &chapter.title, &chapter.steps(), &chapter.optional())
     });
-    let last = describe(String::new(), &write_raft::OWN_RAFT, &FINAL_STEPS, &course::mistake_lessons());
+    let last = describe(String::new(), &write_raft::OWN_RAFT, &FINAL_STEPS, &[]);
     numbered.chain([last]).collect()
 }
 

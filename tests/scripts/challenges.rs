@@ -7,12 +7,12 @@ use raftglass::sim::{Action, Micros, Placed, Record, World};
 use raftglass::text::challenges::{CHALLENGES, ChallengeCard};
 
 /// Returns a challenge in English and in Chinese.
-fn challenges(card: &ChallengeCard) -> [Challenge; 2] {
+pub fn challenges(card: &ChallengeCard) -> [Challenge; 2] {
     translated("challenges", card.name).map(|script| Challenge::of(&script).expect("a goal"))
 }
 
 /// Returns the simulated cluster at the point where the student takes over.
-fn initial_world(challenge: &Challenge) -> World {
+pub fn initial_world(challenge: &Challenge) -> World {
     raftglass::script::run(&challenge.start()).expect("a beginning")
 }
 

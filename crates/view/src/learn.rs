@@ -6,6 +6,7 @@ pub mod lesson_bookmark;
 pub mod progress;
 pub mod prompt;
 mod released_task;
+pub mod replay;
 pub mod scene;
 pub mod staging;
 pub mod task;

@@ -172,10 +172,6 @@ impl LessonTools {
             run.playback.playing &=
                 !(past && !run.session.is_past() && self.learning.awaits_reader(run.session));
         }
-        if in_challenge {
-            // A challenge may violate safety properties on the way.
-            run.session.ignore_past_violations();
-        }
         <dyn Hosted>::release_held_lines(self, context);
         moved || scripted || in_challenge
     }

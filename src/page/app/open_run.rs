@@ -152,6 +152,7 @@ impl OpenRun {
             layout: &mut layout,
             panels_open: &mut panels_open,
             forbidden: &mut Vec::new(),
+            task: None,
             jumped: false,
             on: &on,
         };
@@ -219,6 +220,7 @@ impl OpenRun {
         &mut self,
         act: impl FnOnce(&mut PanelContext, &mut dyn FnMut(&mut PanelContext, RunEvent) -> bool) -> T,
     ) -> T {
+        let task = self.task_kind();
         let OpenRun {
             session,
             playback,
@@ -232,8 +234,17 @@ impl OpenRun {
             on,
             ..
         } = self;
-        let mut run =
-            RunState { session, playback, selection, layout, panels_open, forbidden, jumped: false, on };
+        let mut run = RunState {
+            session,
+            playback,
+            selection,
+            layout,
+            panels_open,
+            forbidden,
+            task,
+            jumped: false,
+            on,
+        };
         let result = act(&mut PanelContext { run: &mut run, timeline, safety }, &mut |context, event| {
             tools.as_mut().is_some_and(|tools| tools.handle(context, event))
         });

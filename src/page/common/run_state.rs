@@ -3,6 +3,7 @@
 use super::message::{Msg, Selection};
 use crate::page::common::browser::PageSession;
 use raftglass_embed::{Layout, Speed};
+use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::actions::{self, Offer};
 use yew::{AttrValue, Callback};
 
@@ -55,6 +56,8 @@ pub struct RunState<'a> {
     pub panels_open: &'a mut bool,
     /// The first words of the actions that the open challenge forbids.
     pub forbidden: &'a mut Vec<&'static str>,
+    /// The kind of the open task.
+    pub task: Option<TaskKind>,
     /// Whether virtual time has jumped. Set it after a seek or an undo, to reset the narration and the view
     /// models.
     pub jumped: bool,

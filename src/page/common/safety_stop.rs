@@ -4,6 +4,7 @@ use super::message::Msg;
 use super::run_state::RunState;
 use raftglass_embed::Panel;
 use raftglass_sim::Violation;
+use raftglass_view::learn::task::TaskKind;
 
 /// The safety violation at which the run is paused, if any.
 #[derive(Default)]
@@ -22,8 +23,11 @@ impl SafetyStop {
     }
 
     /// Pauses the run and raises the panel of safety properties if there is a new violation. Call this after
-    /// each change to the run.
+    /// each change to the run. In a challenge, violations are progress, and its card reports them.
     pub fn after_change(&mut self, run: &mut RunState) {
+        if run.task == Some(TaskKind::Challenge) {
+            run.session.ignore_past_violations();
+        }
         if !run.session.has_new_violations() {
             self.0 = None;
             return;

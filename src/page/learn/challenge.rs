@@ -6,18 +6,21 @@ use super::next_task::{FinishedTask, next_button};
 use super::{Score, progress_storage, script_loading};
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
-use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart};
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::timeline::emit_deferred;
+use raftglass_embed::SCRIPT_END;
 use raftglass_raft::ServerId;
-use raftglass_script::script::{Attempt, Blocker, Judgement};
-use raftglass_sim::{Action, Micros, ReplayEnd, World};
+use raftglass_script::script::{self, Attempt, Blocker, Judgement, Script};
+use raftglass_sim::{Action, Micros, ReplayEnd, Violation, World};
 use raftglass_text::learn::challenges as text;
+use raftglass_text::learn::course::CHALLENGE_CONTROLS;
 use raftglass_text::stage::actions::{self, ActionText};
 use raftglass_text::timeline;
 use raftglass_view::common::views;
+use raftglass_view::learn::replay;
 use raftglass_view::learn::scene::Scene;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
@@ -46,6 +49,10 @@ pub struct ChallengeView {
     /// The obstacle that keeps the run from its next goal, and the last position before it arose.
     blocker: Option<(Blocker, ReplayEnd)>,
     idle: Option<IdlePeriod>,
+    /// Whether the cluster has a wrong rule, which the learner is to exploit without being told how.
+    has_wrong_rule: bool,
+    /// The latest violation of a safety property.
+    damage: Option<Violation>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,6 +99,8 @@ impl ChallengeTask {
         let (attempt, best_actions) =
             (loaded.challenge.attempt().ok()?, loaded.challenge.solution_length().ok()?);
         let view = ChallengeView {
+            has_wrong_rule: replay::has_wrong_rule(&loaded.challenge.script.setup()),
+            damage: None,
             loaded,
             judgement: Judgement::default(),
             best_actions,
@@ -110,12 +119,19 @@ impl ChallengeTask {
         match msg {
             TaskMsg::Hint => self.view.hints_shown += 1,
             TaskMsg::Solution => {
-                let script = Rc::new(loaded().challenge.script.clone());
-                let task = Some(Task::Solution(loaded()));
-                let start =
-                    ScriptStart { task, shows_panel: false, ..ScriptStart::new(script, previous_run()) };
-                run.on.emit(start.into_request().into());
+                let script = loaded().challenge.script.clone();
+                run.on.emit(
+                    script_loading::solution_start(loaded(), script, previous_run()).into_request().into(),
+                );
             }
+            TaskMsg::ReplayCorrectly => match self.replay(run.session.world()) {
+                Some(script) => {
+                    let until = replay::first_own_line(&script.lines);
+                    let start = script_loading::solution_start(loaded(), script, previous_run());
+                    run.on.emit(ScriptStart { at: SCRIPT_END, until, ..start }.into_request().into());
+                }
+                None => run.brief_notice(text::NO_DIFFERENCE),
+            },
             TaskMsg::Restart => {
                 run.on.emit(script_loading::challenge_start(loaded(), previous_run()).into_request().into())
             }
@@ -123,7 +139,14 @@ impl ChallengeTask {
         }
     }
 
+    /// Returns the script that repeats the solved attempt in `world` on a correct cluster.
+    fn replay(&self, world: &World) -> Option<Script> {
+        let start = script::run(&self.view.loaded.challenge.start()).ok()?;
+        replay::with_rules_restored(world.record(), &start, self.view.judgement.solved?)
+    }
+
     pub fn refresh(&mut self, run: &RunState) {
+        self.view.damage = Violation::gravest(run.session.world().violations()).copied();
         if run.session.is_past() {
             // A blocker that arose later does not apply in the past.
             (self.view.blocker, self.view.idle) = (None, None);
@@ -157,7 +180,7 @@ impl ChallengeTask {
 
 impl ChallengeView {
     pub fn scene(&self) -> Scene {
-        Scene::of_challenge(&self.loaded.challenge, self.judgement.reached)
+        Scene::of_challenge(&self.loaded.challenge, self.judgement.reached).with_damage(self.damage)
     }
 
     pub fn card(&self, on: &Callback<Msg>) -> Card {
@@ -172,9 +195,12 @@ impl ChallengeView {
                 </ul>
                 <div>
                     { self.status() }
-                    if score.is_none() { <p class="hint">{ raftglass_text::learn::course::CHALLENGE_CONTROLS }</p> }
-                    { score.as_ref().map(Score::view).unwrap_or_default() }
-                    { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                    if let Some(score) = score {
+                        { score.view() }
+                    } else {
+                        <p class="hint">{ if self.has_wrong_rule && self.idle.is_some() { text::NO_TIMERS } else { CHALLENGE_CONTROLS } }</p>
+                        { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                    }
                 </div>
             </>
         };
@@ -199,11 +225,14 @@ impl ChallengeView {
         let class = if judgement.solved.is_some() { "verdict good" } else { "verdict" };
         html! {
             <>
+                if let Some(violation) = &self.damage {
+                    <p class="damage">{ raftglass_text::violation(violation).sentence }</p>
+                }
                 <p {class}>{ text::standing(judgement, *best_actions) }</p>
                 if let Some((blocker, _)) = blocker {
                     <p class={if blocker.is_final() { "bad" } else { "" }}>{ text::hindrance(blocker) }</p>
                 }
-                { match *idle {
+                { match idle.filter(|_| !self.has_wrong_rule) {
                     Some(IdlePeriod::Leader(leader, length)) => html! { <p>{ text::heartbeats_are_rare(leader, length) }</p> },
                     Some(IdlePeriod::Timers(length)) => html! { <p>{ text::timers_are_long(length) }</p> },
                     None => Html::default(),
@@ -225,7 +254,7 @@ impl ChallengeView {
                 let back = TimelineMsg::SeekPlace(*before).into();
                 Button::new(text::GO_BACK, back).primary().view(on)
             }
-            (None, Some(IdlePeriod::Leader(server, _))) => {
+            (None, Some(IdlePeriod::Leader(server, _))) if !self.has_wrong_rule => {
                 button(actions::TIME_OUT, server, Action::Timeout { server })
             }
             (None, _) => Html::default(),
@@ -238,7 +267,12 @@ impl ChallengeView {
         let next = next_button(FinishedTask::Challenge(self.loaded.card?))?;
         let is_solved = self.judgement.solved.is_some();
         let has_remedy = self.blocker.is_some() || self.judgement.forbidden.is_some();
-        if is_solved { Some(next) } else { (!has_remedy).then(|| Button::new(text::SKIP, next.msg)) }
+        match is_solved {
+            // The replay comes first, and ends with the same button.
+            true if self.has_wrong_rule => Some(Button::new(next.label, next.msg)),
+            true => Some(next),
+            false => (!has_remedy).then(|| Button::new(text::SKIP, next.msg)),
+        }
     }
 
     fn buttons(&self, on: &Callback<Msg>) -> Html {
@@ -258,7 +292,9 @@ impl ChallengeView {
                 if !solved && *hints_shown < hint_count {
                     { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
                 }
-                if solved || *hints_shown == hint_count {
+                if solved && self.has_wrong_rule {
+                    { Button::new(text::REPLAY, TaskMsg::ReplayCorrectly.into()).primary().view(on) }
+                } else if solved || *hints_shown == hint_count {
                     { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
                 }
                 if solved && shows_links() {

@@ -217,7 +217,11 @@ impl LearnDialog {
 
     fn view_challenges(&self, on: &Callback<Msg>) -> Html {
         let section = |chapter: &'static Chapter| {
-            let tasks = [chapter.steps(), chapter.optional()].concat();
+            let mut tasks = [chapter.steps(), chapter.optional()].concat();
+            tasks.retain(|task| matches!(task, Step::Challenge(_)));
+            if tasks.is_empty() {
+                return Html::default();
+            }
             let entry = |task: &Step| match *task {
                 Step::Challenge(card) => self.challenge_entry(card).view(on),
                 _ => Html::default(),

@@ -11,6 +11,7 @@ use raftglass_text::panels::scripts as text;
 use raftglass_view::common::why::Card as Why;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::prompt::PromptedAction;
+use raftglass_view::learn::replay;
 use raftglass_view::learn::scene::follows_note;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -285,8 +286,12 @@ impl Player {
         let is_prompting = self.is_prompting();
         let content = match self.script_player.state() {
             _ if self.stopped => StepContent::Stopped,
-            PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
             PlayerState::Failed(failure) => StepContent::Failed(failure.clone()),
+            PlayerState::Done if self.start.is_replay() => {
+                StepContent::Difference((*text_line..lines.len()).map(|line| text_of(lines, line)).collect())
+            }
+            _ if self.start.is_replay() => StepContent::Note(challenges::REPLAYING.to_string()),
+            PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
             PlayerState::Done if is_lesson => {
                 let last = lines.last().is_some_and(|line| matches!(line, Line::Prose(_)));
                 StepContent::End(if last || !self.is_lesson() { paragraph.clone() } else { String::new() })
@@ -321,7 +326,7 @@ impl Player {
         let custom = || Some(self.start.script.title().filter(|_| is_lesson)?.to_owned().into());
         Some(StepView {
             title: built_in.map(Into::into).or_else(custom),
-            step: content.is_step().then(|| self.step()),
+            step: (content.is_step() && !self.start.is_replay()).then(|| self.step()),
             between_steps: is_lesson && !self.is_paused() && unanswered.is_none(),
             line: *text_line,
             // The text stays while its action plays out.
@@ -334,7 +339,7 @@ impl Player {
             content,
             recovers: self.is_teaching() && self.solution_of().is_none(),
             lesson,
-            solution: self.solution_of().map(|_| self.solution()).unwrap_or_default(),
+            solution: self.solution_of().map(|_| self.solution()),
             challenge,
             ..StepView::default()
         })
@@ -343,16 +348,15 @@ impl Player {
     /// Returns the actions of a challenge's solution, and whether each has been executed.
     fn solution(&self) -> Vec<(String, bool)> {
         let lines = self.script_player.lines();
-        let Some(goal) = lines.iter().rposition(|line| matches!(line, Line::Goal { .. })) else {
-            return Vec::new();
-        };
+        let goal = lines.iter().rposition(|line| matches!(line, Line::Goal { .. }));
+        let first = goal.or_else(|| replay::first_own_line(lines)).unwrap_or(lines.len());
         let done = if self.script_player.is_over() { lines.len() } else { self.script_player.line() };
         let to_action = |(index, line): (usize, &Line)| match line {
             Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
             Line::Step { step, .. } => Some((challenges::solution_step(step), index < done)),
             _ => None,
         };
-        lines.iter().enumerate().skip(goal).filter_map(to_action).collect()
+        lines.iter().enumerate().skip(first).filter_map(to_action).collect()
     }
 }
 

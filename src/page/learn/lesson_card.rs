@@ -65,8 +65,8 @@ pub struct StepView {
     pub offers_replay: bool,
     pub score: Option<Score>,
     pub lesson: Option<&'static Lesson>,
-    /// The actions of a challenge's solution, and whether each is done; otherwise empty.
-    pub solution: Vec<(String, bool)>,
+    /// The actions of a challenge's solution, or of the replay of an attempt, and whether each is done.
+    pub solution: Option<Vec<(String, bool)>>,
     /// The built-in challenge whose solution is shown.
     pub challenge: Option<&'static ChallengeCard>,
     /// Whether the cluster is restored to normal operation when the lesson ends.
@@ -91,6 +91,8 @@ pub enum StepContent {
     },
     /// The end of a lesson, with its summary sentence, which may be empty.
     End(String),
+    /// The end of the replay of an attempt: paragraphs about the step at which correct Raft differs.
+    Difference(Vec<String>),
     /// An action could not run, or an expectation did not hold.
     Failed(Failure),
     Stopped,
@@ -123,7 +125,7 @@ impl StepView {
     }
 
     pub fn card(&self, on: &Callback<Msg>) -> Card {
-        let shows_solution = !self.solution.is_empty();
+        let is_difference = matches!(self.content, StepContent::Difference(_));
         let body = html! {
             <>
                 { self.verdict.as_ref().map(|verdict| verdict.view()).unwrap_or_default() }
@@ -133,9 +135,9 @@ impl StepView {
                     { self.content.view(self, on) }
                 }
                 { for self.prompt.as_ref().map(|prompt| prompt.view(self.tried_other_action, on)) }
-                if shows_solution {
+                if let Some(solution) = self.solution.as_ref().filter(|actions| !actions.is_empty() && !is_difference) {
                     <ol class="solution" aria-label={challenges::SOLUTION}>
-                        { for self.solution.iter().map(|(text, done)| checklist_item(text.into(), *done)) }
+                        { for solution.iter().map(|(text, done)| checklist_item(text.into(), *done)) }
                     </ol>
                 }
                 { self.score.as_ref().map(Score::view).unwrap_or_default() }
@@ -151,7 +153,7 @@ impl StepView {
                 if self.diverged { { button(lessons::RETURN, TaskMsg::ReturnToScript) } }
                 if self.has_previous { { Button { class: "back", ..Button::new(lessons::BACK, TaskMsg::Back.into()) }.view(on) } }
                 { self.next_buttons(on) }
-                if shows_solution { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::OpenPreviousRun) } }
+                if self.solution.is_some() { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::OpenPreviousRun) } }
             </>
         };
         Card {
@@ -171,7 +173,7 @@ impl StepView {
         if self.can_continue() {
             return Button::new(text::GO_ON, TaskMsg::Continue.into()).primary().view(on);
         }
-        if !matches!(self.content, StepContent::End(_)) || !shows_links() {
+        if !matches!(self.content, StepContent::End(_) | StepContent::Difference(_)) || !shows_links() {
             return Html::default();
         }
         let finished = self.lesson.map(FinishedTask::Lesson).or(self.challenge.map(FinishedTask::Challenge));
@@ -249,7 +251,10 @@ impl Verdict {
 impl StepContent {
     /// Returns whether the script has ended, failed or was stopped.
     pub fn is_final(&self) -> bool {
-        matches!(self, StepContent::Failed(_) | StepContent::Stopped | StepContent::End(_))
+        matches!(
+            self,
+            StepContent::Failed(_) | StepContent::Stopped | StepContent::End(_) | StepContent::Difference(_)
+        )
     }
 
     /// Returns whether the content counts as a numbered step.
@@ -291,6 +296,10 @@ impl StepContent {
                     }
                 </>
             },
+            StepContent::Difference(paragraphs) => {
+                let look = ["earlier", "take-home", "hint"];
+                paragraphs.iter().zip(look).map(|(text, class)| html! { <p {class}>{ text }</p> }).collect()
+            }
             StepContent::Failed(failure) => html! {
                 <div role="alert">
                     <h2 class="bad">{ text::failed_at(failure) }</h2>

@@ -115,6 +115,12 @@ pub fn challenge_start(loaded: Rc<LoadedChallenge>, previous_run: Option<RunId>)
     }
 }
 
+/// Returns the script options that play `script`: a challenge's solution, or the replay of an attempt at it.
+pub fn solution_start(loaded: Rc<LoadedChallenge>, script: Script, attempt: Option<RunId>) -> ScriptStart {
+    let task = Some(Task::Solution(loaded));
+    ScriptStart { task, shows_panel: false, ..ScriptStart::new(Rc::new(script), attempt) }
+}
+
 /// Fails if a challenge's script runs for too long.
 pub fn check_length(challenge: &Challenge) -> Result<(), Problems> {
     if challenge.exceeds(MAX_CHALLENGE_EVENTS) {

@@ -32,6 +32,9 @@ const STEPS_PER_CLOCK_CHECK: u64 = 200;
 /// Maximum virtual time between two flushes to storage.
 const FLUSH_INTERVAL: Micros = Micros::from_millis(1_000);
 
+/// The longest virtual time without events that the replay of an attempt plays at the page's speed.
+const MAX_REPLAYED_PAUSE: Micros = Micros::from_millis(50);
+
 /// Plays a script in the open run, frame by frame.
 pub struct Player {
     pub script_player: ScriptPlayer,
@@ -266,9 +269,11 @@ impl Player {
         self.lesson().is_some() || self.solution_of().is_some_and(|loaded| loaded.card.is_some())
     }
 
-    /// Returns whether the script is built in or has questions with answers. A lesson ends with a score.
+    /// Returns whether the script is built in, is a replay, or has questions with answers. A lesson ends with a score.
     pub fn is_lesson(&self) -> bool {
-        self.is_built_in() || question_lines(self.script_player.lines()).next().is_some()
+        self.is_built_in()
+            || self.start.is_replay()
+            || question_lines(self.script_player.lines()).next().is_some()
     }
 
     /// Returns whether the script always shows a text, from its first step to its end. In a figure, that includes
@@ -411,7 +416,16 @@ impl Player {
             self.highlight_left_ms -= elapsed_ms;
             return;
         }
-        let time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.playback.millionths());
+        let mut time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.playback.millionths());
+        if self.start.is_replay() {
+            // Skip the time in which the reader was thinking.
+            let idle = run
+                .session
+                .world()
+                .next_event_at()
+                .map_or(MAX_SEEK_TIME, |next| next.since(run.session.now()));
+            time = if idle > MAX_REPLAYED_PAUSE { idle } else { time };
+        }
         if self.script_player.watch(run.session.now().plus(time), run.session) {
             self.highlight_left_ms = HIGHLIGHT_MS;
         }

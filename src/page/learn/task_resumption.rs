@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 /// The metadata key of the run from which a solution or a run of the rules is watched.
 const PREVIOUS_RUN_KEY: &str = "previous";
-/// The metadata key of the script of a run that is watched from the rules.
+/// The metadata key of the script of a run that is watched from the rules, or that replays an attempt.
 const SCRIPT_KEY: &str = "script";
 /// The metadata key that is present if the run demonstrates the answer to an exam question.
 const DEMONSTRATION_KEY: &str = "demonstration";
@@ -46,11 +46,11 @@ pub fn save(run: &RunId, start: &ScriptStart) {
             TaskNote::Questions(posed.series.clone(), posed.length)
         }
         Task::Rules => TaskNote::Rules,
-        Task::RulesRun => {
-            set_run_note(run, SCRIPT_KEY, &start.script.to_string());
-            TaskNote::RulesRun
-        }
+        Task::RulesRun => TaskNote::RulesRun,
     };
+    if note == TaskNote::RulesRun || start.is_replay() {
+        set_run_note(run, SCRIPT_KEY, &start.script.to_string());
+    }
     if let (Task::Solution(_) | Task::RulesRun, Some(previous_run)) = (task, &start.previous_run) {
         set_run_note(run, PREVIOUS_RUN_KEY, &previous_run.to_string());
     }
@@ -115,6 +115,10 @@ impl StoredTask {
         run_note(&self.run, DEMONSTRATION_KEY).is_some()
     }
 
+    fn script(&self) -> Option<Script> {
+        Script::parse(&run_note(&self.run, SCRIPT_KEY)?).ok()
+    }
+
     fn previous_run(&self) -> Option<RunId> {
         RunId::new(&run_note(&self.run, PREVIOUS_RUN_KEY)?)
     }
@@ -170,12 +174,13 @@ impl StoredTask {
                 Some(request.replacing(Some(self.run.clone())))
             }
             TaskNote::Solution(card, solution_step) if card == loaded.card => {
-                Some(self.replay(ScriptStart {
-                    task: Some(Task::Solution(loaded.clone())),
-                    shows_panel: false,
-                    solution_step,
-                    ..ScriptStart::new(Rc::new(loaded.challenge.script.clone()), self.previous_run())
-                }))
+                let (script, solution_step) = match self.script() {
+                    // A replay has only one step, its end.
+                    Some(replay) => (replay, 1),
+                    None => (loaded.challenge.script.clone(), solution_step),
+                };
+                let start = script_loading::solution_start(loaded.clone(), script, self.previous_run());
+                Some(self.replay(ScriptStart { solution_step, ..start }))
             }
             _ => None,
         }
@@ -187,7 +192,7 @@ impl StoredTask {
         match self.note {
             TaskNote::Rules => Some(self.replay(script_loading::rules_start())),
             TaskNote::RulesRun => {
-                let script = Script::parse(&run_note(&self.run, SCRIPT_KEY)?).ok()?;
+                let script = self.script()?;
                 let violation = match Breach::expected_by(&script) {
                     Breach::Violated(invariant) => Some(invariant),
                     Breach::NoLeader => None,

@@ -44,7 +44,8 @@ impl Timeline {
         let Some(switch) = switch else { return };
         let before = self.active;
         let origin = self.branches_changed(run, Some(switch));
-        let Some(travel) = self.access.travel() else { return };
+        // A task has its own ways back.
+        let Some(travel) = self.access.travel().filter(|_| run.task.is_none()) else { return };
         let name = labels::branch_name(travel, switch.branch);
         let (sentence, button, msg) = match origin {
             Some((parent, fork)) => {
@@ -98,7 +99,8 @@ impl Timeline {
         let (Some(switch), Some(action)) = (travel.undo(run.session), action) else { return };
         let parent = self.branches_changed(run, Some(switch));
         let Some(travel) = self.access.travel() else { return };
-        let parent = parent.filter(|(parent, _)| travel.history().branch(*parent).is_some());
+        let parent =
+            parent.filter(|(parent, _)| run.task.is_none() && travel.history().branch(*parent).is_some());
         let parent = parent.map(|(parent, _)| labels::branch_name(travel, parent));
         self.notify(text::undone(&action, parent.as_deref()), text::REDO_IT, TimelineMsg::Redo);
     }

@@ -29,11 +29,14 @@ pub const CHALLENGES: &[ChallengeCard] = &[
     card(Part::Elections, 2, "behind", label!("Elect a server with an old log")),
     card(Part::Elections, 2, "split-vote", label!("Two votes each")),
     card(Part::Elections, 2, "no-leader", label!("Prevent every election")),
+    card(Part::Elections, 2, "stale-vote", label!("Break this Raft: a late vote")),
     card(Part::Elections, 3, "pre-vote", label!("Elect S3 despite pre-vote")),
     card(Part::Log, 1, "old-entry", label!("Commit an entry of an old term")),
     card(Part::Log, 1, "two-replies", label!("Commit with two replies")),
     card(Part::Log, 2, "lost-tail", label!("Delete a leader's entry")),
-    card(Part::Log, 2, "unchecked-log", label!("Break State Machine Safety")),
+    card(Part::Log, 2, "missed-entry", label!("Break this Raft: no consistency check")),
+    card(Part::Log, 2, "unchecked-log", label!("Break this Raft: any log can win")),
+    card(Part::Log, 3, "early-commit", label!("Break this Raft: a majority is enough")),
     card(Part::Log, 3, "figure-7", label!("A log of Figure 7")),
     card(Part::Log, 3, "majority-lost", label!("Lose an entry that a majority has")),
     card(Part::Persistence, 2, "lying-disk", label!("Lose a confirmed command")),
@@ -42,6 +45,7 @@ pub const CHALLENGES: &[ChallengeCard] = &[
     card(Part::Clients, 1, "lost-read", label!("Lose a read")),
     card(Part::Clients, 2, "old-value", label!("Change x behind the leader's back")),
     card(Part::Clients, 2, "unknown-outcome", label!("Execute a command without a reply")),
+    card(Part::Clients, 2, "stale-read", label!("Break this Raft: a quick read")),
     card(Part::Clients, 3, "counted-twice", label!("Add 1 and get 2")),
 ];
 
@@ -113,6 +117,31 @@ pub const START_AGAIN: Label = label!("Start again");
 pub const ALL_CHALLENGES: Label = label!("All challenges");
 pub const BEGINS_OTHERWISE: Label =
     label!("This moment is before the beginning of the challenge. Go forward, or start again.");
+
+/// Says why nothing happens in a challenge with a wrong rule, without suggesting an action.
+pub const NO_TIMERS: Label =
+    label!("Nothing more will happen soon. Here, you decide when an election or a heartbeat comes.");
+
+// The replay of a solved challenge with its wrong rule restored
+pub const REPLAY: Label = label!("Replay with correct Raft");
+pub const REPLAYING: Label = label!("This is your run again, with the rule restored.");
+pub const NO_DIFFERENCE: Label = label!("No difference from correct Raft was found in your run.");
+pub const START_MARK: Label = label!("start");
+pub const DIFFERENCE_MARK: Label = label!("first difference");
+pub const NOTHING_HAPPENS: Label = label!("Nothing happens.");
+pub const LATER_ACTIONS_DROPPED: Label = label!("Your later actions are dropped.");
+
+pub fn in_your_run(sentence: &str) -> String {
+    t!("First difference. In your run: {sentence}", sentence)
+}
+
+pub fn in_correct_raft(sentence: &str) -> String {
+    t!("In correct Raft: {sentence}", sentence)
+}
+
+pub fn answers_read_at_once(server: ServerId) -> String {
+    t!("{server} answers the read at once, from its own state.", server)
+}
 
 pub fn next_challenge(card: &ChallengeCard) -> String {
     t!("Next challenge: {title}", title = card.title)

@@ -8,6 +8,7 @@ pub const ELECTIONS: Label = label!("Elections");
 pub const LOG_REPLICATION: Label = label!("Log replication");
 pub const SAFETY: Label = label!("Safety");
 pub const PERSISTENCE_AND_CLIENTS: Label = label!("Persistence and clients");
+pub const TYPICAL_MISTAKES: Label = label!("Typical mistakes");
 
 pub const START: Label = label!("Start lesson 1");
 pub const CONTINUE: Label = label!("Continue");
@@ -29,6 +30,7 @@ pub fn optional(count: usize) -> String {
     t!("Optional: {count} more", count)
 }
 
+#[doc(hidden)]
 pub fn optional_topic(title: Label) -> String {
     t!("Optional: {title}", title)
 }

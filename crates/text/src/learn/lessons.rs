@@ -139,7 +139,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "shared-voter",
         label!("The voter in both majorities"),
-        label!("Why every new leader has all committed entries."),
+        label!("Why a new leader has every entry that earlier terms committed."),
     ),
     lesson(
         Part::Log,
@@ -204,6 +204,14 @@ pub const LESSONS: &[Lesson] = &[
         "counted-twice",
         label!("Counted twice"),
         label!("Why a retried command needs a serial number."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Applied,
+        3,
+        "no-reply",
+        label!("A request without a reply"),
+        label!("Why a client that times out does not know what happened."),
     ),
     lesson(
         Part::Clients,

@@ -15,50 +15,60 @@ use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::panels::rules;
 use raftglass_text::{Label, learn, write_raft};
 
-/// A chapter: core lessons, a challenge and exam questions. Each needs only the core lessons before it.
+/// A chapter: core lessons, exam questions, and challenges in which one rule is wrong. Each needs only the core
+/// lessons before it.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Chapter {
     pub title: Label,
     lessons: &'static [&'static str],
-    challenge: &'static str,
-    /// Kind of the exam questions. No two chapters have the same one.
-    questions: Kind,
+    /// Kind of the exam questions, if there are any. No two chapters have the same one.
+    questions: Option<Kind>,
+    challenges: &'static [&'static str],
     optional_lessons: &'static [&'static str],
+    /// The first one was a numbered step in releases 0.3.0 and 0.4.0.
     optional_challenges: &'static [&'static str],
 }
 
-pub static CHAPTERS: [Chapter; 4] = [
+pub static CHAPTERS: [Chapter; 5] = [
     Chapter {
         title: text::ELECTIONS,
         lessons: &["first-election", "split-vote", "timing"],
-        challenge: "elect-s3",
-        questions: Kind::Timing,
+        questions: Some(Kind::Timing),
+        challenges: &["stale-vote"],
         optional_lessons: &["disruptive-server"],
-        optional_challenges: &["lonely-candidate", "two-leaders", "split-vote", "no-leader", "pre-vote"],
+        optional_challenges: &[
+            "elect-s3",
+            "lonely-candidate",
+            "two-leaders",
+            "split-vote",
+            "no-leader",
+            "pre-vote",
+        ],
     },
     Chapter {
         title: text::LOG_REPLICATION,
         lessons: &["one-entry", "follower-returns", "minority-leader"],
-        challenge: "two-replies",
-        questions: Kind::Story,
+        questions: Some(Kind::Story),
+        challenges: &["missed-entry"],
         optional_lessons: &["crashes"],
-        optional_challenges: &["lost-tail"],
+        optional_challenges: &["two-replies", "lost-tail"],
     },
     Chapter {
         title: text::SAFETY,
         lessons: &["election-restriction", "figure-8", "figure-8-e"],
-        challenge: "old-entry",
-        questions: Kind::Elected,
+        questions: Some(Kind::Elected),
+        challenges: &["unchecked-log", "early-commit"],
         optional_lessons: &["shared-voter", "figure-7", "crashed-leader", "no-op"],
-        optional_challenges: &["behind", "unchecked-log", "figure-7", "majority-lost"],
+        optional_challenges: &["old-entry", "behind", "figure-7", "majority-lost"],
     },
     Chapter {
         title: text::PERSISTENCE_AND_CLIENTS,
-        lessons: &["forgotten-vote", "saved-too-late", "counted-twice"],
-        challenge: "lying-disk",
-        questions: Kind::Message,
-        optional_lessons: &["old-read"],
+        lessons: &["forgotten-vote", "saved-too-late", "counted-twice", "no-reply", "old-read"],
+        questions: Some(Kind::Message),
+        challenges: &["stale-read"],
+        optional_lessons: &[],
         optional_challenges: &[
+            "lying-disk",
             "wiped-disk",
             "forgotten-vote",
             "lost-read",
@@ -67,7 +77,18 @@ pub static CHAPTERS: [Chapter; 4] = [
             "counted-twice",
         ],
     },
+    Chapter {
+        title: text::TYPICAL_MISTAKES,
+        lessons: MISTAKE_LESSONS,
+        questions: None,
+        challenges: &[],
+        optional_lessons: &[],
+        optional_challenges: &[],
+    },
 ];
+
+const MISTAKE_LESSONS: &[&str] =
+    &["late-message", "heartbeat", "commit-index", "old-reply", "index-comes-back"];
 
 /// The steps after the chapters. Each is numbered like a chapter.
 pub const FINAL_STEPS: [Step; 2] = [Step::Rules, Step::WriteRaft];
@@ -100,10 +121,10 @@ pub fn steps() -> Vec<Step> {
     steps
 }
 
-/// Returns the optional lessons that belong to *Write Raft*, on common bugs.
+/// Returns the lessons on common bugs, which prepare for *Write the rules* and *Write Raft*.
 #[must_use]
 pub fn mistake_lessons() -> Vec<Step> {
-    tasks(&["late-message", "heartbeat", "commit-index", "old-reply", "index-comes-back"], &[])
+    tasks(MISTAKE_LESSONS, &[])
 }
 
 fn tasks(lessons: &[&str], challenges: &[&str]) -> Vec<Step> {
@@ -120,11 +141,12 @@ impl Chapter {
         CHAPTERS.iter().take_while(|chapter| *chapter != self).count() + 1
     }
 
-    /// Returns the numbered steps: the core lessons, the challenge and the questions.
+    /// Returns the numbered steps: the core lessons, the questions and the challenges.
     #[must_use]
     pub fn steps(&'static self) -> Vec<Step> {
-        let mut steps = tasks(self.lessons, &[self.challenge]);
-        steps.push(Step::Questions(self));
+        let mut steps = tasks(self.lessons, &[]);
+        steps.extend(self.questions.map(|_| Step::Questions(self)));
+        steps.append(&mut tasks(&[], self.challenges));
         steps
     }
 
@@ -137,7 +159,7 @@ impl Chapter {
     /// Returns the filter that selects the chapter's exam questions.
     #[must_use]
     pub fn questions(&self) -> QuestionFilter {
-        let (kind, level) = (Some(self.questions), Some(Level::Easy));
+        let (kind, level) = (self.questions, Some(Level::Easy));
         QuestionFilter { kind, level, seed: None, questions: Some(QUESTION_COUNT) }
     }
 }
@@ -147,7 +169,10 @@ impl Step {
     #[must_use]
     pub fn of_questions(filter: QuestionFilter) -> Option<Step> {
         let filter = QuestionFilter { seed: None, ..filter };
-        CHAPTERS.iter().find(|chapter| chapter.questions() == filter).map(Step::Questions)
+        CHAPTERS
+            .iter()
+            .find(|chapter| chapter.questions.is_some() && chapter.questions() == filter)
+            .map(Step::Questions)
     }
 
     /// Returns whether `note` describes an attempt at this task that can be continued.
@@ -157,7 +182,7 @@ impl Step {
             (Step::Lesson(lesson), TaskNote::Lesson(mark)) => mark.lesson == lesson,
             (Step::Challenge(card), TaskNote::Challenge(attempted)) => *attempted == Some(card),
             (Step::Questions(chapter), TaskNote::Questions(series, QUESTION_COUNT)) => {
-                series.given().all(|(name, _)| name.kind == chapter.questions)
+                series.given().all(|(name, _)| Some(name.kind) == chapter.questions)
             }
             (Step::Rules, TaskNote::Rules) => true,
             _ => false,
@@ -170,13 +195,21 @@ impl Step {
         steps().into_iter().find(|step| step.name() == name)
     }
 
+    /// Returns the step for a stored position in the course. A challenge that has become optional stands for
+    /// the step that followed it.
+    #[must_use]
+    pub fn at_position(name: &str) -> Option<Step> {
+        let earlier = || CHAPTERS.iter().find(|chapter| chapter.optional_challenges.first() == Some(&name));
+        Step::named(name).or_else(|| earlier().map(Step::Questions))
+    }
+
     /// Returns the identifier used in stored progress. It is unique among the numbered steps.
     #[must_use]
     pub fn name(self) -> String {
         match self {
             Step::Lesson(lesson) => lesson.name.to_owned(),
             Step::Challenge(card) => card.name.to_owned(),
-            Step::Questions(chapter) => format!("questions-{}", chapter.questions.name()),
+            Step::Questions(chapter) => format!("questions-{}", chapter.questions.map_or("", Kind::name)),
             Step::Rules => "rules".to_owned(),
             Step::WriteRaft => "write-raft".to_owned(),
         }

@@ -64,7 +64,7 @@ impl Progress {
                     progress.keep_best(card, actions);
                 }
             } else if let Some(name) = word.strip_prefix(POSITION_PREFIX) {
-                progress.position = Step::named(name);
+                progress.position = Step::at_position(name);
             } else if let Some(score) = word.strip_prefix(scores::PREFIX) {
                 progress.scores.read(score);
             } else if word == RULES_WORD {

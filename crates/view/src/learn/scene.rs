@@ -4,7 +4,7 @@ use crate::common::views::LogView;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_script::script::{Challenge, Condition, Detail, Fact, Line, Step, Subject};
-use raftglass_sim::{Action, MessageId, World};
+use raftglass_sim::{Action, MessageId, Violation, World};
 use std::slice;
 
 /// The picture that goes with a task's text.
@@ -38,6 +38,18 @@ impl Scene {
             forbidden: Some(challenge.forbidden.clone()),
             ..Scene::default()
         }
+    }
+
+    /// Highlights the servers and entries that a violation involves, in place of the others.
+    #[must_use]
+    pub fn with_damage(mut self, violation: Option<Violation>) -> Scene {
+        if let Some(Violation { server, others, index, .. }) = violation {
+            self.servers = others;
+            self.servers.insert(server);
+            self.entries =
+                self.servers.iter().filter(|_| index > Index::ZERO).map(|id| (id, index)).collect();
+        }
+        self
     }
 
     /// Returns the picture of a lesson after the text at index `line`, without highlights. A script without

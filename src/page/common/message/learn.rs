@@ -75,6 +75,8 @@ pub enum TaskMsg {
     Hint,
     /// Plays the solution of a challenge, or the demonstration of the right answer.
     Solution,
+    /// Replays the attempt at a challenge with its wrong rule restored.
+    ReplayCorrectly,
     /// Restarts the challenge or the script.
     Restart,
     /// Opens the previous run, or the challenge whose solution was shown.

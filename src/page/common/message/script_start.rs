@@ -58,6 +58,12 @@ impl ScriptStart {
         }
     }
 
+    /// Returns whether the script replays an attempt at a challenge on a correct cluster.
+    pub fn is_replay(&self) -> bool {
+        let is_goal = |line: &Line| matches!(line, Line::Goal { .. });
+        matches!(self.task, Some(Task::Solution(_))) && !self.script.lines.iter().any(is_goal)
+    }
+
     /// Returns the request that opens a new run with this script.
     pub fn into_request(self) -> OpenRequest {
         OpenRequest {
@@ -88,7 +94,7 @@ pub enum Task {
     Lesson(Bookmark),
     CustomLesson(CustomLesson),
     Challenge(Rc<LoadedChallenge>),
-    /// The playback of a challenge's solution.
+    /// The playback of a challenge's solution, or of an attempt at it with the wrong rule restored.
     Solution(Rc<LoadedChallenge>),
     /// An exam question, or the demonstration of its answer.
     Question(Rc<PosedQuestion>),

@@ -5,7 +5,7 @@ use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::on_click;
 use raftglass_text::learn::course as course_text;
-use raftglass_text::learn::lessons::{self, Part};
+use raftglass_text::learn::lessons;
 use raftglass_text::{self as text, write_raft};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, FINAL_STEPS, Step};
 use raftglass_view::learn::progress::LabPart;
@@ -25,7 +25,7 @@ pub struct CourseList<'a> {
 
 impl CourseList<'_> {
     pub fn view(&self) -> Html {
-        let (steps, mistakes) = (course::steps(), course_text::optional_topic(Part::Mistakes.title()));
+        let steps = course::steps();
         let (done, minutes) = (self.status.count_finished(&steps), self.status.minutes_left(&steps));
         let progress = lessons::done_of(done, steps.len());
         html! {
@@ -41,7 +41,6 @@ impl CourseList<'_> {
                 <div class="course">
                     { for CHAPTERS.iter().map(|chapter| self.chapter(chapter)) }
                     { self.rows(&FINAL_STEPS) }
-                    { self.optional(mistakes, &course::mistake_lessons()) }
                 </div>
             </>
         }
@@ -95,7 +94,7 @@ impl CourseList<'_> {
                     { row_content(chapter.number().to_string(), chapter.title.to_string(), &about, status) }
                 </summary>
                 { self.rows(&steps) }
-                { self.optional(course_text::optional(optional.len()), &optional) }
+                if !optional.is_empty() { { self.optional(&optional) } }
             </details>
         }
     }
@@ -104,10 +103,10 @@ impl CourseList<'_> {
         self.next.is_some_and(|next| tasks.contains(&next))
     }
 
-    fn optional(&self, summary: String, tasks: &[Step]) -> Html {
+    fn optional(&self, tasks: &[Step]) -> Html {
         html! {
             <details class="course-optional" open={self.has_next(tasks)}>
-                <summary>{ summary }</summary>
+                <summary>{ course_text::optional(tasks.len()) }</summary>
                 { self.rows(tasks) }
             </details>
         }

@@ -31,6 +31,10 @@ impl Learning {
         let player = self.player.as_ref().filter(|_| is_open).filter(is_shown)?;
         let lines = player.script_player.lines();
         let mut scene = match &self.step {
+            // The only `show` line of a replay is for its end.
+            _ if player.start.is_replay() && !player.is_done() => {
+                Scene::after(&player.solution_of()?.challenge.script.lines, 0)
+            }
             Some(step) if !step.between_steps && !step.diverged => {
                 Scene::at(lines, step.line, step.text(), world)
             }

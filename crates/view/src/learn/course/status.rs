@@ -20,7 +20,8 @@ impl CourseStatus {
             Step::Lesson(lesson) => self.progress.is_done(lesson),
             Step::Challenge(card) => self.progress.solved_with(card).is_some(),
             Step::Questions(chapter) => {
-                self.learner.skill(chapter.questions).is_some_and(|skill| skill.last.len() >= QUESTION_COUNT)
+                let skill = chapter.questions.and_then(|kind| self.learner.skill(kind));
+                skill.is_some_and(|skill| skill.last.len() >= QUESTION_COUNT)
             }
             Step::Rules => self.progress.has_written_rules(),
             Step::WriteRaft => self.progress.finished_parts() == LabPart::ALL.len(),
@@ -31,8 +32,8 @@ impl CourseStatus {
     /// the answers of its kind become their score.
     pub fn answer(&mut self, question: &Question, answer: &Answer) {
         self.learner.answer(question, answer);
-        if let Some(chapter) = CHAPTERS.iter().find(|chapter| chapter.questions == question.name.kind)
-            && let Some(skill) = self.learner.skill(chapter.questions)
+        if let Some(chapter) = CHAPTERS.iter().find(|chapter| chapter.questions == Some(question.name.kind))
+            && let Some(skill) = self.learner.skill(question.name.kind)
             && skill.last.len() == QUESTION_COUNT
         {
             self.progress.record_exam_score(chapter, skill.right(), QUESTION_COUNT);

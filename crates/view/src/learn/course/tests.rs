@@ -19,7 +19,7 @@ fn lesson(name: &str) -> &'static Lesson {
 
 #[test]
 fn lists_each_lesson_and_challenge_once() {
-    let optional = CHAPTERS.iter().flat_map(Chapter::optional).chain(mistake_lessons());
+    let optional = CHAPTERS.iter().flat_map(Chapter::optional);
     let listed: Vec<Step> = steps().into_iter().chain(optional).collect();
     for task in LESSONS.iter().map(Step::Lesson).chain(CHALLENGES.iter().map(Step::Challenge)) {
         assert_eq!(listed.iter().filter(|step| **step == task).count(), 1, "{}", task.name());
@@ -33,7 +33,7 @@ fn steps_have_unique_names_and_ascending_numbers() {
     }
     let numbers: Vec<String> = steps().into_iter().map(Step::number).collect();
     assert!(numbers.is_sorted_by(|first, second| first < second), "{numbers:?}");
-    assert_eq!((numbers[0].as_str(), Step::WriteRaft.number().as_str()), ("1.1", "6"));
+    assert_eq!((numbers[0].as_str(), Step::WriteRaft.number().as_str()), ("1.1", "7"));
 }
 
 #[test]
@@ -56,11 +56,24 @@ fn continues_behind_a_step_that_was_left_out() {
     let mut status = status("first-election");
     assert_eq!(next(&status), "split-vote");
     status.progress.read_to(Bookmark::at(lesson("split-vote"), 3), false);
-    status.progress.solve(ChallengeCard::named("elect-s3").expect("a challenge"), 1);
-    assert_eq!(next(&status), "questions-timing");
+    status.progress.solve(ChallengeCard::named("stale-vote").expect("a challenge"), 4);
+    assert_eq!(next(&status), "one-entry");
     // Reading a finished lesson again does not move the position.
     status.progress.read_to(Bookmark::at(lesson("first-election"), 2), false);
-    assert_eq!(next(&status), "questions-timing");
+    assert_eq!(next(&status), "one-entry");
+}
+
+#[test]
+fn a_position_at_a_challenge_that_is_now_optional_continues_in_its_chapter() {
+    let earlier = ["elect-s3", "two-replies", "old-entry", "lying-disk"];
+    let numbers =
+        earlier.map(|name| status(&format!("at-{name}")).next().map(Step::number).unwrap_or_default());
+    assert_eq!(numbers, ["1.4", "2.4", "3.4", "4.6"]);
+}
+
+#[test]
+fn the_lessons_on_mistakes_lead_to_the_rules() {
+    assert!(steps().ends_with(&[mistake_lessons(), FINAL_STEPS.to_vec()].concat()));
 }
 
 #[test]
@@ -93,12 +106,10 @@ fn counts_progress_of_earlier_releases() {
     let status =
         status(&format!("first-election elect-s3*2 {lab} figure-8@4-1-0 timing~2~01101 elected~1~0"));
     let finished = steps().into_iter().filter(|step| status.is_finished(*step)).map(Step::name);
-    assert_eq!(
-        finished.collect::<Vec<_>>(),
-        ["first-election", "elect-s3", "questions-timing", "write-raft"]
-    );
+    assert_eq!(finished.collect::<Vec<_>>(), ["first-election", "questions-timing", "write-raft"]);
+    assert!(status.is_finished(CHAPTERS[0].optional()[1]), "elect-s3");
     assert_eq!(next(&status), "figure-8");
-    assert_eq!(status.minutes_left(&CHAPTERS[0].steps()), 3 + 4);
+    assert_eq!(status.minutes_left(&CHAPTERS[0].steps()), 3 + 4 + 8);
 }
 
 #[test]
@@ -138,10 +149,10 @@ fn to_repeat(status: &CourseStatus) -> String {
 #[test]
 fn a_chapter_is_marked_until_half_of_its_answers_are_right() {
     let mut status = status(&format!("{LOW_SCORES} {CHAPTER_1}"));
-    assert_eq!((to_repeat(&status).as_str(), next(&status).as_str()), ("1.1 1.3 1.5", "one-entry"));
+    assert_eq!((to_repeat(&status).as_str(), next(&status).as_str()), ("1.1 1.3 1.4", "stale-vote"));
     status.progress.record_score(lesson("timing"), 2, 2);
     status.progress.record_score(lesson("disruptive-server"), 3, 3);
-    assert_eq!(to_repeat(&status), "1.1 1.5");
+    assert_eq!(to_repeat(&status), "1.1 1.4");
     status.progress.record_exam_score(&CHAPTERS[0], 2, 3);
     assert_eq!(to_repeat(&status), "");
     status.progress.record_score(lesson("timing"), 0, 2);
@@ -153,7 +164,7 @@ fn the_mark_needs_scores_and_finished_questions_but_no_challenge() {
     assert_eq!(to_repeat(&status(CHAPTER_1)), "");
     assert_eq!(to_repeat(&status("score-first-election-0-2 first-election")), "");
     let skipped = CHAPTER_1.replace("elect-s3*2", LOW_SCORES);
-    assert_eq!(to_repeat(&status(&skipped)), "1.1 1.3 1.5");
+    assert_eq!(to_repeat(&status(&skipped)), "1.1 1.3 1.4");
 }
 
 #[test]

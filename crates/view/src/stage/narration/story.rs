@@ -77,8 +77,14 @@ impl Story {
     /// Returns the reason for the latest decision that still has one to draw, however long ago it was made.
     #[must_use]
     pub fn latest_reason(world: &World) -> Option<Reason> {
-        let told =
-            newest_first(world, u64::MAX).filter(|notification| Topic::of(notification, world).is_some());
+        let is_told = |notification: &&Notification| match notification.what {
+            // A detail, unless the run has stopped at it.
+            NotificationKind::Decided { decision: Decision::RefuseStaleTerm { .. }, .. } => {
+                notification.event == world.events()
+            }
+            _ => Topic::of(notification, world).is_some(),
+        };
+        let told = newest_first(world, u64::MAX).filter(is_told);
         told.filter_map(|notification| Reason::of(notification, world)).next()
     }
 

@@ -1,0 +1,177 @@
+//! Replays a run with its wrong rules restored, up to the first step at which correct Raft does something else.
+
+#[cfg(test)]
+mod tests;
+
+use crate::stage::narration::Story;
+use crate::stage::reason::{Check, Reason};
+use raftglass_raft::{Rules, ServerId};
+use raftglass_script::script::{Detail, Header, Line, Script, Step, Subject};
+use raftglass_sim::{
+    Action, ActionError, ClientSettings, Notification, NotificationKind, Place, Record, Server, Setup, World,
+};
+use raftglass_text::{self as text, learn::challenges};
+
+/// The number of events after which the search for a difference gives up.
+const MAX_EVENTS: u64 = 500_000;
+
+/// Returns `setup` with all rules of Raft and of its service switched on.
+fn restored(setup: &Setup) -> Setup {
+    let clients = ClientSettings { duplicate_table: true, local_reads: false, ..setup.clients };
+    Setup { rules: Rules::default(), clients, ..setup.clone() }
+}
+
+/// Returns whether a cluster breaks a rule of Raft, or of the service that uses it.
+#[must_use]
+pub fn has_wrong_rule(setup: &Setup) -> bool {
+    restored(setup) != *setup
+}
+
+/// Returns the script that performs the actions of `record` on a correct cluster, and ends with notes about the
+/// first step that differs. A mark precedes the actions that follow the state `start`.
+///
+/// Returns `None` if no difference is found up to the position `end`.
+#[must_use]
+pub fn with_rules_restored(record: &Record, start: &World, end: Place) -> Option<Script> {
+    let difference = Difference::find(record, end)?;
+    let Difference { correct, .. } = &difference;
+    let mark = |world, name: text::Label| Line::Step {
+        place: Some(Place::of(world)),
+        step: Step::Mark(name.to_string()),
+    };
+    let mut lines = vec![Line::Setup(Header { setup: correct.setup().clone(), for_engine: false })];
+    let actions = correct.record().actions().iter();
+    lines.extend(
+        actions
+            .map(|placed| Line::Step { place: Some(placed.place()), step: Step::Act(placed.action.clone()) }),
+    );
+    let first_own = 1 + start.record().actions().len();
+    if first_own <= lines.len() && start.events() <= correct.events() {
+        lines.insert(first_own, mark(start, challenges::START_MARK));
+    }
+    lines.push(mark(correct, challenges::DIFFERENCE_MARK));
+    lines.extend(difference.notes());
+    let tried = difference.wrong.record().actions().len();
+    if record.actions().get(tried).is_some_and(|next| next.after <= end.events) {
+        lines.push(Line::Prose(challenges::LATER_ACTIONS_DROPPED.to_string()));
+    }
+    Some(Script { lines })
+}
+
+/// Returns the index of the line at which the reader's own part of a replay begins.
+#[must_use]
+pub fn first_own_line(lines: &[Line]) -> Option<usize> {
+    Some(1 + lines.iter().position(|line| matches!(line, Line::Step { step: Step::Mark(_), .. }))?)
+}
+
+/// Both clusters, directly after the first event or action that has another result in each.
+struct Difference {
+    wrong: World,
+    correct: World,
+    /// The numbers of their last notifications before that step.
+    before: (u64, u64),
+    /// The step's action, unless the step is an event.
+    action: Option<Action>,
+    /// The reason why the correct cluster refuses that action.
+    refusal: Option<ActionError>,
+}
+
+impl Difference {
+    fn find(record: &Record, end: Place) -> Option<Difference> {
+        let mut wrong = World::new(record.setup().clone()).ok()?;
+        let mut correct = World::new(restored(record.setup())).ok()?;
+        loop {
+            let before = (wrong.notification_count(), correct.notification_count());
+            let next = record.actions().get(wrong.record().actions().len());
+            let placed = next.filter(|next| next.after == wrong.events());
+            let mut refusal = None;
+            if let Some(placed) = placed {
+                wrong.wait_until(placed.at);
+                correct.wait_until(placed.at);
+                wrong.act(placed.action.clone()).ok()?;
+                refusal = correct.act(placed.action.clone()).err();
+            } else if wrong.events() < end.events.min(MAX_EVENTS) {
+                wrong.step()?;
+                correct.step();
+            } else {
+                return None;
+            }
+            let is_same = refusal.is_none()
+                && wrong.servers().zip(correct.servers()).all(|(one, other)| has_same_state(one, other))
+                && has_same_outputs(wrong.since(before.0), correct.since(before.1));
+            if !is_same {
+                let action = placed.map(|placed| placed.action.clone());
+                return Some(Difference { wrong, correct, before, action, refusal });
+            }
+        }
+    }
+
+    /// Returns the `show` line and the notes that tell the step in both runs.
+    fn notes(&self) -> [Line; 3] {
+        let (wrong, correct) = (story(&self.wrong, self.before.0), story(&self.correct, self.before.1));
+        let sentence = |story: &Option<Story>| match story {
+            Some(story) => story.sentence().sentence,
+            None => challenges::NOTHING_HAPPENS.to_string(),
+        };
+        let in_wrong = match self.action {
+            Some(Action::Read { server, .. }) if self.wrong.setup().clients.local_reads => {
+                challenges::answers_read_at_once(server)
+            }
+            _ => sentence(&wrong),
+        };
+        let in_correct = self.refusal.as_ref().map_or_else(|| sentence(&correct), text::refused);
+        let reason = correct.as_ref().and_then(|story| story.reason(&self.correct));
+        let mut subjects = [Detail::Votes, Detail::Values, Detail::Client].map(Subject::Detail).to_vec();
+        subjects.extend(self.server(reason.as_ref()).map(Subject::Server));
+        if reason.is_some() && reason == Story::latest_reason(&self.correct) {
+            subjects.push(Subject::Detail(Detail::Reason));
+        }
+        [
+            Line::Show(subjects),
+            Line::Prose(challenges::in_your_run(&in_wrong)),
+            Line::Prose(challenges::in_correct_raft(&in_correct)),
+        ]
+    }
+
+    /// Returns the server at which the runs differ, if it is known.
+    fn server(&self, reason: Option<&Reason>) -> Option<ServerId> {
+        match self.action {
+            Some(Action::Read { server, .. }) => Some(server),
+            _ => reason.map(|reason| reason.server),
+        }
+    }
+}
+
+fn has_same_state(one: &Server, other: &Server) -> bool {
+    let state = |server| {
+        let raft = Server::raft(server)?;
+        let timeout = server.election_timer().map(|timer| timer.fires);
+        Some((raft.term(), raft.voted_for(), raft.role(), raft.log().last(), raft.commit_index(), timeout))
+    };
+    state(one) == state(other)
+}
+
+/// Returns whether two steps send the same messages, and apply entries with the same results.
+fn has_same_outputs<'a>(
+    one: impl Iterator<Item = &'a Notification>,
+    other: impl Iterator<Item = &'a Notification>,
+) -> bool {
+    let output = |notification: &'a Notification| match &notification.what {
+        NotificationKind::Sent(message) => Some((Some(message), None)),
+        NotificationKind::Applied { answer, .. } => Some((None, answer.as_ref())),
+        _ => None,
+    };
+    one.filter_map(output).eq(other.filter_map(output))
+}
+
+/// Returns the story that says most about the notifications after number `before`: a skipped check, or else the
+/// last decision with a reason, the last result, or the last notification.
+fn story(world: &World, before: u64) -> Option<Story> {
+    let rank = |notification: &&Notification| match (Reason::of(notification, world), &notification.what) {
+        (Some(reason), _) if reason.check == Check::Skipped => 3,
+        (Some(_), _) => 2,
+        (None, NotificationKind::Applied { .. }) => 1,
+        _ => 0,
+    };
+    world.since(before).max_by_key(rank).map(|notification| Story::new(notification, world))
+}
