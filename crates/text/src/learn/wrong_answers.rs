@@ -147,7 +147,7 @@ fn server_fact(set: ServerSet, fact: &Fact, answer: &JudgedAnswer) -> String {
             t!("{server} voted for itself.", server = candidate)
         }
         Fact::Vote(Some(candidate)) => t!("{servers} voted for {candidate}.", servers, candidate),
-        Fact::Follows(None) => t!("{servers} did not hear from a leader in the current term.", servers),
+        Fact::Follows(None) => t!("No leader of the current term is known to {servers}.", servers),
         Fact::Follows(Some(leader)) => t!("{servers} heard from the leader {leader}.", servers, leader),
         Fact::Log(found) => match &answer.unmet {
             Some(Condition::Servers(_, Fact::Log(wanted))) => {

@@ -36,7 +36,7 @@ pub const QUESTIONS: &[Question] = &[
         "§1; §2",
         label!("What is Raft?"),
         label!(
-            "A consensus algorithm: several servers agree on the order of commands. All of them keep the same log and execute it, so the service goes on as long as a majority is running. Paxos solves the same problem; Raft was designed to be easier to understand."
+            "A consensus algorithm: several servers agree on the order of commands. All of them keep the same log and execute it, so the service goes on as long as a majority is running and connected. Paxos solves the same problem; Raft was designed to be easier to understand."
         ),
     ),
     question(
@@ -189,7 +189,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.2; §5.3",
         label!("What happens in a network partition?"),
         label!(
-            "Only a side with a majority of all servers can elect a leader and commit. The other side can do neither. Once the network is whole again, it follows the majority's leader, whose entries replace its uncommitted ones."
+            "Only a side with a majority of all servers can elect a leader and commit. The other side can do neither. Once the network is whole again, all servers follow one leader, possibly a new one, whose entries replace conflicting uncommitted ones."
         ),
     ),
     question(
@@ -261,7 +261,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3",
         label!("When is an entry committed?"),
         label!(
-            "When the leader that created it has it on the disks of a majority. It can no longer be lost then, and neither can the entries before it. The followers learn this from the leader's next message."
+            "When a leader has it on the disks of a majority, in the term that created it. This also commits the entries before it, and none can be lost then. The followers learn this from the leader's next message."
         ),
     ),
     question(
@@ -288,7 +288,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3",
         label!("What is the difference between committed and applied?"),
         label!(
-            "An entry is committed once it is safe on the disks of a majority. Servers apply it after that: each executes the command as soon as it knows that the entry is committed."
+            "A leader commits an entry of its own term, and all before it, once it is safe on the disks of a majority. Servers apply an entry after that: each executes the command as soon as it knows that the entry is committed."
         ),
     ),
     question(
@@ -315,7 +315,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3; §5.4.2",
         label!("What happens to uncommitted entries?"),
         label!(
-            "If the next leader has them, it commits them together with an entry of its own term. If it does not, its entries replace them. Either way, no client was told yet that they were executed."
+            "They may survive or disappear. A later leader that has them can commit them together with an entry of its own term; one that does not can replace them. No client was told yet that they were executed."
         ),
     ),
     question(
@@ -351,7 +351,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.1",
         label!("How many crashes does a cluster survive?"),
         label!(
-            "It works as long as a majority of all servers is running. So five servers survive two crashes, and three servers survive one."
+            "It works as long as a majority of all servers is running and connected. So five servers survive two crashes, and three servers survive one."
         ),
     ),
     question(
@@ -360,7 +360,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.4.3",
         label!("What is a quorum?"),
         label!(
-            "A majority of all servers, including those that are down: 3 of 5, for example. It takes a quorum to elect a leader and to commit an entry. Any two quorums have a server in common, so a new leader always has all committed entries."
+            "A majority of all servers, including those that are down: 3 of 5, for example. It takes a quorum to elect a leader and to commit an entry. Any two quorums have a server in common, so a new leader always has all entries committed in earlier terms."
         ),
     ),
     question(
@@ -378,7 +378,7 @@ pub const QUESTIONS: &[Question] = &[
         "Figure 2; §5.3",
         label!("How does a follower handle AppendEntries?"),
         label!(
-            "It refuses if the term is lower than its own, or if it has no entry with prevLogTerm at prevLogIndex. Otherwise it deletes conflicting entries, appends those that it lacks, and updates commitIndex. A heartbeat needs the same checks."
+            "It refuses if the term is lower than its own, or if it has no entry with prevLogTerm at prevLogIndex. Otherwise it deletes a conflicting entry and all after it, appends those that it lacks, and updates commitIndex. A heartbeat needs the same checks."
         ),
     ),
     question(
@@ -396,7 +396,7 @@ pub const QUESTIONS: &[Question] = &[
         "Figure 7; §5.3",
         label!("Why can a follower's log differ from the leader's?"),
         label!(
-            "A follower misses entries while it is down or cut off. It can also have extra entries, from an earlier leader that could not commit them. A server without those entries can still be elected, and then replaces them with its own."
+            "A follower misses entries while it is down or cut off. It can also have extra entries, from an earlier leader that could not commit them. A server without those entries can still be elected, and may then replace them with its own."
         ),
     ),
     question(
@@ -405,7 +405,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3",
         label!("How does a leader repair a follower's log?"),
         label!(
-            "With new entries it names the one before them. A follower that does not have that one refuses, and the leader tries again one entry earlier. Where the logs match, the leader's entries replace those that conflict with them."
+            "With new entries it names the one before them. A follower that does not have that one refuses, and the leader tries again one entry earlier. After the point where the logs match, the leader's entries replace those that conflict with them."
         ),
     ),
     question(
@@ -414,7 +414,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3",
         label!("How can a leader lower nextIndex faster?"),
         label!(
-            "A follower that refuses also returns the conflicting term and its first index of that term, or its log's length if that is too short. The leader moves nextIndex there. This takes one round trip per term instead of one per entry."
+            "A follower that refuses also returns the conflicting term and its first index of that term, or its last index + 1 if its log is too short. The leader moves nextIndex there. This takes one round trip per term instead of one per entry."
         ),
     ),
     question(
@@ -423,7 +423,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.3; §5.5",
         label!("What happens when a message is lost?"),
         label!(
-            "It is sent again. A leader repeats its AppendEntries until the follower replies, and a candidate without enough votes starts another election. A message that arrives again does no harm."
+            "The request is sent again, or a newer one. A leader repeats its AppendEntries until the follower replies, and a candidate without enough votes starts another election. A message that arrives again does no harm."
         ),
     ),
     question(
@@ -477,7 +477,7 @@ pub const QUESTIONS: &[Question] = &[
         "§8",
         label!("How does a client find the leader?"),
         label!(
-            "It asks any server. One that is not the leader refuses, and names the leader that it last heard from."
+            "It asks any server. One that is not the leader refuses, and names the leader if it knows one."
         ),
     ),
     question(
@@ -495,7 +495,7 @@ pub const QUESTIONS: &[Question] = &[
         "§5.1; §8",
         label!("Can a follower answer reads?"),
         label!(
-            "Not safely, so clients send their reads to the leader, too. A follower may lack the newest entries or not know yet that they are committed, so it could return an old value."
+            "Not safely on its own, so clients send their reads to the leader, too. A follower may lack the newest entries or not know yet that they are committed, so it could return an old value."
         ),
     ),
     question(
@@ -504,7 +504,7 @@ pub const QUESTIONS: &[Question] = &[
         "§8",
         label!("What is a stale read?"),
         label!(
-            "An old value, from a follower that lags or a leader that does not know that it was replaced. Reads are linearizable only if they return the newest committed value. So a leader asks a majority whether it still leads before it replies."
+            "An old value, from a follower that lags or a leader that does not know that it was replaced. Reads are linearizable only if they see every write that finished before they began. So a leader asks a majority whether it still leads before it replies."
         ),
     ),
     question(
