@@ -54,7 +54,7 @@ test("a lesson is read from its card to its end", async (t) => {
   await step(page, 6);
   await advanceUntil(lesson(page).getByText("Right."));
   await press(page, "Next");
-  await advanceUntil(lesson(page).getByText("If nobody wins a term, the next one decides."));
+  await advanceUntil(lesson(page).getByText("If nobody wins a term, a timeout starts the next."));
   await advanceUntil(lesson(page).getByRole("button", { name: "Exam questions" }));
   await press(page, "All lessons");
   await list.getByText("1 of 24 done").waitFor();
