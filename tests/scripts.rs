@@ -5,5 +5,6 @@ mod golden;
 mod lessons;
 mod playback;
 mod puzzles;
+mod replays;
 mod result_codes;
 mod wrong_answers;

@@ -226,7 +226,7 @@ impl ChallengeView {
         html! {
             <>
                 if let Some(violation) = &self.damage {
-                    <p class="damage">{ raftglass_text::violation(violation).sentence }</p>
+                    <p>{ raftglass_text::violation(violation).sentence }</p>
                 }
                 <p {class}>{ text::standing(judgement, *best_actions) }</p>
                 if let Some((blocker, _)) = blocker {

@@ -4,6 +4,7 @@ use super::lessons::{EXTENSION, Part, format_names, localized_path, name_in};
 use crate::common::votes;
 use crate::stage::actions;
 use crate::{Label, Numbering};
+use raftglass_node::kv::Answer;
 use raftglass_raft::{Kind, ServerId, VoteRefusal};
 use raftglass_script::script::{Blocker, ClientOutcome, Judgement, Pattern, Step, print_action};
 use raftglass_sim::{Action, Micros};
@@ -137,6 +138,14 @@ pub fn in_your_run(sentence: &str) -> String {
 
 pub fn in_correct_raft(sentence: &str) -> String {
     t!("In correct Raft: {sentence}", sentence)
+}
+
+pub fn with_result(sentence: &str, answer: &Answer) -> String {
+    t!("{sentence} The result is {answer}.", sentence, answer)
+}
+
+pub fn saves_first(server: ServerId) -> String {
+    t!("{server}'s messages wait until its state is on disk.", server)
 }
 
 pub fn answers_read_at_once(server: ServerId) -> String {

@@ -1,8 +1,5 @@
 //! Replays a run with its wrong rules restored, up to the first step at which correct Raft does something else.
 
-#[cfg(test)]
-mod tests;
-
 use crate::stage::narration::Story;
 use crate::stage::reason::{Check, Reason};
 use raftglass_raft::{Rules, ServerId};
@@ -68,8 +65,8 @@ pub fn first_own_line(lines: &[Line]) -> Option<usize> {
 struct Difference {
     wrong: World,
     correct: World,
-    /// The numbers of their last notifications before that step.
-    before: (u64, u64),
+    /// The notification that shows the difference in each.
+    told: [Option<Notification>; 2],
     /// The step's action, unless the step is an event.
     action: Option<Action>,
     /// The reason why the correct cluster refuses that action.
@@ -96,30 +93,39 @@ impl Difference {
             } else {
                 return None;
             }
-            let is_same = refusal.is_none()
-                && wrong.servers().zip(correct.servers()).all(|(one, other)| has_same_state(one, other))
-                && has_same_outputs(wrong.since(before.0), correct.since(before.1));
-            if !is_same {
-                let action = placed.map(|placed| placed.action.clone());
-                return Some(Difference { wrong, correct, before, action, refusal });
+            let is_same_state = refusal.is_none()
+                && wrong.servers().zip(correct.servers()).all(|(one, other)| has_same_state(one, other));
+            let (in_wrong, in_correct) = (wrong.since(before.0), correct.since(before.1));
+            let told = match is_same_state {
+                true => first_different_outputs(in_wrong, in_correct),
+                false => Some([decisive(in_wrong, &wrong), decisive(in_correct, &correct)]),
+            };
+            if let Some(told) = told {
+                let (told, action) =
+                    (told.map(|told| told.cloned()), placed.map(|placed| placed.action.clone()));
+                return Some(Difference { wrong, correct, told, action, refusal });
             }
         }
     }
 
     /// Returns the `show` line and the notes that tell the step in both runs.
     fn notes(&self) -> [Line; 3] {
-        let (wrong, correct) = (story(&self.wrong, self.before.0), story(&self.correct, self.before.1));
-        let sentence = |story: &Option<Story>| match story {
-            Some(story) => story.sentence().sentence,
-            None => challenges::NOTHING_HAPPENS.to_string(),
-        };
-        let in_wrong = match self.action {
-            Some(Action::Read { server, .. }) if self.wrong.setup().clients.local_reads => {
+        let story = |told: &Option<Notification>, world| Some(Story::new(told.as_ref()?, world));
+        let (wrong, correct) = (story(&self.told[0], &self.wrong), story(&self.told[1], &self.correct));
+        let in_wrong = match (&self.action, wrong) {
+            (&Some(Action::Read { server, .. }), _) if self.wrong.setup().clients.local_reads => {
                 challenges::answers_read_at_once(server)
             }
-            _ => sentence(&wrong),
+            (_, Some(story)) => sentence(&story),
+            (_, None) => challenges::NOTHING_HAPPENS.to_string(),
         };
-        let in_correct = self.refusal.as_ref().map_or_else(|| sentence(&correct), text::refused);
+        let saving = self.correct.servers().find(|server| !server.waiting().is_empty());
+        let in_correct = match (&self.refusal, &correct, saving) {
+            (Some(refusal), ..) => text::refused(refusal),
+            (_, Some(story), _) => sentence(story),
+            (.., Some(server)) => challenges::saves_first(server.id()),
+            _ => challenges::NOTHING_HAPPENS.to_string(),
+        };
         let reason = correct.as_ref().and_then(|story| story.reason(&self.correct));
         let mut subjects = [Detail::Votes, Detail::Values, Detail::Client].map(Subject::Detail).to_vec();
         subjects.extend(self.server(reason.as_ref()).map(Subject::Server));
@@ -142,6 +148,15 @@ impl Difference {
     }
 }
 
+/// Tells a story. An applied entry differs only in its result.
+fn sentence(story: &Story) -> String {
+    let sentence = story.sentence().sentence;
+    match &story.notification.what {
+        NotificationKind::Applied { answer: Some(answer), .. } => challenges::with_result(&sentence, answer),
+        _ => sentence,
+    }
+}
+
 fn has_same_state(one: &Server, other: &Server) -> bool {
     let state = |server| {
         let raft = Server::raft(server)?;
@@ -151,27 +166,28 @@ fn has_same_state(one: &Server, other: &Server) -> bool {
     state(one) == state(other)
 }
 
-/// Returns whether two steps send the same messages, and apply entries with the same results.
-fn has_same_outputs<'a>(
+/// Returns the first sent message or applied entry in which two steps differ, for each step.
+fn first_different_outputs<'a>(
     one: impl Iterator<Item = &'a Notification>,
     other: impl Iterator<Item = &'a Notification>,
-) -> bool {
+) -> Option<[Option<&'a Notification>; 2]> {
     let output = |notification: &'a Notification| match &notification.what {
         NotificationKind::Sent(message) => Some((Some(message), None)),
         NotificationKind::Applied { answer, .. } => Some((None, answer.as_ref())),
         _ => None,
     };
-    one.filter_map(output).eq(other.filter_map(output))
+    let is_output = |notification: &&'a Notification| output(notification).is_some();
+    let (mut one, mut other) = (one.filter(is_output), other.filter(is_output));
+    let pairs = std::iter::repeat_with(|| [one.next(), other.next()]);
+    pairs
+        .take_while(|pair| pair.iter().any(Option::is_some))
+        .find(|[one, other]| one.and_then(output) != other.and_then(output))
 }
 
-/// Returns the story that says most about the notifications after number `before`: a skipped check, or else the
-/// last decision with a reason, the last result, or the last notification.
-fn story(world: &World, before: u64) -> Option<Story> {
-    let rank = |notification: &&Notification| match (Reason::of(notification, world), &notification.what) {
-        (Some(reason), _) if reason.check == Check::Skipped => 3,
-        (Some(_), _) => 2,
-        (None, NotificationKind::Applied { .. }) => 1,
-        _ => 0,
-    };
-    world.since(before).max_by_key(rank).map(|notification| Story::new(notification, world))
+/// Returns the notification that says most about a step: a skipped check, or else the last decision with a reason,
+/// or else the last notification.
+fn decisive<'a>(step: impl Iterator<Item = &'a Notification>, world: &World) -> Option<&'a Notification> {
+    step.max_by_key(|notification| {
+        Reason::of(notification, world).map(|reason| reason.check == Check::Skipped)
+    })
 }
