@@ -4,17 +4,17 @@
 use super::card::{Card, checklist_item, shows_links};
 use super::next_task::{FinishedTask, next_button};
 use super::{Score, progress_storage, script_loading};
-use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart};
 use crate::page::common::message::timeline::TimelineMsg;
+use crate::page::common::message::{Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::timeline::emit_deferred;
 use raftglass_embed::SCRIPT_END;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{self, Attempt, Blocker, Judgement, Script};
-use raftglass_sim::{Action, Micros, ReplayEnd, Violation, World};
+use raftglass_sim::{Action, Invariant, Micros, ReplayEnd, Violation, World};
 use raftglass_text::learn::challenges as text;
 use raftglass_text::learn::course::CHALLENGE_CONTROLS;
 use raftglass_text::stage::actions::{self, ActionText};
@@ -51,7 +51,7 @@ pub struct ChallengeView {
     idle: Option<IdlePeriod>,
     /// Whether the cluster has a wrong rule, which the learner is to exploit without being told how.
     has_wrong_rule: bool,
-    /// The latest violation of a safety property.
+    /// The latest violation of a property of Figure 3.
     damage: Option<Violation>,
 }
 
@@ -90,6 +90,11 @@ fn reaches_majority(leader: ServerId, world: &World) -> bool {
                 && !world.cut(leader, *server)
     };
     members.iter().filter(is_reachable).count() >= members.majority()
+}
+
+/// Returns the latest violation of a property of Figure 3. The others are means, or consequences.
+fn latest_damage(world: &World) -> Option<Violation> {
+    world.violations().iter().rfind(|violation| violation.invariant <= Invariant::StateMachineSafety).copied()
 }
 
 impl ChallengeTask {
@@ -145,13 +150,18 @@ impl ChallengeTask {
         replay::with_rules_restored(world.record(), &start, self.view.judgement.solved?)
     }
 
-    pub fn refresh(&mut self, run: &RunState) {
-        self.view.damage = Violation::gravest(run.session.world().violations()).copied();
+    pub fn refresh(&mut self, run: &mut RunState) {
+        let was_solved = self.view.score.is_some();
+        self.view.damage = latest_damage(run.session.world());
         if run.session.is_past() {
             // A blocker that arose later does not apply in the past.
             (self.view.blocker, self.view.idle) = (None, None);
         } else if !self.judge(run.session.world()) {
             emit_deferred(run.on, TaskMsg::RunSlice);
+        }
+        if self.view.score.is_some() && !was_solved && !*run.panels_open {
+            // The selection's card could hide the result.
+            *run.selection = Selection::Nothing;
         }
     }
 
@@ -297,7 +307,7 @@ impl ChallengeView {
                 } else if solved || *hints_shown == hint_count {
                     { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
                 }
-                if solved && shows_links() {
+                if solved && !self.has_wrong_rule && shows_links() {
                     { Button::new(text::ALL_CHALLENGES, LearnMsg::ShowTab(LearnTab::Challenges).into()).view(on) }
                 }
                 { for self.next_button().map(|next| next.view(on)) }

@@ -5,7 +5,7 @@ use super::{Score, progress_storage};
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use raftglass_practice::{Answer, Question, QuestionFilter};
-use raftglass_text::learn::challenges::{self, ChallengeCard};
+use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_view::learn::course::{CourseStatus, Step};
@@ -94,7 +94,7 @@ pub fn step_button(step: Step) -> Button {
         _ if step.index() == Some(0) => text::START.to_string(),
         (_, Some((chapter, 0))) => text::next_chapter(chapter.title),
         (Step::Lesson(lesson), _) => lessons::next_lesson(lesson),
-        (Step::Challenge(card), _) => challenges::next_challenge(card),
+        (Step::Challenge(_), _) => step.title(),
         (Step::Questions(chapter), _) => text::next_questions(chapter.questions().length()),
         _ => text::next(&step.title()),
     };

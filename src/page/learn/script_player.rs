@@ -417,7 +417,8 @@ impl Player {
             return;
         }
         let mut time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.playback.millionths());
-        if self.start.is_replay() {
+        let line = self.script_player.lines().get(self.script_player.line());
+        if self.start.is_replay() && matches!(line, Some(Line::Step { place: Some(_), .. })) {
             // Skip the time in which the reader was thinking.
             let idle = run
                 .session

@@ -152,6 +152,7 @@ pub fn answers_read_at_once(server: ServerId) -> String {
     t!("{server} answers the read at once, from its own state.", server)
 }
 
+#[doc(hidden)]
 pub fn next_challenge(card: &ChallengeCard) -> String {
     t!("Next challenge: {title}", title = card.title)
 }

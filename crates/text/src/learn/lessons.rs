@@ -123,7 +123,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "minority-leader",
         label!("A leader in a minority"),
-        label!("Why two leaders do no harm."),
+        label!("Why two leaders of different terms do no harm."),
     ),
     lesson(
         Part::Log,
@@ -131,7 +131,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "election-restriction",
         label!("Whose log is newer"),
-        label!("Why a server with an old log cannot become the leader."),
+        label!("Why a server that lacks a committed entry cannot win."),
     ),
     lesson(
         Part::Log,

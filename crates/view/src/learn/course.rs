@@ -243,6 +243,8 @@ impl Step {
     pub fn title(self) -> String {
         match self {
             Step::Lesson(lesson) => lesson.title.to_string(),
+            // The titles of the numbered challenges say what they are.
+            Step::Challenge(card) if self.index().is_some() => card.title.to_string(),
             Step::Challenge(card) => learn::challenge_title(&card.title),
             Step::Questions(chapter) => text::questions(chapter.title),
             Step::Rules => rules::WRITE.to_string(),

@@ -3,9 +3,10 @@
 use crate::stage::narration::Story;
 use crate::stage::reason::{Check, Reason};
 use raftglass_raft::{Rules, ServerId};
-use raftglass_script::script::{Detail, Header, Line, Script, Step, Subject};
+use raftglass_script::script::{Detail, Header, Line, Script, Step, Subject, Wait};
 use raftglass_sim::{
-    Action, ActionError, ClientSettings, Notification, NotificationKind, Place, Record, Server, Setup, World,
+    Action, ActionError, ClientSettings, Micros, Notification, NotificationKind, Place, Record, Server,
+    Setup, World,
 };
 use raftglass_text::{self as text, learn::challenges};
 
@@ -32,21 +33,22 @@ pub fn has_wrong_rule(setup: &Setup) -> bool {
 pub fn with_rules_restored(record: &Record, start: &World, end: Place) -> Option<Script> {
     let difference = Difference::find(record, end)?;
     let Difference { correct, .. } = &difference;
-    let mark = |world, name: text::Label| Line::Step {
-        place: Some(Place::of(world)),
-        step: Step::Mark(name.to_string()),
-    };
+    let placed = |place, step| Line::Step { place: Some(place), step };
+    // The player announces only lines without a position, so a wait leads to it.
+    let announced =
+        |place, step| [placed(place, Step::Wait(Wait::Time(Micros::ZERO))), Line::Step { place: None, step }];
     let mut lines = vec![Line::Setup(Header { setup: correct.setup().clone(), for_engine: false })];
-    let actions = correct.record().actions().iter();
+    let (actions, given) = (correct.record().actions(), start.record().actions().len());
     lines.extend(
-        actions
-            .map(|placed| Line::Step { place: Some(placed.place()), step: Step::Act(placed.action.clone()) }),
+        actions.iter().take(given).map(|given| placed(given.place(), Step::Act(given.action.clone()))),
     );
-    let first_own = 1 + start.record().actions().len();
-    if first_own <= lines.len() && start.events() <= correct.events() {
-        lines.insert(first_own, mark(start, challenges::START_MARK));
+    if given <= actions.len() && start.events() <= correct.events() {
+        lines.extend(announced(Place::of(start), Step::Mark(challenges::START_MARK.to_string())));
     }
-    lines.push(mark(correct, challenges::DIFFERENCE_MARK));
+    lines.extend(
+        actions.iter().skip(given).flat_map(|own| announced(own.place(), Step::Act(own.action.clone()))),
+    );
+    lines.push(placed(Place::of(correct), Step::Mark(challenges::DIFFERENCE_MARK.to_string())));
     lines.extend(difference.notes());
     let tried = difference.wrong.record().actions().len();
     if record.actions().get(tried).is_some_and(|next| next.after <= end.events) {
@@ -58,7 +60,7 @@ pub fn with_rules_restored(record: &Record, start: &World, end: Place) -> Option
 /// Returns the index of the line at which the reader's own part of a replay begins.
 #[must_use]
 pub fn first_own_line(lines: &[Line]) -> Option<usize> {
-    Some(1 + lines.iter().position(|line| matches!(line, Line::Step { step: Step::Mark(_), .. }))?)
+    lines.iter().position(|line| matches!(line, Line::Step { place: None, .. }))
 }
 
 /// Both clusters, directly after the first event or action that has another result in each.
