@@ -26,6 +26,7 @@ import { swipe } from "./touch.mjs";
 
 const CARD = ".introduction, .lesson-card:not(.passing)";
 const PRIMARY = ":is(footer, .lesson-go) .main:enabled";
+const REPLAY = "Replay with correct Raft";
 const ANSWERS = ".choices button:enabled";
 /** Maximum number of presses of Tab that may be needed to reach a control. */
 const MAX_TABS = 150;
@@ -44,7 +45,7 @@ function readCard([cardSelector, primarySelector, answersSelector]) {
   const primary = text(primarySelector);
   const place = text(card.matches(".introduction") ? ".says" : ".lesson-place");
   const state = { place, primary, prompt: text(".prompt > p"), text: text(".lesson-card:not(.exercise) .lesson-says > p:last-child") };
-  if (/^(Next( lesson| challenge| chapter)?:|Start lesson 1)/.test(primary)) return { ...state, kind: "end" };
+  if (/^(Next( lesson| chapter)?:|Break this Raft:|Start lesson 1)/.test(primary)) return { ...state, kind: "end" };
   if (card.querySelector(".goals")) return { ...state, kind: "challenge" };
   if (card.querySelector(`${answersSelector}, .number-answer input:not([readonly])`)) return { ...state, kind: "question" };
   return primary ? { ...state, kind: "note" } : null;
@@ -52,26 +53,48 @@ function readCard([cardSelector, primarySelector, answersSelector]) {
 
 /** The actions that solve a challenge, by its name. */
 const SOLUTIONS = /** @type {Record<string, (student: Student) => Promise<void>>} */ ({
-  "elect-s3": (student) => student.actOn("S3", "Time out"),
-  "two-replies": async (student) => {
-    await student.actOn("S4", "Disconnect");
-    await student.actOn("S5", "Disconnect");
+  "stale-vote": async (student) => {
+    await student.actOn("S3", "Time out");
+    await student.actOn("S3", "Time out");
+    await student.playToRest();
+    await student.actOn("S1", "Time out");
+    if (student.options.input === "keyboard") await student.page.keyboard.press("m");
+    else await student.press(student.page.locator(".glyph.held [role=button]"));
+    await student.press(student.page.locator(".inspector").getByRole("button", { name: /^Release/ }));
+  },
+  "missed-entry": async (student) => {
+    await student.actOn("S3", "Disconnect");
+    await student.sendCommand();
+    await student.playToRest();
+    await student.actOn("S3", "Connect");
     await student.sendCommand();
   },
-  "old-entry": (student) => student.sendCommand(),
-  "lying-disk": async (student) => {
-    const { page } = student;
-    await student.select("S2");
-    await student.press(page.locator(".inspector summary", { hasText: "More" }));
-    await student.press(page.locator(".inspector button", { hasText: "Fake fsync" }));
-    await student.deselect();
+  "unchecked-log": async (student) => {
+    await student.actOn("S3", "Disconnect");
     await student.sendCommand();
-    await student.press(page.getByRole("button", { name: "Play", exact: true }));
-    await advanceUntil(page.locator(".goals .good"));
-    await student.press(page.getByRole("button", { name: "Pause", exact: true }));
-    await student.actOn("S2", "Reboot");
+    await student.playToRest();
     await student.actOn("S3", "Connect");
     await student.actOn("S3", "Time out");
+    await student.playToRest();
+    await student.sendCommand();
+  },
+  "early-commit": async (student) => {
+    await student.actOn("S3", "Disconnect");
+    await student.actOn("S1", "Connect");
+    await student.actOn("S1", "Time out");
+    await student.playToRest();
+    await student.actOn("S3", "Connect");
+    await student.actOn("S3", "Time out");
+    await student.actOn("S3", "Time out");
+  },
+  "stale-read": async (student) => {
+    await student.actOn("S1", "Disconnect");
+    await student.actOn("S2", "Time out");
+    await student.playToRest();
+    await student.sendCommand();
+    await student.playToRest();
+    await student.select("S1");
+    await student.press(student.page.locator(".inspector").getByRole("button", { name: "Read the value on S1" }));
   },
 });
 
@@ -194,7 +217,7 @@ export class Student {
       reloaded = state.kind + state.place;
       await this.options.onCard?.(state);
       if (state.kind === "end") return state;
-      if (state.kind === "challenge") await this.solve();
+      if (state.kind === "challenge") await this.solve().then(() => this.replay());
       else if (state.kind === "question") await this.answer();
       else if (state.prompt && this.options.acts) await this.act();
       else await this.press(this.card.locator(PRIMARY).first());
@@ -251,11 +274,25 @@ export class Student {
     await this.waitForCard(({ kind }) => kind !== "question", "the verdict");
   }
 
+  /** Lets time pass in a challenge until nothing more happens. */
+  async playToRest() {
+    await this.press(this.page.getByRole("button", { name: "Play", exact: true }));
+    await advanceUntil(this.card.getByText("Nothing more will happen soon."));
+    await this.press(this.page.getByRole("button", { name: "Pause", exact: true }));
+  }
+
+  /** Solves the open challenge of the core course. */
   async solve() {
     const name = new URL(this.page.url()).searchParams.get("challenge") ?? "";
     assert.ok(name in SOLUTIONS, `no solution is known for the challenge ${name}`);
     await SOLUTIONS[name](this);
     await this.press(this.page.getByRole("button", { name: "Play", exact: true }));
-    await this.waitForCard(({ kind }) => kind === "end", `${name} to be solved`);
+    await this.waitForCard(({ primary }) => primary === REPLAY, `${name} to be solved`);
+  }
+
+  /** Replays the solved challenge with correct Raft, to its end. */
+  async replay() {
+    await this.press(this.card.getByRole("button", { name: REPLAY }));
+    await this.waitForCard(({ kind }) => kind === "end", "the first difference");
   }
 }

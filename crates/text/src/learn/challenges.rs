@@ -192,8 +192,7 @@ pub fn solution_step(step: &Step) -> String {
         Action::Wipe { server } => actions::WIPE.name(server),
         Action::Lie { server } => actions::LIE.name(server),
         Action::Read { server, .. } => actions::READ.name(server),
-        Action::Cut { .. } | Action::Partition { .. } | Action::Turn { .. } => actions::done(action),
-        _ => step.to_string(),
+        _ => actions::done(action),
     }
 }
 
