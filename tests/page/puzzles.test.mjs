@@ -62,8 +62,11 @@ test("an action in the past brings no notice about branches", async (t) => {
   const { page, student } = await openChallenge(t, "missed-entry");
   await student.sendCommand();
   await student.playToRest();
-  await page.keyboard.press("ArrowLeft");
-  await student.actOn("S3", "Disconnect");
+  await page.keyboard.press("Shift+ArrowLeft");
+  await page.keyboard.press("Shift+ArrowLeft");
+  await page.getByText("Viewing the past", { exact: true }).waitFor();
+  await student.select("S3");
+  await student.press(page.getByRole("button", { name: "Disconnect S3" }));
   await advanceUntil(student.card.getByText("2 actions so far"));
   assert.doesNotMatch(await page.locator("body").innerText(), /[Bb]ranch \d starts|old timeline/);
   await page.keyboard.press("Control+z");
