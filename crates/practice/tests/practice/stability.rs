@@ -1,6 +1,7 @@
 //! Tests that generated questions never change between releases. A change breaks links, answer keys and
 //! learners' notes; add a generator with the next version instead.
 
+use raftglass_exam::Exam;
 use raftglass_practice::{Kind, Level, Name, Question, Seed};
 use xxhash_rust::xxh64::xxh64;
 
@@ -24,4 +25,33 @@ fn questions_stay_the_same() {
         .flat_map(|kind| Level::ALL.map(|level| seeds.map(|seed| digest_line(*kind, level, seed))));
     let all: Vec<String> = all.flatten().collect();
     expect_test::expect_file!["questions.txt"].assert_eq(&(all.join("\n") + "\n"));
+}
+
+/// Release 0.4.0 has versions 1 and 2. These seeds reach the variants of each kind and level, and the digest
+/// also covers the story and the wrong answers.
+#[test]
+fn released_questions_stay_the_same() {
+    let line = |kind: Kind, level: Level| {
+        let describe = |seed| {
+            let question = Name { kind, level, seed: Seed::new(seed).expect("a seed") }.question();
+            format!("{} {:?} {:?}", digest(&question), question.story, question.mistakes)
+        };
+        let all: String = (0..4).chain(100_000_000_000_000..100_000_000_000_008).map(describe).collect();
+        format!("{}-{} {:016x}\n", kind.name(), level.number(), xxh64(all.as_bytes(), 0))
+    };
+    let all: String = Kind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| line(*kind, level))).collect();
+    expect_test::expect_file!["released_questions.txt"].assert_eq(&all);
+}
+
+/// A key states its seed, with which `raftglass exam --seed` prints it again.
+#[test]
+fn exams_stay_the_same() {
+    let mut all = String::new();
+    for seed in [7, 148_392_017_465_512] {
+        let exam = Exam { versions: 2, ..Exam::new(Seed::new(seed).expect("a seed")) };
+        for question in (0..exam.versions).flat_map(|version| exam.version(version)) {
+            all += &format!("{seed}: {} {:016x}\n", question.name, digest(&question));
+        }
+    }
+    expect_test::expect_file!["exams.txt"].assert_eq(&all);
 }
