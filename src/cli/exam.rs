@@ -96,7 +96,7 @@ impl ExamArgs {
             let (sheet, key) = (exam::study_sheet(), exam::study_key());
             return write_exam(output.unwrap_or("exam.html"), sheet, key, &[], labels::written_quiz, host);
         }
-        let random_seed = || host.random().and_then(|number| Seed::new(number % Seed::LIMIT));
+        let random_seed = || host.random().map(Seed::newest);
         let Some(seed) = self.seed.or_else(random_seed) else {
             return fail(&labels::NO_SEED, host);
         };

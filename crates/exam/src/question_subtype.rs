@@ -41,11 +41,9 @@ impl Form {
             Prompt::Changed(_, violation) | Prompt::Forgotten(_, violation) => {
                 Form::Violation(violation.is_some())
             }
-            Prompt::Applied(applied) => Form::ApplyCount {
-                ever: !applied.by.is_empty(),
-                again: applied.by.iter().any(|(_, count)| *count > 1),
-                servers,
-            },
+            Prompt::Applied(applied) => {
+                Form::ApplyCount { ever: !applied.by.is_empty(), again: applied.is_repeated(), servers }
+            }
             Prompt::Statements(_) | Prompt::Study => variant(false),
         }
     }

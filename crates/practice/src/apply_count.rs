@@ -1,5 +1,6 @@
 //! Generates questions about how often a command is applied, summed over all servers. lastApplied is volatile
-//! (Figure 2), so a server that restarts applies its log again.
+//! (Figure 2), so a server that restarts applies its log again. A command that a client sends again can be
+//! committed twice (§8).
 
 use super::misconception::Misconception;
 use super::narrated_events::{Story, StoryEvent};
@@ -7,7 +8,7 @@ use super::question::{Answer, Answers, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{expect, random_server};
 use super::scene::Scene;
-use raftglass_raft::{Index, ServerId, ServerSet};
+use raftglass_raft::{EntryId, Index, ServerId};
 use raftglass_script::script::{Comparison, Fact, Number};
 use raftglass_sim::Generator;
 
@@ -20,9 +21,46 @@ pub struct Applied {
     pub by: Vec<(ServerId, usize)>,
 }
 
+impl Applied {
+    /// Counts how often each server has applied `command` during `story`.
+    fn in_story(Story { scenario, .. }: &Story, command: &str) -> Applied {
+        let has_command = |entry: EntryId| {
+            scenario.proposed().iter().any(|(other, text)| *other == entry && text == command)
+        };
+        let count = |server: ServerId| {
+            let applied = scenario.cluster.applied().iter();
+            (server, applied.filter(|(by, entry)| *by == server && has_command(*entry)).count())
+        };
+        let by = scenario.cluster.members().iter().map(count).filter(|(_, count)| *count > 0).collect();
+        Applied { command: command.to_owned(), by }
+    }
+
+    /// Returns whether a server applies the command more than once.
+    #[must_use]
+    pub fn is_repeated(&self) -> bool {
+        self.by.iter().any(|(_, count)| *count > 1)
+    }
+}
+
+impl Question {
+    /// Returns the zero-based position of the event in which a client sends an earlier command again, if any.
+    #[must_use]
+    pub fn retry(&self) -> Option<usize> {
+        let command = |position: usize| match self.story.get(position) {
+            Some(StoryEvent::Takes { command, .. }) => Some(command),
+            _ => None,
+        };
+        (0..self.story.len())
+            .find(|at| command(*at).is_some() && (0..*at).any(|first| command(first) == command(*at)))
+    }
+}
+
 /// Makes one attempt to generate a question about how often a command is applied. Returns `None` if the
 /// random sequence of events is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
+    if name.level == Level::Medium && name.seed.variant("retry", 2) == Some(0) {
+        return retry_question(name, rng);
+    }
     let mut story = Story::new(if rng.below(2) == 0 { 3 } else { 5 });
     let members = story.scenario.cluster.members();
     story.elect(random_server(members, rng)?);
@@ -54,31 +92,64 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
             }
         }
     }
-    let Story { scenario, events } = story;
-    let restarts = events.iter().filter(|event| matches!(event, StoryEvent::Restarts(_))).count();
-    let elections = events.iter().filter(|event| matches!(event, StoryEvent::Elected { .. })).count();
-    let suits_level = match name.level {
-        Level::Easy => true,
-        Level::Medium => restarts > 0,
-        Level::Hard => elections > 1 && (restarts > 0 || name.seed.version() == 1),
+    let count = |is: fn(&StoryEvent) -> bool| story.events.iter().filter(|event| is(event)).count();
+    let restarts = count(|event| matches!(event, StoryEvent::Restarts(_)));
+    let elections = count(|event| matches!(event, StoryEvent::Elected { .. }));
+    let proposed = story.scenario.proposed();
+    let (_, command) = proposed.get(rng.below(proposed.len() as u64) as usize)?;
+    let prompt = Applied::in_story(&story, command);
+    let (is_applied, is_repeated) = (!prompt.by.is_empty(), prompt.is_repeated());
+    let suits_level = match (name.level, name.seed.version()) {
+        (Level::Easy, _) => name.seed.allows(is_applied),
+        (Level::Medium, ..3) => restarts > 0 && is_repeated,
+        (Level::Medium, _) => restarts > 0 && is_applied && name.seed.allows(is_repeated),
+        (Level::Hard, 1) => elections > 1,
+        (Level::Hard, _) => elections > 1 && restarts > 0 && name.seed.allows(is_repeated),
     };
-    let (entry, command) =
-        scenario.proposed().get(rng.below(scenario.proposed().len() as u64) as usize)?.clone();
-    let applied = || scenario.cluster.applied().iter().filter(|(_, applied)| *applied == entry);
-    let right = applied().count() as u64;
-    let servers: ServerSet = applied().map(|(server, _)| *server).collect();
-    let by = |server: ServerId| (server, applied().filter(|(other, _)| *other == server).count());
-    let prompt = Applied { command, by: servers.iter().map(by).collect() };
-    if !suits_level || events.len() > 11 || name.level == Level::Medium && right == servers.len() as u64 {
+    if !suits_level || story.events.len() > 11 {
         return None;
     }
-    let wrong_answers = [
-        (Misconception::NeverAppliedAgain, servers.len() as u64),
-        (Misconception::AppliedByAll, members.len() as u64),
-        (Misconception::AppliedByLeader, 1),
-    ];
+    let first_mistake = (Misconception::NeverAppliedAgain, prompt.by.len());
+    build_question(name, story, prompt, first_mistake)
+}
+
+/// Tries to generate a question in which a client sends its command again after a change of leader. Returns
+/// `None` if the random events are unsuitable.
+fn retry_question(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut story = Story::new(5);
+    let members = story.scenario.cluster.members();
+    let (first, next) = (random_server(members, rng)?, random_server(members, rng)?);
+    let side =
+        story.random_subset(rng).filter(|side| side.contains(first) && side.len() > 1 && next != first)?;
+    story.elect(first);
+    (0..rng.below(3)).for_each(|_| story.propose(first));
+    story.partition(side);
+    let command = story.scenario.next_command();
+    story.propose(first);
+    story.partition([first].into_iter().collect());
+    story.elect(next).then_some(())?;
+    (0..rng.below(2)).for_each(|_| story.propose(next));
+    story.retry(next, command.clone());
+    story.heal();
+    let prompt =
+        Some(Applied::in_story(&story, &command)).filter(|prompt| name.seed.allows(prompt.is_repeated()))?;
+    build_question(name, story, prompt, (Misconception::TakenIsKept, 2 * members.len()))
+}
+
+/// Builds the question about the command of `prompt`. `first_mistake` is the wrong count that is typical of the
+/// story.
+fn build_question(
+    name: Name,
+    Story { scenario, events }: Story,
+    prompt: Applied,
+    first_mistake: (Misconception, usize),
+) -> Option<Question> {
+    let members = scenario.cluster.members();
+    let right = prompt.by.iter().map(|(_, count)| *count as u64).sum();
+    let wrong_answers =
+        [first_mistake, (Misconception::AppliedByAll, members.len()), (Misconception::AppliedByLeader, 1)];
     let mistakes =
-        wrong_answers.map(|(misconception, number)| (misconception, Answer::Number(number))).to_vec();
+        wrong_answers.map(|(misconception, number)| (misconception, Answer::Number(number as u64))).to_vec();
     let last_applied = members.iter().filter_map(|server| {
         let applied: Index = scenario.cluster.raft(server)?.last_applied();
         Some(expect(server, Fact::Number(Number::Applied, Comparison::exactly(applied.0))))

@@ -28,6 +28,15 @@ pub struct Committed {
     pub entries: Vec<Copies>,
 }
 
+impl Committed {
+    /// Returns whether the leader has an entry of an older term above the commitIndex at its election.
+    pub(super) fn has_old_entry_to_commit(&self) -> bool {
+        self.entries
+            .iter()
+            .any(|copies| Some(copies.entry.index) > self.known && copies.entry.term < self.term)
+    }
+}
+
 /// A log entry and the servers that store it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Copies {
@@ -118,7 +127,12 @@ fn commit_index_question(
     }
     let right = raft.commit_index();
     let by_counting = raft.log().term_at(on_majority) == Some(prompt.term);
-    if by_counting != (name.level == Level::Easy) || !by_counting && right == on_majority {
+    let suits_level = match (name.level, name.seed.variant("commits", 2)) {
+        (Level::Easy, _) => by_counting,
+        (_, Some(0)) => by_counting && prompt.has_old_entry_to_commit(),
+        _ => !by_counting && right != on_majority,
+    };
+    if !suits_level {
         return None;
     }
     let wrong_answers = [

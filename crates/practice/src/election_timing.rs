@@ -104,14 +104,15 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
         running.iter().copied().zip([first, first + 1 + 2 * rng.below(12)]).collect();
     let asks_when = name.level == Level::Hard;
     // Chosen by the seed, not per attempt, because some outcomes are much rarer than others.
-    let outcome = name.seed.rng("end", 0).below(3);
+    let outcome = name.seed.variant("end", 2).filter(|_| name.level == Level::Easy);
+    let outcome = outcome.unwrap_or_else(|| name.seed.rng("end", 0).below(3));
     let timing = Timing { crashed, term: Term(1), timers, delays, votes: Vec::new(), won: None, asks_when };
     let timing = timing.elect()?;
     let before = timing.lines();
     let (first, second) = (timing.timers.first()?.0, timing.timers.get(1)?.0);
     let (scene, story, prompt) = (Scene { servers: Vec::new() }, Vec::new(), Prompt::Timing(timing.clone()));
     if asks_when {
-        let (winner, at) = timing.won?;
+        let (winner, at) = timing.won.filter(|(winner, _)| name.seed.allows(*winner == first))?;
         let start = timing.timers.iter().find(|(server, _)| *server == winner)?.1;
         let replies = timing.replies(winner);
         let needed = members.majority() - 1;

@@ -119,6 +119,9 @@ pub(super) fn winners_question(name: Name, scene: Scene, from_trace: bool) -> Op
     if !from_trace && (winners + 1 > candidacies.len() || !is_hard && winners < 2) {
         return None;
     }
+    if !from_trace && !name.seed.allows(winners == if is_hard { 2 } else { 4 }) {
+        return None;
+    }
     let running = scene.servers_where(|server| server.up);
     let longest = scene.running().map(|server| server.log.len()).max();
     let newest = scene.running().map(ServerInScene::last).max();

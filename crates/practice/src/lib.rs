@@ -30,7 +30,7 @@
 //! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `question_filter.rs` |
 //! | driving a cluster into an interesting state | `scenario.rs`, `narrated_events.rs`, `instant_delivery_cluster.rs` |
 //! | questions about a state | `election_winners.rs`, `committed_entries.rs`, `possible_logs.rs`, `true_statements.rs` |
-//! | questions about a message or an election | `message_handling.rs`, `election_timing.rs` |
+//! | questions about a message or an election | `message_handling.rs`, `vote_requests.rs`, `election_timing.rs` |
 //! | questions about a story | `story_outcome.rs`, `safety_violation.rs`, `apply_count.rs` |
 //! | questions about the trace of another Raft | `trace_questions.rs` |
 //! | the quiz of the Raft user study | `user_study.rs` |
@@ -46,6 +46,9 @@
 //! Version 2 changes the questions that could be answered without reading them. From the second level on, a
 //! changed rule or lost state violates safety in some stories but not in others, and a statement about an
 //! entry is true as often as false. Hard [`Applied`] questions contain a restart.
+//!
+//! In version 3, no outcome, such as a refusal, is right in more than 65 % of the questions of a kind and level.
+//! It adds votes in a cluster without logs, delayed AppendEntries, and commands that a client sends again.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
@@ -76,6 +79,7 @@ mod story_replay;
 mod trace_questions;
 mod true_statements;
 mod user_study;
+mod vote_requests;
 
 pub use apply_count::Applied;
 pub use committed_entries::{Committed, Copies};

@@ -7,6 +7,7 @@ use super::question::{Answer, Answers, Choice, Claim, Prompt, Question};
 use super::question_name::{Level, Name};
 use super::scenario::{Scenario, act, expect, random_server, step};
 use super::scene::Scene;
+use super::vote_requests::{self, mistaken_vote_outcomes};
 use raftglass_raft::{
     AppendReply, Backtracking, Body, Index, Kind, Message, Options, Raft, Role, ServerId, Term,
 };
@@ -67,63 +68,13 @@ pub enum Outcome {
 /// Makes one attempt to generate a question about message handling or log backtracking. Returns `None` if the
 /// random state is unsuitable.
 pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
+    let mut is_late = || name.seed.variant("late", 3).unwrap_or_else(|| rng.below(2)) == 0;
     match name.level {
-        Level::Easy => request_vote_question(name, rng),
-        Level::Medium if rng.below(2) == 0 => late_append_question(name, rng),
+        Level::Easy => vote_requests::generate(name, rng),
+        Level::Medium if is_late() => late_append_question(name, rng),
         Level::Medium => append_entries_question(name, rng),
         Level::Hard => refusals_question(name, rng),
     }
-}
-
-/// Tries to generate a question about how a server handles a RequestVote. Returns `None` if the random state
-/// is unsuitable.
-fn request_vote_question(name: Name, rng: &mut Generator) -> Option<Question> {
-    let mut scenario = Scenario::new(5);
-    scenario.run_elections(3 + rng.below(4), rng);
-    let (candidate, voter) = random_pair(&scenario, rng)?;
-    if scenario.cluster.is_leader(candidate) {
-        return None;
-    }
-    scenario.connect(scenario.cluster.members());
-    let before = scenario.clone();
-    scenario.cluster.record_inbox(voter);
-    scenario.cluster.time_out(candidate);
-    let handled = scenario.cluster.inbox().first()?;
-    let wrong_answers = mistaken_vote_outcomes(handled)?;
-    let mut snapshot = before;
-    snapshot.lines.extend([
-        act(Action::Timeout { server: candidate }),
-        wait_for_sent(Kind::RequestVote, candidate, voter),
-    ]);
-    build_question(name, &snapshot, handled, false, wrong_answers, rng)
-}
-
-/// Returns the outcome of a RequestVote under each relevant misconception about Figure 2, or `None` if
-/// `handled` is not an answered RequestVote.
-fn mistaken_vote_outcomes(handled: &HandledMessage) -> Option<Vec<(Misconception, Outcome)>> {
-    let Body::RequestVote { last_log } = handled.message.body else { return None };
-    let right = outcome(handled)?;
-    let (before, term, candidate) = (&handled.before, handled.message.term, handled.message.from);
-    let grants =
-        |grants: bool| if grants { vote_outcome(true, term, Some(candidate)) } else { right.clone() };
-    let own_last = before.log().last();
-    let is_free = term > before.term() || before.voted_for().is_none_or(|voted_for| voted_for == candidate);
-    let refuses = matches!(right, Outcome::Votes { grants: false, .. });
-    let refused = |term, vote| if refuses { vote_outcome(false, term, vote) } else { right.clone() };
-    let voted_before = before.voted_for().filter(|voted_for| *voted_for != candidate && term > before.term());
-    Some(vec![
-        (Misconception::HighestTerm, grants(term > before.term())),
-        (
-            Misconception::LongerLog,
-            grants(is_free && term >= before.term() && last_log.index >= own_last.index),
-        ),
-        (Misconception::RefusalKeepsTerm, refused(before.term(), before.voted_for())),
-        (
-            Misconception::VoteIsForGood,
-            voted_before
-                .map_or_else(|| right.clone(), |voted_for| vote_outcome(false, term, Some(voted_for))),
-        ),
-    ])
 }
 
 /// Generates a question about an AppendEntries that a follower receives after a partition heals.
@@ -131,7 +82,7 @@ fn append_entries_question(name: Name, rng: &mut Generator) -> Option<Question> 
     let mut scenario = Scenario::new(5);
     scenario.run_elections(3 + rng.below(4), rng);
     let (leader, follower) = random_pair(&scenario, rng)?;
-    if !scenario.cluster.is_leader(leader) {
+    if !scenario.cluster.is_leader(leader) || !scenario.scene().is_varied() {
         return None;
     }
     scenario.connect(scenario.cluster.members());
@@ -145,7 +96,17 @@ fn append_entries_question(name: Name, rng: &mut Generator) -> Option<Question> 
         let arrived = Event::Delivered(pattern(Kind::AppendEntries, leader, follower));
         snapshot.lines.extend([wait_for(arrived), wait_for_sent(Kind::AppendEntries, leader, follower)]);
     }
-    let wrong_answers = mistaken_append_outcomes(handled)?;
+    let mut wrong_answers = mistaken_append_outcomes(handled)?;
+    let accepts = is_accepted(handled);
+    if !name.seed.allows(accepts) {
+        return None;
+    }
+    if accepts && name.seed.version() >= 3 {
+        let (log, commit) = (terms(&handled.before), handled.before.commit_index());
+        (!terms(&handled.after).starts_with(&log)).then_some(())?;
+        wrong_answers
+            .push((Misconception::ConflictIsRefused, Outcome::Appends { accepts: false, log, commit }));
+    }
     build_question(name, &snapshot, handled, false, wrong_answers, rng)
 }
 
@@ -187,8 +148,17 @@ fn late_append_question(name: Name, rng: &mut Generator) -> Option<Question> {
     scenario.cluster.record_inbox(follower);
     scenario.cluster.deliver(copied);
     let handled = scenario.cluster.inbox().first()?;
+    // The leader has replicated its log by now, so the logs are rarely varied.
+    let suits = if name.seed.version() >= 3 { snapshot.scene().fits() } else { snapshot.scene().is_varied() };
+    if !suits || !name.seed.allows(is_accepted(handled)) {
+        return None;
+    }
     let wrong_answers = mistaken_append_outcomes(handled)?;
     build_question(name, &snapshot, handled, true, wrong_answers, rng)
+}
+
+fn is_accepted(handled: &HandledMessage) -> bool {
+    matches!(outcome(handled), Some(Outcome::Appends { accepts: true, .. }))
 }
 
 /// Returns the outcome of an AppendEntries under each relevant misconception about Figure 2, or `None` if
@@ -245,7 +215,7 @@ fn mistaken_append_outcomes(handled: &HandledMessage) -> Option<Vec<(Misconcepti
 /// Builds the question about how a server handles a message, with script lines that deliver it and check the
 /// outcome. `snapshot` is the cluster before the delivery, and `late` marks a delayed duplicate. Returns
 /// `None` if the state is unsuitable.
-fn build_question(
+pub(super) fn build_question(
     name: Name,
     snapshot: &Scenario,
     handled: &HandledMessage,
@@ -254,9 +224,6 @@ fn build_question(
     rng: &mut Generator,
 ) -> Option<Question> {
     let scene = snapshot.scene();
-    if !scene.is_varied() {
-        return None;
-    }
     let Message { from, to, ref body, .. } = handled.message;
     let kind = body.kind();
     let mut lines = Vec::new();
@@ -298,8 +265,8 @@ pub(super) fn from_trace(
     )
 }
 
-/// Returns additional outcomes to offer as wrong options. For most messages in a trace, the misconceptions
-/// alone yield too few.
+/// Returns additional outcomes to offer as wrong options. The misconceptions alone often yield too few, or
+/// only options with the right reply.
 fn extra_wrong_outcomes(handled: &HandledMessage, right: &Outcome) -> Vec<Outcome> {
     let (before, message) = (&handled.before, &handled.message);
     match right {
@@ -333,7 +300,9 @@ fn assemble_question(
 ) -> Option<Question> {
     let (to, right) = (handled.message.to, outcome(handled)?);
     let mut outcomes = vec![right.clone()];
-    let others = if lines.is_empty() { extra_wrong_outcomes(handled, &right) } else { Vec::new() };
+    let has_log = handled.before.log().last_index() > Index::ZERO;
+    let needs_more = lines.is_empty() || name.seed.version() >= 3 && has_log;
+    let others = if needs_more { extra_wrong_outcomes(handled, &right) } else { Vec::new() };
     for outcome in wrong_answers.iter().map(|(_, outcome)| outcome).chain(&others) {
         if !outcomes.contains(outcome) {
             outcomes.push(outcome.clone());
@@ -384,6 +353,9 @@ fn refusals_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let mut scene = scenario.scene();
     let right = count_rejections(&scenario.cluster, leader, follower)?;
     if !scene.is_varied() || right < if backtracking == Backtracking::OneByOne { 2 } else { 1 } {
+        return None;
+    }
+    if !name.seed.allows(right == 1) {
         return None;
     }
     let other =
@@ -444,7 +416,7 @@ fn reelect_with(cluster: &Cluster, strategy: Backtracking, leader: ServerId, fol
 }
 
 /// Picks two random servers. Returns `None` if they are the same.
-fn random_pair(scenario: &Scenario, rng: &mut Generator) -> Option<(ServerId, ServerId)> {
+pub(super) fn random_pair(scenario: &Scenario, rng: &mut Generator) -> Option<(ServerId, ServerId)> {
     let (one, other) =
         (random_server(scenario.cluster.members(), rng)?, random_server(scenario.cluster.members(), rng)?);
     (one != other).then_some((one, other))
@@ -454,7 +426,7 @@ fn terms(raft: &Raft) -> Vec<Term> {
     raft.log().iter_from(Index(1)).map(|(_, entry)| entry.term).collect()
 }
 
-fn vote_outcome(grants: bool, term: Term, vote: Option<ServerId>) -> Outcome {
+pub(super) fn vote_outcome(grants: bool, term: Term, vote: Option<ServerId>) -> Outcome {
     Outcome::Votes { grants, term, vote }
 }
 
@@ -483,6 +455,6 @@ fn wait_for(event: Event) -> Line {
     step(Step::Wait(Wait::For { event, within: DEFAULT_WAIT_TIMEOUT }))
 }
 
-fn wait_for_sent(kind: Kind, from: ServerId, to: ServerId) -> Line {
+pub(super) fn wait_for_sent(kind: Kind, from: ServerId, to: ServerId) -> Line {
     wait_for(Event::Sent(pattern(kind, from, to)))
 }

@@ -93,6 +93,12 @@ pub enum Misconception {
     LaterCandidateWins,
     /// Two candidates always cause a split vote.
     VotesAlwaysSplit,
+    /// A server can vote for two candidates in one term.
+    VotesTwice,
+    /// A server that denies a vote clears its votedFor.
+    RefusalClearsVote,
+    /// A follower rejects an AppendEntries whose new entries conflict with its own.
+    ConflictIsRefused,
 }
 
 impl Misconception {
@@ -143,6 +149,9 @@ impl Misconception {
         (Misconception::FirstTimeoutWins, "first-timeout-wins"),
         (Misconception::LaterCandidateWins, "later-candidate-wins"),
         (Misconception::VotesAlwaysSplit, "votes-always-split"),
+        (Misconception::VotesTwice, "votes-twice"),
+        (Misconception::RefusalClearsVote, "refusal-clears-vote"),
+        (Misconception::ConflictIsRefused, "conflict-is-refused"),
     ];
 
     /// Returns all misconceptions.

@@ -92,6 +92,13 @@ impl Story {
         self.record(StoryEvent::Takes { leader, term, command });
     }
 
+    /// Proposes an earlier command again, as a client does that has received no reply.
+    pub(super) fn retry(&mut self, leader: ServerId, command: String) {
+        self.scenario.submit(leader, command.clone());
+        let term = self.scenario.term(leader);
+        self.record(StoryEvent::Takes { leader, term, command });
+    }
+
     /// Partitions the network into `side` and the rest. Returns `false` if nothing changes.
     pub(super) fn partition(&mut self, side: ServerSet) -> bool {
         let other = self.scenario.cluster.members().iter().filter(|server| !side.contains(*server)).collect();

@@ -133,7 +133,7 @@ fn single_log_question(name: Name, rng: &mut Generator) -> Option<Question> {
         ),
         (Misconception::AnyTerms, answer_where(&|_| true)),
     ];
-    if flaws.is_empty() || flaws.len() == options.len() {
+    if flaws.is_empty() || flaws.len() == options.len() || !name.seed.allows(flaws.len() == 1) {
         return None;
     }
     let (prompt, answers) = (Prompt::Possible(Possible { leader: None, flaws }), Answers::All(options));
@@ -235,6 +235,9 @@ fn coexisting_logs_question(name: Name, rng: &mut Generator) -> Option<Question>
     }
     let is_shown = |log: &[Term]| shown.iter().any(|server| server.log == log);
     let real: Vec<&ServerInScene> = hidden.iter().filter(|server| !is_shown(&server.log)).collect();
+    if name.level == Level::Hard && !name.seed.allows(real.len() == 1) {
+        return None;
+    }
     let mut flaws = Vec::new();
     let mut options = Vec::new();
     for position in 0..OPTION_COUNT {

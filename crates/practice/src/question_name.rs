@@ -122,7 +122,7 @@ impl Level {
 
 impl Seed {
     /// Newest version of the question generator. Versions start at 1.
-    pub const VERSION: u64 = 2;
+    pub const VERSION: u64 = 3;
 
     /// Number of seeds per version, large enough that an exam's seed cannot be found by brute force.
     const SEEDS_PER_VERSION: u64 = 100_000_000_000_000;
@@ -147,17 +147,39 @@ impl Seed {
         self.0 / Seed::SEEDS_PER_VERSION + 1
     }
 
-    /// Derives an independent seed in the newest generator version's range for each `number`, for example for
-    /// the questions of an exam.
+    /// Returns which of `count` variants of a question the seed selects, or `None` before version 3. The seed
+    /// selects it once for all attempts, because some variants are much rarer than others.
+    pub(super) fn variant(self, purpose: &str, count: u64) -> Option<u64> {
+        (self.version() >= 3).then(|| self.rng(purpose, 0).below(count))
+    }
+
+    /// Returns whether a question that has or lacks some outcome may be used. From version 3 on, half of the
+    /// seeds require the outcome, and the others exclude it.
+    pub(super) fn allows(self, has_outcome: bool) -> bool {
+        self.variant("outcome", 2).is_none_or(|variant| (variant == 0) == has_outcome)
+    }
+
+    /// Derives an independent seed for each `number`, for example for the questions of an exam. It has this
+    /// seed's generator version, but at least version 2, so that a seed keeps its exam in later releases.
     #[must_use]
     pub fn derive(self, number: u64) -> Seed {
-        Seed::draw(&mut self.rng("exam", number))
+        Seed::draw_in(self.version().max(2), &mut self.rng("exam", number))
     }
 
     /// Returns a random seed for the newest generator version, which generates the widest variety of states.
     #[must_use]
     pub fn draw(rng: &mut Generator) -> Seed {
-        Seed(Seed::LIMIT - Seed::SEEDS_PER_VERSION + rng.below(Seed::SEEDS_PER_VERSION))
+        Seed::draw_in(Seed::VERSION, rng)
+    }
+
+    /// Maps a random number to a seed for the newest generator version.
+    #[must_use]
+    pub fn newest(random: u64) -> Seed {
+        Seed(Seed::LIMIT - Seed::SEEDS_PER_VERSION + random % Seed::SEEDS_PER_VERSION)
+    }
+
+    fn draw_in(version: u64, rng: &mut Generator) -> Seed {
+        Seed((version - 1) * Seed::SEEDS_PER_VERSION + rng.below(Seed::SEEDS_PER_VERSION))
     }
 
     /// Returns an independent random number generator for each `purpose` and `number`.

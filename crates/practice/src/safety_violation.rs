@@ -126,8 +126,13 @@ fn changed_rule_question(name: Name, rng: &mut Generator) -> Option<Question> {
             story
         }
         Change::VoteForAnyLog | Change::VoteForLongerLog => {
-            let isolated_commands = if change == Change::VoteForAnyLog { 0 } else { 2 + rng.below(2) };
-            outdated_leader_story(&mut story, isolated_commands, violates, rng)?;
+            let isolated = if change == Change::VoteForAnyLog { 0 } else { 2 + rng.below(2) };
+            outdated_leader_story(&mut story, (isolated, committed_commands(name)), violates, rng)?;
+            story
+        }
+        // Random stories vary more than the others, so they would fill an exam that avoids repeats.
+        Change::StepBackSlowly if name.seed.version() >= 3 => {
+            outdated_leader_story(&mut story, (1, committed_commands(name)), false, rng)?;
             story
         }
         Change::TakeAnyEntries => {
@@ -143,6 +148,11 @@ fn changed_rule_question(name: Name, rng: &mut Generator) -> Option<Question> {
         return None;
     }
     build_question(name, story, |violation| Prompt::Changed(change, violation))
+}
+
+/// Returns the number of commands that the majority commits in [`outdated_leader_story`].
+fn committed_commands(name: Name) -> u64 {
+    1 + name.seed.variant("commands", 3).filter(|_| name.level == Level::Easy).unwrap_or(0)
 }
 
 /// Returns the lost state of a question of the kind [`Kind::Lost`].
@@ -165,8 +175,10 @@ fn lost_state_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let lost_state = lost_state(name)?;
     let violates = lost_state != Forgotten::CommitIndex && !avoids_violation(name);
     let story = match lost_state {
-        Forgotten::CommitIndex => random_story(Story::new(3), Some(lost_state), 6, rng)?,
-        Forgotten::LastEntry | Forgotten::Vote => lost_state_story(lost_state, violates, rng)?,
+        Forgotten::CommitIndex if name.seed.version() < 3 => {
+            random_story(Story::new(3), Some(lost_state), 6, rng)?
+        }
+        _ => lost_state_story(lost_state, violates, rng)?,
     };
     if violates != story.scenario.cluster.may_violate_safety() {
         return None;
@@ -178,7 +190,9 @@ fn lost_state_question(name: Name, rng: &mut Generator) -> Option<Question> {
 /// state could cause one. Without such questions, the change or loss alone would reveal the answer. Always
 /// `false` for easy questions and in generator version 1.
 fn avoids_violation(name: Name) -> bool {
-    name.level != Level::Easy && name.seed.version() > 1 && name.seed.rng("spared", 0).below(3) == 0
+    // A chapter's quiz asks only about the lost vote, which has two outcomes.
+    let one_in = if name.kind == Kind::Lost && name.seed.version() >= 3 { 2 } else { 3 };
+    name.level != Level::Easy && name.seed.version() > 1 && name.seed.rng("spared", 0).below(one_in) == 0
 }
 
 fn choose<T: Copy>(all: &[T], rng: &mut Generator) -> Option<T> {
@@ -258,11 +272,11 @@ fn figure_8_story(story: &mut Story, violates: bool, rng: &mut Generator) -> Opt
 }
 
 /// Appends events to `story` in which a partitioned leader accepts `isolated_commands` commands while the
-/// majority commits one, and is then elected again. If `violates` is `false`, an up-to-date server is elected
+/// majority commits `committed_commands`, and is then elected again. If `violates` is `false`, an up-to-date server is elected
 /// instead. Returns `None` if an election or partition fails.
 fn outdated_leader_story(
     story: &mut Story,
-    isolated_commands: u64,
+    (isolated_commands, committed_commands): (u64, u64),
     violates: bool,
     rng: &mut Generator,
 ) -> Option<()> {
@@ -273,7 +287,7 @@ fn outdated_leader_story(
     story.partition(roles.group(&[0, 1]));
     (0..isolated_commands).for_each(|_| story.propose(first));
     let succeeded = story.elect(next);
-    story.propose(next);
+    (0..committed_commands).for_each(|_| story.propose(next));
     let (side, last) = if violates { (&[0, 1, 3][..], first) } else { (&[1, 2, 3, 4][..], roles.server(3)?) };
     (succeeded && story.partition(roles.group(side)) && story.elect(last)).then_some(())
 }
@@ -299,8 +313,8 @@ fn mismatched_logs_story(story: &mut Story, violates: bool, rng: &mut Generator)
 }
 
 /// Builds a sequence of events in which one of three servers loses state that the other two rely on. If
-/// `violates` is `false`, a different server loses its state, and no safety property is violated. Returns
-/// `None` if a step fails.
+/// `violates` is `false`, the state is commitIndex or a different server loses it, and no safety property is
+/// violated. Returns `None` if a step fails.
 fn lost_state_story(lost_state: Forgotten, violates: bool, rng: &mut Generator) -> Option<Story> {
     let mut story = Story::new(3);
     let roles = Roles::shuffled(&story, rng);
@@ -315,13 +329,16 @@ fn lost_state_story(lost_state: Forgotten, violates: bool, rng: &mut Generator) 
     if leads && lost_state == Forgotten::Vote || !leads && !story.elect(first) {
         return None;
     }
-    if lost_state == Forgotten::LastEntry {
+    if lost_state != Forgotten::Vote {
         story.propose(first);
     }
     let succeeded = story.partition(roles.group(&[1, 2]));
-    story.lose_state(if violates { second } else { last }, lost_state)?;
+    story.lose_state(
+        if violates || lost_state == Forgotten::CommitIndex { second } else { last },
+        lost_state,
+    )?;
     // The third server cannot win without the committed entry.
-    let next = if lost_state == Forgotten::LastEntry && !violates { second } else { last };
+    let next = if lost_state != Forgotten::Vote && !violates { second } else { last };
     (succeeded && story.elect(next)).then_some(story)
 }
 

@@ -172,12 +172,18 @@ impl Scenario {
     /// Proposes a new, unique command to `leader`.
     pub(super) fn propose(&mut self, leader: ServerId) {
         let command = self.next_command();
-        if self.cluster.propose(leader, &command) {
-            self.command_count += 1;
+        self.command_count += usize::from(self.submit(leader, command));
+    }
+
+    /// Proposes `command` to `leader`, and returns whether it was accepted.
+    pub(super) fn submit(&mut self, leader: ServerId, command: String) -> bool {
+        let is_accepted = self.cluster.propose(leader, &command);
+        if is_accepted {
             let entry = self.cluster.disk(leader).map(|disk| disk.log().last()).unwrap_or_default();
             self.proposed.push((entry, command.clone()));
             self.lines.extend([act(Action::Propose { server: leader, command }), wait(self.step_delay)]);
         }
+        is_accepted
     }
 
     /// Fires a server's timer once.

@@ -88,14 +88,18 @@ impl Scene {
         self.servers.iter().filter(|server| predicate(server)).map(|server| server.id).collect()
     }
 
-    /// Returns whether this snapshot suits a question: every log has 2 to `MAX_LOG_LEN` entries, and not all
-    /// end in the same term.
+    /// Returns whether every log has 2 to `MAX_LOG_LEN` entries.
+    pub(super) fn fits(&self) -> bool {
+        self.servers.iter().all(|server| (2..=Scene::MAX_LOG_LEN).contains(&server.log.len()))
+    }
+
+    /// Returns whether this snapshot suits a question: it [fits](Scene::fits), and not all logs end in the same
+    /// term.
     pub(super) fn is_varied(&self) -> bool {
-        let lengths = 2..=Scene::MAX_LOG_LEN;
         let mut last_terms: Vec<Term> = self.servers.iter().map(|server| server.last().term).collect();
         last_terms.sort_unstable();
         last_terms.dedup();
-        last_terms.len() > 1 && self.servers.iter().all(|server| lengths.contains(&server.log.len()))
+        last_terms.len() > 1 && self.fits()
     }
 
     /// Assigns a unique command to each distinct entry. Entries with the same index and term share a command.

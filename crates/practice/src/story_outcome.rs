@@ -183,11 +183,15 @@ fn next_leader_question(name: Name, rng: &mut Generator) -> Option<Question> {
     }
     (0..=rng.below(2)).for_each(|_| scenario.propose(leader));
     scenario.connect(members.iter().filter(|server| *server != rejoining).collect());
-    if rng.below(2) == 0 {
+    // The rejoining server wins if only a minority gets entries that it lacks.
+    let wins = name.seed.variant("wins", 2) == Some(0);
+    if rng.below(2) == 0 && !wins {
         scenario.propose(leader);
     }
-    let behind = random_server(members, rng).filter(|server| *server != leader && servers == 5);
-    if let Some(behind) = behind {
+    let other = random_server(members, rng).filter(|server| *server != leader && servers == 5);
+    if wins {
+        scenario.connect([leader].into_iter().chain(other.filter(|other| *other != rejoining)).collect());
+    } else if let Some(behind) = other {
         scenario.connect(members.iter().filter(|server| ![rejoining, behind].contains(server)).collect());
     }
     (0..=rng.below(2)).for_each(|_| scenario.propose(leader));
@@ -204,37 +208,27 @@ fn next_leader_question(name: Name, rng: &mut Generator) -> Option<Question> {
     next.connect(members);
     next.cluster.time_out(rejoining);
     next.lines.extend([act(Action::Timeout { server: rejoining }), wait(Micros::from_millis(60))]);
-    if next.cluster.is_leader(rejoining) || members.iter().any(|server| next.term(server) != high) {
+    if next.cluster.is_leader(rejoining) != wins || members.iter().any(|server| next.term(server) != high) {
         return None;
     }
-    let campaigns = members.iter().map(|server| {
-        let mut cluster = next.cluster.clone();
-        (
-            server,
-            cluster.campaign(server),
-            cluster.raft(server).map(raftglass_raft::Raft::term).unwrap_or_default(),
-        )
-    });
-    let won: Vec<_> = campaigns.filter(|(_, election, _)| election.won).collect();
-    let (first, election, term) = *won.iter().min_by_key(|(_, election, term)| (*term, election.attempts))?;
-    let winners: ServerSet = won.iter().map(|(server, _, _)| *server).collect();
-    // The answer must not depend on whether the old leader's last messages bring a follower up to date.
-    let by_logs = scene.votes().into_iter().filter(|(_, votes)| votes.len() >= scene.majority());
-    if !by_logs.map(|(server, _)| server).eq(winners.iter()) {
-        return None;
-    }
-    next.lines.extend(timeouts(first, election.attempts));
+    let only = |server: ServerId| [server].into_iter().collect::<ServerSet>();
+    let (first, right, mistake) = if wins {
+        let newest = scene.server(leader)?.last();
+        let newest = scene.servers_where(|server| server.last() == newest);
+        (rejoining, (only(rejoining), high), (Misconception::NewestLog, (newest, high.next())))
+    } else {
+        let (first, right) = elect_earliest(&mut next, &scene)?;
+        (first, right, (Misconception::HighestTerm, (only(rejoining), high)))
+    };
     next.lines.extend([
         expect(first, Fact::Is(ServerStatus::Leader)),
-        expect(first, Fact::Number(Number::Term, Comparison::exactly(term.0))),
+        expect(first, Fact::Number(Number::Term, Comparison::exactly(right.1.0))),
     ]);
-    let only = |server: ServerId| [server].into_iter().collect::<ServerSet>();
     let wrong_answers = [
-        (Misconception::HighestTerm, (only(rejoining), high)),
+        mistake,
         (Misconception::LeaderStays, (only(leader), old)),
-        (Misconception::TermIsForgotten, (winners, old.next())),
+        (Misconception::TermIsForgotten, (right.0, old.next())),
     ];
-    let right = (winners, term);
     let mut choices = vec![right];
     // No listed misconception leads to the last option, in which any server can win.
     for answer in wrong_answers.iter().map(|(_, answer)| *answer).chain([(members, high.next())]) {
@@ -257,4 +251,27 @@ fn next_leader_question(name: Name, rng: &mut Generator) -> Option<Question> {
     let prompt = Prompt::Story(AfterStory::NextLeader { leader, back: rejoining, term: high });
     Question { name, scene, story: Vec::new(), asked: prompt, answers, mistakes, before: scenario.lines }
         .validated()
+}
+
+/// Appends the earliest possible election to the script of `next`. Returns its winner, then all servers that can
+/// win and the election's term. Returns `None` if the logs in `scene` do not determine them.
+fn elect_earliest(next: &mut Scenario, scene: &Scene) -> Option<(ServerId, (ServerSet, Term))> {
+    let campaigns = next.cluster.members().iter().map(|server| {
+        let mut cluster = next.cluster.clone();
+        (
+            server,
+            cluster.campaign(server),
+            cluster.raft(server).map(raftglass_raft::Raft::term).unwrap_or_default(),
+        )
+    });
+    let won: Vec<_> = campaigns.filter(|(_, election, _)| election.won).collect();
+    let (first, election, term) = *won.iter().min_by_key(|(_, election, term)| (*term, election.attempts))?;
+    let winners: ServerSet = won.iter().map(|(server, _, _)| *server).collect();
+    // The answer must not depend on whether the old leader's last messages bring a follower up to date.
+    let by_logs = scene.votes().into_iter().filter(|(_, votes)| votes.len() >= scene.majority());
+    if !by_logs.map(|(server, _)| server).eq(winners.iter()) {
+        return None;
+    }
+    next.lines.extend(timeouts(first, election.attempts));
+    Some((first, (winners, term)))
 }

@@ -67,6 +67,13 @@ pub(super) fn generate(name: Name, rng: &mut Generator) -> Option<Question> {
     if !(1..OPTION_COUNT).contains(&right) {
         return None;
     }
+    // Most servers can win. The first such statement is true for half of the seeds or, if there are two, a third.
+    let wins =
+        evaluated.iter().find(|(stated, _)| matches!(stated.statement, Statement::Wins { .. }))?.0.holds;
+    let variants = if name.level == Level::Medium { 2 } else { 3 };
+    if name.seed.variant("wins", variants).is_some_and(|variant| (variant == 0) != wins) {
+        return None;
+    }
     let misconceptions = [
         Misconception::LongerLog,
         Misconception::StoredIsCommitted,

@@ -8,6 +8,7 @@ mod election_winners_exhaustive;
 mod examples;
 mod explanations;
 mod json_solver;
+mod outcomes;
 mod questions;
 mod reference_solver;
 mod scene_helpers;

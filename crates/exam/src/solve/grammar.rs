@@ -233,6 +233,7 @@ const FACTS: &[&str] = &[
     "a new leader appends nothing by itself no no - op | 新领导者不会自行追加条目 没有空操作",
     // The cluster
     "[there are] #size servers | 共有 #size 台服务器",
+    "(all logs are empty|所有日志都是空的) !noLogs",
     "these are the logs of #shown servers | 这是三台服务器的日志 !shown=3",
     "each number in a log is the term of an entry from index 1 on | 日志中的每个数字是一个条目的任期 从索引 1 开始",
     "the log may come from any run of a cluster of any size with any faults that raft survives",

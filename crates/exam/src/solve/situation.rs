@@ -130,6 +130,7 @@ pub(super) fn apply(parsed: &mut ParsedQuestion<'_>, conditions: &Conditions) {
     }
     conditions.mark_used("if");
     conditions.accept("running", |_| down.is_empty() && scene.servers.iter().all(|server| server.up));
+    conditions.accept("noLogs", |_| scene.servers.iter().all(|server| server.log.is_empty()));
     conditions.accept("cutOff", |_| conditions.mark_used("reconnected"));
     conditions.accept_value("shown", scene.servers.len() as u64);
     conditions.accept("confirmed", |values| is_all_confirmed(scene, values));

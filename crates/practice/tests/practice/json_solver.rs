@@ -1,12 +1,17 @@
 //! Tests that the solver for JSON questions agrees with the questions' authors and with the generator.
 
-use super::questions::questions;
+use super::questions::{questions, with_seeds};
 use raftglass_exam::{Solved, json, solve};
-use raftglass_practice::Kind;
+use raftglass_practice::{Kind, Question, Seed};
 use raftglass_text::{Language, set_language};
 
 /// Questions from university exams, each with an answer that was worked out by hand.
 const REFERENCE: &str = include_str!("reference.jsonl");
+
+/// Returns `count` questions of the first generator version, and as many of the newest.
+fn oldest_and_newest(kind: Kind, count: u64) -> impl Iterator<Item = Question> {
+    with_seeds(kind, (0..count).filter_map(Seed::new).chain((0..count).map(Seed::newest)))
+}
 
 fn solved(text: &str) -> Vec<Solved> {
     let all = solve(text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -100,7 +105,7 @@ fn reports_wrong_answer_in_file() {
 #[test]
 fn solves_generated_questions_correctly() {
     for kind in Kind::ALL {
-        for question in questions(*kind).take(24) {
+        for question in oldest_and_newest(*kind, 24) {
             let written = json(&question);
             let asked = written.replace(",\"right\":true", "").replace(",\"right\":false", "");
             let (with, without) = (&solved(&written)[0], &solved(&asked)[0]);
@@ -120,7 +125,7 @@ fn solves_generated_questions_correctly() {
 fn solves_questions_generated_in_chinese() {
     set_language(Language::Chinese.catalogue());
     for kind in Kind::ALL {
-        for question in questions(*kind).take(12) {
+        for question in oldest_and_newest(*kind, 12) {
             assert_eq!(solved(&json(&question))[0].wrong, None);
         }
     }

@@ -23,17 +23,19 @@ fn count(kind: Kind) -> u64 {
     if matches!(kind, Kind::Rule | Kind::Lost) { (count / 20).max(DEFAULT_COUNT) } else { count }
 }
 
-/// Returns questions of a kind, cycling through the levels, from generator version 1 and, where it differs,
-/// from the newest version.
+/// Returns questions of a kind, cycling through the levels, from the newest generator version, from version 1 and,
+/// where it differs, from version 2.
 pub fn questions(kind: Kind) -> impl Iterator<Item = Question> {
     let seed = |number| Seed::new(number).expect("a seed");
     let changed = matches!(kind, Kind::Rule | Kind::Lost | Kind::Applied | Kind::Statements);
-    let newest = (0..if changed { count(kind) / 2 } else { 0 }).map(move |number| seed(number).derive(0));
-    (0..count(kind))
-        .map(seed)
-        .chain(newest)
-        .zip(Level::ALL.into_iter().cycle())
-        .map(move |(seed, level)| Name { kind, level, seed }.question())
+    let newest = (0..count(kind)).map(Seed::newest);
+    let second = (0..if changed { count(kind) / 2 } else { 0 }).map(move |number| seed(number).derive(0));
+    with_seeds(kind, (0..count(kind)).map(seed).chain(second).chain(newest))
+}
+
+/// Returns the question of each seed, cycling through the levels.
+pub fn with_seeds(kind: Kind, seeds: impl Iterator<Item = Seed>) -> impl Iterator<Item = Question> {
+    seeds.zip(Level::ALL.into_iter().cycle()).map(move |(seed, level)| Name { kind, level, seed }.question())
 }
 
 fn run(script: &Script) -> World {
@@ -276,6 +278,11 @@ fn message_questions_are_valid() {
             WholeTermAtOnce,
             SuccessCounts,
             StartsAtFollowersEnd,
+            NeverDeletes,
+            OldLeaderIsObeyed,
+            VotesTwice,
+            RefusalClearsVote,
+            ConflictIsRefused,
         ],
     );
 }

@@ -40,6 +40,9 @@ pub fn answer(question: &Question) -> Option<Answer> {
             chosen(&|claim| matches!(claim, Claim::Outcome(other) if *other == outcome))
         }
         Prompt::Refusals(refusals) => Some(Answer::Number(count_rejections(scene, refusals))),
+        Prompt::Story(AfterStory::NextLeader { back, term, .. }) if wins(scene, *back, None) => {
+            chosen(&|claim| *claim == Claim::Leads { servers: [*back].into_iter().collect(), term: *term })
+        }
         Prompt::Story(AfterStory::NextLeader { term, .. }) => {
             let winners: ServerSet =
                 scene.servers.iter().map(|server| server.id).filter(|id| wins(scene, *id, None)).collect();

@@ -25,7 +25,7 @@ pub fn check_sheet(questions: &[Question], source: &str) {
 /// Solves a question from its table and text alone, and compares the result with the key.
 fn check_answer_follows_from_text(question: &Question, source: &str) {
     let text = format!("{} {}", text::assumed(question), text::prompt(question));
-    for fact in facts(&question.asked) {
+    for fact in facts(question) {
         assert!(text.contains(&fact), "{source} lacks “{fact}”: {text}");
     }
     let printed = Question { scene: scene_in_table(question), ..question.clone() };
@@ -48,10 +48,13 @@ fn check_answer_follows_from_text(question: &Question, source: &str) {
 }
 
 /// Returns the phrases that state the numbers which the reference solver takes from a prompt.
-fn facts(prompt: &Prompt) -> Vec<String> {
-    match prompt {
+fn facts(question: &Question) -> Vec<String> {
+    match &question.asked {
         Prompt::Committed(Committed { term, known: Some(known), .. }) => {
             vec![format!("leader of term {term}."), format!("commitIndex was {known}.")]
+        }
+        Prompt::Message(incoming) if question.is_vote_without_logs() => {
+            vec![format!("with term {}.", incoming.message.term), "All logs are empty.".to_owned()]
         }
         Prompt::Message(incoming) => {
             let arguments = match &incoming.message.body {
@@ -148,7 +151,10 @@ fn seeds() -> impl Iterator<Item = u64> {
     let asked = env::var("RAFTGLASS_PRACTICE_SEEDS").ok();
     let count =
         asked.map_or(19, |count| count.parse::<u64>().expect("RAFTGLASS_PRACTICE_SEEDS is a number") / 10);
-    [142_014_726_911_735].into_iter().chain(0..count)
+    [142_014_726_911_735]
+        .into_iter()
+        .chain(0..count)
+        .chain((0..count / 2).map(|number| Seed::newest(number).number()))
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn digest_line(kind: Kind, level: Level, seed: u64) -> String {
 
 #[test]
 fn questions_stay_the_same() {
-    let seeds = [71, 48_392_017_465_512, 148_392_017_465_512];
+    let seeds = [71, 48_392_017_465_512, 148_392_017_465_512, 248_392_017_465_512];
     let all = Kind::ALL
         .iter()
         .flat_map(|kind| Level::ALL.map(|level| seeds.map(|seed| digest_line(*kind, level, seed))));
@@ -47,7 +47,7 @@ fn released_questions_stay_the_same() {
 #[test]
 fn exams_stay_the_same() {
     let mut all = String::new();
-    for seed in [7, 148_392_017_465_512] {
+    for seed in [7, 148_392_017_465_512, 248_392_017_465_512] {
         let exam = Exam { versions: 2, ..Exam::new(Seed::new(seed).expect("a seed")) };
         for question in (0..exam.versions).flat_map(|version| exam.version(version)) {
             all += &format!("{seed}: {} {:016x}\n", question.name, digest(&question));

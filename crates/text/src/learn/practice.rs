@@ -90,6 +90,12 @@ pub fn prompt(question: &Question) -> String {
             t!("These are the logs of three servers. Which of the following can a fourth one have at the same moment?")
                 .to_owned()
         }
+        Prompt::Message(IncomingMessage { message, .. }) if question.is_vote_without_logs() => t!(
+            "{to} receives a RequestVote from {from} with term {term}. What does {to} do?",
+            to = message.to,
+            from = message.from,
+            term = message.term
+        ),
         Prompt::Message(arrives) => arriving_message(arrives),
         Prompt::Refusals(Refusals { leader, follower, next_index, .. }) => t!(
             "{leader} has just been elected. Its nextIndex for {follower} is {next_index}. How many of its AppendEntries does {follower} refuse before it accepts one?",
@@ -122,7 +128,18 @@ pub fn prompt(question: &Question) -> String {
 
 /// Returns the events that an exam question narrates, such as elections and crashes, as one sentence each.
 pub fn story(question: &Question) -> Vec<String> {
-    question.story.iter().map(story_step).collect()
+    let retry = question.retry();
+    let step = |(position, event): (usize, &StoryEvent)| match event {
+        StoryEvent::Takes { leader, command, .. } if Some(position) == retry => {
+            t!(
+                "The client has no reply and sends command {command} again. {leader} appends it.",
+                command,
+                leader
+            )
+        }
+        _ => story_step(event),
+    };
+    question.story.iter().enumerate().map(step).collect()
 }
 
 fn story_step(event: &StoryEvent) -> String {

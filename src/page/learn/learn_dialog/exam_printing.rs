@@ -22,8 +22,8 @@ pub struct PrintableExam {
 
 impl Default for PrintableExam {
     fn default() -> PrintableExam {
-        let seed = browser::random::seed().and_then(|number_field| Seed::new(number_field % Seed::LIMIT));
-        PrintableExam { exam: Exam::new(seed.unwrap_or_default()), repeats: false }
+        let seed = Seed::newest(browser::random::seed().unwrap_or_default());
+        PrintableExam { exam: Exam::new(seed), repeats: false }
     }
 }
 

@@ -24,7 +24,7 @@ pub fn buttons(trace: &Rc<Trace>, started: bool, on: &Callback<Msg>) -> Html {
     });
     let (trace, on) = (trace.clone(), on.clone());
     let on_start = move |_: MouseEvent| {
-        let seed = browser::random::seed().and_then(|number| Seed::new(number % Seed::LIMIT));
+        let seed = browser::random::seed().map(Seed::newest);
         match next_trace_question(
             random_questions(&trace, seed.unwrap_or_default()),
             Series::default(),

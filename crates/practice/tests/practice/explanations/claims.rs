@@ -90,6 +90,11 @@ fn gets_vote(run: &Run, candidate: ServerId, voter: ServerId) -> Option<bool> {
     Some(run.votes(candidate)?.contains(voter))
 }
 
+fn keeps_vote(run: &Run, _: &Values) -> bool {
+    let (before, after) = run.receiver();
+    before.vote.is_some() && (before.term, before.vote) == (run.message().term, after.vote)
+}
+
 fn others_refuse(run: &Run, v: &Values) -> bool {
     let votes = run.possible_votes(v.server(0));
     votes.len() == v.number(1)
@@ -98,6 +103,12 @@ fn others_refuse(run: &Run, v: &Values) -> bool {
 
 const VOTES: &[Claim] = &[
     ("# votes for itself.", |run, v| gets_vote(run, v.server(0), v.server(0)) == Some(true)),
+    ("# votes for #: it is the first to ask in term #.", |run, v| {
+        gets_vote(run, v.server(1), v.server(0)) == Some(true)
+            && (run.receiver().0.term < v.term(2) || run.receiver().0.vote.is_none())
+    }),
+    ("You let it vote a second time.", keeps_vote),
+    ("You cleared its vote.", keeps_vote),
     ("# votes for #: *.", |run, v| gets_vote(run, v.server(1), v.server(0)) == Some(true)),
     ("# does not vote for #: its own log *.", |run, v| {
         gets_vote(run, v.server(1), v.server(0)) == Some(false)
@@ -229,6 +240,10 @@ fn adopts_term(run: &Run, v: &Values) -> bool {
     run.receiver().0.term < v.term(1) && run.end().server(v.server(0)).term == v.term(1)
 }
 
+fn deletes_entries(run: &Run, _: &Values) -> bool {
+    !run.receiver().1.log.starts_with(&run.receiver().0.log)
+}
+
 const MESSAGES: &[Claim] = &[
     ("The message is from term #, and # is already in term #.", |run, v| {
         (run.message().term, run.receiver().0.term) == (v.term(0), v.term(2)) && run.keeps_log()
@@ -254,9 +269,8 @@ const MESSAGES: &[Claim] = &[
         let (before, after) = run.receiver();
         before.log.len() >= v.number(1) && common_length(&before.log, &after.log) + 1 == v.number(1)
     }),
-    ("You kept entries that conflict with the leader's.", |run, _| {
-        !run.receiver().1.log.starts_with(&run.receiver().0.log)
-    }),
+    ("You kept entries that conflict with the leader's.", deletes_entries),
+    ("You refused because of the conflict.", deletes_entries),
     ("# has these entries already. Nothing conflicts, so it deletes nothing.", |run, _| {
         !run.append().1.is_empty() && run.keeps_log()
     }),
@@ -328,6 +342,15 @@ const STORIES: &[Claim] = &[
             && votes == run.possible_votes(v.server(2))
             && !run.is_majority(votes)
     }),
+    (
+        "All servers adopt term #, and # steps down. Only a minority has * than #, so # wins this term.",
+        |run, v| {
+            all_reach(run, v.term(0))
+                && run.start().server(v.server(1)).leads
+                && run.is_majority(run.possible_votes(v.server(3)))
+                && run.elected() == [(v.server(4), v.term(0))]
+        },
+    ),
     ("So the next leader needs a higher term.", |run, _| run.elected()[0].1 > run.messages[0].term),
     ("All servers are in term # by then. Nobody can win an older one.", |run, v| all_reach(run, v.term(0))),
     ("In term #, # gets only # of # votes.", |run, v| {
@@ -339,9 +362,24 @@ fn is_applied_again(run: &Run, _: &Values) -> bool {
     run.world.members().iter().any(|id| run.applications(id) > 1)
 }
 
+/// Returns whether the last leader has the first entry of a retried command, and whether each entry is committed.
+fn retry_outcome(run: &Run) -> (bool, [bool; 2]) {
+    let entries: [EntryId; 2] = run.counted_entries().try_into().expect("two entries");
+    (
+        !run.wins_without(run.end().leader().id, entries[0]),
+        entries.map(|entry| run.commit_frame(entry).is_some()),
+    )
+}
+
 const APPLICATIONS: &[Claim] = &[
     ("Command # is never committed, so no server applies it.", |run, v| {
         run.commit_frame(run.entry_of(v.0[0])).is_none()
+    }),
+    ("The new leader already has command #, and both entries are committed.", |run, _| {
+        retry_outcome(run) == (true, [true, true])
+    }),
+    ("The new leader lacks the first entry with command #, so only the second is committed.", |run, _| {
+        retry_outcome(run) == (false, [false, true])
     }),
     ("How often each server applies it: #.", |run, v| v.has_counts(0, |id| Some(run.applications(id)))),
     ("lastApplied is lost in a crash: *.", is_applied_again),
@@ -353,7 +391,7 @@ const APPLICATIONS: &[Claim] = &[
         run.world.members().iter().any(|id| run.applications(id) != 1)
     }),
     ("Not applied by #: cut off from the leader that committed it.", |run, v| {
-        let entry = run.counted_entry();
+        let entry = run.counted_entries()[0];
         let leader = run.commit_frame(entry).and_then(|frame| frame.committers(entry).iter().next());
         v.servers(0)
             .iter()

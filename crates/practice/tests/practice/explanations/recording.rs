@@ -176,15 +176,22 @@ impl<'a> Run<'a> {
         self.frames.iter().find(|frame| !frame.committers(entry).is_empty())
     }
 
-    /// Returns the entry whose applications the question counts.
-    pub fn counted_entry(&self) -> EntryId {
+    /// Returns the entries whose applications the question counts, oldest first.
+    pub fn counted_entries(&self) -> Vec<EntryId> {
         let Prompt::Applied(applied) = &self.question.asked else { panic!("no command is counted") };
-        self.entry_of(&applied.command)
+        self.commands
+            .iter()
+            .filter(|(command, _)| *command == applied.command)
+            .map(|(_, entry)| *entry)
+            .collect()
     }
 
     pub fn applications(&self, id: ServerId) -> usize {
-        let has_applied = |frame: &Frame| frame.committers(self.counted_entry()).contains(id);
-        self.frames.windows(2).filter(|pair| !has_applied(&pair[0]) && has_applied(&pair[1])).count()
+        let count = |entry| {
+            let has_applied = |frame: &Frame| frame.committers(entry).contains(id);
+            self.frames.windows(2).filter(|pair| !has_applied(&pair[0]) && has_applied(&pair[1])).count()
+        };
+        self.counted_entries().into_iter().map(count).sum()
     }
 
     /// Returns the message that the question is about.

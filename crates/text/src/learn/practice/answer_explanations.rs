@@ -19,6 +19,9 @@ pub fn reason(question: &Question) -> Sentence {
     if let (Prompt::Study, Some(number)) = (&question.asked, question.name.study()) {
         return super::user_study_quiz::reason(number);
     }
+    if let (Prompt::Applied(applied), Some(_)) = (&question.asked, question.retry()) {
+        return explain_retry(applied);
+    }
     let mut explanation = why(&question.asked, &question.scene, question.options());
     if let Prompt::Applied(applied) = &question.asked {
         explanation.sentence =
@@ -48,6 +51,15 @@ pub fn why(prompt: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
             );
             Sentence::new("§5.3", lost)
         }
+        Prompt::Story(AfterStory::NextLeader { leader, back, term }) if can_win(scene, *back) => {
+            let wins = t!(
+                "All servers adopt term {term}, and {leader} steps down. Only a minority has a more up-to-date log than {back}, so {back} wins this term.",
+                term,
+                leader,
+                back
+            );
+            Sentence::new("§5.1, §5.4.1", wins)
+        }
         Prompt::Story(AfterStory::NextLeader { leader, back: rejoining, term }) => {
             let stepped_down = t!(
                 "All servers adopt term {term}, and {leader} steps down. Most of them refuse {back} their votes, because it lacks entries that they have. So the next leader needs a higher term.",
@@ -67,6 +79,11 @@ pub fn why(prompt: &Prompt, scene: &Scene, options: &[Choice]) -> Sentence {
         Prompt::Forgotten(_, broken) => explain_violation(broken.as_ref(), t!("Figure 2"), true),
         Prompt::Applied(applied) => explain_apply_count(applied),
     }
+}
+
+/// Returns whether the logs let `server` get the votes of a majority.
+pub(super) fn can_win(scene: &Scene, server: ServerId) -> bool {
+    scene.votes().iter().any(|(candidate, votes)| *candidate == server && votes.len() >= scene.majority())
 }
 
 fn explain_election(Elected { candidate, votes }: &Elected, scene: &Scene) -> Sentence {
@@ -323,6 +340,10 @@ fn explain_vote_reply(
     let other = server.vote.filter(|voted_for| *voted_for != candidate && term == server.term);
     let (section, vote) = match other {
         Some(voted_for) => ("§5.2", refusal(to, candidate, VoteRefusal::AlreadyVoted { voted_for, term })),
+        None if mine.index == Index::ZERO && last_log == mine => (
+            "§5.2",
+            t!("{to} votes for {candidate}: it is the first to ask in term {term}.", to, candidate, term),
+        ),
         None => ("§5.4.1", vote((to, mine), (candidate, last_log))),
     };
     Sentence::new(section, sentences(term_first.into_iter().chain([vote])))
@@ -389,20 +410,40 @@ fn explain_no_violation(section: &'static str) -> Sentence {
     Sentence::new(section, sentence.to_owned())
 }
 
-fn explain_apply_count(Applied { command, by }: &Applied) -> Sentence {
+fn apply_counts(Applied { by, .. }: &Applied) -> String {
+    t!(
+        "How often each server applies it: {counts}.",
+        counts = join_list(by.iter().map(|(server, count)| format!("{server}: {count}")))
+    )
+}
+
+/// Explains how often a command is applied that a client has sent twice.
+fn explain_retry(applied: &Applied) -> Sentence {
+    let command = &applied.command;
+    let entries = if applied.is_repeated() {
+        t!(
+            "The new leader already has command {command}, and both entries are committed. Without serial numbers, a server cannot tell a retry from a new command.",
+            command
+        )
+    } else {
+        t!(
+            "The new leader lacks the first entry with command {command}, so only the second is committed.",
+            command
+        )
+    };
+    Sentence::new("§8", sentences([entries, apply_counts(applied)]))
+}
+
+fn explain_apply_count(applied @ Applied { command, by }: &Applied) -> Sentence {
     if by.is_empty() {
         let never = t!("Command {command} is never committed, so no server applies it.", command);
         return Sentence::new("§5.3", never);
     }
-    let counts = t!(
-        "How often each server applies it: {counts}.",
-        counts = join_list(by.iter().map(|(server, count)| format!("{server}: {count}")))
-    );
-    let again = by.iter().any(|(_, count)| *count > 1).then(|| {
+    let again = applied.is_repeated().then(|| {
         t!("lastApplied is lost in a crash: a server that restarts applies the committed entries again.")
             .to_owned()
     });
-    Sentence::new(t!("Figure 2"), sentences([counts].into_iter().chain(again)))
+    Sentence::new(t!("Figure 2"), sentences([apply_counts(applied)].into_iter().chain(again)))
 }
 
 /// Explains why some servers do not apply a committed command. Returns `None` if all or none of them apply

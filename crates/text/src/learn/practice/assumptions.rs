@@ -26,6 +26,9 @@ pub fn assumed(question: &Question) -> String {
     );
     let noop = (noop_matters && !appends_noop)
         .then(|| t!("A new leader appends nothing by itself (no no-op).").to_owned());
+    if question.is_vote_without_logs() {
+        return sentences([situation(question), t!("All logs are empty.").to_owned()]);
+    }
     let logs = !question.scene.servers.is_empty() || matches!(question.asked, Prompt::Possible(_));
     let logs = logs.then(|| t!("Each number in a log is the term of an entry, from index 1 on.").to_owned());
     sentences([situation(question)].into_iter().chain(noop).chain(logs))
@@ -80,7 +83,11 @@ fn situation(question: &Question) -> String {
             story_assumptions().to_owned(),
         ]),
         Prompt::Applied(_) => {
-            let rest = [story_assumptions(), t!("There are no snapshots.")].map(str::to_owned);
+            let repeats = match question.retry() {
+                Some(_) => t!("Replies to clients can be lost, and commands have no serial numbers."),
+                None => t!("There are no snapshots."),
+            };
+            let rest = [story_assumptions(), repeats].map(str::to_owned);
             sentences([server_count(question)].into_iter().chain(rest))
         }
         Prompt::Timing(timing) => sentences([server_count(question), timers_and_delays(timing)]),

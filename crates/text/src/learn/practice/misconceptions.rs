@@ -143,5 +143,14 @@ pub fn misconception(misconception: Misconception) -> Label {
         Misconception::VotesAlwaysSplit => {
             label!("You expected a split vote. One server gets a majority.")
         }
+        Misconception::VotesTwice => {
+            label!("You let it vote a second time. A server has one vote in each term.")
+        }
+        Misconception::RefusalClearsVote => {
+            label!("You cleared its vote. A server keeps its vote until a new term begins.")
+        }
+        Misconception::ConflictIsRefused => label!(
+            "You refused because of the conflict. The check looks only at prevLogIndex, and conflicting entries after it are replaced."
+        ),
     }
 }

@@ -1,7 +1,7 @@
 //! Explains why each option of an exam question is right or wrong.
 
 use super::answer_explanations::{
-    entry_in_sentence, explain_election_result, explain_statement, explain_timer_reset, reason,
+    can_win, entry_in_sentence, explain_election_result, explain_statement, explain_timer_reset, reason,
 };
 use super::formatting::{sentences, terms};
 use super::log_comparisons::{explain_append, explain_flaw, explain_follower_commit, explain_vote};
@@ -259,7 +259,7 @@ fn explain_command_outcome(
 }
 
 /// Explains why an exam option is wrong that names `servers` as the possible next leaders in the term
-/// `claimed`, after a server rejoins with a higher `term`.
+/// `claimed`, after a server rejoins with a higher `term`. Returns `None` if the general reason says it.
 fn explain_next_leader(
     scene: &Scene,
     (rejoining, term): (ServerId, Term),
@@ -268,6 +268,9 @@ fn explain_next_leader(
 ) -> Option<String> {
     if claimed < term {
         return Some(t!("All servers are in term {term} by then. Nobody can win an older one.", term));
+    }
+    if can_win(scene, rejoining) {
+        return None;
     }
     if claimed == term {
         let votes = scene.votes().into_iter().find(|(server, _)| *server == rejoining)?.1;
