@@ -4,5 +4,7 @@ mod challenges;
 mod golden;
 mod lessons;
 mod playback;
+mod puzzles;
+mod replays;
 mod result_codes;
 mod wrong_answers;

@@ -123,7 +123,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "minority-leader",
         label!("A leader in a minority"),
-        label!("Why two leaders do no harm."),
+        label!("Why two leaders of different terms do no harm."),
     ),
     lesson(
         Part::Log,
@@ -131,7 +131,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "election-restriction",
         label!("Whose log is newer"),
-        label!("Why a server with an old log cannot become the leader."),
+        label!("Why a server that lacks a committed entry cannot win."),
     ),
     lesson(
         Part::Log,
@@ -139,7 +139,7 @@ pub const LESSONS: &[Lesson] = &[
         4,
         "shared-voter",
         label!("The voter in both majorities"),
-        label!("Why every new leader has all committed entries."),
+        label!("Why a new leader has every entry that earlier terms committed."),
     ),
     lesson(
         Part::Log,
@@ -204,6 +204,14 @@ pub const LESSONS: &[Lesson] = &[
         "counted-twice",
         label!("Counted twice"),
         label!("Why a retried command needs a serial number."),
+    ),
+    lesson(
+        Part::Clients,
+        Kind::Applied,
+        3,
+        "no-reply",
+        label!("A request without a reply"),
+        label!("Why a client that times out does not know what happened."),
     ),
     lesson(
         Part::Clients,
