@@ -95,9 +95,36 @@ test("a series in a frame reports its result, with a code of the questions and a
   assert.deepEqual([kind, name, of], ["practice", "elected-1*2", 2]);
   assert.ok(points >= 0 && points <= 2);
   // Seeds of the newest version.
-  assert.match(code, /^practice=elected-1-1\d{14}~1,elected-1-1\d{14}~1,\d{4}$/);
+  assert.match(code, /^practice=elected-1-2\d{14}~1,elected-1-2\d{14}~1,\d{4}$/);
   await card(frame).getByText("Result code").waitFor();
 });
+
+for (const [chapter, stored, lessons] of [
+  [1, "timing", /The first election|A split vote/],
+  [2, "story", /The life of an entry|A follower catches up|A leader in a minority/],
+  [3, "elected", /Whose log is newer|Figure 8/],
+  [4, "message", /The forgotten vote|The life of an entry|A follower catches up|Counted twice/],
+]) {
+  test(`the quiz of chapter ${chapter} mixes kinds, shows the cluster, links to lessons and survives a reload`, async (t) => {
+    const { page } = await openCluster(t, { query: `?practice=chapter-${chapter}` });
+    const kinds = new Set();
+    for (const number of [1, 2, 3]) {
+      await advanceUntil(card(page).getByText(`${number} of 3`));
+      if (number === 2) await page.reload();
+      await advanceUntil(card(page).locator(".state :is(svg, table)").first());
+      kinds.add(await card(page).locator(".lesson-place b").textContent());
+      const field = card(page).getByRole("textbox");
+      await ((await field.count()) ? field.fill("0") : card(page).locator(".choices button").first().click());
+      await button(page, "Answer").click();
+      await advanceUntil(card(page).getByRole("button", { name: lessons }));
+      assert.deepEqual(await violations(page), []);
+      await button(page, number < 3 ? "Next question" : "Show the result").click();
+    }
+    assert.ok(kinds.size > 1);
+    const progress = await page.evaluate(() => localStorage.getItem("raftglass/preference/lessons"));
+    assert.match(progress, new RegExp(`score-questions-${stored}-\\d-3`));
+  });
+}
 
 test("one press in the list asks a question of a kind; a wrong name is said", async (t) => {
   const { page } = await openCluster(t, { query: "?learn" });

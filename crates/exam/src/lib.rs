@@ -40,6 +40,8 @@ pub use moodle::moodle;
 pub use print::{key, seed_of_key, sheet, sheets};
 pub use raftglass_text::common::html_escaping::escaped;
 pub use solve::{Solved, solve};
+#[doc(hidden)]
+pub use table::row_label;
 pub use table::{Table, state};
 pub use trace_sheet::{traced_key, traced_sheet};
 pub use user_study::{study_key, study_sheet};

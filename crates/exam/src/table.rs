@@ -103,7 +103,10 @@ fn columns(servers: &[ServerInScene], longest: usize) -> Vec<(usize, usize)> {
     columns
 }
 
-fn row_label(server: &ServerInScene) -> String {
+/// Returns a server's name, and says if it is stopped or a leader.
+#[doc(hidden)]
+#[must_use]
+pub fn row_label(server: &ServerInScene) -> String {
     let state = match server {
         ServerInScene { up: false, .. } => Some(text::STOPPED),
         ServerInScene { leads: true, .. } => Some(text::LEADER),

@@ -195,9 +195,12 @@ impl Learner {
     ///
     /// Each kind is first asked once, in teaching order. After that, a misconception that is due for review
     /// takes priority; otherwise the kind is random, weighted by recent wrong answers. The previous
-    /// question's kind, `last`, is repeated only if `filter` requires it.
+    /// question's kind, `last`, is repeated only if `filter` requires it. A chapter's quiz has its own order.
     #[must_use]
     pub fn next(&self, filter: QuestionFilter, last: Option<Kind>, rng: &mut Generator) -> NextQuestion {
+        if let Some(quiz) = filter.quiz {
+            return quiz.next_question();
+        }
         let fits = |kind: Kind| filter.kind.is_none_or(|wanted| wanted == kind);
         let level = |level: Level| filter.level.unwrap_or(level);
         let others = || Kind::ALL.iter().copied().filter(|kind| fits(*kind) && Some(*kind) != last);

@@ -34,7 +34,7 @@
 //! | questions about a story | `story_outcome.rs`, `safety_violation.rs`, `apply_count.rs` |
 //! | questions about the trace of another Raft | `trace_questions.rs` |
 //! | the quiz of the Raft user study | `user_study.rs` |
-//! | choosing a learner's next question | `learner.rs` |
+//! | choosing a learner's next question | `learner.rs`, `chapter_quiz.rs`, `topic.rs` |
 //! | solving questions written by others | `solve.rs` |
 //!
 //! # Stability
@@ -53,6 +53,7 @@
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod apply_count;
+mod chapter_quiz;
 mod committed_entries;
 mod demonstration;
 mod duplicate_questions;
@@ -76,12 +77,14 @@ mod solve;
 mod statement;
 mod story_outcome;
 mod story_replay;
+mod topic;
 mod trace_questions;
 mod true_statements;
 mod user_study;
 mod vote_requests;
 
 pub use apply_count::Applied;
+pub use chapter_quiz::Quiz;
 pub use committed_entries::{Committed, Copies};
 pub use demonstration::Demonstration;
 pub use election_timing::Timing;
@@ -104,6 +107,8 @@ pub use solve::Existence;
 pub use statement::JudgeCache;
 pub use statement::{EvaluatedStatement, Evidence, Statement};
 pub use story_outcome::AfterStory;
+#[doc(hidden)]
+pub use topic::Topic;
 pub use trace_questions::Traced;
 pub use user_study::Study;
 

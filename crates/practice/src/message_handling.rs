@@ -98,7 +98,9 @@ fn append_entries_question(name: Name, rng: &mut Generator) -> Option<Question> 
     }
     let mut wrong_answers = mistaken_append_outcomes(handled)?;
     let accepts = is_accepted(handled);
-    if !name.seed.allows(accepts) {
+    // Most refusals would be due to an old term, which the question about a delayed copy covers.
+    let is_stale = name.seed.version() >= 3 && handled.message.term < handled.before.term();
+    if is_stale || !name.seed.allows(accepts) {
         return None;
     }
     if accepts && name.seed.version() >= 3 {

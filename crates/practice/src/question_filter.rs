@@ -1,6 +1,7 @@
 //! Question filters and their URL form `KIND-LEVEL-SEED*COUNT`, with optional parts: `elected`, `elected-2`,
-//! `elected-2-71`, or `elected*5` for five questions.
+//! `elected-2-71`, or `elected*5` for five questions. `chapter-2` is the quiz of a chapter.
 
+use super::chapter_quiz::Quiz;
 use super::question_name::{Kind, Level, Name, Seed};
 use super::series::Series;
 use super::user_study::Study;
@@ -18,7 +19,11 @@ pub struct QuestionFilter {
     pub seed: Option<Seed>,
     /// Number of questions in the series, or `None` for the default.
     pub questions: Option<usize>,
+    /// A chapter's quiz, which selects the questions in place of the other fields.
+    pub quiz: Option<Quiz>,
 }
+
+const QUIZ_PREFIX: &str = "chapter-";
 
 /// Error from parsing a question filter or setting its seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,29 +42,35 @@ impl QuestionFilter {
     }
 
     /// Returns the number of questions to ask. Defaults to 1 if the filter names a single question, 7 for the
-    /// user study's quiz, and 10 otherwise.
+    /// user study's quiz, 3 for a chapter's, and 10 otherwise.
     #[must_use]
     pub fn length(self) -> usize {
+        if self.quiz.is_some() {
+            return Quiz::LENGTH;
+        }
         let default_length =
             if self.kind == Some(Kind::Study) { Study::ALL.len() } else { Series::DEFAULT_QUESTIONS };
         self.questions.unwrap_or(if self.name().is_some() { 1 } else { default_length })
     }
 
     /// Returns the filter for the next question after those in `series`. The seed is cleared or, for the Raft
-    /// user study's quiz, set to that of its next question.
+    /// user study's quiz, set to that of its next question. A chapter's quiz moves on by one question.
     #[must_use]
     pub fn after(self, series: &Series) -> QuestionFilter {
         let next = || Seed::new((series.given().count() % Study::ALL.len()) as u64);
-        QuestionFilter { seed: if self.kind == Some(Kind::Study) { next() } else { None }, ..self }
+        let quiz = self.quiz.map(|quiz| quiz.at(series.given().count()));
+        QuestionFilter { seed: if self.kind == Some(Kind::Study) { next() } else { None }, quiz, ..self }
     }
 
-    /// Returns the filter with `seed` as its seed, unless it already has one.
+    /// Returns the filter with `seed` as its seed, unless it already has one or is a chapter's quiz.
     ///
     /// # Errors
     /// Returns [`FilterError::NewerSeed`] if `seed` belongs to a newer version of the generator.
     pub fn with_seed(self, seed: Option<u64>) -> Result<QuestionFilter, FilterError> {
         let seed = match (self.seed, seed) {
-            (None, Some(number)) => Some(Seed::new(number).ok_or(FilterError::NewerSeed(number))?),
+            (None, Some(number)) if self.quiz.is_none() => {
+                Some(Seed::new(number).ok_or(FilterError::NewerSeed(number))?)
+            }
             (known, _) => known,
         };
         Ok(QuestionFilter { seed, ..self })
@@ -72,8 +83,14 @@ impl From<Name> for QuestionFilter {
             kind: Some(name.kind),
             level: Some(name.level),
             seed: Some(name.seed),
-            questions: None,
+            ..QuestionFilter::default()
         }
+    }
+}
+
+impl From<Quiz> for QuestionFilter {
+    fn from(quiz: Quiz) -> QuestionFilter {
+        QuestionFilter { quiz: Some(quiz), ..QuestionFilter::default() }
     }
 }
 
@@ -83,6 +100,9 @@ impl FromStr for QuestionFilter {
     fn from_str(text: &str) -> Result<QuestionFilter, FilterError> {
         let text = text.trim().to_ascii_lowercase();
         let no_kind = || FilterError::NoKind(text.clone());
+        if let Some(chapter) = text.strip_prefix(QUIZ_PREFIX) {
+            return chapter.parse().ok().and_then(Quiz::of_chapter).map(Into::into).ok_or_else(no_kind);
+        }
         let (name_part, questions) = match text.split_once('*') {
             Some((name_part, count)) => {
                 let count = count.parse().ok().filter(|count| (1..=Series::MAX_QUESTIONS).contains(count));
@@ -98,7 +118,7 @@ impl FromStr for QuestionFilter {
         let level =
             parts.next().map(|level| level.parse().ok().and_then(Level::numbered).ok_or_else(no_kind));
         let seed = parts.next().map(|seed| seed.parse().map_err(|_| no_kind()));
-        QuestionFilter { kind: Some(kind), level: level.transpose()?, seed: None, questions }
+        QuestionFilter { kind: Some(kind), level: level.transpose()?, seed: None, questions, quiz: None }
             .with_seed(seed.transpose()?)
     }
 }
@@ -107,7 +127,10 @@ impl fmt::Display for QuestionFilter {
     /// Formats the filter for a URL as `KIND-LEVEL-SEED*COUNT`, omitting unset parts: `elected-2*5` is five
     /// election questions of level 2.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let QuestionFilter { kind, level, seed, questions } = self;
+        let QuestionFilter { kind, level, seed, questions, quiz } = self;
+        if let Some(quiz) = quiz {
+            return write!(f, "{QUIZ_PREFIX}{}", quiz.chapter());
+        }
         kind.iter().try_for_each(|kind| f.write_str(kind.name()))?;
         level.iter().try_for_each(|level| write!(f, "-{}", level.number()))?;
         seed.iter().try_for_each(|seed| write!(f, "-{}", seed.number()))?;
@@ -130,7 +153,7 @@ mod tests {
         assert_eq!(parse("elected-3-71"), Ok(QuestionFilter { seed: Seed::new(71), ..hard }));
         assert_eq!(parse("elected-3*5"), Ok(QuestionFilter { questions: Some(5), ..hard }));
         assert_eq!(parse("*5"), Ok(QuestionFilter { questions: Some(5), ..QuestionFilter::default() }));
-        for text in ["", "elected", "elected-3-71", "elected-3*5", "*5"] {
+        for text in ["", "elected", "elected-3-71", "elected-3*5", "*5", "chapter-4"] {
             assert_eq!(parse(text).map(|filter| filter.to_string()), Ok(text.to_owned()));
         }
         assert_eq!(elected.with_seed(Some(71)), Ok(QuestionFilter { seed: Seed::new(71), ..elected }));
@@ -145,6 +168,9 @@ mod tests {
             "elected*0",
             "*",
             "elected*x",
+            "chapter-0",
+            "chapter-5",
+            "chapter-1*5",
         ] {
             assert_eq!(parse(text), Err(FilterError::NoKind(text.to_owned())));
         }

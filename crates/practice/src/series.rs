@@ -4,6 +4,7 @@ use super::misconception::Misconception;
 use super::question::{Answer, Answers, Question};
 use super::question_filter::QuestionFilter;
 use super::question_name::{Kind, Name};
+use super::topic::Topic;
 use std::fmt;
 use std::str::FromStr;
 
@@ -31,6 +32,18 @@ struct SeriesQuestion {
     right: Option<bool>,
     /// Misconception that leads to the answer, if known.
     misconception: Option<Misconception>,
+    /// Rule that decides the answer, once it has been graded.
+    topic: Option<Topic>,
+}
+
+impl SeriesQuestion {
+    /// Grades the answer, if there is one. `question` must have this question's name.
+    fn grade(&mut self, question: &Question) {
+        if let Some(answer) = &self.answer {
+            self.right = Some(question.is_right(answer));
+            (self.misconception, self.topic) = (question.misconception(answer), question.topic());
+        }
+    }
 }
 
 /// Results for a kind of question with at least one wrong answer in a series.
@@ -72,15 +85,15 @@ impl Series {
             answer: None,
             right: None,
             misconception: None,
+            topic: None,
         });
     }
 
     /// Records and grades the answer to the last question. Does nothing if `question` is not the last one.
     pub fn answer(&mut self, question: &Question, answer: Answer) {
         if let Some(given) = self.questions.last_mut().filter(|given| given.name == question.name) {
-            (given.right, given.misconception) =
-                (Some(question.is_right(&answer)), question.misconception(&answer));
             given.answer = Some(answer);
+            given.grade(question);
         }
     }
 
@@ -115,9 +128,8 @@ impl Series {
         for given in &mut self.questions {
             if let Some(answer) = &given.answer {
                 let question = given.name.question();
-                given.right = question.is_valid_answer(answer).then(|| question.is_right(answer));
-                given.right?;
-                given.misconception = question.misconception(answer);
+                question.is_valid_answer(answer).then_some(())?;
+                given.grade(&question);
             }
         }
         Some(self)
@@ -127,12 +139,9 @@ impl Series {
     /// questions.
     #[must_use]
     pub fn mark_remaining(mut self) -> Series {
-        for given in self.questions.iter_mut().filter(|given| given.right.is_none()) {
-            if let Some(answer) = &given.answer {
-                let question = given.name.question();
-                (given.right, given.misconception) =
-                    (Some(question.is_right(answer)), question.misconception(answer));
-            }
+        for given in self.questions.iter_mut().filter(|given| given.right.is_none() && given.answer.is_some())
+        {
+            given.grade(&given.name.question());
         }
         self
     }
@@ -153,6 +162,13 @@ impl Series {
         let mut weak: Vec<WeakKind> = kinds.filter_map(of_kind).collect();
         weak.sort_by_key(|weak| weak.right.wrapping_sub(weak.of));
         weak
+    }
+
+    /// Returns the topic of the last question of a kind whose answer was graded as wrong.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn missed_topic(&self, kind: Kind) -> Option<Topic> {
+        self.questions.iter().rfind(|given| given.name.kind == kind && given.right == Some(false))?.topic
     }
 
     /// Returns the number of correct answers and the number of questions. Ungraded answers are graded by
@@ -210,7 +226,7 @@ impl FromStr for Series {
                     None => Answer::Number(answer.strip_prefix(':')?.parse().ok()?),
                 }),
             };
-            Some(SeriesQuestion { name, answer, right: None, misconception: None })
+            Some(SeriesQuestion { name, answer, right: None, misconception: None, topic: None })
         };
         let given: Option<Vec<_>> =
             text.split(',').take(Series::MAX_QUESTIONS + 1).map(parse_question).collect();

@@ -4,6 +4,7 @@
 //! `RAFTGLASS_PRACTICE_SEEDS=10000` generates that many questions of each kind instead of 50, and 500 of the
 //! kinds that need a search. The tests of whole sheets then use 1,000 seeds instead of 20.
 
+mod chapter_quizzes;
 mod election_winners_exhaustive;
 mod examples;
 mod explanations;

@@ -133,6 +133,7 @@ fn check_questions(series: &Series, filter: QuestionFilter) -> Result<(), String
         // The study's quiz is asked only by name, and a seed selects only the first question.
         let fits = filter.kind.map_or(name.kind != Kind::Study, |kind| kind == name.kind)
             && (name.kind == Kind::Study || filter.level.is_none_or(|level| level == name.level))
+            && filter.quiz.is_none_or(|quiz| quiz.at(index).allows(name))
             && (index > 0 || filter.seed.is_none_or(|seed| seed == name.seed));
         if !fits {
             return Err(cli::other_question(&name.to_string()));

@@ -136,8 +136,7 @@ impl LearnDialog {
         if is_open {
             if let Some(ProgressLink { progress, learner, is_cut }) = take_progress_link() {
                 self.link_truncated = is_cut;
-                progress_storage::update_progress(|stored| stored.merge(&progress));
-                progress_storage::update_learner(|stored| stored.merge(&learner));
+                next_task::update_status(|stored| stored.merge(&CourseStatus { progress, learner }));
             }
             self.status = next_task::stored_status();
         } else {
@@ -336,7 +335,9 @@ fn practice_entry(kind: Kind, learner: &Learner) -> Entry {
     let skill = learner.skill(kind);
     let so_far =
         |skill: &Skill| practice_ui::so_far(practice::level(skill.level), skill.right(), skill.last.len());
-    let lesson = (learner.weakest() == Some(kind)).then(|| practice_ui::lesson(kind)).flatten();
+    let lesson = skill
+        .filter(|_| learner.weakest() == Some(kind))
+        .and_then(|skill| practice_ui::lesson(kind, skill.level));
     Entry {
         status: skill.map_or_else(|| practice_ui::NOT_YET.to_string(), so_far),
         done: skill.is_some_and(|skill| skill.right() == Skill::MAX_ANSWERS),

@@ -59,9 +59,14 @@ pub fn record_finished(finished: FinishedTask) {
 
 /// Stores the answer to an exam question.
 pub fn record_answer(question: &Question, answer: &Answer) {
+    update_status(|status| status.answer(question, answer));
+}
+
+/// Changes the learner's stored status in the course.
+pub fn update_status(change: impl FnOnce(&mut CourseStatus)) {
     let mut status = stored_status();
     let before = status.progress.clone();
-    status.answer(question, answer);
+    change(&mut status);
     progress_storage::update_learner(|learner| *learner = status.learner);
     if status.progress != before {
         progress_storage::update_progress(|progress| *progress = status.progress);

@@ -1,5 +1,6 @@
 //! Exam questions.
 
+pub mod drawn_cluster;
 pub mod drawn_logs;
 pub mod question;
 pub mod question_card;

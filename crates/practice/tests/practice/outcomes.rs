@@ -12,7 +12,7 @@ const MAX_PERCENT: usize = 65;
 
 /// Size of a sample. An outcome that is right half of the time stays below the limit by three standard
 /// deviations.
-const SAMPLE: usize = 100;
+pub const SAMPLE: usize = 100;
 
 /// Describes the right answer without its servers, terms and indexes. Each pair is an aspect of the answer
 /// and its outcome, such as the reply to a request and whether it is a refusal.
@@ -91,7 +91,7 @@ pub fn too_frequent(source: &str, questions: impl Iterator<Item = Question>) -> 
 }
 
 /// Returns an endless sequence of questions, drawn as the web app draws them.
-pub fn drawn(kind: Kind, level: Level) -> impl Iterator<Item = Question> {
+fn drawn(kind: Kind, level: Level) -> impl Iterator<Item = Question> {
     let mut rng = Generator::new(1, b"outcomes", 0);
     std::iter::repeat_with(move || Name { kind, level, seed: Seed::draw(&mut rng) }.question())
 }

@@ -2,7 +2,7 @@
 
 use super::lessons::Lesson;
 use crate::Label;
-use raftglass_practice::Kind;
+use raftglass_practice::{Kind, Level, Topic};
 
 pub const TITLE: Label = label!("Practice");
 pub const ABOUT: Label = label!(
@@ -23,6 +23,8 @@ pub const MISSED: Label = label!("You missed this");
 pub const WRONG: Label = label!("Wrong");
 /// Marks a wrong option of a practice question that the learner did not choose, for screen readers.
 pub const RIGHTLY_LEFT: Label = label!("Correctly left out");
+/// Accessible name of the picture in a question about an election's timing.
+pub const AFTER_CRASH: Label = label!("The cluster when its leader crashes");
 pub const WATCHED: Label = label!("In the cluster:");
 
 pub const RESULT: Label = label!("Result");
@@ -55,18 +57,42 @@ pub fn so_far(level: Label, right: usize, of: usize) -> String {
     t!("{level} · {right} of the last {of} right", level, right, of)
 }
 
-/// Returns the lesson that prepares for a kind of question.
-pub fn lesson(kind: Kind) -> Option<&'static Lesson> {
-    Lesson::named(match kind {
-        Kind::Elected => "election-restriction",
-        Kind::Committed | Kind::Rule | Kind::Study => "figure-8",
-        Kind::Possible => "figure-7",
-        Kind::Message => "follower-returns",
-        Kind::Story => "minority-leader",
-        Kind::Lost => "forgotten-vote",
-        Kind::Applied => "one-entry",
-        Kind::Timing => "split-vote",
-        Kind::Statements => "election-restriction",
+/// Returns the lesson that teaches a question's topic.
+pub fn lesson_on(topic: Topic) -> Option<&'static Lesson> {
+    Lesson::named(match topic {
+        Topic::FirstVote => "first-election",
+        Topic::OneVote => "split-vote",
+        Topic::HigherTerm => "disruptive-server",
+        Topic::Majority => "one-entry",
+        Topic::CatchUp | Topic::Restart => "follower-returns",
+        Topic::Conflict | Topic::OldLeader => "minority-leader",
+        Topic::UpToDate => "election-restriction",
+        Topic::PossibleLogs => "figure-7",
+        Topic::OldEntry => "figure-8",
+        Topic::OwnEntry => "figure-8-e",
+        Topic::Noop => "no-op",
+        Topic::SavedVote => "forgotten-vote",
+        Topic::SavedLog => "saved-too-late",
+        Topic::Retry => "counted-twice",
+        Topic::LateMessage => "late-message",
+        Topic::FollowerCommit => "commit-index",
+    })
+}
+
+/// Returns the lesson that prepares best for a kind and level, for use where no question is known.
+pub fn lesson(kind: Kind, level: Level) -> Option<&'static Lesson> {
+    lesson_on(match (kind, level) {
+        (Kind::Elected, _) | (Kind::Message | Kind::Statements | Kind::Rule, Level::Easy) => Topic::UpToDate,
+        (Kind::Committed | Kind::Applied, Level::Easy) => Topic::Majority,
+        (Kind::Committed | Kind::Statements | Kind::Rule | Kind::Study, _) => Topic::OldEntry,
+        (Kind::Possible, _) => Topic::PossibleLogs,
+        (Kind::Message, _) => Topic::CatchUp,
+        (Kind::Story, Level::Hard) => Topic::HigherTerm,
+        (Kind::Story, _) => Topic::Conflict,
+        (Kind::Lost, Level::Easy) => Topic::SavedLog,
+        (Kind::Lost, _) => Topic::SavedVote,
+        (Kind::Applied, _) => Topic::Restart,
+        (Kind::Timing, _) => Topic::OneVote,
     })
 }
 
@@ -87,20 +113,7 @@ pub fn place(number: Option<(usize, usize)>, level: Option<Label>) -> String {
     number.into_iter().chain(level.map(|level| level.to_string())).collect::<Vec<_>>().join(" · ")
 }
 
-// Names from earlier releases.
-#[doc(hidden)]
+/// Returns the caption of the logs that illustrate a story. `step` is counted from 1.
 pub fn stands_at(step: usize) -> String {
-    t!("The cluster is shown after step {step}.", step)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_kind_has_a_lesson() {
-        for kind in Kind::ALL {
-            assert!(lesson(*kind).is_some(), "{kind:?}");
-        }
-    }
+    t!("The logs after step {step}. The colour of a command shows its term.", step)
 }

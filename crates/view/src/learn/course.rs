@@ -8,7 +8,7 @@ mod tests;
 pub use status::CourseStatus;
 
 use super::task::TaskNote;
-use raftglass_practice::{Kind, Level, QuestionFilter};
+use raftglass_practice::{Kind, Level, Name, QuestionFilter, Quiz, Series};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::Lesson;
@@ -21,7 +21,8 @@ use raftglass_text::{Label, learn, write_raft};
 pub struct Chapter {
     pub title: Label,
     lessons: &'static [&'static str],
-    /// Kind of the exam questions, if there are any. No two chapters have the same one.
+    /// The only kind of question that the chapter's [`Quiz`] had in releases 0.3.0 and 0.4.0, or `None` if it
+    /// has no quiz. Stored progress names the quiz after it.
     questions: Option<Kind>,
     challenges: &'static [&'static str],
     optional_lessons: &'static [&'static str],
@@ -93,8 +94,6 @@ const MISTAKE_LESSONS: &[&str] =
 /// The steps after the chapters. Each is numbered like a chapter.
 pub const FINAL_STEPS: [Step; 2] = [Step::Rules, Step::WriteRaft];
 
-/// Number of exam questions at the end of a chapter.
-const QUESTION_COUNT: usize = 3;
 const MINUTES_PER_QUESTION: usize = 1;
 /// Estimated duration of a challenge for each level of difficulty.
 const MINUTES_PER_CHALLENGE_LEVEL: usize = 4;
@@ -159,8 +158,27 @@ impl Chapter {
     /// Returns the filter that selects the chapter's exam questions.
     #[must_use]
     pub fn questions(&self) -> QuestionFilter {
-        let (kind, level) = (self.questions, Some(Level::Easy));
-        QuestionFilter { kind, level, seed: None, questions: Some(QUESTION_COUNT) }
+        QuestionFilter { quiz: Quiz::of_chapter(self.number()), ..QuestionFilter::default() }
+    }
+
+    /// Returns the filter of the quiz in releases 0.3.0 and 0.4.0, which their links and open tasks still have.
+    fn released_questions(&self) -> Option<QuestionFilter> {
+        let (kind, level) = (Some(self.questions?), Some(Level::Easy));
+        Some(QuestionFilter { kind, level, questions: Some(Quiz::LENGTH), ..QuestionFilter::default() })
+    }
+
+    /// Returns the filter that continues a series of `length` questions, if it is the chapter's quiz.
+    #[must_use]
+    pub fn quiz_begun_in(&self, series: &Series, length: usize) -> Option<QuestionFilter> {
+        let (current, released) = (self.questions(), self.released_questions()?);
+        if length != Quiz::LENGTH {
+            return None;
+        }
+        if current.quiz?.is_begun_in(series) {
+            return Some(current);
+        }
+        let fits = |name: Name| (Some(name.kind), Some(name.level)) == (released.kind, released.level);
+        series.given().all(|(name, _)| fits(name)).then_some(released)
     }
 }
 
@@ -169,10 +187,11 @@ impl Step {
     #[must_use]
     pub fn of_questions(filter: QuestionFilter) -> Option<Step> {
         let filter = QuestionFilter { seed: None, ..filter };
-        CHAPTERS
-            .iter()
-            .find(|chapter| chapter.questions.is_some() && chapter.questions() == filter)
-            .map(Step::Questions)
+        let has_quiz = |chapter: &&Chapter| {
+            filter.quiz.map(Quiz::chapter) == Some(chapter.number())
+                || chapter.released_questions() == Some(filter)
+        };
+        CHAPTERS.iter().find(has_quiz).map(Step::Questions)
     }
 
     /// Returns whether `note` describes an attempt at this task that can be continued.
@@ -181,8 +200,8 @@ impl Step {
         match (self, note) {
             (Step::Lesson(lesson), TaskNote::Lesson(mark)) => mark.lesson == lesson,
             (Step::Challenge(card), TaskNote::Challenge(attempted)) => *attempted == Some(card),
-            (Step::Questions(chapter), TaskNote::Questions(series, QUESTION_COUNT)) => {
-                series.given().all(|(name, _)| Some(name.kind) == chapter.questions)
+            (Step::Questions(chapter), TaskNote::Questions(series, length)) => {
+                chapter.quiz_begun_in(series, *length).is_some()
             }
             (Step::Rules, TaskNote::Rules) => true,
             _ => false,
@@ -269,7 +288,7 @@ impl Step {
         match self {
             Step::Lesson(lesson) => Some(lesson.minutes.into()),
             Step::Challenge(card) => Some(usize::from(card.level) * MINUTES_PER_CHALLENGE_LEVEL),
-            Step::Questions(_) => Some(QUESTION_COUNT * MINUTES_PER_QUESTION),
+            Step::Questions(_) => Some(Quiz::LENGTH * MINUTES_PER_QUESTION),
             Step::Rules => Some(RULES_MINUTES),
             Step::WriteRaft => None,
         }

@@ -34,6 +34,8 @@ const PART_WORDS: [&str; 4] = ["wrote-elections", "wrote-agreement", "wrote-pers
 const RULES_WORD: &str = "wrote-rules";
 /// The prefix of the stored word for the position in the course.
 const POSITION_PREFIX: &str = "at-";
+/// The prefix of the stored word for a quiz that is unfinished, although earlier releases count it as finished.
+const OPEN_PREFIX: &str = "open-";
 
 /// A learner's completed lessons, scores, position in the last lesson, solved challenges, and finished parts of
 /// *Write Raft*.
@@ -49,6 +51,7 @@ pub struct Progress {
     /// The numbered step of the course that the learner has last worked on, or skipped to.
     position: Option<Step>,
     scores: Scores,
+    open_quizzes: Vec<Step>,
 }
 
 impl Progress {
@@ -67,6 +70,8 @@ impl Progress {
                 progress.position = Step::at_position(name);
             } else if let Some(score) = word.strip_prefix(scores::PREFIX) {
                 progress.scores.read(score);
+            } else if let Some(name) = word.strip_prefix(OPEN_PREFIX) {
+                Step::named(name).into_iter().for_each(|quiz| progress.keep_open(quiz, true));
             } else if word == RULES_WORD {
                 progress.wrote_rules = true;
             } else if let Some(part) = PART_WORDS.iter().position(|known| *known == word) {
@@ -117,6 +122,16 @@ impl Progress {
     /// Records the score of a chapter's exam questions, keeping the best result.
     pub fn record_exam_score(&mut self, chapter: &'static Chapter, right: usize, of: usize) {
         self.scores.keep_best(Step::Questions(chapter), StepScore { right, of });
+    }
+
+    /// Sets whether a quiz is unfinished although the learner has answered three questions of the kind in its name.
+    pub(super) fn keep_open(&mut self, quiz: Step, is_open: bool) {
+        self.open_quizzes.retain(|other| *other != quiz);
+        self.open_quizzes.extend(is_open.then_some(quiz));
+    }
+
+    pub(super) fn is_kept_open(&self, quiz: Step) -> bool {
+        self.open_quizzes.contains(&quiz)
     }
 
     /// Returns the best score of a step. Steps that were finished in release 0.3.0 or earlier have none.
@@ -222,7 +237,8 @@ impl Progress {
 }
 
 impl fmt::Display for Progress {
-    /// Formats the progress as words: the position in the course (`at-split-vote`), `wrote-rules`, scores
+    /// Formats the progress as words: the position in the course (`at-split-vote`), `wrote-rules`, open quizzes
+    /// (`open-questions-story`), scores
     /// (`score-timing-1-2`), completed lessons (`first-election`), solved challenges with their number of
     /// actions (`elect-s3*2`), finished parts (`wrote-elections`), and the current bookmark
     /// (`figure-8@4-2-0-1`).
@@ -234,6 +250,7 @@ impl fmt::Display for Progress {
         if self.wrote_rules {
             write!(f, "{RULES_WORD} ")?;
         }
+        self.open_quizzes.iter().try_for_each(|quiz| write!(f, "{OPEN_PREFIX}{} ", quiz.name()))?;
         write!(f, "{}{}", self.scores, self.done.join(" "))?;
         self.solved.iter().try_for_each(|(name, actions)| write!(f, " {name}*{actions}"))?;
         let mut parts = PART_WORDS.iter().zip(self.parts).filter(|(_, finished)| *finished);

@@ -20,7 +20,11 @@ pub fn sentence(text: &str) -> Html {
 
 /// Renders an entry as a box in the colour of its term. Term 0 gives an empty box, for a missing entry.
 fn entry(term: Term) -> Html {
-    let text = if term == Term::ZERO { "–".to_owned() } else { term.to_string() };
+    labelled_entry(term, if term == Term::ZERO { "–".to_owned() } else { term.to_string() })
+}
+
+/// Renders `text` as a box in the colour of `term`.
+pub fn labelled_entry(term: Term, text: String) -> Html {
     html! { <span class={format!("drawn-entry term-{}", term_colour(term))}>{ text }</span> }
 }
 

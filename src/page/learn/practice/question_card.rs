@@ -1,5 +1,6 @@
 //! The card of an exam question.
 
+use super::drawn_cluster;
 use super::drawn_logs::{self, sentence};
 use super::question::QuestionView;
 use crate::page::common::message::Msg;
@@ -8,11 +9,11 @@ use crate::page::common::message::script_start::PosedQuestion;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
-use crate::page::learn::card::{Card, digit_key};
+use crate::page::learn::card::{Card, digit_key, lesson_button, shows_links};
 use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt};
 use raftglass_text::learn::practice::log_markup::with_marked_logs;
 use raftglass_text::learn::{exams, practice as text, practice_ui};
-use raftglass_text::panels::scripts;
+use raftglass_text::panels::{safety, scripts};
 use raftglass_text::traces;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
@@ -73,20 +74,23 @@ impl QuestionView {
         }
     }
 
-    /// Renders the events leading up to the question and the table of servers, if it has any.
+    /// Renders the events leading up to the question and its servers, if it has any.
     fn view_state(&self) -> Html {
         let PosedQuestion { question, is_demonstration, .. } = &*self.posed;
         let (story, table) = (text::story(question), drawn_logs::table(question));
+        // During a demonstration, the stage shows the cluster.
+        let cluster = (!is_demonstration).then(|| drawn_cluster::cluster(question)).flatten();
         let event = |(index, event): (usize, &String)| {
             let current = (*is_demonstration && Some(index) == self.step).then_some("step");
             html! { <li aria-current={current}>{ event }</li> }
         };
         html! {
-            if !story.is_empty() || table.is_some() {
+            if !story.is_empty() || table.is_some() || cluster.is_some() {
                 <div class="state" tabindex="0" role="group" aria-label={raftglass_text::STATE}>
                     if !story.is_empty() {
                         <ol>{ for story.iter().enumerate().map(event) }</ol>
                     }
+                    { for cluster }
                     { for table }
                 </div>
             }
@@ -160,6 +164,13 @@ impl QuestionView {
                 (Some("left"), html! { <span class="unseen">{ practice_ui::RIGHTLY_LEFT }</span> })
             }
         };
+        // The course does not teach the names of all safety properties.
+        let meaning = match option.claim {
+            Claim::Breaks(Some(property)) if posed.filter.quiz.is_some() && answer.is_none() => {
+                Some(safety::promise(property).0)
+            }
+            _ => None,
+        };
         let is_shown = posed.is_demonstration
             && answer.as_ref().and_then(|answer| posed.question.shown_option(answer)) == Some(index);
         html! {
@@ -167,7 +178,10 @@ impl QuestionView {
                 <button type="button" aria-pressed={if is_chosen { "true" } else { "false" }} disabled={answer.is_some()}
                     onclick={on_click(on, TaskMsg::Choose(index).into())}>
                     { digit_key(index) }
-                    <span>{ sentence(&text::claim(&option.claim)) }</span>
+                    <span>
+                        { sentence(&text::claim(&option.claim)) }
+                        { for meaning.map(|meaning| html! { <><br /><small>{ meaning }</small></> }) }
+                    </span>
                     { badge }
                 </button>
                 { for reason.map(|reason| html! { <p class="option-reason">{ sentence(&reason) }</p> }) }
@@ -230,9 +244,15 @@ impl QuestionView {
         let show_line =
             posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show_msg().into()));
         let watch = Button::new(practice_ui::WATCH, TaskMsg::Solution.into());
+        let lesson = posed
+            .question
+            .topic()
+            .and_then(practice_ui::lesson_on)
+            .filter(|_| shows_links() && !posed.is_demonstration);
         let next = if self.result_is_next() { practice_ui::TO_RESULT } else { practice_ui::NEXT };
         html! {
             <>
+                { for lesson.map(|lesson| lesson_button(lesson).view(on)) }
                 if posed.question.has_demonstration(answer) {
                     { Button { tooltip: practice_ui::WATCH_ABOUT.as_str(), ..watch }.view(on) }
                 }

@@ -11,12 +11,13 @@ use crate::page::learn::progress_storage;
 use crate::page::learn::task_resumption::StoredTask;
 use raftglass_embed::{Options, SCRIPT_END, Speed};
 use raftglass_practice::{
-    self as practice, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Seed, Series,
+    self as practice, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Quiz, Seed, Series,
 };
 use raftglass_run::RunId;
 use raftglass_script::script::{Condition, Line, Script, Step};
 use raftglass_sim::{Generator, Invariant};
 use raftglass_text::learn::exams;
+use raftglass_view::learn::course::CHAPTERS;
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
 
@@ -134,7 +135,8 @@ pub async fn resume(
     let TaskNote::Questions(series, length) = &stored.note else { return None };
     let (first, last) = (series.given().next()?.0, series.last()?.0);
     let filter = filter.unwrap_or_else(|| filter_of(series, first, *length));
-    matches_filter(&first, &filter).then_some(())?;
+    let is_quiz = |quiz: Quiz| *length == Quiz::LENGTH && quiz.is_begun_in(series);
+    (matches_filter(&first, &filter) && filter.quiz.is_none_or(is_quiz)).then_some(())?;
     let question = (code.generate)(last.into()).await;
     let posed = PosedQuestion::new(question, filter, series.clone(), *length);
     let posed = PosedQuestion { is_demonstration: stored.is_demonstration(), ..posed };
@@ -144,6 +146,9 @@ pub async fn resume(
 
 /// Returns a filter that fits a series of `length` questions, for one whose own filter is not known.
 fn filter_of(series: &Series, first: Name, length: usize) -> QuestionFilter {
+    if let Some(quiz) = CHAPTERS.iter().find_map(|chapter| chapter.quiz_begun_in(series, length)) {
+        return quiz;
+    }
     let kind = Some(first.kind).filter(|kind| series.given().all(|(name, _)| name.kind == *kind));
     let filter =
         if length == 1 { first.into() } else { QuestionFilter { kind, ..QuestionFilter::default() } };
@@ -209,10 +214,15 @@ impl QuestionGenerator {
             if let Some(question) = self.builder.attempt() {
                 let covers =
                     |about| question.mistakes.iter().any(|(misconception, _)| *misconception == about);
-                if self.next.about.is_none_or(covers)
-                    || self.attempts >= MAX_ATTEMPTS
-                    || self.filter.seed.is_some()
-                {
+                let suits = match self.filter.quiz {
+                    Some(quiz) => quiz.suits(&question),
+                    None => {
+                        self.next.about.is_none_or(covers)
+                            || self.attempts >= MAX_ATTEMPTS
+                            || self.filter.seed.is_some()
+                    }
+                };
+                if suits {
                     return Some(question);
                 }
                 self.attempts += 1;

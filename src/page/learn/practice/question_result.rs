@@ -6,7 +6,7 @@ use crate::page::common::message::learn::{LearnMsg, TaskMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::card::{Card, lesson_button, practice_msg, shows_links};
 use crate::page::learn::next_task::{FinishedTask, next_button};
-use raftglass_practice::{Kind, QuestionFilter, Series, Study, WeakKind};
+use raftglass_practice::{Kind, Level, QuestionFilter, Series, Study, WeakKind};
 use raftglass_text::learn::practice::user_study_quiz as quiz;
 use raftglass_text::learn::{practice as text, practice_ui};
 use raftglass_text::traces;
@@ -28,12 +28,12 @@ impl QuestionView {
                 { for self.score.iter().map(|score| if traced { score.view_points() } else { score.view() }) }
                 if self.is_study() {
                     { study_comparison(series) }
-                } else if weak.is_empty() {
+                } else if weak.is_empty() && self.posed.filter.quiz.is_none() {
                     <p>{ practice_ui::ALL_RIGHT }</p>
                 }
                 if !weak.is_empty() {
                     <h3>{ practice_ui::WEAK }</h3>
-                    <ul>{ for weak.iter().take(MAX_WEAK_KINDS).map(|weak| weak_kind(weak, on)) }</ul>
+                    <ul>{ for weak.iter().take(MAX_WEAK_KINDS).map(|weak| weak_kind(weak, series, on)) }</ul>
                 }
             </div>
         };
@@ -99,8 +99,11 @@ fn study_comparison(series: &Series) -> Html {
     }
 }
 
-fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
+fn weak_kind(weak: &WeakKind, series: &Series, on: &Callback<Msg>) -> Html {
     let WeakKind { kind, right, of, why } = *weak;
+    let lesson = series
+        .missed_topic(kind)
+        .map_or_else(|| practice_ui::lesson(kind, Level::Easy), practice_ui::lesson_on);
     let more = Button::new(practice_ui::MORE, practice_msg(kind));
     html! {
         <li>
@@ -108,7 +111,7 @@ fn weak_kind(weak: &WeakKind, on: &Callback<Msg>) -> Html {
             { for why.map(|why| html! { <p>{ text::misconception(why) }</p> }) }
             if shows_links() {
                 <div class="bar">
-                    { for practice_ui::lesson(kind).map(|lesson| lesson_button(lesson).view(on)) }
+                    { for lesson.map(|lesson| lesson_button(lesson).view(on)) }
                     { Button { name: practice_ui::more_of(text::kind(kind)).into(), ..more }.view(on) }
                 </div>
             }

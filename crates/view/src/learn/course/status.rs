@@ -1,8 +1,8 @@
 //! A learner's status in the course: the finished steps, those to repeat, the next one, and the time left.
 
-use super::{CHAPTERS, Chapter, QUESTION_COUNT, Step, steps};
+use super::{CHAPTERS, Chapter, Step, steps};
 use crate::learn::progress::{LabPart, Progress, StepScore};
-use raftglass_practice::{Answer, Learner, Question};
+use raftglass_practice::{Answer, Learner, Question, Quiz};
 
 /// A learner's stored progress, interpreted as a status in the course.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -12,31 +12,49 @@ pub struct CourseStatus {
 }
 
 impl CourseStatus {
-    /// Returns whether a task is finished. A chapter's questions are finished once enough questions of their
-    /// kind have been answered, correctly or not, in the course or under *Practice*.
+    /// Returns whether a task is finished. A chapter's quiz is finished once it has a score.
     #[must_use]
     pub fn is_finished(&self, step: Step) -> bool {
         match step {
             Step::Lesson(lesson) => self.progress.is_done(lesson),
             Step::Challenge(card) => self.progress.solved_with(card).is_some(),
             Step::Questions(chapter) => {
-                let skill = chapter.questions.and_then(|kind| self.learner.skill(kind));
-                skill.is_some_and(|skill| skill.last.len() >= QUESTION_COUNT)
+                self.progress.score(step).is_some() || self.was_quiz_finished(chapter)
             }
             Step::Rules => self.progress.has_written_rules(),
             Step::WriteRaft => self.progress.finished_parts() == LabPart::ALL.len(),
         }
     }
 
-    /// Records the answer to an exam question. If it finishes a chapter's questions, even under *Practice*,
-    /// the answers of its kind become their score.
+    /// Returns whether a chapter's quiz is finished by the rule of releases 0.3.0 and 0.4.0: three answers of one
+    /// kind, in the course or under *Practice*.
+    fn was_quiz_finished(&self, chapter: &'static Chapter) -> bool {
+        let skill = chapter.questions.and_then(|kind| self.learner.skill(kind));
+        skill.is_some_and(|skill| skill.last.len() >= Quiz::LENGTH)
+            && !self.progress.is_kept_open(Step::Questions(chapter))
+    }
+
+    /// Records the answer to an exam question. It finishes no quiz, whatever its kind.
     pub fn answer(&mut self, question: &Question, answer: &Answer) {
+        let before = self.clone();
         self.learner.answer(question, answer);
-        if let Some(chapter) = CHAPTERS.iter().find(|chapter| chapter.questions == Some(question.name.kind))
-            && let Some(skill) = self.learner.skill(question.name.kind)
-            && skill.last.len() == QUESTION_COUNT
-        {
-            self.progress.record_exam_score(chapter, skill.right(), QUESTION_COUNT);
+        self.keep_quizzes_open(&[&before]);
+    }
+
+    /// Merges in the status from another browser. A quiz is finished if it is in either.
+    pub fn merge(&mut self, other: &CourseStatus) {
+        let before = self.clone();
+        self.progress.merge(&other.progress);
+        self.learner.merge(&other.learner);
+        self.keep_quizzes_open(&[&before, other]);
+    }
+
+    /// Marks the quizzes that are finished in none of `sources`, but would now count as finished by their answers.
+    fn keep_quizzes_open(&mut self, sources: &[&CourseStatus]) {
+        for step in CHAPTERS.iter().map(Step::Questions) {
+            self.progress.keep_open(step, false);
+            let is_open = self.is_finished(step) && !sources.iter().any(|source| source.is_finished(step));
+            self.progress.keep_open(step, is_open);
         }
     }
 

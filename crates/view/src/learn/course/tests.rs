@@ -1,9 +1,10 @@
 use super::*;
 use crate::learn::lesson_bookmark::Bookmark;
 use crate::learn::progress::{Progress, ProgressLink, link_fragment};
-use raftglass_practice::Learner;
+use raftglass_practice::{Learner, Seed};
 use raftglass_text::learn::challenges::CHALLENGES;
 use raftglass_text::learn::lessons::LESSONS;
+use raftglass_text::learn::practice_ui;
 
 fn status(stored: &str) -> CourseStatus {
     CourseStatus { progress: Progress::read(stored), learner: Learner::read(stored) }
@@ -47,6 +48,7 @@ fn each_step_leads_to_the_following_one() {
 fn only_a_chapters_own_filter_is_its_step() {
     let step = |text: &str| Step::of_questions(text.parse().expect("a filter"));
     assert_eq!(step("timing-1*3"), Some(Step::Questions(&CHAPTERS[0])));
+    assert_eq!(step("chapter-1"), step("timing-1*3"));
     assert_eq!(step("timing-1-71*3"), step("timing-1*3"));
     assert_eq!((step("timing"), step("")), (None, None));
 }
@@ -168,13 +170,61 @@ fn the_mark_needs_scores_and_finished_questions_but_no_challenge() {
 }
 
 #[test]
-fn only_the_practice_answer_that_finishes_the_questions_scores_them() {
-    let seed = raftglass_practice::Seed::default();
-    let question = raftglass_practice::Name { kind: Kind::Timing, level: Level::Easy, seed }.question();
-    for (answers, expected) in [("0", ""), ("00", "score-questions-timing-1-3 "), ("000", "")] {
-        let mut status = status(&format!("timing~1~{answers}"));
-        status.answer(&question, &question.right());
-        assert_eq!(status.progress.to_string(), expected);
+fn new_answers_finish_no_quiz_and_released_ones_still_do() {
+    let question = Name { kind: Kind::Timing, level: Level::Easy, seed: Seed::default() }.question();
+    let quiz = Step::Questions(&CHAPTERS[0]);
+    let answered = |stored: &str| {
+        let mut before = status(stored);
+        before.answer(&question, &question.right());
+        before.answer(&question, &question.right());
+        status(&format!("{} {}", before.progress, before.learner))
+    };
+    let (mut open, released) = (answered("timing~1~00"), answered("timing~1~000"));
+    assert_eq!((open.is_finished(quiz), released.is_finished(quiz)), (false, true));
+    let scored = answered("score-questions-timing-1-3 timing~1~001");
+    assert_eq!(
+        (scored.is_finished(quiz), scored.progress.to_string().as_str()),
+        (true, "score-questions-timing-1-3 ")
+    );
+    for (one, other, is_finished) in
+        [(&open, &released, true), (&released, &open, true), (&status(""), &open, false)]
+    {
+        let mut merged = one.clone();
+        merged.merge(other);
+        assert_eq!(merged.is_finished(quiz), is_finished);
+    }
+    open.progress.record_exam_score(&CHAPTERS[0], 0, 3);
+    assert!(open.is_finished(quiz));
+}
+
+#[test]
+fn an_open_quiz_continues_as_it_began() {
+    let filter = |series: &str, length| {
+        CHAPTERS[3].quiz_begun_in(&series.parse().expect("a series"), length).map(|filter| filter.to_string())
+    };
+    assert_eq!(filter("lost-2-1~1,applied-2-1", 3).as_deref(), Some("chapter-4"));
+    assert_eq!(filter("message-1-1~1,message-1-2", 3).as_deref(), Some("message-1*3"));
+    assert_eq!((filter("lost-2-1", 10), filter("lost-2-1~1,lost-2-2", 3)), (None, None));
+}
+
+#[test]
+fn quizzes_mix_kinds_and_ask_only_what_is_taught() {
+    let mut taught = Vec::new();
+    for chapter in &CHAPTERS {
+        taught.extend(chapter.lessons);
+        let Some(quiz) = chapter.questions().quiz else {
+            assert_eq!(chapter.questions, None);
+            continue;
+        };
+        let points = || (0..Quiz::LENGTH).map(|position| quiz.at(position));
+        for topic in points().flat_map(Quiz::topics) {
+            let lesson = practice_ui::lesson_on(*topic).expect("a lesson").name;
+            assert!(taught.contains(&lesson), "chapter {}: {lesson}", chapter.number());
+        }
+        let mut rng = raftglass_sim::Generator::new(1, b"test", 0);
+        let kinds: Vec<Kind> =
+            points().map(|quiz| Learner::default().next(quiz.into(), None, &mut rng).kind).collect();
+        assert!(kinds.iter().any(|kind| *kind != kinds[0]), "{kinds:?}");
     }
 }
 
