@@ -30,16 +30,42 @@ async function openFinished(t, scores) {
 }
 
 /**
- * Answers an easy question about election timing. The first server wins if its request arrives before the
- * second timer runs out, or if two more servers can vote for it.
+ * Returns the winner of an election. Each server votes for the first candidate that it hears of, itself included.
+ * @param {string} text
+ * @param {string[][]} rows the table of delays, if they differ
+ */
+function winner(text, rows) {
+  const timers = [...text.matchAll(/(S\d)'s election timer is set to run out after (\d+)/g)];
+  const size = Number(text.match(/There are (\d) servers/)?.[1]);
+  const running = Array.from({ length: size }, (_, at) => `S${at + 1}`).filter((id) => !text.includes(`The leader, ${id},`));
+  const everyDelay = text.match(/Every message takes (\d+)/)?.[1];
+  /** @type {(timer: string[], id: string) => number} */
+  const reaches = ([, from, at], id) =>
+    Number(at) + (from === id ? 0 : Number(everyDelay ?? rows[running.indexOf(from) + 1][running.indexOf(id) + 1]));
+  const candidates = timers.filter((own) => timers.every((other) => reaches(other, own[1]) >= reaches(own, own[1])));
+  const votes = running.map((id) => candidates.toSorted((one, other) => reaches(one, id) - reaches(other, id))[0][1]);
+  return running.find((id) => 2 * votes.filter((vote) => vote === id).length > size) ?? "No server";
+}
+
+/**
+ * Returns the reply to a RequestVote in a cluster without logs.
+ * @param {string[]} request the match of the question, with the receiver and the term
+ * @param {string[][]} rows the table of servers
+ */
+function reply([, receiver, term], rows) {
+  const [, current, vote] = rows.find(([id]) => id === receiver) ?? [];
+  return current === term && vote !== "none" ? `It refuses. currentTerm: ${term}, votedFor: ${vote}` : "It grants its vote.";
+}
+
+/**
+ * Answers a question of the first chapter's quiz.
  * @param {import("playwright-core").Locator} card
  */
 async function answerRight(card) {
   const text = (await card.textContent()) ?? "";
-  const [first, second] = text.matchAll(/(S\d)'s election timer is set to run out after (\d+)/g);
-  const delay = Number(text.match(/Every message takes (\d+)/)?.[1]);
-  const wins = text.includes("There are 5 servers") || Number(first[2]) + delay < Number(second[2]);
-  await card.getByRole("button", { name: wins ? first[1] : "No server" }).tap();
+  const rows = await card.locator("tr").evaluateAll((all) => all.map((row) => [...row.children].map((cell) => cell.textContent ?? "")));
+  const request = text.match(/(S\d) receives a RequestVote from S\d with term (\d+)/);
+  await card.getByRole("button", { name: request ? reply(request, rows) : winner(text, rows) }).tap();
   await card.locator("button.main").tap();
   await card.locator(".verdict .good").waitFor();
 }

@@ -62,3 +62,9 @@ fn client_history(world: &raftglass::sim::World, client: raftglass::kv::ClientId
     let _ = (sim::Action::AskRead { client, key: String::new() }, world.setup().clients.local_reads, sim::LegOutcome::Confirming);
     let _: fn(&[raftglass::lab::linearizability::Operation]) -> _ = linearizability::check;
 }
+
+fn chapter_quizzes(question: &raftglass::practice::Question, applied: &raftglass::practice::Applied) {
+    use raftglass::practice::{QuestionFilter, Quiz, Seed};
+    let _ = (Quiz::LENGTH, Quiz::of_chapter, Quiz::chapter, Quiz::at, Quiz::suits, Quiz::allows, Quiz::is_begun_in);
+    let _ = (QuestionFilter::default().quiz, Seed::newest(0), question.retry(), question.is_vote_without_logs(), applied.is_repeated());
+}
