@@ -30,11 +30,11 @@
 //! | seeds, kinds and levels, and their form in URLs | `question_name.rs`, `question_filter.rs` |
 //! | driving a cluster into an interesting state | `scenario.rs`, `narrated_events.rs`, `instant_delivery_cluster.rs` |
 //! | questions about a state | `election_winners.rs`, `committed_entries.rs`, `possible_logs.rs`, `true_statements.rs` |
-//! | questions about a message or an election | `message_handling.rs`, `election_timing.rs` |
+//! | questions about a message or an election | `message_handling.rs`, `vote_requests.rs`, `election_timing.rs` |
 //! | questions about a story | `story_outcome.rs`, `safety_violation.rs`, `apply_count.rs` |
 //! | questions about the trace of another Raft | `trace_questions.rs` |
 //! | the quiz of the Raft user study | `user_study.rs` |
-//! | choosing a learner's next question | `learner.rs` |
+//! | choosing a learner's next question | `learner.rs`, `chapter_quiz.rs`, `topic.rs` |
 //! | solving questions written by others | `solve.rs` |
 //!
 //! # Stability
@@ -46,10 +46,14 @@
 //! Version 2 changes the questions that could be answered without reading them. From the second level on, a
 //! changed rule or lost state violates safety in some stories but not in others, and a statement about an
 //! entry is true as often as false. Hard [`Applied`] questions contain a restart.
+//!
+//! In version 3, no outcome, such as a refusal, is right in more than 65 % of the questions of a kind and level.
+//! It adds votes in a cluster without logs, delayed AppendEntries, and commands that a client sends again.
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod apply_count;
+mod chapter_quiz;
 mod committed_entries;
 mod demonstration;
 mod duplicate_questions;
@@ -73,11 +77,14 @@ mod solve;
 mod statement;
 mod story_outcome;
 mod story_replay;
+mod topic;
 mod trace_questions;
 mod true_statements;
 mod user_study;
+mod vote_requests;
 
 pub use apply_count::Applied;
+pub use chapter_quiz::Quiz;
 pub use committed_entries::{Committed, Copies};
 pub use demonstration::Demonstration;
 pub use election_timing::Timing;
@@ -100,6 +107,8 @@ pub use solve::Existence;
 pub use statement::JudgeCache;
 pub use statement::{EvaluatedStatement, Evidence, Statement};
 pub use story_outcome::AfterStory;
+#[doc(hidden)]
+pub use topic::Topic;
 pub use trace_questions::Traced;
 pub use user_study::Study;
 
