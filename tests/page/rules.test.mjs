@@ -133,7 +133,7 @@ test("the exercise names the wrong line only after its run was watched, or on re
   await find(page);
   assert.equal(await cause.count(), 0);
   await page.keyboard.press("Enter");
-  await page.getByText("These servers follow your lines.").waitFor();
+  await page.getByText("where this failure needs your lines.").waitFor();
   await page.locator(".stage").waitFor();
   const named = page.locator(".lesson-card").getByText("Changed rule: A follower takes all entries");
   assert.equal(await named.count(), 0);
@@ -143,13 +143,54 @@ test("the exercise names the wrong line only after its run was watched, or on re
   await cause.waitFor();
 });
 
+/** Takes option 1 for every rule, and waits for the run that breaks. */
+async function findWithFirstOptions(t) {
+  // The run that is found first depends on the number of workers.
+  const before = (page) => page.addInitScript(() => Object.defineProperty(navigator, "hardwareConcurrency", { value: 1 }));
+  const { page } = await openPage(t, { query: "?rules&speed=10", before });
+  for (const gap of PAPER_LINES.keys()) await page.locator(".rules-list > li").nth(gap).locator(".choices button").first().click();
+  await search(page);
+  await page.getByRole("button", { name: "Watch this run" }).waitFor({ timeout: 120_000 });
+  return page;
+}
+
+test("of several wrong lines one is marked, with a reason and a lesson, and Back from that keeps the lines", async (t) => {
+  const page = await findWithFirstOptions(t);
+  await page.getByRole("button", { name: "Show the wrong line" }).click();
+  const verdict = rule(page, "matchIndex").locator(".rules-cause");
+  await verdict.getByText(/This line breaks it\. nextIndex may have moved on/).waitFor();
+  assert.equal(await page.locator(".rules-cause").count(), 1);
+  // Its choices open, and take the focus.
+  await page.getByRole("list", { name: "matchIndex" }).and(page.locator(":focus")).waitFor();
+  assert.deepEqual(await violations(page), []);
+  const chosen = await lines(page);
+  await verdict.getByRole("button", { name: /^Lesson: / }).click();
+  await page.waitForURL(/lesson=heartbeat/);
+  await advanceUntil(page.getByText("S1 leads. It has appended its first entry").first());
+  await page.goBack();
+  await verdict.waitFor();
+  assert.deepEqual(await lines(page), chosen);
+});
+
+test("a watched run gives the reason, and names its changed rule in words only", async (t) => {
+  const page = await findWithFirstOptions(t);
+  await page.getByRole("button", { name: "Watch this run" }).click();
+  const card = page.locator(".lesson-card");
+  await advanceUntil(card.getByText("nextIndex may have moved on"));
+  await card.getByRole("button", { name: /^Lesson: / }).waitFor();
+  await page.getByRole("button", { name: "Why", exact: true }).click();
+  await page.locator(".not-raft").getByText("Changed rule: After each successful reply").waitFor();
+  // The markup includes tooltips.
+  assert.doesNotMatch(await page.locator(".page").innerHTML(), /[a-z]=off|match-index-from-sent/);
+});
+
 test("the exercise has no button for its solution, and plays a run from shortly before its violation", async (t) => {
   const { page } = await openPage(t, { query: "?rules" });
   await choosePaperLines(page);
   assert.equal(await page.getByRole("button", { name: "Use the paper's lines" }).count(), 0);
   await find(page);
   await page.getByRole("button", { name: "Watch this run" }).click();
-  await page.getByText("These servers follow your lines.").waitFor();
+  await page.getByText("where this failure needs your lines.").waitFor();
   const named = page.locator(".lesson-card").getByText("Changed rule:");
   await advance(page, 1000);
   assert.equal(await named.count(), 0);

@@ -14,7 +14,7 @@ use crate::page::panels::panel::{PanelContext, PanelState};
 use raftglass_embed::Panel;
 use raftglass_sim::{Invariant, Setup, Violation, World};
 use raftglass_text as text;
-use raftglass_text::panels::safety;
+use raftglass_text::panels::{rules, safety};
 use raftglass_view::panels::safety::{Highlight, SafetyStatus, ViolatedProperty};
 use yew::{AttrValue, Callback, Html, html};
 
@@ -70,7 +70,8 @@ impl PanelState for SafetyPanel {
 
 /// Returns a warning that names the rules that are switched off, or `None` if the setup follows the paper.
 fn modified_rules_warning(setup: &Setup) -> Option<AttrValue> {
-    setup.rules.modified().then(|| safety::not_raft(setup).into())
+    let warning = || format!("{} {}", text::NOT_RAFT_ABOUT, rules::changed(&safety::rules_off(setup)));
+    setup.rules.modified().then(|| warning().into())
 }
 
 /// Renders the banner at the top of the page while a violation stops the run.

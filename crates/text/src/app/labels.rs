@@ -37,6 +37,8 @@ pub const NONE: Label = label!("none");
 
 /// Badge for a cluster in which a rule of the paper is off.
 pub const NOT_RAFT: Label = label!("Not Raft");
+pub const NOT_RAFT_ABOUT: Label =
+    label!("This cluster is not Raft: it does not follow all rules of the paper.");
 
 pub const NEW_RUN: Label = label!("New run");
 

@@ -1,5 +1,6 @@
 //! The panel “Rules” and `raftglass search`: the search for a failing run, and statistics over many runs.
 
+mod mistakes;
 mod variants;
 
 pub use super::names::PANEL_RULES as TITLE;
@@ -7,6 +8,7 @@ use super::safety::rules_off;
 use crate::Label;
 use crate::common::units::{grouped, milliseconds, percentage};
 use crate::common::violations::invariant_name;
+pub use mistakes::Mistake;
 use raftglass_script::script::{Line, Script};
 use raftglass_script::search::{Answer, Breach, Question, Sample};
 pub use variants::{RULES, Rule, WrongLine};
@@ -71,15 +73,17 @@ pub const CLEAR: Label = label!("Start with gaps");
 pub const FILL: Label = label!("Use the paper's lines");
 /// Shown below an incorrect rule variant that causes the failure that a search found.
 pub const CAUSE: Label = label!("This line breaks it.");
-/// Shown below an incorrect rule variant that may cause the failure that a search found, if another one may,
-/// too.
-pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");
+/// Shown if a search finds its failure with no incorrect rule variant alone.
+pub const NO_SINGLE_CAUSE: Label = label!(
+    "No single line can be named: the search found this failure only with several wrong lines together."
+);
 pub const SEARCH: Label = label!("Find a run that breaks");
 pub const STOP: Label = label!("Stop the search");
 pub const WATCH: Label = label!("Watch this run");
 pub const REVEAL: Label = label!("Show the wrong line");
 /// Introduces a run that was found for the rules that the user has chosen.
-pub const YOUR_SERVERS: Label = label!("These servers follow your lines.");
+pub const YOUR_SERVERS: Label =
+    label!("These servers follow the paper, except where this failure needs your lines.");
 pub const BACK: Label = label!("Back to the rules");
 pub const ALL_ON: Label = label!("All lines are the paper's: this is Raft.");
 pub const QUESTIONS: Label = label!("Ask 1000 runs");
@@ -233,3 +237,7 @@ pub fn introduced(script: &Script, off: &[String]) -> Script {
     script.lines.insert(script.lines.len().min(1), Line::Prose(note));
     script
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub const POSSIBLE_CAUSE: Label = label!("This line may break it.");

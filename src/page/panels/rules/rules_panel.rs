@@ -18,12 +18,12 @@ use crate::page::learn::next_task::{FinishedTask, record_finished};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use gloo_events::EventListener;
 use raftglass_script::script::{CompletionContext, Script};
-use raftglass_script::search::{Breach, Goal, Search};
+use raftglass_script::search::{Breach, Goal, Search, SearchProgress};
 use raftglass_sim::{Invariant, Setup, World};
 use raftglass_text::panels::rules::{self as text, RULES};
 use raftglass_text::panels::safety::rules_off;
+use raftglass_view::panels::rules::diagnosis::Diagnosis;
 use raftglass_view::panels::rules::figure::Figure;
-use raftglass_view::panels::rules::search_progress::Progress;
 use std::cell::RefCell;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::window;
@@ -46,7 +46,7 @@ pub struct RulesPanel {
 
 thread_local! {
     /// The search whose run was watched last, and its figure. Watching a run opens a new panel.
-    static WATCHED_SEARCH: RefCell<Option<(Figure, Progress)>> = const { RefCell::new(None) };
+    static WATCHED_SEARCH: RefCell<Option<(Figure, Diagnosis)>> = const { RefCell::new(None) };
 }
 
 impl RulesPanel {
@@ -125,12 +125,26 @@ impl RulesPanel {
         }
         // Three servers give the fastest search and the shortest runs. Without no-ops, a lost entry is a client's command.
         let Some(setup) = self.setup_with("servers=3 noop=off") else { return };
+        self.start_workers(setup.clone(), on);
+        self.model.progress = Some(Diagnosis::new(setup, self.search_workers.count()));
+        keep_focus();
+    }
+
+    fn start_workers(&mut self, setup: Setup, on: &Callback<Msg>) {
         let on = on.clone();
         let listener =
             move |generation, worker, report| on.emit(RulesMsg::Report(generation, worker, report).into());
         self.search_workers.start(&Goal::Breach(setup), Search::DEFAULT_RUNS, listener);
-        self.model.progress = Some(Progress::new(self.search_workers.count()));
-        keep_focus();
+    }
+
+    /// Applies a worker's report, and starts the next search or shows the result when that is due.
+    fn update_search(&mut self, worker: usize, report: &SearchProgress, on: &Callback<Msg>) {
+        let Some(diagnosis) = &mut self.model.progress else { return };
+        match diagnosis.update(worker, report) {
+            Some(next) => self.start_workers(next, on),
+            None if diagnosis.is_finished() => self.finish_search(),
+            None => {}
+        }
     }
 
     /// Shows `figure`, and discards the search for a failing run.
@@ -165,8 +179,8 @@ impl RulesPanel {
         }
     }
 
-    /// Marks the lines that the failing run needs.
-    fn mark_causes(&mut self) {
+    /// Marks the line that causes the failure, if the run has only one wrong line.
+    fn mark_cause(&mut self) {
         if let Some(setup) = self.model.found().map(Script::setup) {
             self.model.figure.broken_by(&setup);
             self.slot().save(&self.model.figure);
@@ -185,9 +199,9 @@ impl RulesPanel {
         keep_focus();
     }
 
-    /// Requests the run that the search has found. Its wrong lines are marked when the user returns.
+    /// Requests the run that the search has found. Its wrong line is marked when the user returns.
     fn watch(&mut self) {
-        self.mark_causes();
+        self.mark_cause();
         WATCHED_SEARCH.set(self.model.progress.clone().map(|search| (self.model.figure.clone(), search)));
         let introduced = |script: &Script| text::introduced(script, &rules_off(&script.setup()));
         let found = self.model.found();
@@ -249,16 +263,12 @@ impl RulesPanel {
                 keep_focus();
             }
             RulesMsg::Report(generation, worker, report) if self.search_workers.is_running(*generation) => {
-                let Some(progress) = &mut self.model.progress else { return };
-                progress.update(*worker, report);
-                if progress.is_finished() {
-                    self.finish_search();
-                }
+                self.update_search(*worker, report, context.run.on);
             }
             RulesMsg::Report(..) => {}
             RulesMsg::Watch => self.watch(),
             RulesMsg::Reveal => {
-                self.mark_causes();
+                self.mark_cause();
                 self.go_to_next_rule(RULES.len());
             }
             RulesMsg::StorageChanged => self.follow_other_tabs(),

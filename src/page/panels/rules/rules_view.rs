@@ -12,9 +12,10 @@ use crate::page::learn::next_task::{FinishedTask, next_button};
 use raftglass_script::script::Script;
 use raftglass_script::search::Breach;
 use raftglass_text::learn::introduction::progress;
-use raftglass_text::panels::rules::{self as text, RULES, Rule};
+use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::panels::rules::{self as text, Mistake, RULES, Rule};
+use raftglass_view::panels::rules::diagnosis::Diagnosis;
 use raftglass_view::panels::rules::figure::Figure;
-use raftglass_view::panels::rules::search_progress::Progress;
 use yew::{Callback, Html, classes, html};
 
 /// The place in which the rules are shown.
@@ -37,7 +38,7 @@ pub struct RulesView {
     /// Whether the user tried to search while some rules were not filled in.
     pub warns_of_gaps: bool,
     pub servers: u8,
-    pub progress: Option<Progress>,
+    pub progress: Option<Diagnosis>,
     pub question: QuestionForm,
     /// The failure of the run that is being watched and, once the run has reached it, the settings of its wrong
     /// lines.
@@ -48,6 +49,11 @@ impl RulesView {
     /// Returns the failing run that the search has found, if any.
     pub fn found(&self) -> Option<&Script> {
         self.progress.as_ref()?.found()
+    }
+
+    /// Returns whether the search has found a failing run, but none with a single wrong line.
+    fn has_no_single_cause(&self) -> bool {
+        self.found().is_some_and(|script| Figure::of(&script.setup()).settings().len() != 1)
     }
 }
 
@@ -114,6 +120,7 @@ impl RulesPart {
     /// Renders a rule with its chosen line, and its choices if it is expanded.
     fn rule(&self, index: usize, rule: &Rule) -> Html {
         let line = self.model.figure.line(index);
+        let cause = self.model.figure.breaks(index).and_then(|_| self.model.figure.setting(index));
         let is_open = self.model.expanded == Some(index);
         // Beside a cluster, digits select servers.
         let has_keys = self.model.mode == Mode::Exercise;
@@ -138,14 +145,21 @@ impl RulesPart {
                     <span>{ line.map_or(text::GAP, |line| rule.line(line)) }</span>
                 </button>
                 { citation(rule.section()) }
-                if let Some(certain) = self.model.figure.breaks(index) {
-                    <p class="rules-cause">{ if certain { text::CAUSE } else { text::POSSIBLE_CAUSE } }</p>
+                if let Some(setting) = cause {
+                    <p class="rules-cause"><b>{ text::CAUSE }</b>{" "}{ self.reason(&setting) }</p>
                 }
                 if is_open {
                     <ul class={has_keys.then_some("choices")} tabindex="-1" aria-label={rule.topic}>{ for (0..count).map(choose) }</ul>
                 }
             </li>
         }
+    }
+
+    /// Renders the consequence of the wrong line with this setting, and the link to its lesson.
+    fn reason(&self, setting: &str) -> Html {
+        let Some(mistake) = Mistake::of(setting) else { return Html::default() };
+        let lesson = Lesson::named(mistake.lesson).filter(|_| card::shows_links()).map(card::lesson_button);
+        html! { <>{ mistake.reason }{ for lesson.map(|button| Button { class: "rules-lesson", ..button }.view(&self.on)) }</> }
     }
 
     /// Renders the search's progress or result, and its buttons. The last button is the primary one.
@@ -157,6 +171,7 @@ impl RulesPart {
         let buttons = match progress {
             Some(progress) if !progress.is_finished() => vec![button(text::STOP, RulesMsg::Stop)],
             Some(progress) if progress.found().is_some() => match figure.first_cause() {
+                None if self.model.has_no_single_cause() => vec![search, watch.primary()],
                 None => vec![search, button(text::REVEAL, RulesMsg::Reveal), watch.primary()],
                 Some(_) => vec![watch, search.primary()],
             },
@@ -175,7 +190,7 @@ impl RulesPart {
 
     fn status(&self) -> Html {
         let RulesView { figure, progress, warns_of_gaps, .. } = &self.model;
-        let runs = progress.as_ref().map_or(0, Progress::runs);
+        let runs = progress.as_ref().map_or(0, Diagnosis::runs);
         let status = match (progress, self.model.found()) {
             _ if *warns_of_gaps => text::gaps_left(figure.gaps()),
             (_, Some(script)) => {
@@ -187,7 +202,11 @@ impl RulesPart {
         };
         html! {
             if !status.is_empty() || figure.is_verified() {
-                <p>{ status }{" "}if figure.is_verified() { <b class="good">{ text::ALL_ON }</b> }</p>
+                <p>
+                    { status }{" "}
+                    if figure.is_verified() { <b class="good">{ text::ALL_ON }</b> }
+                    if self.model.has_no_single_cause() { { text::NO_SINGLE_CAUSE } }
+                </p>
             }
         }
     }
@@ -197,9 +216,16 @@ impl RulesPart {
         let Some((breach, wrong_lines)) = &self.model.watched else { return Html::default() };
         html! {
             <>
-                <p>{ text::YOUR_SERVERS }{" "}{ text::breach(*breach) }</p>
-                if !wrong_lines.is_empty() {
+                if wrong_lines.is_empty() {
+                    <p>{ text::YOUR_SERVERS }{" "}{ text::breach(*breach) }</p>
+                } else {
+                    // A violation has its own banner.
+                    if *breach == Breach::NoLeader { <p>{ text::breach(*breach) }</p> }
                     <p class="take-home">{ text::changed(wrong_lines) }</p>
+                    <p>{ match &wrong_lines[..] {
+                        [setting] => self.reason(setting),
+                        _ => html! { text::NO_SINGLE_CAUSE },
+                    } }</p>
                 }
             </>
         }

@@ -1,5 +1,5 @@
-//! The state of the *Write Figure 2* exercise: the wording chosen for each rule, and the choices that cause a
-//! violation.
+//! The state of the *Write Figure 2* exercise: the wording chosen for each rule, and the choice that causes a
+//! failure.
 
 use raftglass_sim::Setup;
 use raftglass_text::panels::rules::RULES;
@@ -12,15 +12,15 @@ pub struct Figure {
     /// The wording chosen for each rule, indexed as in [`Rule::line`](raftglass_text::panels::rules::Rule::line),
     /// where 0 is the paper's; `None` if the rule is unfilled.
     lines: [Option<usize>; RULES.len()],
-    /// Indexes of the rules whose chosen wordings cause the safety violation that the last search found.
-    causes: Vec<usize>,
+    /// Index of the rule whose chosen wording causes the failure that the last search found.
+    cause: Option<usize>,
     /// Whether all wordings are the paper's, and a search has found no violation since the last change.
     verified: bool,
 }
 
 impl Figure {
-    pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], causes: Vec::new(), verified: false };
-    pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], causes: Vec::new(), verified: false };
+    pub const EMPTY: Figure = Figure { lines: [None; RULES.len()], cause: None, verified: false };
+    pub const PAPER: Figure = Figure { lines: [Some(0); RULES.len()], cause: None, verified: false };
 
     /// Returns the figure that corresponds to the rule settings in `setup`.
     #[must_use]
@@ -51,7 +51,7 @@ impl Figure {
     pub fn choose(&mut self, index: usize, choice: usize) {
         if let Some(line) = self.lines.get_mut(index) {
             *line = Some(choice);
-            self.causes.clear();
+            self.cause = None;
             self.verified = false;
         }
     }
@@ -59,7 +59,7 @@ impl Figure {
     /// Returns the first unfilled rule after `index`, wrapping around, or `None` if all are filled.
     #[must_use]
     pub fn gap_after(&self, index: usize) -> Option<usize> {
-        (index + 1..RULES.len()).chain(0..=index).find(|index| self.line(*index).is_none())
+        (index + 1..RULES.len()).chain(0..RULES.len()).find(|index| self.line(*index).is_none())
     }
 
     /// Returns the number of unfilled rules.
@@ -72,29 +72,34 @@ impl Figure {
     /// wordings. Unfilled rules follow the paper.
     #[must_use]
     pub fn settings(&self) -> Vec<String> {
-        let lines = RULES.iter().zip(self.lines);
-        let wrong = lines.filter_map(|(rule, line)| Some((rule, rule.wrong.get(line?.checked_sub(1)?)?)));
-        wrong.map(|(rule, wrong)| format!("{}={}", rule.setting, wrong.value)).collect()
+        (0..RULES.len()).filter_map(|index| self.setting(index)).collect()
     }
 
-    /// Records which wrong wordings cause a safety violation. `found` is the setup of the violating run,
-    /// which the search has reduced to the rule changes that it needs.
+    /// Returns the script setting of the rule at `index`, if its wording is wrong.
+    #[must_use]
+    pub fn setting(&self, index: usize) -> Option<String> {
+        stored_word(index, self.line(index).filter(|line| *line > 0)?)
+    }
+
+    /// Records the wording that causes a failure. `found` is the setup of the failing run. If that has several
+    /// wrong wordings, none is recorded, because some may only shift the run's timing.
     pub fn broken_by(&mut self, found: &Setup) {
         let needed = Figure::of(found);
-        self.causes = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0)).collect();
+        let mut wrong = (0..RULES.len()).filter(|index| needed.line(*index) != Some(0));
+        self.cause = wrong.next().filter(|_| wrong.next().is_none());
     }
 
-    /// Returns `Some` if the wording chosen for the rule at `index` contributes to the safety violation
-    /// found, with `true` if it is the only cause.
+    /// Returns `Some(true)` if the wording chosen for the rule at `index` causes the failure found, and
+    /// otherwise `None`.
     #[must_use]
     pub fn breaks(&self, index: usize) -> Option<bool> {
-        self.causes.contains(&index).then_some(self.causes.len() == 1)
+        (self.cause == Some(index)).then_some(true)
     }
 
-    /// Returns the first rule whose wording contributes to the safety violation found.
+    /// Returns the rule whose wording causes the failure found.
     #[must_use]
     pub fn first_cause(&self) -> Option<usize> {
-        self.causes.first().copied()
+        self.cause
     }
 
     /// Records that a search has found no violation. This verifies the figure only if all wordings are the
@@ -110,14 +115,14 @@ impl Figure {
     }
 
     /// Formats the figure for storage: `SETTING=VALUE` for each filled rule, with the value `paper` for the
-    /// paper's wording and a trailing `!` for a cause of the violation, then `verified` if it is.
+    /// paper's wording and a trailing `!` for the cause of the failure, then `verified` if it is.
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut text = String::new();
         for index in 0..RULES.len() {
             if let Some(word) = self.line(index).and_then(|line| stored_word(index, line)) {
                 text += &word;
-                text += if self.causes.contains(&index) { "! " } else { " " };
+                text += if self.cause == Some(index) { "! " } else { " " };
             }
         }
         text + if self.verified { VERIFIED } else { "" }
@@ -127,13 +132,17 @@ impl Figure {
     #[must_use]
     pub fn read(text: &str) -> Figure {
         let mut figure = Figure::EMPTY;
+        // Earlier releases marked several lines, of which some were no cause.
+        let has_one_cause = text.matches('!').count() == 1;
         for word in text.split(' ') {
             let name = word.trim_end_matches('!');
             for (index, rule) in RULES.iter().enumerate() {
                 let is_named = |line: &usize| stored_word(index, *line).as_deref() == Some(name);
                 if let Some(line) = (0..=rule.wrong.len()).find(is_named) {
                     figure.lines[index] = Some(line);
-                    figure.causes.extend((name != word && line > 0).then_some(index));
+                    if has_one_cause && name != word && line > 0 {
+                        figure.cause = Some(index);
+                    }
                 }
             }
             if word == VERIFIED {
@@ -187,6 +196,7 @@ mod tests {
         assert_eq!((figure.gaps(), figure.gap_after(12)), (12, Some(0)));
         (0..12).for_each(|index| figure.choose(index, 0));
         assert_eq!((figure.gaps(), figure.gap_after(3)), (0, None));
+        assert_eq!(figure.gap_after(RULES.len()), None);
         assert_eq!(figure.settings(), ["commit-only-current-term=off"]);
     }
 
@@ -200,6 +210,7 @@ mod tests {
         assert_eq!(figure.to_text(), "adopt-higher-term=paper up-to-date=length-only! ");
         assert_eq!(Figure::read(&figure.to_text()), figure);
         assert_eq!(Figure::read("up-to-date=newer unknown=off ! = verified"), Figure::EMPTY);
+        assert_eq!(Figure::read("rearm-only-as-stated=off! match-index-from-sent=off! ").first_cause(), None);
     }
 
     #[test]
@@ -214,14 +225,15 @@ mod tests {
     }
 
     #[test]
-    fn violation_blames_its_lines_until_a_choice_changes() {
+    fn violation_blames_its_only_line_until_a_choice_changes() {
         let mut figure = Figure::PAPER;
         figure.choose(4, 1);
         figure.choose(6, 1);
         figure.broken_by(&cluster(&["up-to-date=length-only".to_owned()]));
         assert_eq!((figure.breaks(6), figure.breaks(4)), (Some(true), None));
         figure.broken_by(&cluster(&figure.settings()));
-        assert_eq!((figure.breaks(6), figure.breaks(4)), (Some(false), Some(false)));
+        assert_eq!((figure.breaks(6), figure.breaks(4)), (None, None));
+        figure.broken_by(&cluster(&["persist-vote=off".to_owned()]));
         figure.choose(6, 0);
         assert_eq!(figure.breaks(4), None);
     }
