@@ -34,7 +34,7 @@ test("Learn leads there, the run pauses and ignores keys, and Back, Forward and 
   assert.equal(await page.getByRole("button", { name: "New run" }).count(), 0);
   const time = () => page.locator(".page").getAttribute("data-time-us");
   const before = await time();
-  for (const key of ["n", "?", " ", ".", "Control+k"]) await page.keyboard.press(key);
+  for (const key of ["n", "?", " ", "."]) await page.keyboard.press(key);
   await advance(page);
   await rendered(page);
   assert.deepEqual([await time(), await page.locator("dialog").count()], [before, 0]);

@@ -7,6 +7,7 @@ use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::learn::introduction;
 use crate::page::panels::dock::dialog::PanelsDialog;
+use crate::page::search::palette::answer_search::AnswerSearch;
 use crate::page::share::saved_runs::{NewRunDialog, SavedRun};
 use crate::page::traces::debug_dialog;
 use raftglass_embed::Layout;
@@ -44,10 +45,9 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
             on: props.on.clone(),
         }),
         Dialog::Panels => part(PanelsDialog { layout: props.layout, on: props.on.clone() }),
+        Dialog::Palette => html! { <AnswerSearch on={&props.on} /> },
         Dialog::Debug => debug_dialog::view(&props.on),
-        Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Palette | Dialog::Learn => {
-            Html::default()
-        }
+        Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Learn => Html::default(),
     }
 }
 

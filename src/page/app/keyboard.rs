@@ -54,7 +54,9 @@ fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
         key_press::set_pointer_target(None);
         return None;
     }
-    let covered = is_covered();
+    // A dialog or *Write Raft* gets all keys, even when it has lost the focus. *Write Raft* has the search, too.
+    let is_search = press.control && command_with_control(&press.key) == Some(Command::Palette);
+    let covered = exists("dialog[open]") || !is_search && exists(".page.behind");
     if covered && press.key == "Escape" {
         key_buffer::take();
         return None;
@@ -97,10 +99,8 @@ fn blur(field: &Element) {
     }
 }
 
-/// Returns whether a dialog or *Write Raft* covers the cluster. It gets all keys, even when it has lost the
-/// focus.
-fn is_covered() -> bool {
+/// Returns whether any element matches `selector`.
+fn exists(selector: &str) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
-    document
-        .is_some_and(|document| matches!(document.query_selector("dialog[open], .page.behind"), Ok(Some(_))))
+    document.is_some_and(|document| matches!(document.query_selector(selector), Ok(Some(_))))
 }

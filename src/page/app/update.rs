@@ -68,7 +68,9 @@ impl App {
             Msg::Key(Command::Help) | Msg::Command(Command::Help) => {
                 self.show_dialog(ctx, Some(Dialog::Help))
             }
-            Msg::Key(Command::Palette) if self.run.is_some() => self.show_dialog(ctx, Some(Dialog::Palette)),
+            Msg::Key(Command::Palette) if self.run.is_some() || self.write_page.shown => {
+                self.show_dialog(ctx, Some(Dialog::Palette))
+            }
             Msg::Key(Command::Palette) => drop(key_buffer::take()),
             Msg::Key(Command::NewRun) => self.show_dialog(ctx, Some(Dialog::NewRun)),
             Msg::EnableShortcuts(on) => self.shortcuts_enabled.set(on),

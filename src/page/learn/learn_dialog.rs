@@ -66,6 +66,11 @@ impl LearnDialog {
                     self.open_step(run, *first, false);
                 }
             }
+            LearnMsg::ContinueCourse => match next_task::stored_status().next() {
+                Some(step) => self.open_step(run, step, true),
+                // Another tab has finished the course.
+                None => on.emit(Msg::Dialog(Some(Dialog::Learn))),
+            },
             LearnMsg::ContinueWith(step) => self.open_step(run, step, true),
             LearnMsg::OpenStep(step) => self.open_step(run, step, false),
             LearnMsg::SkipTo(step) => {
@@ -297,13 +302,15 @@ fn short_answers(opened: Option<&Question>, on: &Callback<Msg>) -> Html {
     html! {
         <details class="answers" open={opened.is_some()}>
             <summary>{ SHORT_ANSWERS }</summary>
-            <dl>{ for opened.into_iter().chain(others).map(|question| short_answer(question, on)) }</dl>
+            <dl>{ for opened.into_iter().chain(others).map(|question| short_answer(question, true, on)) }</dl>
         </details>
     }
 }
 
-fn short_answer(question: &Question, on: &Callback<Msg>) -> Html {
+/// Renders a question and its answer as items of a `<dl>`, with the button to its lesson if `has_link` is set.
+pub fn short_answer(question: &Question, has_link: bool, on: &Callback<Msg>) -> Html {
     let lesson = Lesson::named(question.lesson)
+        .filter(|_| has_link)
         .map(|lesson| Button::new(lesson.title, LearnMsg::OpenLesson(lesson, 0).into()).view(on));
     html! {
         <>

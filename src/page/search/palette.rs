@@ -1,5 +1,6 @@
 //! The command palette as a tool: runs script lines in the open run, and offers the page's commands.
 
+pub mod answer_search;
 mod commands;
 pub mod line_runner;
 mod view;

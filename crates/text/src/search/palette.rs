@@ -13,6 +13,8 @@ pub const PALETTE_LIST: Label = label!("Suggestions");
 pub const PALETTE_WHOLE: Label = label!("Press Enter to run this line.");
 pub const PALETTE_MORE: Label = label!("Press Enter for the selected line.");
 pub const WEAK_MATCH: Label = label!("No close match. These may be related.");
+/// The example for a palette that runs no script lines.
+pub const SEARCH_EMPTY: Label = label!("For example “why an odd number of servers”.");
 pub const PALETTE_EMPTY: Label =
     label!("For example “why an odd number of servers” or “crash S1”. Arrow up shows earlier commands.");
 /// The command palette's response to an `expect` line whose condition holds.

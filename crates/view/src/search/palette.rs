@@ -50,6 +50,8 @@ pub struct Palette {
     recalled: Option<usize>,
     /// Whether the `raftglass` line, which starts a new run, is suggested. Default: `true`.
     pub offers_new_run: bool,
+    /// Whether all input is a search, and never a script line or client command. Default: `false`.
+    pub searches_only: bool,
 }
 
 const HISTORY_LIMIT: usize = 50;
@@ -69,6 +71,7 @@ impl Palette {
             history,
             recalled: None,
             offers_new_run: true,
+            searches_only: false,
         };
         palette.refresh(surroundings);
         palette
@@ -157,6 +160,7 @@ impl Palette {
         self.complete = false;
         self.error = None;
         match Script::parse(&self.line) {
+            _ if self.searches_only => {}
             Ok(script) => self.complete = !matches!(script.lines[..], [] | [Line::Empty]),
             Err(_) if self.line.parse::<kv::Proposal>().is_ok() => self.complete = true,
             Err(errors) => self.error = errors.into_iter().next(),
@@ -191,6 +195,7 @@ impl Palette {
         let starts_run =
             |row: &Row| matches!(row, Row::Offer(Offer { sort: OfferKind::Command("raftglass"), .. }));
         self.rows.retain(|row| self.offers_new_run || !starts_run(row));
+        self.rows.retain(|row| !self.searches_only || matches!(row, Row::Page(_)));
         let similar = if self.is_script_line(found.is_weak) { Vec::new() } else { found.similar };
         self.weak = found.is_weak && self.rows.is_empty() && !similar.is_empty();
         if self.weak || !found.is_weak {
@@ -204,7 +209,7 @@ impl Palette {
         let words: Vec<&str> = self.line.split_whitespace().collect();
         match words[..] {
             _ if self.complete => true,
-            _ if self.is_search_query() => false,
+            _ if self.searches_only || self.is_search_query() => false,
             [_, second, ..] if is_server(second) => true,
             [first, _, ..] if command_explained(first).is_empty() => false,
             _ => is_weak_match && !words.iter().any(|word| QUESTION_WORDS.contains(word)),

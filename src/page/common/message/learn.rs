@@ -14,6 +14,8 @@ use std::rc::Rc;
 pub enum LearnMsg {
     /// Opens the first lesson of the course at its beginning.
     StartCourse,
+    /// Opens the task that is next according to the stored progress.
+    ContinueCourse,
     /// Opens a task of the course. A started lesson is resumed.
     ContinueWith(Step),
     /// Opens a task of the course at its beginning.

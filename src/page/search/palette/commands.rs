@@ -48,6 +48,13 @@ fn learn(name_info: impl Into<CommandName>, msg: LearnMsg) -> PageCommand {
     PageCommand { name_info: name_info.into(), key: "", msg: msg.into() }
 }
 
+/// Returns the commands that show a short answer and, with `has_lessons`, those that open a lesson.
+pub fn lessons_and_answers(has_lessons: bool) -> Vec<PageCommand> {
+    let lessons =
+        LESSONS.iter().filter(|_| has_lessons).map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0)));
+    lessons.chain(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question)))).collect()
+}
+
 /// Returns all page commands.
 pub fn all(run: &RunState) -> Vec<PageCommand> {
     let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
@@ -94,8 +101,7 @@ pub fn all(run: &RunState) -> Vec<PageCommand> {
     let on_cluster = actions::on_cluster(run.session.world(), run.forbidden);
     all.splice(4..4, on_cluster.iter().map(|offer| command(&offer.name, "", offer)));
     all.extend(Language::ALL.map(|language| command(text::speak_in(language), "", Msg::Language(language))));
-    all.extend(LESSONS.iter().map(|lesson| learn(lesson, LearnMsg::OpenLesson(lesson, 0))));
-    all.extend(QUESTIONS.iter().map(|question| learn(question, LearnMsg::ShowAnswer(question))));
+    all.extend(lessons_and_answers(true));
     all.extend(Panel::EVERY.map(|panel| {
         let shown = command(text::show_panel(&panel.title()), "", Msg::ShowPanel(panel));
         match panel {

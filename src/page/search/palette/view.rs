@@ -32,6 +32,9 @@ pub struct Props {
     pub around: Rc<CompletionContext>,
     pub commands: Rc<[PageCommand]>,
     pub result: LineResult,
+    /// Whether there is no run to act on. The owner then closes the dialog after a command.
+    #[prop_or_default]
+    pub searches_only: bool,
     pub on: Callback<Msg>,
 }
 
@@ -66,10 +69,11 @@ impl Component for PaletteView {
     type Properties = Props;
 
     fn create(ctx: &Context<PaletteView>) -> PaletteView {
-        let Props { around: completion_context, commands, result, .. } = ctx.props();
-        let history = HISTORY.with_borrow(Vec::clone);
+        let Props { around: completion_context, commands, result, searches_only, .. } = ctx.props();
+        let history = if *searches_only { Vec::new() } else { HISTORY.with_borrow(Vec::clone) };
         let mut palette = Palette::new(&super::names(commands), history, completion_context);
         palette.offers_new_run = crate::page::common::dom::url::shows_exits();
+        palette.searches_only = *searches_only;
         let line = key_buffer::take();
         let end = line.len();
         palette.typed(line, end, completion_context);
@@ -113,7 +117,9 @@ impl Component for PaletteView {
                 on.emit(PaletteMsg::Run(line).into());
             }
             KeyResult::Page(number) => {
-                on.emit(Msg::Dialog(None));
+                if !self.palette.searches_only {
+                    on.emit(Msg::Dialog(None));
+                }
                 if let Some(command) = commands.get(number) {
                     on.emit(command.msg.clone());
                 }
@@ -144,7 +150,7 @@ impl Component for PaletteView {
                     { icon(icons::PALETTE) }
                     <input type="text" ref={self.field.clone()} role="combobox" aria-label={text::PALETTE_LINE}
                         aria-autocomplete="list" aria-expanded="true" aria-controls="pal-list"
-                        aria-activedescendant={active} aria-describedby="pal-said" placeholder={text::PALETTE_HINT}
+                        aria-activedescendant={active} aria-describedby="pal-said" placeholder={if self.palette.searches_only { text::PALETTE } else { text::PALETTE_HINT }}
                         maxlength="400" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false"
                         oninput={ctx.link().callback(on_input)} onkeydown={ctx.link().batch_callback(on_key_down)} />
                     { close_button(&ctx.props().on, Msg::Dialog(None)) }
@@ -188,6 +194,12 @@ impl PaletteView {
             Some(error) => ("pal-said failed", text::in_column(error.error.column, &scripts::mistake(error))),
             None if self.palette.is_weak() => ("pal-said weak", text::WEAK_MATCH.to_string()),
             None if self.palette.is_whole() => ("pal-said", text::PALETTE_WHOLE.to_string()),
+            None if self.palette.searches_only && self.palette.rows().is_empty() => {
+                ("pal-said failed", text::nothing_found(self.palette.line().0.trim()))
+            }
+            None if self.palette.searches_only && self.palette.line().0.is_empty() => {
+                ("pal-said", text::SEARCH_EMPTY.to_string())
+            }
             None if self.palette.line().0.is_empty() => ("pal-said", text::PALETTE_EMPTY.to_string()),
             None => ("pal-said", text::PALETTE_MORE.to_string()),
         };

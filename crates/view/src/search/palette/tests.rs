@@ -146,3 +146,18 @@ fn converts_utf16_offsets_to_bytes() {
     assert_eq!(byte_at("aé🙂b", 4), 7);
     assert_eq!(byte_at("ab", 9), 2);
 }
+
+#[test]
+fn a_palette_that_only_searches_neither_completes_nor_runs_lines() {
+    let mut palette = palette();
+    palette.searches_only = true;
+    for line in ["cra", "crash S1", "set x 5"] {
+        palette.typed(line.to_owned(), line.len(), &surroundings());
+        assert!(
+            !palette.is_whole() && palette.rows().iter().all(|row| matches!(row, Row::Page(_))),
+            "{line}"
+        );
+    }
+    palette.typed("figure".to_owned(), 6, &surroundings());
+    assert_eq!(palette.enter(&surroundings()), KeyResult::Page(5));
+}
