@@ -1,5 +1,6 @@
 //! The root component: the state that outlives a run, such as dialogs, notices, theme and keyboard.
 
+mod course_offer;
 pub mod dialogs;
 pub mod empty_state;
 pub mod header;
@@ -34,6 +35,7 @@ use crate::page::common::message::open_request::{
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::memoized_component::part;
+use course_offer::CourseOffer;
 use empty_state::EmptyState;
 use gloo_events::EventListener;
 use lazy::Level;
@@ -93,6 +95,7 @@ pub struct App {
     /// focus.
     dialog_needs_reopen: bool,
     write_page: WritePage,
+    course_offer: CourseOffer,
     navigation: Navigation,
     /// The fixed playback speed for the next run, or `None` for the automatic pace. Speed and panels carry
     /// over from one run to the next.
@@ -147,6 +150,7 @@ impl Component for App {
         let startup_source = import::startup_source();
         let (mut options, problems) = embed::parse(&url::query());
         let problems = problems.iter().take(MAX_URL_NOTICES);
+        let course_offer = CourseOffer::new(startup_source.is_none() && opening::is_plain_visit(&options));
         let write_page = WritePage::new(&mut options);
         let on = ctx.link().callback(AppMsg::Page);
         failed_writes::listen(on.reform(Msg::Notice));
@@ -176,6 +180,7 @@ impl Component for App {
             dialog: (options.learn && !write_page.shown).then_some(Dialog::Learn),
             dialog_needs_reopen: false,
             write_page,
+            course_offer,
             navigation: Navigation::new(ctx),
             speed: preferences::speed(&options),
             layout: preferences::layout(&options),
@@ -287,6 +292,7 @@ impl Component for App {
         let (above, write_page) =
             (notices_if(covered), self.view_write_page(notices_if(writing && !covered)));
         let notices = notices_if(!covered && !writing);
+        let offers_course = self.course_offer == CourseOffer::Shown;
         let cluster_page = html! {
             <div
                 ref={self.root.clone()}
@@ -297,10 +303,10 @@ impl Component for App {
                 { match (&self.run, &self.pending) {
                     (Some(run), _) => {
                         let dark = self.theme.as_ref().is_some_and(Theme::is_dark);
-                        run.view(notices, dark, &self.options, self.loading)
+                        run.view(notices, dark, offers_course, &self.options, self.loading)
                     },
                     (None, Some(pending)) => html! {
-                        <>{ self.empty_state.view(&pending.request, &self.on) }<div class="notices">{ notices }</div></>
+                        <>{ self.empty_state.view(&pending.request, offers_course, &self.on) }<div class="notices">{ notices }</div></>
                     },
                     (None, None) => Html::default(),
                 } }

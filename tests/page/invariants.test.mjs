@@ -38,7 +38,8 @@ test("Figure 8 without its rule stops where a property is violated, says which, 
   const [, event] = (await banner.innerText()).match(/Stopped at event (\d+), [\d.]+ s/);
   assert.match(await banner.innerText(), /S1, the leader of term 2, committed index 1 by counting replicas, but that entry is from an earlier term/);
   assert.equal((await cluster.view()).playing, false);
-  assert.equal(await page.locator(".head .modified").getAttribute("title"), "This cluster is not Raft. Changed rules: commit-only-current-term=off.");
+  assert.equal(await page.locator(".head .modified").getAttribute("title"), "This cluster is not Raft: it does not follow all rules of the paper.");
+  assert.match(await page.locator(".not-raft").innerText(), /Changed rule: A leader commits each entry that is stored on a majority\.$/);
   const broken = page.locator('[data-invariant="CommitOwnTerm"].broken');
   assert.match(await broken.innerText(), new RegExp(`violated at event ${event}`));
   assert.deepEqual(await page.locator(".server.accused [data-server]").evaluateAll((nodes) => nodes.map(({ dataset }) => dataset.server)), ["S1"]);

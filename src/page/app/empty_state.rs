@@ -1,13 +1,15 @@
 //! The empty state and its errors, shown instead of a cluster: while a run is opened, or when it cannot be.
 
 use crate::page::common::browser::{RunInOtherTab, UnreadableRun};
-use crate::page::common::message::open_request::{Access, OpenRequest, RunSource};
+use crate::page::common::message::learn::LearnMsg;
+use crate::page::common::message::open_request::{Access, OpenRequest, Outcome, RunSource};
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::loading;
 use raftglass_run::Unreadable;
 use raftglass_sim::SetupError;
 use raftglass_text::{self as text, Label};
+use std::rc::Rc;
 use yew::{Callback, Html, html};
 
 /// The reason why no run is open.
@@ -38,7 +40,8 @@ impl Default for EmptyState {
 }
 
 impl EmptyState {
-    pub fn view(&self, request: &OpenRequest, on: &Callback<Msg>) -> Html {
+    /// Renders the state. With `offers_course`, a run that another tab has open leads to the course, too.
+    pub fn view(&self, request: &OpenRequest, offers_course: bool, on: &Callback<Msg>) -> Html {
         match self {
             EmptyState::Opening { done, total } if *total > 0 => html! {
                 <main class="waiting" aria-busy="true">
@@ -59,7 +62,7 @@ impl EmptyState {
             EmptyState::Stopped
             | EmptyState::OpenInOtherTab(_)
             | EmptyState::Unreadable(_)
-            | EmptyState::InvalidSetup(_) => view_error(self, request, on),
+            | EmptyState::InvalidSetup(_) => view_error(self, request, offers_course, on),
         }
     }
 
@@ -105,13 +108,24 @@ fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
 }
 
 /// Renders an error with the buttons that resolve it.
-fn view_error(empty_state: &EmptyState, request: &OpenRequest, on: &Callback<Msg>) -> Html {
+fn view_error(
+    empty_state: &EmptyState,
+    request: &OpenRequest,
+    offers_course: bool,
+    on: &Callback<Msg>,
+) -> Html {
     let Some((title, explanation)) = error_text(empty_state) else { return Html::default() };
     let (advice, buttons) = match empty_state {
         EmptyState::OpenInOtherTab(elsewhere) => {
-            let open = |access| request.with_source(RunSource::OtherTab(elsewhere.clone(), access)).into();
-            let copy = button(text::OPEN_COPY, "main", open(Access::Copy), on);
-            (None, vec![copy, button(text::OPEN_VIEW, "", open(Access::View), on)])
+            let open = |access| request.with_source(RunSource::OtherTab(elsewhere.clone(), access));
+            let course = if offers_course { course_button(open(Access::View), on) } else { Html::default() };
+            let copy = button(
+                text::OPEN_COPY,
+                if offers_course { "" } else { "main" },
+                open(Access::Copy).into(),
+                on,
+            );
+            (None, vec![course, copy, button(text::OPEN_VIEW, "", open(Access::View).into(), on)])
         }
         EmptyState::Unreadable(run) => {
             let open = request.with_source(RunSource::FromDisks(run.clone())).into();
@@ -135,6 +149,17 @@ fn view_error(empty_state: &EmptyState, request: &OpenRequest, on: &Callback<Msg
             <p class="choices">{ for buttons }{ new_run_button(on) }</p>
         </main>
     }
+}
+
+/// Renders the button that continues the course. The course needs an open run, so it sends `request` first.
+fn course_button(mut request: OpenRequest, on: &Callback<Msg>) -> Html {
+    let on_open = on.clone();
+    request.options.reply = Some(Rc::new(move |outcome| {
+        if let Outcome::Open(_) = outcome {
+            on_open.emit(LearnMsg::ContinueCourse.into());
+        }
+    }));
+    button(text::learn::course::CONTINUE_COURSE, "main", request.into(), on)
 }
 
 /// Maximum number of script errors that are listed.

@@ -3,19 +3,23 @@
 use crate::page::app::lazy::{self, Level};
 use crate::page::common::dom::key_press::{is_in, target};
 use crate::page::common::languages;
+use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::{Button, icon_button};
 use crate::page::common::widgets::icons;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::stage::controls::play_pause_button;
+use raftglass_text::learn::course::{CONTINUE, CONTINUE_COURSE};
 use raftglass_text::learn::introduction::SKIP;
 use raftglass_text::{self as text, Label};
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 #[derive(PartialEq)]
 pub struct Header {
-    /// The tooltip of the badge for a cluster whose rules differ from Raft; `None` hides the badge.
-    pub modified: Option<AttrValue>,
+    /// Whether the cluster's rules differ from Raft.
+    pub modified: bool,
+    /// Whether *Continue* is shown. It takes the place of *Share* or, with the panels, of the theme's button.
+    pub offers_course: bool,
     /// The save status, in a few words.
     pub save_status: Label,
     /// Whether the toolbar is reduced: in a task or an iframe without the panels.
@@ -41,19 +45,28 @@ fn preload(event: MouseEvent) {
     }
 }
 
+fn continue_button() -> Button {
+    let button = Button::new(CONTINUE, LearnMsg::ContinueCourse.into());
+    Button { name: CONTINUE_COURSE.into(), tooltip: CONTINUE_COURSE.as_str(), ..button }.primary()
+}
+
 impl Part for Header {
     fn view(&self) -> Html {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
+        let has_panels = self.panels_open == Some(true);
         html! {
             <header class="head" onmouseover={preload}>
                 <h1>{ text::NAME }</h1>
+                if self.offers_course {
+                    { continue_button().view(on) }
+                }
                 if let Some(playing) = self.introduction {
                     { play_pause_button("quiet bare", playing, on) }
                     { Button::new(SKIP, Msg::EndIntroduction).view(on) }
                 } else {
-                    if let Some(modified) = &self.modified {
-                        <div class="modified" title={modified}>{ text::NOT_RAFT }</div>
+                    if self.modified {
+                        <div class="modified" title={text::NOT_RAFT_ABOUT}>{ text::NOT_RAFT }</div>
                     }
                     <div class={if self.save_status == text::SAVED_RUN { "keeping saved" } else { "keeping" }}>{ self.save_status }</div>
                     if let Some(full_page_url) = &self.full_page_url {
@@ -64,13 +77,17 @@ impl Part for Header {
                     }
                     if !self.reduced {
                         { icon_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
-                        { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
+                        if !self.offers_course || has_panels {
+                            { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
+                        }
                         { icon_button("quiet bare", text::search::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
                     }
                 }
                 { languages::menu(on) }
                 if self.panels_open != Some(false) {
-                    { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
+                    if !(self.offers_course && has_panels) {
+                        { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
+                    }
                     if self.introduction.is_none() && !self.reduced {
                         { icon_button("quiet bare keys-button", text::KEYS, icons::KEYS, None, on, open(Dialog::Help)) }
                     }

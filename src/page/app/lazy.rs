@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | main program | the open run with its history and safety checks; the views that show an election | at once |
 //! | `stage` | narration, timeline, cards, menus, partitions, presenter mode | after the first paint |
-//! | `lessons` | scripts, the course, the host page's interface | with a script, a task or *Learn*, and in an iframe |
+//! | `lessons` | scripts, the course, the host page's interface | with a script, a task, *Learn* or course progress, and in an iframe |
 //! | `panels` | panels, dialogs, exam questions, links and files | when one is opened, or its button is pointed at |
 //! | `trace` | the parser and viewer for traces of other Rafts | with the first trace |
 //! | `write` | *Write Raft* and the lab's tests | when its page opens |
@@ -27,7 +27,7 @@ use crate::page::common::message::{Dialog, Msg, ScriptProblem};
 use crate::page::common::{opening, preferences};
 use crate::page::embedding::host::{self, handle_calls_while_writing};
 use crate::page::learn::practice::question_code::QuestionCode;
-use crate::page::learn::url_script;
+use crate::page::learn::{next_task, url_script};
 use crate::page::panels::panel::PanelContext;
 use crate::page::panels::rules::worker;
 use crate::page::share::dropped_and_pasted;
@@ -74,6 +74,8 @@ pub struct Lessons {
     pub handle_no_run: fn(&EmptyState, &Callback<Msg>) -> Option<ScriptProblem>,
     /// Answers the host page of a frame that shows only *Write Raft*.
     pub handle_calls_while_writing: fn(&Callback<Msg>),
+    /// Returns whether the learner has begun the course, and not finished it.
+    pub is_partway: fn() -> bool,
 }
 
 /// The entry points of the chunk `panels`.
@@ -103,6 +105,7 @@ fetched_with!(lessons, fetch_lessons() -> Lessons {
         extend: lesson_tools::extend,
         handle_no_run: |empty_state, on| host::handle_no_run(empty_state.problem(), on),
         handle_calls_while_writing,
+        is_partway: next_task::is_partway,
     }
 });
 fetched_with!(panels, fetch_panels() -> Panels {

@@ -1,6 +1,7 @@
 //! Lazy loading of the tools (the "views"): which level is needed, when loading starts, and how failures are
 //! handled.
 
+use super::course_offer::CourseOffer;
 use super::{App, AppMsg, spawn};
 use crate::page::app::lazy::{self, Level};
 use crate::page::app::open_run::OpenRun;
@@ -32,7 +33,7 @@ impl App {
         let of_page = match self.dialog {
             _ if self.write_page.shown => Level::Panels,
             Some(dialog) => level_of_dialog(dialog),
-            None if self.options.embed => Level::Lessons,
+            None if self.options.embed || self.course_offer == CourseOffer::Undecided => Level::Lessons,
             None => Level::Stage,
         };
         self.run.as_ref().map_or(of_page, |run| run.needed_level().max(of_page))
@@ -90,6 +91,7 @@ impl App {
             return self.report_fetch_failure(text::LATER_NOT_FETCHED);
         }
         self.retry_listener = None;
+        self.course_offer.decide();
         self.dismiss_notice(&text::LATER_NOT_FETCHED.as_str().into());
         let before = self.run.as_ref().map_or(Level::Nothing, |run| run.level);
         if let Some(run) = &mut self.run {

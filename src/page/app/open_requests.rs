@@ -2,6 +2,7 @@
 //!
 //! One request is pending at a time. A later request cancels it, and the result of its fetch is ignored.
 
+use super::course_offer::CourseOffer;
 use super::{App, AppMsg, spawn};
 use crate::page::app::empty_state::EmptyState;
 use crate::page::app::lazy;
@@ -236,6 +237,10 @@ impl App {
             RunSource::Visit | RunSource::UrlScript(_) | RunSource::Saved(_) | RunSource::OtherTab(..)
         ) {
             self.leave_write_page();
+        }
+        // *Continue* is offered only until the user opens another run.
+        if !matches!(request.source, RunSource::Visit | RunSource::OtherTab(..)) {
+            self.course_offer = CourseOffer::Hidden;
         }
         self.close_run();
         let is_new = *session.open_result() == OpenResult::New;

@@ -88,6 +88,12 @@ pub fn stored_status() -> CourseStatus {
     CourseStatus { progress: progress_storage::progress(), learner: progress_storage::learner() }
 }
 
+/// Returns whether the learner has begun the course, and not finished it.
+pub fn is_partway() -> bool {
+    let status = stored_status();
+    status.progress != Progress::default() && status.next().is_some()
+}
+
 /// Returns the primary button that announces `step` as the next one and opens it.
 pub fn step_button(step: Step) -> Button {
     let label = match (step, step.place()) {

@@ -14,6 +14,11 @@ const PROGRESS_KEY: &str = "lessons";
 /// The preference key of [`Learner`], the results of exam questions.
 const LEARNER_KEY: &str = "practice";
 
+/// Returns whether any progress is stored. Unlike [`progress`], this needs no code of the course.
+pub fn has_progress() -> bool {
+    browser::preference(PROGRESS_KEY).is_some()
+}
+
 /// Loads the learner's progress in lessons and challenges.
 pub fn progress() -> Progress {
     Progress::read(&browser::preference(PROGRESS_KEY).unwrap_or_default())

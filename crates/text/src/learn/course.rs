@@ -11,6 +11,7 @@ pub const PERSISTENCE_AND_CLIENTS: Label = label!("Persistence and clients");
 
 pub const START: Label = label!("Start lesson 1");
 pub const CONTINUE: Label = label!("Continue");
+pub const CONTINUE_COURSE: Label = label!("Continue the course");
 pub const SKIP: Label = label!("Skip for now");
 pub const COMPLETE: Label = label!("You have finished the course.");
 /// Status of a chapter in which most answers were wrong.

@@ -21,7 +21,6 @@ use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Index;
 use raftglass_sim::Action;
 use raftglass_text as text;
-use raftglass_text::panels::safety::not_raft;
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::stage::actions::{self, Effect, Group};
@@ -30,7 +29,14 @@ use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
 
 impl OpenRun {
-    pub fn view(&self, notices: Html, dark: bool, options: &Options, loading: Loading) -> Html {
+    pub fn view(
+        &self,
+        notices: Html,
+        dark: bool,
+        offers_course: bool,
+        options: &Options,
+        loading: Loading,
+    ) -> Html {
         let shows = |part| !options.hide.has(part);
         let has_bar = !self.is_introducing();
         let marks = self
@@ -41,7 +47,7 @@ impl OpenRun {
         html! {
             <>
                 if shows(embed::Part::Head) {
-                    { part(self.header(dark, options)) }
+                    { part(self.header(dark, offers_course, options)) }
                 }
                 <div class="notices">
                     { self.storage_banner() }
@@ -83,15 +89,15 @@ impl OpenRun {
         }
     }
 
-    fn header(&self, dark: bool, options: &Options) -> Header {
-        let setup = self.world().setup();
+    fn header(&self, dark: bool, offers_course: bool, options: &Options) -> Header {
         let in_task = self.scene().is_some() || self.task_kind().is_some();
         // In an iframe, *Inspect* only closes panels that the reader has opened.
         let has_inspect = !options.embed || self.panels_open && options.panels.is_none();
         let has_link = !options.hide.has(embed::Part::Links) && !options.hide.has(embed::Part::Exits);
         Header {
             reduced: (in_task || options.embed) && !self.panels_open,
-            modified: setup.rules.modified().then(|| not_raft(setup).into()),
+            modified: self.world().setup().rules.modified(),
+            offers_course: offers_course && !in_task,
             save_status: opening::save_status_label(&self.save_status),
             dark,
             introduction: self.is_introducing().then_some(self.playback.playing),
