@@ -27,8 +27,12 @@ async function ask(page, question) {
 /** Closes the dialog, and checks that typing continues at the end of the program. */
 async function escapeToEditor(page, editor) {
   const before = await editor.text();
+  // The editor notices a change of focus, and restores its cursor, in a timer.
+  const focused = page.locator(".cm-focused");
+  await focused.waitFor({ state: "detached" });
   await page.keyboard.press("Escape");
   await page.locator("dialog").waitFor({ state: "detached" });
+  await focused.waitFor();
   await page.keyboard.type("!");
   await soon(() => editor.text(), `${before}!`);
 }
