@@ -34,13 +34,13 @@ test("the primary buttons lead from the first visit through chapter 1", async (t
     "Start lesson 1",
     "Next lesson: A split vote",
     "Next lesson: Timeouts and latency",
-    "Next challenge: Elect S3",
     "Next: 3 questions",
+    "Break this Raft: a late vote",
     "Next chapter: Log replication",
   ]);
   await openLearn(page);
   await continues(page, "Continue 2.1 The life of an entry");
-  await learn(page).getByText("5 of 22 done").waitFor();
+  await learn(page).getByText("5 of 30 done").waitFor();
 });
 
 test("after a skipped introduction, Learn leads to lesson 1", async (t) => {
@@ -71,17 +71,17 @@ test("Learn opens with the focus on Continue, and shows Write Raft on a phone wi
 
 test("Continue passes a step that was skipped or left out", async (t) => {
   const { page } = await openCluster(t, { query: `?learn&speed=10#learned=${ELECTION_LESSONS}` });
-  await continues(page, "Continue 1.4 Challenge: Elect S3");
+  await continues(page, "Continue 1.4 Questions: Elections");
   await learn(page).getByRole("button", { name: "Skip for now" }).click();
-  await continues(page, "Continue 1.5 Questions: Elections");
+  await continues(page, "Continue 1.5 Break this Raft: a late vote");
   await page.reload();
   await bootState(page, "running");
-  await continues(page, "Continue 1.5 Questions: Elections");
+  await continues(page, "Continue 1.5 Break this Raft: a late vote");
 
   await openFromLearn(page, "A leader in a minority");
   await new Student(page).finishTask();
   await openLearn(page);
-  await continues(page, "Continue 2.4 Challenge: Commit with two replies");
+  await continues(page, "Continue 2.4 Questions: Log replication");
 });
 
 test("Continue returns to the open task without restarting it", async (t) => {
@@ -99,13 +99,13 @@ test("Continue returns to the open task without restarting it", async (t) => {
 
 test("a link of release 0.2.0 counts, and a new one also carries the position and the rules", async (t) => {
   const { page } = await openCluster(t, { query: `?learn#learned=${ELECTION_LESSONS}.elect-s3*2.figure-8@4-1.timing~2~110` });
-  await learn(page).getByText("5 of 22 done").waitFor();
+  await learn(page).getByText("4 of 30 done").waitFor();
   await continues(page, "Continue at step 4 3.2 Figure 8: a majority is not enough");
   await learn(page).getByRole("button", { name: "Skip for now" }).click();
   await learn(page).getByText("Continue on another device").click();
   const { hash } = new URL(await learn(page).getByRole("textbox").inputValue());
 
   const other = await openCluster(t, { query: `?learn${hash}.wrote-rules` });
-  await learn(other.page).getByText("6 of 22 done").waitFor();
+  await learn(other.page).getByText("5 of 30 done").waitFor();
   await continues(other.page, "Continue 3.3 Figure 8 (e): safe after all");
 });

@@ -72,10 +72,10 @@ async function answerRight(card) {
 
 test("Learn names the steps to repeat, and right answers clear the mark", async (t) => {
   const page = await openFinished(t, LOW_SCORES);
-  await summary(page).getByText("Most answers were wrong. Repeat 1.1, 1.3, 1.5.").waitFor();
+  await summary(page).getByText("Most answers were wrong. Repeat 1.1, 1.3, 1.4.").waitFor();
   await summary(page).getByText("Take another look").tap();
   assert.deepEqual(await chapter(page).locator("> ul small").allTextContents(), [
-    "Repeat: 0 of 2 right", "✓ Done", "Repeat: 0 of 2 right", "✓ Done", "Repeat: 0 of 3 right",
+    "Repeat: 0 of 2 right", "✓ Done", "Repeat: 0 of 2 right", "Repeat: 0 of 3 right", "8 min",
   ]);
   assert.deepEqual(await violations(page), []);
 

@@ -9,8 +9,8 @@ import { counts } from "./harness/stage.mjs";
 import { Student } from "./harness/student.mjs";
 import { PHONE } from "./harness/touch.mjs";
 
-/** The first lesson of each chapter. Three lessons, a challenge and questions lead to the next one. */
-const CHAPTERS = ["first-election", "one-entry", "election-restriction", "forgotten-vote"];
+/** The first lesson of each chapter, its number of steps, and its number of lessons that ask for actions. */
+const CHAPTERS = [["first-election", 5, 3], ["one-entry", 5, 3], ["election-restriction", 6, 3], ["forgotten-vote", 7, 5], ["late-message", 5, 5]];
 
 /** Returns the logs' rows, questions and prompts that are covered or scrolled out of sight, even in part. */
 function outOfSight() {
@@ -22,7 +22,7 @@ function outOfSight() {
 }
 
 for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { width: 1366, height: 768 } }]]) {
-  for (const lesson of CHAPTERS) {
+  for (const [lesson, steps, lessons] of CHAPTERS) {
     test(`the chapter of ${lesson}, by ${input}`, async (t) => {
       const { page } = await openCluster(t, { query: `?lesson=${lesson}&speed=2`, context, respondInstead: withTestFonts });
       const [placesOfNext, lessonsWithActions] = [new Set(), new Set()];
@@ -35,9 +35,9 @@ for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { wid
         if (primary === "Next") placesOfNext.add(JSON.stringify(await page.locator(".lesson-go .main").boundingBox()));
         if (prompt) lessonsWithActions.add(page.url());
       };
-      const labels = await new Student(page, { input, reloads: true, acts: true, onCard }).follow(5);
+      const labels = await new Student(page, { input, reloads: true, acts: true, onCard }).follow(steps);
       assert.match(labels.at(-1), /^Next( chapter|: Write the rules)/);
-      assert.deepEqual([placesOfNext.size, lessonsWithActions.size], [1, 3]);
+      assert.deepEqual([placesOfNext.size, lessonsWithActions.size], [1, lessons]);
     });
   }
 }

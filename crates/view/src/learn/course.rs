@@ -149,6 +149,14 @@ impl Chapter {
         steps
     }
 
+    /// Returns the numbered steps of releases 0.3.0 and 0.4.0: three lessons, a challenge and the questions.
+    fn released_steps(&'static self) -> Vec<Step> {
+        let Some(challenge) = self.optional_challenges.first() else { return Vec::new() };
+        let mut steps = tasks(&self.lessons[..3], &[challenge]);
+        steps.push(Step::Questions(self));
+        steps
+    }
+
     /// Returns the optional lessons and challenges.
     #[must_use]
     pub fn optional(&self) -> Vec<Step> {

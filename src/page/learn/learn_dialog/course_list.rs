@@ -77,7 +77,8 @@ impl CourseList<'_> {
     /// Renders a chapter, which is expanded if it contains the next task.
     fn chapter(&self, chapter: &'static Chapter) -> Html {
         let (steps, optional) = (chapter.steps(), chapter.optional());
-        let done = self.status.count_finished(&steps);
+        let (done, is_finished) =
+            (self.status.count_finished(&steps), self.status.is_chapter_finished(chapter));
         let to_repeat: Vec<String> =
             self.status.steps_to_repeat(chapter).into_iter().map(Step::number).collect();
         let repeat = !to_repeat.is_empty();
@@ -85,12 +86,12 @@ impl CourseList<'_> {
         let status = match done {
             _ if repeat => course_text::ANOTHER_LOOK.to_string(),
             0 => course_text::minutes(self.status.minutes_left(&steps)),
-            _ if done == steps.len() => done_mark(),
+            _ if is_finished => done_mark(),
             _ => lessons::done_of(done, steps.len()),
         };
         html! {
             <details class="course-chapter" open={self.has_next(&steps) || self.has_next(&optional)}>
-                <summary class={row_classes(done == steps.len(), repeat)}>
+                <summary class={row_classes(is_finished, repeat)}>
                     { row_content(chapter.number().to_string(), chapter.title.to_string(), &about, status) }
                 </summary>
                 { self.rows(&steps) }

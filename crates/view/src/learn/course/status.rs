@@ -26,6 +26,13 @@ impl CourseStatus {
         }
     }
 
+    /// Returns whether a chapter is finished: with its current steps, or with those that it had in a release.
+    #[must_use]
+    pub fn is_chapter_finished(&self, chapter: &'static Chapter) -> bool {
+        let is_complete = |steps: Vec<Step>| !steps.is_empty() && self.count_finished(&steps) == steps.len();
+        is_complete(chapter.steps()) || is_complete(chapter.released_steps())
+    }
+
     /// Returns whether a chapter's quiz is finished by the rule of releases 0.3.0 and 0.4.0: three answers of one
     /// kind, in the course or under *Practice*.
     fn was_quiz_finished(&self, chapter: &'static Chapter) -> bool {

@@ -144,6 +144,16 @@ const CHAPTER_1: &str = "first-election split-vote timing elect-s3*2 timing~1~00
 const LOW_SCORES: &str =
     "score-first-election-0-2 score-split-vote-1-2 score-timing-0-2 score-questions-timing-1-3";
 
+#[test]
+fn a_chapter_that_was_finished_in_a_release_stays_finished() {
+    let is_finished =
+        |stored: &str| CHAPTERS.each_ref().map(|chapter| status(stored).is_chapter_finished(chapter));
+    let chapter_4 = "forgotten-vote saved-too-late counted-twice lying-disk*5 message~1~101";
+    assert_eq!(is_finished(&format!("{CHAPTER_1} {chapter_4}")), [true, false, false, true, false]);
+    assert_eq!(is_finished(&CHAPTER_1.replace("elect-s3*2", "")), [false; 5]);
+    assert!(is_finished(&CHAPTER_1.replace("elect-s3", "stale-vote"))[0]);
+}
+
 fn to_repeat(status: &CourseStatus) -> String {
     status.steps_to_repeat(&CHAPTERS[0]).into_iter().map(Step::number).collect::<Vec<_>>().join(" ")
 }
