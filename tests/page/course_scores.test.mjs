@@ -8,7 +8,7 @@ import { openCluster } from "./harness/open.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
-const LOW_SCORES = "score-first-election-0-2 score-split-vote-2-2 score-timing-0-2 score-questions-timing-0-3";
+const LOW_SCORES = "score-first-election-0-2 score-split-vote-2-2 score-timing-0-2 score-questions-timing-0-3 stale-vote*4";
 
 /** @param {Page} page */
 const chapter = (page) => page.locator(".course-chapter").first();
@@ -75,7 +75,7 @@ test("Learn names the steps to repeat, and right answers clear the mark", async 
   await summary(page).getByText("Most answers were wrong. Repeat 1.1, 1.3, 1.4.").waitFor();
   await summary(page).getByText("Take another look").tap();
   assert.deepEqual(await chapter(page).locator("> ul small").allTextContents(), [
-    "Repeat: 0 of 2 right", "✓ Done", "Repeat: 0 of 2 right", "Repeat: 0 of 3 right", "8 min",
+    "Repeat: 0 of 2 right", "✓ Done", "Repeat: 0 of 2 right", "Repeat: 0 of 3 right", "✓ Done",
   ]);
   assert.deepEqual(await violations(page), []);
 

@@ -166,7 +166,7 @@ test("of several wrong lines one is marked, with a reason and a lesson, and Back
   const chosen = await lines(page);
   await verdict.getByRole("button", { name: /^Lesson: / }).click();
   await page.waitForURL(/lesson=heartbeat/);
-  await advanceUntil(page.getByText("S1 leads. It has appended its first entry").first());
+  await advanceUntil(page.getByText("S1 is sending its first entry").first());
   await page.goBack();
   await verdict.waitFor();
   assert.deepEqual(await lines(page), chosen);

@@ -23,7 +23,7 @@ impl Mistake {
 static MISTAKES: [Mistake; 15] = [
     Mistake {
         setting: "adopt-higher-term=off",
-        lesson: "disruptive-server",
+        lesson: "first-election",
         reason: label!(
             "A voter that stays in its old term replies with that term, and such a vote does not count in a newer one. So elections can keep failing."
         ),
@@ -44,7 +44,7 @@ static MISTAKES: [Mistake; 15] = [
     },
     Mistake {
         setting: "rearm-only-as-stated=off",
-        lesson: "first-election",
+        lesson: "heartbeat",
         reason: label!(
             "Messages from an outdated leader, or from a candidate that cannot win, reset the timers too. So the servers that could win may never start an election."
         ),
