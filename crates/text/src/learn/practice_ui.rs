@@ -113,7 +113,7 @@ pub fn place(number: Option<(usize, usize)>, level: Option<Label>) -> String {
     number.into_iter().chain(level.map(|level| level.to_string())).collect::<Vec<_>>().join(" · ")
 }
 
-/// Returns the caption of the logs that illustrate a story. `step` is counted from 1.
+/// Returns the caption of the servers that illustrate a story. `step` is counted from 1.
 pub fn stands_at(step: usize) -> String {
-    t!("The logs after step {step}. The colour of a command shows its term.", step)
+    t!("The servers after step {step}:", step)
 }

@@ -14,7 +14,7 @@ pub fn index_words() -> ([String; 3], String) {
     (examples.map(|example| piece(example, 0)), piece(entry_range(one, two), 1))
 }
 
-pub const SKIPPED: Label = label!("rule is off: check skipped");
+pub const SKIPPED: Label = label!("but this rule is off");
 pub const REQUIRED: Label = label!("Figure 2 requires:");
 
 // A vote

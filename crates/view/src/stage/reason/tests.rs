@@ -154,7 +154,7 @@ fn a_full_tally_of_an_old_term_is_not_committed() {
     assert_eq!(told(OLD_ENTRY).1, marks);
     assert_eq!(
         told(&format!("commit-only-current-term=off {OLD_ENTRY}")).1,
-        format!("{marks} | rule is off: check skipped")
+        format!("{marks} | but this rule is off")
     );
 }
 
@@ -198,14 +198,14 @@ fn a_read_waits_for_confirmations() {
 fn a_skipped_check_is_drawn_with_the_result_that_it_would_have_had() {
     assert_eq!(
         told(&format!("up-to-date=unchecked {DIVERGED}timeout S4\nwait until S1 term 4")).1,
-        "S4@3 | S1@4 | candidate | voter | last entries | term 2 < term 3 | ✕ older: no vote | rule is off: check skipped"
+        "S4@3 | S1@4 | candidate | voter | last entries | term 2 < term 3 | ✕ older: no vote | but this rule is off"
     );
     assert_told(
         &format!(
             "check-prev-log=except-heartbeats {DIVERGED}disconnect S5\nelect S1\nwait for delivered AppendEntries S1 S4"
         ),
         "S4 goes on with S1's AppendEntries although their logs differ at index 4, because that rule is off.",
-        "S1@4 | S4@4 | ≠4 | no entry 4 | ✕ reject, try earlier | rule is off: check skipped",
+        "S1@4 | S4@4 | ≠4 | no entry 4 | ✕ reject, try earlier | but this rule is off",
     );
 }
 
