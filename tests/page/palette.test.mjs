@@ -127,7 +127,7 @@ test("a question leads to its short answer, whose first lines are in the list", 
   for (const [asked, answer] of Object.entries({
     "why odd number of servers": "Why an odd number of servers?\nAn even number works, but",
     "difference leader candidate follower": "What is the difference between leader, candidate and follower?\nA follower answers",
-    "can a follower answer reads": "Can a follower answer reads?\nNot safely,",
+    "can a follower answer reads": "Can a follower answer reads?\nNot safely on its own,",
     "split brain": "Can there be two leaders?\nYes,",
     "heartbeat": "What is a heartbeat?",
     "why did this server win": "Why does a server win an election?",

@@ -18,7 +18,9 @@ export async function branchOff(page, fraction, server) {
   await page.mouse.click(x + width * fraction, y + 38);
   await page.getByText("Viewing the past", { exact: true }).waitFor();
   await cluster.act(`S${server}`, `Crash S${server}`);
-  await page.getByRole("alert").filter({ hasText: /^Branch \d+ starts/ }).waitFor();
+  // A task has no notice about branches.
+  if (await page.locator(".lesson-card").count()) await page.getByText("Viewing the past", { exact: true }).waitFor({ state: "detached" });
+  else await page.getByRole("alert").filter({ hasText: /^Branch \d+ starts/ }).waitFor();
 }
 
 /**
