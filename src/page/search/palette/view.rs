@@ -7,6 +7,7 @@ use crate::page::common::dom::{fetch, key_buffer};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::PaletteMsg;
 use crate::page::common::widgets::buttons::close_button;
+use crate::page::common::widgets::dialog;
 use crate::page::common::widgets::icons::{self, icon};
 use raftglass_script::script::{CompletionContext, Offer, OfferKind};
 use raftglass_text::panels::scripts;
@@ -74,9 +75,7 @@ impl Component for PaletteView {
         let mut palette = Palette::new(&super::names(commands), history, completion_context);
         palette.offers_new_run = crate::page::common::dom::url::shows_exits();
         palette.searches_only = *searches_only;
-        let line = key_buffer::take();
-        let end = line.len();
-        palette.typed(line, end, completion_context);
+        palette.refresh(completion_context);
         fetch_questions(ctx);
         PaletteView {
             palette,
@@ -128,9 +127,9 @@ impl Component for PaletteView {
         true
     }
 
-    fn rendered(&mut self, _: &Context<PaletteView>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<PaletteView>, first: bool) {
         if first {
-            self.write_input();
+            self.take_over_typing(ctx);
         }
         let list = self.list.cast::<Element>();
         let active = list.and_then(|list| list.query_selector("[aria-selected=true]").ok().flatten());
@@ -170,6 +169,20 @@ impl Component for PaletteView {
 }
 
 impl PaletteView {
+    /// Moves the keys typed so far into the input element, and focuses it. Yew may let the browser handle keys
+    /// between two calls of a component, so this has to happen in one.
+    fn take_over_typing(&mut self, ctx: &Context<PaletteView>) {
+        let root = self.field.cast::<Element>().and_then(|field| field.closest("body").ok()?);
+        root.iter().for_each(dialog::open);
+        let line = key_buffer::take();
+        if !line.is_empty() {
+            let end = line.len();
+            self.palette.typed(line, end, &ctx.props().around);
+            ctx.link().send_message(PaletteViewMsg::Key(|_, _| KeyResult::Nothing));
+        }
+        self.write_input();
+    }
+
     /// Writes the palette's line and cursor to the input element, and focuses it.
     fn write_input(&self) {
         let Some(field) = self.field.cast::<HtmlInputElement>() else { return };
