@@ -43,6 +43,17 @@ test("the replay lists the reader's actions up to the difference, and Next skips
   await advanceUntil(student.card.getByText("Your later actions are dropped."));
 });
 
+test("the replay has the whole attempt while its past is viewed", async (t) => {
+  const { page, student } = await openChallenge(t, "missed-entry");
+  await student.solve();
+  for (let press = 0; press < 4; press += 1) await page.keyboard.press("ArrowLeft");
+  await page.getByText("Viewing the past", { exact: true }).waitFor();
+  await student.press(student.card.getByRole("button", { name: "Replay with correct Raft" }));
+  const outcome = page.getByText(/^(No difference from|In correct Raft:)/);
+  await advanceUntil(outcome);
+  assert.match(await outcome.innerText(), /^In correct Raft: S3 has no entry 1/);
+});
+
 test("an action that does damage does not stop the run", async (t) => {
   const { page, student } = await openChallenge(t, "lying-disk");
   await student.sendCommand();

@@ -14,7 +14,7 @@ use crate::page::timeline::emit_deferred;
 use raftglass_embed::SCRIPT_END;
 use raftglass_raft::ServerId;
 use raftglass_script::script::{self, Attempt, Blocker, Judgement, Script};
-use raftglass_sim::{Action, Invariant, Micros, ReplayEnd, Violation, World};
+use raftglass_sim::{Action, Invariant, Micros, Record, ReplayEnd, Violation, World};
 use raftglass_text::learn::challenges as text;
 use raftglass_text::learn::course::CHALLENGE_CONTROLS;
 use raftglass_text::stage::actions::{self, ActionText};
@@ -31,6 +31,8 @@ const EVENTS_PER_SLICE: u64 = 5_000;
 /// The learner's attempt at a challenge in the open run.
 pub struct ChallengeTask {
     attempt: Attempt,
+    /// The run that solved the challenge. The shown run lacks its later actions while the past is viewed.
+    solving_run: Option<Record>,
     pub view: ChallengeView,
 }
 
@@ -115,7 +117,7 @@ impl ChallengeTask {
             blocker: None,
             idle: None,
         };
-        Some(Box::new(ChallengeTask { attempt, view }))
+        Some(Box::new(ChallengeTask { attempt, solving_run: None, view }))
     }
 
     pub fn handle_message(&mut self, run: &RunState, msg: &TaskMsg) {
@@ -129,7 +131,7 @@ impl ChallengeTask {
                     script_loading::solution_start(loaded(), script, previous_run()).into_request().into(),
                 );
             }
-            TaskMsg::ReplayCorrectly => match self.replay(run.session.world()) {
+            TaskMsg::ReplayCorrectly => match self.replay() {
                 Some(script) => {
                     let until = replay::first_own_line(&script.lines);
                     let start = script_loading::solution_start(loaded(), script, previous_run());
@@ -144,10 +146,10 @@ impl ChallengeTask {
         }
     }
 
-    /// Returns the script that repeats the solved attempt in `world` on a correct cluster.
-    fn replay(&self, world: &World) -> Option<Script> {
+    /// Returns the script that repeats the solved attempt on a correct cluster.
+    fn replay(&self) -> Option<Script> {
         let start = script::run(&self.view.loaded.challenge.start()).ok()?;
-        replay::with_rules_restored(world.record(), &start, self.view.judgement.solved?)
+        replay::with_rules_restored(self.solving_run.as_ref()?, &start, self.view.judgement.solved?)
     }
 
     pub fn refresh(&mut self, run: &mut RunState) {
@@ -175,6 +177,7 @@ impl ChallengeTask {
         let view = &mut self.view;
         if view.judgement != *self.attempt.judgement() {
             view.judgement = self.attempt.judgement().clone();
+            self.solving_run = view.judgement.solved.map(|_| world.record().clone());
             view.score = Score::of_challenge(&view.judgement, view.loaded.challenge.goals.len(), world);
             if let (Some(_), Some(card)) = (view.judgement.solved, view.loaded.card) {
                 progress_storage::update_progress(|progress| progress.solve(card, view.judgement.actions));
