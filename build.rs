@@ -80,8 +80,8 @@ fn embed_site() -> io::Result<()> {
 }
 
 /// Entries of `dist/` that are not part of the page: the JavaScript API, the example hosts, and files for a
-/// hosted site.
-const EXCLUDED: [&str; 5] = ["api", "examples", "learn", "robots.txt", "sitemap.xml"];
+/// hosted site. The page can pack `raftglass.html` itself.
+const EXCLUDED: [&str; 6] = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "raftglass.html"];
 
 /// Recursively adds the files in `folder` to `files`, with `prefix` before each name. Skips `EXCLUDED`.
 fn collect_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> io::Result<()> {

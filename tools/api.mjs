@@ -69,7 +69,7 @@ async function optimizeStill(program, folder) {
 async function takePage(site, folder) {
   await fs.rm(folder, { recursive: true, force: true });
   if (!(await made(join(site, "index.html")))) return;
-  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm"].map((name) => join(site, name));
+  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm", "raftglass.html"].map((name) => join(site, name));
   await fs.cp(site, folder, { recursive: true, filter: (file) => !beside.includes(file) });
   // The copy has no learn/ to link to.
   const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));

@@ -82,7 +82,7 @@ serve_page() {
   fi
   need_wasm
   # Only the editor of *Write Raft* needs packages from npm.
-  if has_current_node; then need_node_modules; else say "Write Raft is left out, because it needs Node 20 or later."; fi
+  if has_current_node; then need_node_modules; else say "Write Raft and Save as a web page are left out, because they need Node 20 or later."; fi
   say "Building the page: about 2 minutes the first time, seconds after a change."
   build_program_beside need_serve
   choose_wasm_compiler

@@ -198,7 +198,8 @@ export function indexPage({ course, sections }, url) {
   });
   const path = "learn/index.html";
   const practice = `<section><h2>Practice</h2>
-<p>With JavaScript, the page asks <a href="../?practice">exam questions</a> that are new each time, and <a href="../?practice=study">the quiz of the Raft user study</a>.</p></section>`;
+<p>With JavaScript, the page asks <a href="../?practice">exam questions</a> that are new each time, and <a href="../?practice=study">the quiz of the Raft user study</a>.</p>
+<p>To use it without a network, download <a href="../raftglass.html" download>the web app in one file</a>.</p></section>`;
   const main = `<h1>${INDEX.title}</h1>\n<p class="about">${INDEX.about}</p>\n${courseHtml(course)}\n${practice}\n${lists.join("\n")}`;
   const { picture } = /** @type {Illustrated} */ (sections[0].pages[0]);
   return { path, html: html({ ...INDEX, path, up: "../", url, main }), title: INDEX.title, kind: "Raft in your browser", picture: picture.file };

@@ -13,7 +13,7 @@ release() {
   esac
 }
 
-# The page to unpack on any server, and the npm package: both as somebody gets them are tried before anybody does.
+# The page to unpack on any server, the single file, and the npm package: all as somebody gets them are tried before anybody does.
 release_site() {
   build_page && build_api && need_chromium && pack_site
   say "Trying the unpacked page and the installed package."
@@ -25,7 +25,8 @@ pack_site() {
   need_node_modules
   mkdir -p release
   rm -f release/raftglass-*.tgz release/raftglass-*-site.zip
-  node tools/zip.mjs "release/raftglass-$(version)-site.zip" dist raftglass &&
+  cp dist/raftglass.html release/ &&
+    node tools/zip.mjs "release/raftglass-$(version)-site.zip" dist raftglass &&
     npm pack --silent --pack-destination release ./dist/api >/dev/null
 }
 
@@ -97,7 +98,7 @@ check_tag() {
 publish_release() {
   check_tag "$1"
   local file
-  for file in "raftglass-$(version)"{-linux-x86_64.zip,-site.zip,.tgz}; do
+  for file in "raftglass-$(version)"{-linux-x86_64.zip,-site.zip,.tgz} raftglass.html; do
     [ -f "release/$file" ] || give_up "release/$file is missing, so nothing was published. \`./dev release\` builds it on Linux."
   done
   has gh || give_up "GitHub's command line is missing: https://cli.github.com"

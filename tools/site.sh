@@ -5,11 +5,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 PATH=$PWD/node_modules/.bin:$PATH
 site=$TRUNK_STAGING_DIR
 
-# An example of a trace and what records one, the example pages, and what one of them needs: nothing is fetched from
+# The hook that records a trace, the example pages, and what one of them needs: nothing is fetched from
 # elsewhere when they are opened.
 place_examples() {
   local reveal=$site/examples/reveal.js
-  cp -r www/examples www/traces hook "$site/"
+  cp -r www/examples hook "$site/"
   # Only the slides need it: `trunk serve` goes without npm.
   [ -d node_modules/reveal.js ] || return 0
   mkdir -p "$reveal"
@@ -47,10 +47,12 @@ finish() {
   node tools/write-raft.mjs "$site"
   cp LICENSE-* "$site/"
   node tools/offline.mjs "$site"
+  node tools/single-file.mjs "$site"
 }
 
 join_sheets
-cp -r www/questions www/lessons www/challenges "$site/"
+cp -r www/questions www/lessons www/challenges www/traces www/single_file "$site/"
+rm "$site/single_file/page.html"
 if [ "$TRUNK_PROFILE" = release ]; then
   [ -d node_modules/esbuild ] || {
     echo "The site is finished by packages of npm. Install them and try again: ./dev setup" >&2
@@ -58,7 +60,8 @@ if [ "$TRUNK_PROFILE" = release ]; then
   }
   finish
 elif [ -d node_modules/quickjs-emscripten-core ]; then
-  # `trunk serve` goes without npm, and without *Write Raft* then.
+  # `trunk serve` goes without npm, and without *Write Raft* and *Save as a web page* then.
   node tools/write-raft.mjs "$site"
+  node tools/single-file.mjs "$site" --manifest
 fi
 place_examples

@@ -2,7 +2,7 @@
 // `node tools/size.mjs dist` prints the list and fails when the sum is over the budget. That the list is what a
 // browser fetches is tested in tests/page/parts.test.mjs. With `--estimate`, the site was built without wasm-opt.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
@@ -10,6 +10,8 @@ import { withoutCustomSections } from "./wasm-opt.mjs";
 
 /** What a first visit may fetch, in bytes; 1 kB is 1,000 of them. */
 const BUDGET = 350_000;
+/** The largest size of raftglass.html, in bytes. */
+const SINGLE_FILE_BUDGET = 3_500_000;
 /** Brotli's quality for an estimate. At the highest quality, the size varies by 1% between similar builds. */
 const ESTIMATE_QUALITY = 9;
 /** The program's final size, relative to its size at that quality before wasm-opt. To renew it, run both modes on one commit. */
@@ -20,7 +22,7 @@ const FETCHED = /\.(html|css|js|wasm)$/;
 /** The parts that tools/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
 const LATER = /^((split|chunk)_.*\.wasm|(later|trace)\.css|search\.js|write\/.*)$/;
 /** What only other pages fetch: hosts of a frame, and of the JavaScript API, those without scripts; and what is fetched long after. */
-const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|(api|embedding|examples|learn)\/.*)$/;
+const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|raftglass\.html|(api|embedding|examples|learn|single_file)\/.*)$/;
 
 function sizes(bytes, quality = 11) {
   const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length };
@@ -54,6 +56,9 @@ function report(folder, isEstimate) {
   if (!isEstimate) {
     row("fetched when it is needed", { raw: "", brotli: "" });
     for (const file of files.later) row(file, measure(file));
+    const { size } = statSync(join(folder, "raftglass.html"));
+    row(`raftglass.html (budget ${SINGLE_FILE_BUDGET})`, { raw: size, brotli: "" });
+    if (size > SINGLE_FILE_BUDGET) return `raftglass.html is over its budget by ${size - SINGLE_FILE_BUDGET} bytes`;
   }
   if (!counted.some(({ file }) => file.endsWith(".wasm"))) return "there is no program in it: was the page built?";
   const over = total("brotli") - BUDGET;

@@ -10,6 +10,7 @@
 // where `record` is the run's text, or empty when there is none. `raftglassIsOutdated()` tells the program whether the host has
 // another version by now, `raftglassCannotAnswer(message)` tells the page around this one that nobody will answer it, and
 // `raftglassEarly` has what that page has said before the program listens, and `raftglassFile` the file that has come.
+// `raftglassPack(content)` returns the web app as one HTML file (www/single_file/pack.js).
 
 const ENGLISH = {
   progress: (kilobytes) => `${kilobytes} kB`,
@@ -349,6 +350,7 @@ async function isOutdated() {
 
 /** Why files are missing, as far as that can be found out. */
 async function reason() {
+  if ("singleFile" in root.dataset) return "damaged";
   if (location.protocol === "file:") return "file";
   // Where only the header for it is missing, a file comes to those who do not look into it.
   const comes = (mode) => ask(made.js, { mode }).then(() => true, () => false);
@@ -427,5 +429,7 @@ for (const type of ["dragover", "drop", "paste"]) addEventListener(type, keepFil
 /** What this page is made of, as the build has named it. */
 const made = document.querySelector("script[data-wasm]").dataset;
 globalThis.raftglassIsOutdated = isOutdated;
+// The single file has its own. The query lets a failed import be retried.
+globalThis.raftglassPack ??= async (content) => (await import(new URL(`single_file/pack.js?${Date.now()}`, document.baseURI))).pack(content);
 addEventListener("raftglass-panic", ({ detail }) => showPanic(String(detail?.message ?? ""), String(detail?.record ?? "")));
 boot().catch(fail);

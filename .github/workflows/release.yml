@@ -1,4 +1,4 @@
-# Makes a release of a tag such as v0.1.0: the page, the npm package, and the program for three systems.
+# Makes a release of a tag such as v0.1.0: the page, the single file, the npm package, and the program for three systems.
 name: Release
 
 on:

@@ -130,9 +130,12 @@ impl Unit {
     /// Builds the zip file from the page's files and this unit. With `first_result`, a student's first result
     /// counts instead of the best one.
     fn package(&self, site: Vec<File>, first_result: bool) -> Vec<u8> {
-        // Omit the scripts of other lessons, the Write Raft editor, and the module that prints figures.
-        let is_needed =
-            |name: &str| !name.ends_with(".raft") && !name.starts_with("write/") && name != "still.wasm";
+        // Omit the scripts of other lessons, the Write Raft editor, the packer of the single file, and the module that
+        // prints figures.
+        let is_needed = |name: &str| {
+            !name.ends_with(".raft")
+                && !["write/", "single_file/", "still.wasm"].iter().any(|omitted| name.starts_with(omitted))
+        };
         let mut files: Vec<File> = site.into_iter().filter(|(name, _)| is_needed(name)).collect();
         files.push(("start.html".to_owned(), self.launch_page(first_result).into_bytes()));
         files.push(("scorm.css".to_owned(), LAUNCH_STYLES.as_bytes().to_vec()));

@@ -40,11 +40,11 @@ test("the tarball holds what the package needs and nothing else", async () => {
   assert.deepEqual(own, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
     "hook/raftglass.sh", "hook/raftglass_hang.go", "hook/raftglass_lists.go", "hook/raftglass_state.go",
     "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm.br", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
-  // The page with the licences of what it contains, without the examples, still.wasm and this package beside it.
+  // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
     .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join("page", relative("dist", path), name)));
-  const parts = ["", "lessons", "challenges", "hook", "questions", "traces", "write"];
-  const site = (await Promise.all(parts.map(inside))).flat().filter((file) => file !== "page/still.wasm");
+  const parts = ["", "lessons", "challenges", "hook", "questions", "single_file", "traces", "write"];
+  const site = (await Promise.all(parts.map(inside))).flat().filter((file) => !["page/still.wasm", "page/raftglass.html"].includes(file));
   assert.deepEqual(page, site.map((file) => file.replace(/(\.wasm|editor\.js)$/, "$&.br")).sort());
   for (const file of ["page/index.html", "page/LICENSES.txt"]) assert.ok(page.includes(file), file);
   const manifest = JSON.parse(await fs.readFile(join(PACKAGE, "package.json"), "utf8"));

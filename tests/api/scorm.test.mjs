@@ -78,6 +78,7 @@ test("lessons and challenges of the page are packed by their names, and what giv
   // Open edX finds a file by its last name only, and other lessons are not what is marked.
   const scripts = [...files.keys()].filter((name) => /^(lessons|challenges)\/|\.raft$/.test(name));
   assert.deepEqual(scripts.sort(), ["lessons/figure-8-zh.txt", "lessons/figure-8.txt"]);
+  assert.deepEqual([...files.keys()].filter((name) => /raftglass\.html|single_file/.test(name)), []);
   const names = [...files.keys()].map((name) => name.split("/").at(-1));
   assert.deepEqual(names, [...new Set(names)]);
   assert.ok(files.has("index.html"));

@@ -8,7 +8,9 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
 import { bootState, browser } from "../page/harness/open.mjs";
+import { offlineProfile, savePage } from "../page/harness/single-file.mjs";
 import { soon } from "../page/harness/soon.mjs";
+import { card, command, shows } from "../page/harness/tasks.mjs";
 import { voteForgotten } from "../page/harness/traces.mjs";
 import { starter } from "./command.mjs";
 import { installed } from "./install.mjs";
@@ -79,6 +81,15 @@ for (const [origin, start] of [
       const { address } = await serve(t, start, "0");
       const served = await (await fetch(new URL("write/quickjs.wasm", address))).arrayBuffer();
       assert.ok(Buffer.from(served).equals(await fs.readFile("dist/write/quickjs.wasm")));
+    });
+
+    test("a lesson is saved as a web page, which opens without the server", async (t) => {
+      const { address } = await serve(t, start, "0");
+      const { page } = await visit(t, `${address}?lesson=heartbeat`);
+      await card(page).waitFor();
+      await command(page, "Share");
+      const saved = await (await offlineProfile(t))(await savePage(t, page));
+      await shows(saved, /heartbeat/i);
     });
 
     test("nothing but the page can be asked for", async (t) => {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
 
-const FILES = ["raftglass-1.2.3-linux-x86_64.zip", "raftglass-1.2.3-site.zip", "raftglass-1.2.3.tgz"];
+const FILES = ["raftglass-1.2.3-linux-x86_64.zip", "raftglass-1.2.3-site.zip", "raftglass-1.2.3.tgz", "raftglass.html"];
 
 /** Publishes `files` under `tag` for version 1.2.3, and returns the exit status with the output. */
 function publish(t, tag, files) {

@@ -1,4 +1,5 @@
-// What `./dev release site` has packed, as somebody has it who downloads it: the page unpacked on a server, and the npm package.
+// What `./dev release site` has packed, as somebody has it who downloads it: the page unpacked on a server, the single file,
+// and the npm package.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -8,8 +9,9 @@ import { join, resolve } from "node:path";
 import { after, test } from "node:test";
 import { promisify } from "node:util";
 import { unzip } from "../api/unzip.mjs";
-import { leaderOf } from "../page/harness/cluster.mjs";
+import { Cluster, leaderOf } from "../page/harness/cluster.mjs";
 import { openCluster } from "../page/harness/open.mjs";
+import { offlineProfile } from "../page/harness/single-file.mjs";
 
 const run = promisify(execFile);
 
@@ -30,6 +32,11 @@ test("the page elects a leader where the zip file was unpacked", async (t) => {
   }
   const { cluster } = await openCluster(t, { folder: join(folder, "raftglass"), query: "?speed=1" });
   assert.equal(leaderOf(await cluster.until(leaderOf, "a leader")).role, "leader");
+});
+
+test("the single file elects a leader without a network", async (t) => {
+  const page = await (await offlineProfile(t))(await packed(".html"), "?speed=1");
+  assert.equal((await new Cluster(page).leader()).role, "leader");
 });
 
 test("the npm package runs a script and has the page", async () => {

@@ -15,23 +15,29 @@ pub(super) fn pairs(query: &str) -> impl Iterator<Item = (String, Option<String>
     pairs.filter(|(name, _)| !is_tracking_parameter(name))
 }
 
-/// Returns whether `name` is a tracking parameter that mail and chat programs, newsletters or search engines
-/// add to links.
+/// Returns whether `name` is a parameter that mail and chat programs, newsletters, search engines or the file
+/// areas of learning platforms add to links.
 fn is_tracking_parameter(name: &str) -> bool {
-    const NAMES: [&str; 13] = [
+    const NAMES: [&str; 19] = [
+        "download",
+        "download_frd",
         "epik",
+        "forcedownload",
         "from",
         "igsh",
         "igshid",
+        "inline",
         "isappinstalled",
         "mibextid",
         "mkt_tok",
         "nsukey",
         "ref",
+        "sf_verifier",
         "spm",
         "srsltid",
         "tdsourcetag",
         "trk",
+        "verifier",
     ];
     const PREFIXES: [&str; 7] = ["utm_", "mc_", "pk_", "mtm_", "hsa_", "oly_", "_"];
     // Click and user IDs: fbclid, msclkid, gbraid, rdt_cid, li_fat_id.
@@ -78,6 +84,7 @@ mod tests {
             ),
             ["servers", "seed"]
         );
+        assert_eq!(names("?forcedownload=0&download=1&inline=1&verifier=a&lang=zh"), ["lang"]);
         assert_eq!(names("?clients=3&utm=1&fro=1&%20"), ["clients", "utm", "fro", " "]);
     }
 }

@@ -202,7 +202,12 @@ impl PanelTools {
     ) {
         let learning = &self.lessons.learning;
         if dialog == Some(Dialog::Share) {
-            self.share.begin(run, &timeline.branch_heads(run.session), learning.script());
+            self.share.begin(
+                run,
+                &timeline.branch_heads(run.session),
+                learning.script(),
+                learning.page_content(),
+            );
         } else {
             self.share.close();
         }

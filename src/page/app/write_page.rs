@@ -6,6 +6,7 @@
 use super::{App, AppMsg, spawn};
 use crate::page::app::lazy;
 use crate::page::app::theme::Theme;
+use crate::page::common::dom::single_file;
 use crate::page::common::opening;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::write_raft::{Draw, Props};
@@ -57,7 +58,8 @@ impl App {
     /// Starts loading the code of *Write Raft* if it is needed.
     pub(super) fn load_write_page(&mut self, ctx: &Context<App>) {
         let page = &mut self.write_page;
-        if page.shown && page.draw.is_none() && page.loading != Loading::Fetching {
+        if page.shown && page.draw.is_none() && page.loading != Loading::Fetching && !single_file::is_active()
+        {
             page.loading = Loading::Fetching;
             let on = self.on.clone();
             let load = async move {
@@ -86,7 +88,11 @@ impl App {
                 if shown {
                     <main class="workbench unloaded">
                         <h1>{ text::write_raft::WRITE_RAFT }</h1>
-                        { loading.view(&self.on) }
+                        if single_file::is_active() {
+                            <p>{ text::share::web_page::NO_WRITE_RAFT }</p>
+                        } else {
+                            { loading.view(&self.on) }
+                        }
                         if !standalone {
                             { crate::page::write_raft::back_button(&self.on) }
                         }

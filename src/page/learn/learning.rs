@@ -2,6 +2,7 @@
 //! question), and the task's card.
 
 mod messages;
+mod page_content;
 mod position;
 mod resume;
 mod scene;

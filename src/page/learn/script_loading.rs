@@ -2,6 +2,7 @@
 
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::url::options;
+use crate::page::common::dom::{fetch, single_file};
 use crate::page::common::message::ScriptProblem;
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
@@ -17,6 +18,7 @@ use raftglass_text as text;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_text::panels::scripts;
+use raftglass_text::share::web_page;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::panels::rules::watch_start::shortly_before_failure;
 use std::pin::Pin;
@@ -194,6 +196,11 @@ pub fn parse_script(text: &str) -> Result<Script, Problems> {
 }
 
 async fn fetch_text(path: &str) -> Result<String, Problems> {
+    if single_file::is_active() {
+        let missing =
+            || [web_page::not_in_file(path)].into_iter().chain(known_names(path)).map(problem).collect();
+        return fetch::text(path).await.ok_or_else(missing);
+    }
     let failed = |error: JsValue| fetch_errors(path, &js_error_message(&error));
     let window = window().ok_or_else(|| fetch_errors(path, ""))?;
     let location = window.location();

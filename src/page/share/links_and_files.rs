@@ -1,10 +1,12 @@
-//! Sharing a run as a link or a file, and the banner of a run that was opened from one.
+//! Sharing a run as a link, a file or a web page, and the banner of a run that was opened from one.
 
 mod dialog;
+mod web_page;
 
 use crate::page::common::browser::{PageSession, RunSlot, yield_now};
 use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::dom::single_file::PageContent;
 use crate::page::common::dom::url;
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
@@ -21,6 +23,7 @@ use raftglass_script::script::Script;
 use raftglass_sim::{Place, ReplayError, World};
 use raftglass_text as text;
 use wasm_bindgen_futures::spawn_local;
+use web_page::Saving;
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, NodeRef};
 
@@ -29,6 +32,9 @@ pub struct Share {
     state: State,
     /// The script that produced the run, shared for its explanatory text and questions.
     script: Option<Script>,
+    /// The open task, which a saved web page contains instead of the run.
+    task: Option<PageContent>,
+    saving_page: Saving,
     field: NodeRef,
     copied: Option<CopyResult>,
     /// Whether the file is saved as soon as it is ready.
@@ -109,9 +115,16 @@ impl Share {
 
     /// Starts preparing the link and the file for `branches`, each a name and its latest cluster state. The
     /// first is the viewed one.
-    pub fn begin(&mut self, run: &RunState, branches: &[(&str, &World)], script: Option<Script>) {
+    pub fn begin(
+        &mut self,
+        run: &RunState,
+        branches: &[(&str, &World)],
+        script: Option<Script>,
+        task: Option<PageContent>,
+    ) {
         self.copied = None;
-        self.script = script;
+        self.saving_page.clear();
+        (self.script, self.task) = (script, task);
         match start_export(run, branches) {
             Some(Ok(export)) => self.advance_export(export, run.on),
             Some(Err(error)) => run.notice(error.to_string()),
@@ -174,6 +187,12 @@ impl Share {
                 });
             }
             (ShareMsg::Save, State::Ready(ready)) => ready.save(run.on),
+            (ShareMsg::SavePage, State::Ready(ready)) => {
+                let content = self.task.clone().unwrap_or_else(|| PageContent::Run(ready.file.to_string()));
+                self.saving_page.start(content, ready.run.setup.seed, run.on);
+            }
+            (ShareMsg::SaveApp, _) => self.saving_page.start(PageContent::Empty, 0, run.on),
+            (ShareMsg::PageSaved(result), _) => self.saving_page = Saving::Finished(result.clone()),
             (ShareMsg::Download, _) => {
                 self.downloads = true;
                 run.on.emit(Msg::Dialog(Some(Dialog::Share)));
@@ -193,7 +212,7 @@ impl Share {
                     None => self._link_in_url = None,
                 }
             }
-            (ShareMsg::ContinueExport | ShareMsg::Copy | ShareMsg::Save, _) => {}
+            (ShareMsg::ContinueExport | ShareMsg::Copy | ShareMsg::Save | ShareMsg::SavePage, _) => {}
         }
     }
 
@@ -209,7 +228,7 @@ impl Share {
         match &self.state {
             State::Idle => Html::default(),
             State::Exporting(export) => dialog::progress_view(export.progress(), on),
-            State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
+            State::Ready(ready) => dialog::ready(self, ready, on),
         }
     }
 }

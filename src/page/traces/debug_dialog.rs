@@ -1,6 +1,6 @@
 //! The dialog for debugging a user's own Raft: an example, the commands that record a trace, and a file picker.
 
-use crate::page::common::dom::url;
+use crate::page::common::dom::{single_file, url};
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::widgets::buttons::Button;
@@ -8,6 +8,7 @@ use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_text::embedding as code;
+use raftglass_text::share::web_page::NO_HOOK;
 use raftglass_text::traces::debug_dialog as text;
 use yew::{Callback, Html, html};
 
@@ -21,9 +22,13 @@ pub fn view(on: &Callback<Msg>) -> Html {
                 { file_picker(text::OPEN_TRACE, on) }
             </div>
             <h3>{ text::RECORD }</h3>
-            <p class="hint">{ text::RECORD_ABOUT }</p>
-            <CopyField label={text::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
-            <p class="hint">{ text::THEN_OPEN }</p>
+            if single_file::is_active() {
+                <p class="hint">{ NO_HOOK }</p>
+            } else {
+                <p class="hint">{ text::RECORD_ABOUT }</p>
+                <CopyField label={text::RECORD} text={commands()} rows=7 copy={code::COPY} copied={code::COPIED} />
+                <p class="hint">{ text::THEN_OPEN }</p>
+            }
         </section>
     }
 }

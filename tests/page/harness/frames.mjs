@@ -81,7 +81,7 @@ export async function framesOnDemand(context) {
  */
 export async function advance(target, ms = STEP_MS, frameMs = FRAME_MS) {
   // An iframe that has not started to load would block `evaluate`.
-  const documents = "frames" in target ? target.frames().filter((frame) => frame.url().startsWith("http")) : [target];
+  const documents = "frames" in target ? target.frames().filter((frame) => /^(http|file)/.test(frame.url())) : [target];
   // A document that is being replaced has no clock to advance.
   const advanceOne = (frame) => frame.evaluate(([ms, frameMs]) => globalThis.frameClock?.advance(ms, frameMs), [ms, frameMs]).catch(() => false);
   return (await Promise.all(documents.map(advanceOne))).some(Boolean);

@@ -183,7 +183,7 @@ pub const COPY_BY_HAND: Label =
 pub const DELETE_BRANCHES: Label = label!("To share it, delete branches that you do not need.");
 pub const FILE: Label = label!("File");
 pub const FILE_ABOUT: Label = label!(
-    "Save this run as a text file that you can read and edit. To open a run, a script or a trace, choose it here or drop it on the page."
+    "A text file can be edited. To open a run, a script or a trace, choose it here or drop it on the page."
 );
 pub const SAVE_FILE: Label = label!("Save to file");
 pub const COPY_FILE: Label = label!("Copy the text");

@@ -41,6 +41,7 @@ pub fn size(bytes: usize, millis: u64) -> String {
     t!("{size} kB, plays for {length} s", size = bytes.div_ceil(1_000), length = decimals(millis, 3, 1))
 }
 
+pub const FOR_MATERIAL: Label = label!("For pages and slides");
 pub const MOVING: Label = label!("Animation");
 pub const ABOUT: Label =
     label!("An animated SVG of a part of this run. It plays in READMEs, wikis and slides, without scripts.");

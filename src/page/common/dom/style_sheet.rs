@@ -1,5 +1,6 @@
 //! Lazy loading of style sheets.
 
+use super::single_file;
 use js_sys::{Function, Promise};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, window};
@@ -17,10 +18,11 @@ pub async fn fetch(names: &[&str]) {
 }
 
 /// Adds a `<link>` for a style sheet, and returns it with a future for its load. Returns `None` if it is
-/// already linked.
+/// already linked, or inline as in the single file.
 fn request(name: &str) -> Option<(Element, JsFuture)> {
     let document = window()?.document()?;
-    if document.query_selector(&format!("link[href=\"{name}\"]")).ok()?.is_some() {
+    if single_file::is_active() || document.query_selector(&format!("link[href=\"{name}\"]")).ok()?.is_some()
+    {
         return None;
     }
     let link = document.create_element("link").ok()?;

@@ -1,10 +1,11 @@
 //! The page's URL, its query parameters and the tab's history.
 
+use super::single_file;
 use raftglass_embed::{self as embed, Options};
 use web_sys::{History, window};
 
 pub fn query() -> String {
-    window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+    single_file::fallback_query().or_else(|| window()?.location().search().ok()).unwrap_or_default()
 }
 
 /// Returns the options in the URL's query string, ignoring invalid ones.

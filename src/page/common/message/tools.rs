@@ -76,6 +76,12 @@ pub enum ShareMsg {
     Save,
     /// Opens the dialog, and saves the file as soon as it is ready.
     Download,
+    /// Saves the open task or run as a web page.
+    SavePage,
+    /// Saves the web app as one file, without content.
+    SaveApp,
+    /// A page was saved or could not be packed. Either text is for the user.
+    PageSaved(Result<String, String>),
     /// Saves a run from a link or file in this browser's storage.
     SaveInBrowser,
     /// The new run ID and lock for `SaveInBrowser` are ready, or the storage is unavailable.

@@ -6,6 +6,7 @@
 use crate::page::common::browser::worker::{self, Worker};
 use crate::page::common::browser::yield_now;
 use crate::page::common::dom::clock::now_ms;
+use crate::page::common::dom::single_file;
 use raftglass_script::search::{Goal, SearchProgress, SearchRequest};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -74,7 +75,12 @@ impl Job {
             }
         };
         let on_error = move || search_on_main_thread(fallback.0, fallback.1, fallback.2);
-        let worker = Worker::start("search.js", &request.to_string(), on_message, on_error);
+        // A worker cannot read the files that are packed into the single file.
+        let worker = if single_file::is_active() {
+            None
+        } else {
+            Worker::start("search.js", &request.to_string(), on_message, on_error)
+        };
         if worker.is_none() {
             search_on_main_thread(request, listener.clone(), fallback_running.clone());
         }

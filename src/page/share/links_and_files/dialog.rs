@@ -1,15 +1,17 @@
 //! The views of sharing: the share dialog, and the banner of a run from a link or file.
 
-use super::{BannerText, CopyResult, Ready};
+use super::{BannerText, CopyResult, Ready, Share};
+use crate::page::common::dom::single_file;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_run::share::ShareError;
-use raftglass_text as text;
+use raftglass_text::share::{picture, web_page};
+use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;
-use yew::{Callback, FocusEvent, Html, NodeRef, TargetCast as _, html};
+use yew::{Callback, FocusEvent, Html, TargetCast as _, html};
 
 /// Link length in characters above which mail and chat programs truncate links.
 const LONG_LINK_CHARS: usize = 8_000;
@@ -26,7 +28,8 @@ pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
 }
 
 /// Renders the share dialog with the finished link and file.
-pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Callback<Msg>) -> Html {
+pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
+    let (field, copied) = (&share.field, share.copied);
     let Ready { run, link, too_large, .. } = ready;
     let length = link.chars().count();
     let long = length > LONG_LINK_CHARS;
@@ -42,6 +45,8 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
             field.select();
         }
     };
+    let button =
+        |label, about: Label, msg| Button { tooltip: about.as_str(), ..Button::new(label, msg) }.view(on);
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
@@ -58,21 +63,24 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
             <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
             <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
+            <p class="hint">{ if share.task.is_some() { web_page::WITH_TASK } else { web_page::WITH_RUN } }</p>
+            <div class="share-file">
+                { Button::new(web_page::SAVE, ShareMsg::SavePage.into()).view(on) }
+                if !single_file::is_active() {
+                    { button(web_page::DOWNLOAD_APP, web_page::DOWNLOAD_APP_ABOUT, ShareMsg::SaveApp.into()) }
+                }
+            </div>
+            { share.saving_page.view() }
             <p class="hint">{ text::FILE_ABOUT }</p>
             <div class="share-file">
                 { Button { class: save_class, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
                 { file_picker(text::OPEN_FILE, on) }
                 { Button::new(text::traces::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
             </div>
-            <h3>{ text::share::picture::MOVING }</h3>
-            <p class="hint">{ text::share::picture::ABOUT }</p>
+            <h3>{ picture::FOR_MATERIAL }</h3>
             <div class="share-file">
-                { Button::new(text::share::picture::MAKE, Msg::Dialog(Some(Dialog::Picture))).view(on) }
-            </div>
-            <h3>{ text::embedding::EMBED }</h3>
-            <p class="hint">{ text::embedding::ABOUT }</p>
-            <div class="share-file">
-                { Button::new(text::embedding::EMBED, Msg::Dialog(Some(Dialog::Embed))).view(on) }
+                { button(text::embedding::EMBED, text::embedding::ABOUT, Msg::Dialog(Some(Dialog::Embed))) }
+                { button(picture::MAKE, picture::ABOUT, Msg::Dialog(Some(Dialog::Picture))) }
             </div>
         </div>
     }
