@@ -2,7 +2,8 @@
 //!
 //! It runs scripts and checks their expectations, checks traces of other Raft implementations, runs the lab's
 //! tests, searches for runs that violate a safety property, draws animated pictures and serves the page. For
-//! teachers, it generates exams, verifies students' result codes and builds packages for learning platforms.
+//! teachers, it generates storyboards and exams, verifies students' result codes and builds packages for learning
+//! platforms.
 //!
 //! The native binary (`native_host.rs`) and the npm package (`npm.rs`, with `www/api/cli.js`) share this
 //! code, and do their I/O through a [`Host`].
@@ -19,6 +20,7 @@ mod help_tests;
 mod host;
 mod http_settings;
 mod ignored_options;
+mod key_warnings;
 mod lab;
 mod lesson_names;
 mod outcome;
@@ -30,6 +32,7 @@ mod run_script;
 #[cfg(any(feature = "npm_cli", feature = "serve"))]
 mod scorm;
 mod search;
+mod storyboard;
 mod suggestions;
 mod usage_errors;
 mod verdict;
@@ -75,6 +78,7 @@ pub fn run(arguments: &[String], host: &mut dyn Host) -> Outcome {
         Ok(Subcommand::Scorm(_)) => return fail(&text::NO_PAGE, host),
         Ok(Subcommand::Exam(exam)) => return exam.run(host),
         Ok(Subcommand::Picture(picture)) => return picture.run(host),
+        Ok(Subcommand::Storyboard(storyboard)) => return storyboard.run(host),
         Ok(Subcommand::Search(search)) => return search.run(host),
         Ok(Subcommand::Lab(lab)) => return lab.run(host),
         Ok(Subcommand::Serve(port)) => {

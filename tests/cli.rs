@@ -14,3 +14,4 @@ mod lab;
 mod picture;
 mod script_files;
 mod skeletons;
+mod storyboard;

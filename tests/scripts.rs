@@ -7,4 +7,5 @@ mod playback;
 mod puzzles;
 mod replays;
 mod result_codes;
+mod storyboards;
 mod wrong_answers;

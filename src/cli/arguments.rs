@@ -6,6 +6,7 @@ use super::lab::LabCommand;
 use super::parser::{self, Values};
 use super::run_script::RunArgs;
 use super::search::SearchArgs;
+use super::storyboard::StoryboardArgs;
 use super::{definitions, picture, usage_errors};
 use clap::{Arg, ArgMatches};
 use clap_complete::Shell;
@@ -25,6 +26,7 @@ pub(super) enum Subcommand {
     Scorm(ScormArgs),
     Exam(ExamArgs),
     Picture(picture::PictureArgs),
+    Storyboard(StoryboardArgs),
     Search(SearchArgs),
     Lab(LabCommand),
     /// Serve the page, on the given port if there is one.
@@ -125,6 +127,7 @@ impl Subcommand {
             "scorm" => ScormArgs::parse(values).map(Subcommand::Scorm),
             "exam" => ExamArgs::parse(values).map(Subcommand::Exam),
             "picture" => picture::PictureArgs::parse(values).map(Subcommand::Picture),
+            "storyboard" => StoryboardArgs::parse(values).map(Subcommand::Storyboard),
             "search" => SearchArgs::parse(values).map(Subcommand::Search),
             "lab" => LabCommand::parse(values).map(Subcommand::Lab),
             "serve" if values.has("port") && values.has("PORT") => Err(text::TWO_PORTS.to_string()),

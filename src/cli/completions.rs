@@ -52,7 +52,7 @@ pub(super) fn script(shell: Shell) -> String {
 /// Returns the names to offer for an argument of the subcommand `command`.
 fn names(command: &str, argument: &Arg) -> Option<Vec<&'static str>> {
     Some(match (command, argument.get_id().as_str()) {
-        ("run" | "picture", "FILE") | ("result" | "scorm", "NAME") => lesson_names::all(),
+        ("run" | "picture" | "storyboard", "FILE") | ("result" | "scorm", "NAME") => lesson_names::all(),
         ("lab", "TEST") => lab::test_names(),
         ("lab", "new") => lab::LANGUAGES.to_vec(),
         ("search", "off") => search::rule_names(),

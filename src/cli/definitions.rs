@@ -22,8 +22,20 @@ pub(super) struct Definition {
 }
 
 /// Returns all subcommands, with texts in the current language.
-pub(super) fn all() -> [Definition; 10] {
-    [serve(), run(), check(), lab(), search(), picture(), exam(), result(), scorm(), completions()]
+pub(super) fn all() -> [Definition; 11] {
+    [
+        serve(),
+        run(),
+        check(),
+        lab(),
+        search(),
+        picture(),
+        storyboard(),
+        exam(),
+        result(),
+        scorm(),
+        completions(),
+    ]
 }
 
 /// Returns the names of all subcommands.
@@ -168,6 +180,22 @@ fn picture() -> Definition {
         ],
         statuses: text::PICTURE_STATUSES,
         pages: &["guides/embedding.md"],
+    }
+}
+
+fn storyboard() -> Definition {
+    Definition {
+        name: "storyboard",
+        about: text::STORYBOARD,
+        usage: &["[OPTIONS] <FILE>"],
+        arguments: vec![
+            positional("FILE", text::STORYBOARD_FILE),
+            flag("handout", text::STORYBOARD_HANDOUT),
+            output(text::STORYBOARD_OUTPUT),
+        ],
+        examples: &["raftglass storyboard figure-8 --handout"],
+        statuses: text::STORYBOARD_STATUSES,
+        pages: &["guides/writing-lessons.md"],
     }
 }
 

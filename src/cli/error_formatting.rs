@@ -26,6 +26,11 @@ pub(super) fn warn(message: &str, host: &mut dyn Host) {
     host.print_error(&format!("warning: {}", escape_control(message)));
 }
 
+/// Prints a warning like [`warn`], after a `location` such as `FILE:LINE`.
+pub(super) fn warn_at(location: &str, message: &str, host: &mut dyn Host) {
+    host.print_error(&escape_control(&format!("{location}: warning: {message}")));
+}
+
 /// Returns the message for a read error, which is `too_long` if the file exceeds the size limit.
 pub(super) fn read_error_message(error: &ReadError, too_long: String) -> String {
     match error {

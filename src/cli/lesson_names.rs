@@ -4,6 +4,7 @@ use super::error_formatting::{fail_at, read_error_message};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use super::suggestions::similar;
+use raftglass_text::Label;
 use raftglass_text::cli as text;
 use raftglass_text::learn::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass_text::learn::lessons::{self, LESSONS, Lesson};
@@ -34,6 +35,13 @@ impl BuiltIn {
         match self {
             BuiltIn::Lesson(lesson) => lesson.name,
             BuiltIn::Challenge(card) => card.name,
+        }
+    }
+
+    pub(super) fn title(self) -> Label {
+        match self {
+            BuiltIn::Lesson(lesson) => lesson.title,
+            BuiltIn::Challenge(card) => card.title,
         }
     }
 

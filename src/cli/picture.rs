@@ -128,7 +128,7 @@ impl PictureArgs {
                 return Ok(());
             }
             Some(file) => file.to_owned(),
-            None => format!("{}.svg", self.file_stem()),
+            None => format!("{}.svg", file_stem(&self.file).unwrap_or("picture")),
         };
         host.write(&file, picture.svg.as_bytes()).map_err(|message| cli::not_written(&file, &message))?;
         let size = match picture.millis {
@@ -138,16 +138,12 @@ impl PictureArgs {
         host.print(&escape_control(&labels::written(&file, &size, &picture.title)));
         Ok(())
     }
+}
 
-    /// Returns the input's file name without directory and extension.
-    fn file_stem(&self) -> &str {
-        let name = self.file.rsplit(['/', '\\']).next().unwrap_or_default();
-        match name.rsplit_once('.') {
-            _ if name == "-" => "picture",
-            Some((stem, _)) if !stem.is_empty() => stem,
-            _ => name,
-        }
-    }
+/// Returns a file's name without directory and extension, or `None` for standard input.
+pub(super) fn file_stem(file: &str) -> Option<&str> {
+    let name = file.rsplit(['/', '\\']).next().filter(|name| *name != "-")?;
+    Some(name.rsplit_once('.').map(|(stem, _)| stem).filter(|stem| !stem.is_empty()).unwrap_or(name))
 }
 
 fn names_other_format(file: &str) -> bool {
@@ -158,10 +154,7 @@ fn names_other_format(file: &str) -> bool {
 /// Returns the script and title of a built-in lesson, or of a challenge without its solution.
 fn script_and_title(built_in: BuiltIn) -> Option<(Script, Label)> {
     let script = Script::parse(built_in.source()?).ok()?;
-    match built_in {
-        BuiltIn::Lesson(lesson) => Some((script, lesson.title)),
-        BuiltIn::Challenge(card) => Some((Challenge::of(&script)?.start(), card.title)),
-    }
+    Some((Challenge::of(&script).map_or(script, |challenge| challenge.start()), built_in.title()))
 }
 
 /// Replays the active branch of a saved run, and returns the simulated cluster at its end.

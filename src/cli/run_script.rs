@@ -1,8 +1,9 @@
-//! `raftglass run`: runs a script or replays a saved run, and reports its expectations and invariant
-//! violations.
+//! `raftglass run`: runs a script or replays a saved run, and reports its expectations, answer keys and
+//! invariant violations.
 
 use super::error_formatting::{escape_control, fail_at};
 use super::host::Host;
+use super::key_warnings;
 use super::lesson_names::{BuiltIn, report_unreadable};
 use super::outcome::Outcome;
 use super::verdict::print_verdict;
@@ -10,7 +11,8 @@ use raftglass_input as typed;
 use raftglass_raft::ServerId;
 use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
 use raftglass_script::script::{
-    self, Condition, Failure, Line, Runner, Script, ScriptError, ServerSelector, Step, Wait, WhyFailed,
+    self, Condition, Failure, Line, Review, Runner, Script, ScriptError, ServerSelector, Step, Wait,
+    WhyFailed,
 };
 use raftglass_sim::{ActionError, Invariant, World};
 use raftglass_text::{self as text, cli};
@@ -127,6 +129,11 @@ impl Checker<'_> {
             Ok(world) => world,
             Err(failure) => return self.report_invalid_line(script, &failure),
         };
+        let has_answers = script.lines.iter().any(Line::is_answer);
+        let review = if has_answers { script.review(MAX_EVENTS) } else { Review::default() };
+        key_warnings::print(self.name, &review, self.host);
+        let mut keys =
+            review.keys.iter().filter(|key| key.answers.iter().any(|answer| answer.right)).peekable();
         let mut runner = Runner::new(script);
         let expected = count_expectations(&script.lines);
         let violation_expected = script.lines.iter().any(expects_violation);
@@ -137,6 +144,12 @@ impl Checker<'_> {
                 if let Line::Step { step: Step::Expect(condition), .. } = line {
                     self.report_detail(Some(number + 1), "ok", &condition.to_string());
                     met += 1;
+                } else if let Some(key) = keys.next_if(|key| key.line == number) {
+                    self.report_detail(
+                        Some(number + 1),
+                        "key",
+                        &text::share::storyboard::correct_answers(key),
+                    );
                 }
             }
             done = runner.line();

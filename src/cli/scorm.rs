@@ -3,11 +3,12 @@
 //! A learning platform displays the package and receives the student's score.
 
 use super::arguments::ScormArgs;
-use super::error_formatting::{escape_control, fail, fail_at};
+use super::error_formatting::{escape_control, fail, fail_at, warn_at};
 use super::host::Host;
 use super::lesson_names::{BuiltIn, report_unreadable};
 use super::outcome::Outcome;
 use super::question_kinds::parse_filter;
+use super::{key_warnings, run_script};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_text::common::html_escaping::escaped;
@@ -106,6 +107,7 @@ impl Unit {
         let name = file.strip_suffix(".raft").unwrap_or(file).to_owned();
         match from_file(&bytes) {
             Ok(FromFile::Script(script)) if is_gradable(&script) => {
+                warn_about_script(target, &script, host);
                 let kind = if Challenge::of(&script).is_some() { CHALLENGE } else { LESSON };
                 let title = script.title().unwrap_or(&name).to_owned();
                 let (script, result_id) = (CUSTOM_SCRIPT_PATH.to_owned(), (kind, String::new()));
@@ -193,6 +195,15 @@ impl Unit {
 </manifest>
 "
         )
+    }
+}
+
+/// Warns about doubtful keys, and about a line that fails. The script is packaged nevertheless.
+fn warn_about_script(name: &str, script: &Script, host: &mut dyn Host) {
+    let review = script.review(run_script::MAX_EVENTS);
+    key_warnings::print(name, &review, host);
+    if let Some(failure) = &review.failure {
+        warn_at(&format!("{name}:{}", failure.line), &text::panels::scripts::failure(failure), host);
     }
 }
 

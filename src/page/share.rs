@@ -5,3 +5,4 @@ pub mod import;
 pub mod links_and_files;
 pub mod picture;
 pub mod saved_runs;
+pub mod storyboard;

@@ -106,3 +106,11 @@ test("--first-result is written into the launch page, and refused for a challeng
   assert.equal(refused.status, 2);
   assert.match(refused.errors, /only one result/);
 });
+
+test("a doubtful key and a failing line get warnings, and the lesson is still packed", async () => {
+  await fs.writeFile(join(folder, "flipped.raft"), `${QUIZ.replace("propose", "> Watch.\npropose")}expect S2 leader\n`);
+  const { status, errors } = await run("scorm", "flipped.raft");
+  assert.equal(status, 0);
+  assert.match(errors, /^flipped\.raft:4: warning: The key is “No”, .* line 7\..*\nflipped\.raft:10: warning: Expected: S2 leader/);
+  assert.equal((await run("scorm", "quiz.raft")).errors, "");
+});

@@ -18,8 +18,8 @@ fn zsh_and_fish_know_the_names() {
     }
     assert_eq!(
         zsh.matches("files:file:_files").count(),
-        5,
-        "run, lab, picture, result and scorm offer files"
+        6,
+        "run, lab, picture, storyboard, result and scorm offer files"
     );
 }
 

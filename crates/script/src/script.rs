@@ -114,6 +114,7 @@ mod quiz;
 mod quote;
 mod reader;
 mod record_format;
+mod review;
 mod runner;
 mod setting_value;
 mod setup;
@@ -149,6 +150,8 @@ pub use quiz::QuizQuestion;
 #[doc(hidden)]
 pub use reader::is_fence;
 pub use record_format::{ScriptError, parse, print};
+#[doc(hidden)]
+pub use review::{Doubt, Key, KeyedAnswer, Review};
 pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, parse_stored_setup, print_setup};
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};

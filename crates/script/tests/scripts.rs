@@ -2,5 +2,7 @@
 
 mod doc_examples;
 mod execution;
+mod keyword_case;
 mod lesson_lines;
+mod review;
 mod syntax;

@@ -1,3 +1,4 @@
-//! Exported pictures of a run.
+//! Exported pictures of a run, and storyboards of lessons.
 
 pub mod picture;
+pub mod storyboard;

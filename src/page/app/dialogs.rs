@@ -47,7 +47,12 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
         Dialog::Panels => part(PanelsDialog { layout: props.layout, on: props.on.clone() }),
         Dialog::Palette => html! { <AnswerSearch on={&props.on} /> },
         Dialog::Debug => debug_dialog::view(&props.on),
-        Dialog::Share | Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Learn => Html::default(),
+        Dialog::Share
+        | Dialog::Picture
+        | Dialog::Storyboard
+        | Dialog::File
+        | Dialog::Embed
+        | Dialog::Learn => Html::default(),
     }
 }
 

@@ -24,6 +24,8 @@ pub struct Header {
     pub save_status: Label,
     /// Whether the toolbar is reduced: in a task or an iframe without the panels.
     pub reduced: bool,
+    /// Whether a reduced toolbar has *Share*, which the author of a lesson needs.
+    pub keeps_share: bool,
     pub dark: bool,
     /// Whether the run is playing during the introduction; `None` outside of the introduction.
     pub introduction: Option<bool>,
@@ -55,6 +57,7 @@ impl Part for Header {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
         let has_panels = self.panels_open == Some(true);
+        let has_share = if self.reduced { self.keeps_share } else { !self.offers_course || has_panels };
         html! {
             <header class="head" onmouseover={preload}>
                 <h1>{ text::NAME }</h1>
@@ -77,9 +80,11 @@ impl Part for Header {
                     }
                     if !self.reduced {
                         { icon_button("quiet", text::NEW_RUN, icons::NEW_RUN, Some(text::NEW_RUN), on, open(Dialog::NewRun)) }
-                        if !self.offers_course || has_panels {
-                            { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
-                        }
+                    }
+                    if has_share {
+                        { icon_button("quiet", text::SHARE, icons::SHARE, Some(text::SHARE), on, open(Dialog::Share)) }
+                    }
+                    if !self.reduced {
                         { icon_button("quiet bare", text::search::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
                     }
                 }

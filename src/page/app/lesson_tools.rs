@@ -104,6 +104,10 @@ impl Tools for LessonTools {
         self.learning.kind()
     }
 
+    fn has_custom_task(&self) -> bool {
+        self.learning.has_custom_task()
+    }
+
     fn has_text(&self) -> bool {
         self.learning.has_text()
     }

@@ -76,7 +76,7 @@ impl App {
         };
         let class = match kind {
             Dialog::Palette => "dialog palette",
-            Dialog::Embed => "dialog wide",
+            Dialog::Embed | Dialog::Storyboard => "dialog wide",
             Dialog::Learn => "dialog learn",
             _ => "dialog",
         };

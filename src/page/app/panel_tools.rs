@@ -17,6 +17,7 @@ use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
 use crate::page::share::links_and_files::Share;
 use crate::page::share::picture::SvgExportTool;
+use crate::page::share::storyboard::{self, StoryboardDialog};
 use crate::page::stage::ring::Overlay;
 use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
@@ -32,6 +33,7 @@ pub struct PanelTools {
     share: Share,
     files: DownloadFallback,
     picture: SvgExportTool,
+    storyboard: Option<StoryboardDialog>,
     palette: PaletteTool,
 }
 
@@ -52,6 +54,7 @@ pub fn extend(
         share: Share::new(run),
         files: DownloadFallback::default(),
         picture: SvgExportTool::default(),
+        storyboard: None,
         palette: PaletteTool::default(),
     }))
 }
@@ -103,6 +106,9 @@ impl Tools for PanelTools {
             },
             Slot::Dialog(Dialog::Share) => self.share.view(on),
             Slot::Dialog(Dialog::Picture) => self.picture.view(on),
+            Slot::Dialog(Dialog::Storyboard) => {
+                self.storyboard.iter().map(|dialog| dialog.view(on)).collect()
+            }
             Slot::Dialog(Dialog::File) => self.files.view(on),
             Slot::Dialog(Dialog::Embed) => self.embedding.view(on),
             Slot::Dialog(Dialog::Palette) => self.palette.view(on),
@@ -122,6 +128,10 @@ impl Tools for PanelTools {
 
     fn task_kind(&self) -> Option<TaskKind> {
         self.lessons.task_kind()
+    }
+
+    fn has_custom_task(&self) -> bool {
+        self.lessons.has_custom_task()
     }
 
     fn has_text(&self) -> bool {
@@ -163,6 +173,9 @@ impl PanelTools {
             }
             ToolMsg::File(msg) => self.files.set_file(msg),
             ToolMsg::Picture(msg) => self.picture.handle_message(context.run, context.timeline, msg),
+            ToolMsg::Storyboard(msg) => {
+                self.storyboard.iter_mut().for_each(|dialog| dialog.handle_message(msg, context.run.on));
+            }
             ToolMsg::Embedding(msg) => self.embedding.handle_message(msg),
             ToolMsg::Palette(msg) => {
                 self.palette.handle_message(context.run, context.timeline, msg);
@@ -201,6 +214,8 @@ impl PanelTools {
         dialog: Option<Dialog>,
     ) {
         let learning = &self.lessons.learning;
+        let task = dialog.and_then(|_| storyboard::offered_script(learning));
+        self.share.has_storyboard = task.is_some();
         if dialog == Some(Dialog::Share) {
             self.share.begin(run, &timeline.branch_heads(run.session), learning.script());
         } else {
@@ -208,6 +223,7 @@ impl PanelTools {
         }
         self.embedding.open(run, learning.script_source(), dialog == Some(Dialog::Embed));
         self.picture.open(run, timeline, dialog == Some(Dialog::Picture));
-        self.palette.open(run, dialog == Some(Dialog::Palette));
+        self.palette.open(run, dialog == Some(Dialog::Palette), task.is_some());
+        self.storyboard = task.filter(|_| dialog == Some(Dialog::Storyboard)).map(StoryboardDialog::new);
     }
 }

@@ -51,6 +51,11 @@ pub trait Tools: Any {
         None
     }
 
+    /// Returns whether the open task is a lesson or challenge that is not built in.
+    fn has_custom_task(&self) -> bool {
+        false
+    }
+
     /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
     fn has_text(&self) -> bool {
         false

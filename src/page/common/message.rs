@@ -26,7 +26,9 @@ use learn::{LearnMsg, TaskMsg};
 use open_request::{OpenRequest, Ticket, UrlChange};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
 use timeline::{Gesture, TimelineMsg};
-use tools::{EmbedMsg, FileMsg, HostMsg, MenuMsg, PaletteMsg, PresenterMsg, ShareMsg, SvgExportMsg};
+use tools::{
+    EmbedMsg, FileMsg, HostMsg, MenuMsg, PaletteMsg, PresenterMsg, ShareMsg, StoryboardMsg, SvgExportMsg,
+};
 
 /// Attribute of a message's element that holds the message id.
 pub const MESSAGE_ID: &str = "data-id";
@@ -172,6 +174,7 @@ tool_messages! {
     Picture(SvgExportMsg),
     Presenter(PresenterMsg),
     Share(ShareMsg),
+    Storyboard(StoryboardMsg),
 }
 
 impl From<&Offer> for Msg {
@@ -251,6 +254,8 @@ pub enum Dialog {
     Share,
     /// Exporting a part of the run as an animated image.
     Picture,
+    /// All steps of a lesson on one page.
+    Storyboard,
     /// The fallback for a download that may be blocked.
     File,
     /// The embed code for a course page.

@@ -7,6 +7,9 @@ mod resume;
 mod scene;
 mod start;
 mod steps;
+mod task_script;
+
+pub use task_script::TaskScript;
 
 use super::card_focus::CardFocus;
 use super::challenge::{ChallengeTask, ChallengeView};
@@ -100,7 +103,12 @@ impl Learning {
         let built_in_url = lesson.map(|lesson| lessons::address_of(lesson.name));
         let built_in_url =
             built_in_url.or_else(|| Some(challenges::address_of(self.built_in_challenge()?.name)));
-        built_in_url.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
+        let script = || match &self.task {
+            // The player has only the lines before the first goal.
+            Some(OpenTask::Challenge(challenge)) => Some(challenge.view.loaded.challenge.script.clone()),
+            _ => self.script(),
+        };
+        built_in_url.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(script()?.to_string())))
     }
 
     /// Returns the result for the host page: the kind (`lesson`, `challenge` or `practice`), the name if

@@ -1,5 +1,6 @@
 //! Fetches and parses scripts, and creates the requests that start a lesson, a challenge or the rules.
 
+use super::dropped_lesson;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::url::options;
 use crate::page::common::message::ScriptProblem;
@@ -26,7 +27,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url, window};
 
 /// Maximum length of a script, in bytes.
-const MAX_SCRIPT_BYTES: usize = 1_000_000;
+pub const MAX_SCRIPT_BYTES: usize = 1_000_000;
 
 /// Maximum number of events in a challenge's script, which runs without yielding to the browser.
 const MAX_CHALLENGE_EVENTS: u64 = 5_000_000;
@@ -133,7 +134,7 @@ fn too_large() -> Problems {
     vec![problem(scripts::script_too_long(MAX_SCRIPT_BYTES))]
 }
 
-fn problem(text: String) -> ScriptProblem {
+pub fn problem(text: String) -> ScriptProblem {
     ScriptProblem { position: None, message: text }
 }
 
@@ -167,6 +168,9 @@ fn known_names(url: &str) -> Option<String> {
 /// Fetches and parses a script. Only the page's own origin is allowed, because files on other hosts are
 /// untrusted.
 pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
+    if let Some(name) = dropped_lesson::name_in(path) {
+        return parse_script(&dropped_lesson::stored_text(name)?);
+    }
     match options().script {
         // The page is part of a package for a learning platform, which contains the script.
         Some(ScriptSource::Url(url)) if lessons::is_packed(&url) => {

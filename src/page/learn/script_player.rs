@@ -128,7 +128,7 @@ impl Player {
     /// Creates a player for the script of a shared run, at the line that the run has reached. Returns `None`
     /// if the run has diverged from the script or is too long to replay.
     pub fn resume(script: &Script, session: &PageSession) -> Option<Player> {
-        let custom = CustomLesson { file: None, resume_at: None, recovers: true };
+        let custom = CustomLesson { file: None, resume_at: None, recovers: true, is_dropped: false };
         let start = ScriptStart {
             shows_panel: false,
             task: has_questions(script).then_some(Task::CustomLesson(custom)),
@@ -269,9 +269,10 @@ impl Player {
         self.lesson().is_some() || self.solution_of().is_some_and(|loaded| loaded.card.is_some())
     }
 
-    /// Returns whether the script is built in, is a replay, or has questions with answers. A lesson ends with a score.
+    /// Returns whether the script is built in or dropped, is a replay, or has questions with answers.
     pub fn is_lesson(&self) -> bool {
         self.is_built_in()
+            || matches!(&self.start.task, Some(Task::CustomLesson(custom)) if custom.is_dropped)
             || self.start.is_replay()
             || question_lines(self.script_player.lines()).next().is_some()
     }

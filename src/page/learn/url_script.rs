@@ -6,10 +6,10 @@
 
 use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
-use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::script_origin::{self, has_user_actions, is_outdated};
 use super::task_resumption::{self, StoredTask};
+use super::{dropped_lesson, progress_storage};
 use crate::page::common::browser::{self, Area, KeepReplaced, RunChoice, course_scope, host_settings};
 use crate::page::common::dom::url;
 use crate::page::common::message::open_request::{
@@ -22,7 +22,7 @@ use crate::page::common::opening;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
 use raftglass_run::RunId;
 use raftglass_run::student_result::name_of_file;
-use raftglass_script::script::Challenge;
+use raftglass_script::script::{Challenge, Script};
 use raftglass_sim::Micros;
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::lessons::Lesson;
@@ -127,6 +127,16 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
         Some(ScriptSource::Text(text)) => ("", parse_script(text)?),
         None => ("", parse_script("")?),
     };
+    start(url, script, options, stored)
+}
+
+/// Returns the request that starts or resumes `script`, which comes from `url` unless that is empty.
+pub(super) fn start(
+    url: &str,
+    script: Script,
+    options: &Options,
+    stored: Option<&StoredTask>,
+) -> Result<OpenRequest, Problems> {
     let script = Rc::new(script);
     script_origin::set_url_script(Some(script.clone()));
     // An author who reloads an edited script sees it from its beginning. A course's students keep their place.
@@ -138,15 +148,15 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
         return Ok(resumed.unwrap_or_else(|| challenge_start(loaded, None).into_request()));
     }
     let lesson = Lesson::at(url);
-    let custom =
-        CustomLesson { file: name_of_file(url).map(Rc::from), resume_at: None, recovers: !url.is_empty() };
+    let (file, is_dropped) = (name_of_file(url).map(Rc::from), dropped_lesson::name_in(url).is_some());
+    let custom = CustomLesson { file, resume_at: None, recovers: !url.is_empty(), is_dropped };
     let mut start = ScriptStart {
         at: options.at.unwrap_or(Micros::ZERO),
         autoplay: !options.paused,
-        shows_panel: options.panels.is_none() && lesson.is_none(),
+        shows_panel: options.panels.is_none() && lesson.is_none() && !is_dropped,
         task: match lesson {
             Some(lesson) => Some(Task::Lesson(Bookmark::at(lesson, 0))),
-            None => has_questions(&script).then_some(Task::CustomLesson(custom)),
+            None => (is_dropped || has_questions(&script)).then_some(Task::CustomLesson(custom)),
         },
         ..ScriptStart::new(script, None)
     };

@@ -45,9 +45,9 @@ fn names(commands: &[PageCommand]) -> Vec<CommandName> {
 
 impl PaletteTool {
     /// Opens or closes the palette.
-    pub fn open(&mut self, run: &RunState, open: bool) {
+    pub fn open(&mut self, run: &RunState, open: bool, has_storyboard: bool) {
         if open && self.completion_context.is_none() {
-            self.commands = commands::all(run).into();
+            self.commands = commands::all(run, has_storyboard).into();
         }
         self.completion_context = open.then(|| Rc::new(CompletionContext::of(run.session.world())));
         self.result = LineResult { number: self.result.number, ..LineResult::default() };

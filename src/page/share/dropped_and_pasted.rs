@@ -1,8 +1,9 @@
-//! Receives dropped files, pasted traces and links in the URL, and owns the trace viewer. `browser/import.rs`
+//! Receives dropped files, pasted traces and lessons, and links in the URL, and owns the trace viewer. `browser/import.rs`
 //! decodes imported runs.
 
 use super::import::run_fragment;
 use crate::page::common::browser::{self, ImportSource, Opened, import};
+use crate::page::common::dom::key_press::{is_field, target};
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
 use crate::page::common::message::open_request::{
@@ -11,6 +12,7 @@ use crate::page::common::message::open_request::{
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
+use crate::page::learn::dropped_lesson;
 use crate::page::traces::browser_history::HistoryEntry;
 use crate::page::traces::{fetching, reader, report};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -224,7 +226,7 @@ fn fetch_request(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fe
     OpenRequest::new(RunSource::Fetched(Fetch::new(move |ticket| begin(ticket, on.clone())))).into()
 }
 
-/// Opens the run in a link or file, or shows the file if it is a trace.
+/// Opens the run or lesson in a link or file, or shows the file if it is a trace.
 pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut label, mut parser_missing) = (text::ARRIVING, false);
@@ -245,6 +247,10 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
                     }
                     return OpenStepResult::Aborted(Vec::new());
                 }
+            }
+            if let Some(request) = dropped_lesson::open(file, &ticket, &on).await {
+                on.emit(ImportMsg::Navigated.into());
+                return OpenStepResult::Next(request);
             }
         }
         match import(source, ticket.progress_callback(label, &on)).await {
@@ -308,14 +314,18 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     let paste = move |event: &Event| {
         let text = pasted_text(event)?;
         let is_trace = text.contains(TRACE_LINE_PREFIX) && text.contains("\"rpc\":");
-        if !is_trace && text.len() <= MAX_FILE_BYTES && text.lines().nth(MAX_PASTE_LINES).is_none() {
-            return None;
-        }
-        event.prevent_default();
-        if !is_trace {
+        let name = if is_trace {
+            "trace"
+        } else if text.len() > MAX_FILE_BYTES || text.lines().nth(MAX_PASTE_LINES).is_some() {
             notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.to_string()));
-        }
-        let name = if is_trace { "trace" } else { "pasted.raft" };
+            "pasted.raft"
+        } else if looks_like_lesson(&text) && !target(event).is_some_and(|element| is_field(&element)) {
+            // Result codes treat this name as none.
+            "lesson.raft"
+        } else {
+            return None;
+        };
+        event.prevent_default();
         File::new_with_str_sequence(&Array::of1(&text.into()), name).ok().map(ImportMsg::File)
     };
     let listen = |name, msg| {
@@ -356,6 +366,12 @@ fn drag_over(event: &Event) -> Option<ImportMsg> {
 fn pasted_text(event: &Event) -> Option<String> {
     let clipboard: DataTransfer = Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()?;
     clipboard.get_data("text").ok()
+}
+
+/// Returns whether a text has a note, a question, a prompt or a goal. The script parser is loaded only later.
+fn looks_like_lesson(text: &str) -> bool {
+    let is_goal = |line: &str| line.get(..5).is_some_and(|word| word.eq_ignore_ascii_case("goal "));
+    text.lines().map(str::trim_start).any(|line| line.starts_with(['>', '?', '!']) || is_goal(line))
 }
 
 /// Returns the data of a drag event if it carries files.

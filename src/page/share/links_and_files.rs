@@ -29,6 +29,8 @@ pub struct Share {
     state: State,
     /// The script that produced the run, shared for its explanatory text and questions.
     script: Option<Script>,
+    /// Whether the dialog offers the storyboard of a lesson or challenge.
+    pub has_storyboard: bool,
     field: NodeRef,
     copied: Option<CopyResult>,
     /// Whether the file is saved as soon as it is ready.
@@ -209,7 +211,7 @@ impl Share {
         match &self.state {
             State::Idle => Html::default(),
             State::Exporting(export) => dialog::progress_view(export.progress(), on),
-            State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, on),
+            State::Ready(ready) => dialog::ready(ready, &self.field, self.copied, self.has_storyboard, on),
         }
     }
 }

@@ -96,6 +96,8 @@ pub enum Expected {
     Answer,
     /// An action or a wait on the line after this `!` line.
     PromptedStep,
+    /// `\"` in place of a quotation mark inside a string.
+    EscapedQuote,
 }
 
 impl fmt::Display for LineError {
@@ -138,6 +140,7 @@ impl fmt::Display for Expected {
             Expected::Step => f.write_str("a question such as `wait until leader within 300ms`"),
             Expected::Setting => f.write_str("a setting like seed=7"),
             Expected::Once(name) => write!(f, "{name}=… once"),
+            Expected::EscapedQuote => f.write_str(r#"\" inside a text, because this quotation mark ends it"#),
             Expected::Space => f.write_str("a space"),
             Expected::End => f.write_str("the end of the line"),
         }

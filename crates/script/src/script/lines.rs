@@ -10,9 +10,9 @@ use super::quote;
 use super::reader::{Reader, is_fence};
 use super::record_format::ScriptError;
 use super::setup::{SETUP_KEYWORD, parse_settings, print_settings};
-use super::step::Step;
+use super::step::{STEP_WORDS, Step, concat_words};
 use super::subject::Subject;
-use super::suggestions::is_similar;
+use super::suggestions::inner_quote_error;
 use raftglass_sim::{Place, Record, Setup};
 use std::fmt;
 
@@ -98,6 +98,13 @@ const ANSWER_KEYWORD: &str = "answer";
 /// The keyword of the feedback on a wrong answer.
 const REASON_KEYWORD: &str = "because";
 
+/// The keywords that start a line other than a step.
+const OTHER_WORDS: [&str; 7] =
+    [SETUP_KEYWORD, ANSWER_KEYWORD, REASON_KEYWORD, "show", "goal", "hint", "forbid"];
+
+/// All keywords that can start a line.
+const LINE_WORDS: [&str; STEP_WORDS.len() + OTHER_WORDS.len()] = concat_words(&STEP_WORDS, &OTHER_WORDS);
+
 /// Returns the setup of a script without a setup line.
 fn default_setup() -> Setup {
     Setup::new(1, 5)
@@ -180,7 +187,7 @@ impl Script {
 impl Line {
     #[doc(hidden)]
     pub fn parse(line: &str) -> Result<Line, LineError> {
-        lenient::parse(line, Line::read)
+        lenient::parse(line, Line::read).map_err(|error| inner_quote_error(line).unwrap_or(error))
     }
 
     /// Parses a whole line strictly, without corrections.
@@ -227,16 +234,10 @@ impl Line {
             }
             _ => {
                 let place = if word.text.starts_with('@') { Some(read_place(reader)?) } else { None };
-                let step = Step::read(reader).map_err(|error| {
-                    if let Some(keywords) = [&[SETUP_KEYWORD], &[ANSWER_KEYWORD], &[REASON_KEYWORD]]
-                        .into_iter()
-                        .find(|keywords| is_similar(word.text, keywords[0]))
-                    {
-                        reader.error(word, Expected::OneOf(keywords))
-                    } else {
-                        error
-                    }
-                })?;
+                if place.is_none() && !STEP_WORDS.contains(&word.text) {
+                    return Err(reader.error(word, Expected::OneOf(&LINE_WORDS)));
+                }
+                let step = Step::read(reader)?;
                 Line::Step { place, step }
             }
         };

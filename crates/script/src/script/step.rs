@@ -98,19 +98,22 @@ pub const DEFAULT_WAIT_TIMEOUT: Micros = Micros::from_millis(10_000);
 const NON_ACTION_WORDS: [&str; 4] = ["elect", "wait", "mark", "expect"];
 
 /// All words that can start a step.
-const STEP_WORDS: [&str; NON_ACTION_WORDS.len() + ACTION_WORDS.len()] = {
-    let mut words = [""; NON_ACTION_WORDS.len() + ACTION_WORDS.len()];
+pub(super) const STEP_WORDS: [&str; NON_ACTION_WORDS.len() + ACTION_WORDS.len()] =
+    concat_words(&NON_ACTION_WORDS, ACTION_WORDS);
+
+/// Concatenates two lists of keywords, whose total length is `N`.
+pub(super) const fn concat_words<const N: usize>(
+    first: &[&'static str],
+    second: &[&'static str],
+) -> [&'static str; N] {
+    let mut words = [""; N];
     let mut index = 0;
-    while index < words.len() {
-        words[index] = if index < NON_ACTION_WORDS.len() {
-            NON_ACTION_WORDS[index]
-        } else {
-            ACTION_WORDS[index - NON_ACTION_WORDS.len()]
-        };
+    while index < N {
+        words[index] = if index < first.len() { first[index] } else { second[index - first.len()] };
         index += 1;
     }
     words
-};
+}
 
 const EVENTS: &[&str] = &["sent", "delivered", "lost", "timeout", "durable", "applied"];
 
@@ -177,7 +180,8 @@ impl Step {
 
 /// Returns whether `word` looks like a message ID, such as `m17`.
 fn is_message_id(word: &str) -> bool {
-    word.strip_prefix('m').is_some_and(|digits| digits.starts_with(|first: char| first.is_ascii_digit()))
+    word.strip_prefix(['m', 'M'])
+        .is_some_and(|digits| digits.starts_with(|first: char| first.is_ascii_digit()))
 }
 
 fn read_timeout(reader: &mut Reader<'_>) -> Result<Micros, LineError> {

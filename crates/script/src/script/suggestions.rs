@@ -1,10 +1,11 @@
-//! "Did you mean" suggestions for misspelled keywords.
+//! "Did you mean" suggestions for misspelled keywords, and clearer errors for other common mistakes.
 
 use super::lenient::Parser;
 use super::line_error::{Expected, FoundText, LineError};
 use super::parser_expectations::ParseLog;
+use super::quote;
 use super::reader::{Reader, Word};
-use raftglass_input::{edit_distance, half_width, is_space};
+use raftglass_input::{closing_quotes, edit_distance, half_width, is_space};
 use std::cmp::Reverse;
 
 /// Maximum edit distance between a misspelled word and the keyword suggested for it. Short words have a lower
@@ -89,12 +90,20 @@ fn is_word_separator(letter: char) -> bool {
     is_space(letter) || matches!(letter, '-' | '_')
 }
 
-/// Returns whether `text` is probably a misspelling of `word`, ignoring case and character width.
-pub(super) fn is_similar(text: &str, word: &str) -> bool {
-    let max_chars = word.chars().count() + MAX_TYPOS;
-    let normalized: String =
-        text.chars().take(max_chars + 1).map(half_width).flat_map(char::to_lowercase).collect();
-    edit_distance(word, &normalized) <= MAX_TYPOS
+/// Returns the error for a `line` that fails to parse, if its sentence contains a quotation mark that is not
+/// escaped, as in `because "It is a "stale" read."`.
+pub(super) fn inner_quote_error(line: &str) -> Option<LineError> {
+    let mut reader = Reader::new(line);
+    let keyword = letters(reader.word().text);
+    let start = reader.peek().at;
+    let quotes = closing_quotes(line[start..].chars().next()?)?;
+    let (_, length) = quote::read(&line[start..]).ok()?;
+    let (sentence, rest) = line.split_at(start + length);
+    let is_cut_short = ["answer", "because", "goal", "hint", "mark"].contains(&keyword.as_str())
+        && rest.contains(quotes)
+        && letters(Reader::new(rest).word().text) != "when";
+    let (at, _) = sentence.char_indices().next_back().filter(|_| is_cut_short)?;
+    Some(reader.error(Word { text: &line[at..], at }, Expected::EscapedQuote))
 }
 
 fn is_abbreviation(word: &str, name: &str) -> bool {

@@ -47,6 +47,5 @@ fn each_command_has_an_example() {
 }
 
 fn first_word(line: &Line) -> Option<String> {
-    let Line::Step { step, .. } = line else { return None };
-    step.to_string().split(' ').next().map(str::to_owned)
+    line.to_string().split(' ').next().map(str::to_owned)
 }

@@ -21,10 +21,11 @@ pub const SERVE_PORT: Label =
 pub const SERVE_PORT_OPTION: Label = label!("Same as PORT");
 pub const SERVE_STATUSES: Label = label!("2  The port is not available");
 
-pub const RUN: Label = label!("Run scripts, and print which expectations are met");
+pub const RUN: Label =
+    label!("Run scripts, and print which expectations are met and which answers are correct");
 pub const RUN_FILE: Label =
     label!("Scripts, saved runs, or names of lessons or challenges; - is standard input");
-pub const RUN_QUIET: Label = label!("Print only failures, and one line per script");
+pub const RUN_QUIET: Label = label!("Print only failures, warnings, and one line per script");
 pub const RUN_STATUSES: Label = label!(
     "0  All expectations are met
 1  A line fails, or a safety property is violated unexpectedly
@@ -76,6 +77,18 @@ pub const SEARCH_STATUSES: Label = label!(
     "0  No run breaks, or --ask has counted the runs
 1  A run breaks, and is printed as a script
 2  A rule, setting or script line is invalid"
+);
+
+pub const STORYBOARD: Label = label!("Write all steps of a lesson or challenge into one HTML page");
+pub const STORYBOARD_FILE: Label =
+    label!("Script, or name of a built-in lesson or challenge; - is standard input");
+pub const STORYBOARD_HANDOUT: Label = label!("Leave out the answer key, hints and solution");
+pub const STORYBOARD_OUTPUT: Label =
+    label!("Output file, or - (default: NAME-storyboard.html or NAME-handout.html)");
+pub const STORYBOARD_STATUSES: Label = label!(
+    "0  The page was written
+1  A line of the script fails, and the page ends there
+2  The file cannot be read, has an error, or is no lesson or challenge"
 );
 
 pub const PICTURE: Label = label!("Draw a script, saved run or lesson as an animated or still SVG");

@@ -59,6 +59,9 @@ pub(crate) fn expected_text(expected: Expected) -> String {
         Expected::PromptedStep => t!("an action or a wait on the next line"),
         Expected::Step => t!("a question such as “wait until leader within 300ms”"),
         Expected::Setting => t!("a setting like seed=7"),
+        Expected::EscapedQuote => {
+            return t!("{escape} inside a text, because this quotation mark ends it", escape = r#"\""#);
+        }
         Expected::Space => t!("a space"),
         Expected::End => t!("the end of the line"),
     };

@@ -337,6 +337,11 @@ pub fn name_at(path: &str) -> Option<&str> {
     name_in(FOLDER, path)
 }
 
+/// Returns the error for a URL that names a dropped file which the tab does not have.
+pub fn drop_again(file: &str) -> String {
+    t!("This tab does not have the file “{file}”. Drop it on the page to open it.", file)
+}
+
 pub const LESSONS_TITLE: Label = label!("Lessons");
 
 /// Returns the title and the names of all lessons: `Lessons: first-election, split-vote`.

@@ -114,9 +114,11 @@ impl Palette {
         // “what” looks like a typo of `wait`.
         let first = self.line.split_whitespace().next().unwrap_or_default().to_lowercase();
         let is_question = QUESTION_WORDS.contains(&first.as_str());
-        self.error
-            .as_ref()
-            .is_some_and(|error| error.error.column == 1 && (is_question || error.error.nearest().is_none()))
+        // “local” looks like a typo of `goal`, which only a lesson's file can have.
+        let is_verb = |word: &str| !["show", "goal", "hint", "forbid"].contains(&word);
+        self.error.as_ref().is_some_and(|error| {
+            error.error.column == 1 && (is_question || !error.error.nearest().is_some_and(is_verb))
+        })
     }
 
     /// Returns the lines that were run, oldest first.

@@ -14,6 +14,7 @@ mod interner;
 mod moment;
 mod printout;
 mod recording;
+mod scene_marks;
 mod still;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
@@ -27,6 +28,7 @@ pub use clip::{Clip, MAX_SECONDS, Refusal};
 pub use moment::{play, seek};
 pub use printout::{PrintError, Printout, printout};
 pub use still::still;
+pub(super) use still::still_of_scene;
 
 use raftglass_sim::{Record, World};
 use recording::Recording;

@@ -96,6 +96,9 @@ impl OpenRun {
         let has_link = !options.hide.has(embed::Part::Links) && !options.hide.has(embed::Part::Exits);
         Header {
             reduced: (in_task || options.embed) && !self.panels_open,
+            keeps_share: !options.embed
+                && !options.hide.has(embed::Part::Exits)
+                && self.tools.as_ref().is_some_and(|tools| tools.has_custom_task()),
             modified: self.world().setup().rules.modified(),
             offers_course: offers_course && !in_task,
             save_status: opening::save_status_label(&self.save_status),

@@ -147,6 +147,8 @@ pub struct CustomLesson {
     /// Whether the cluster is restored to normal operation at the end. Otherwise the host page continues with
     /// it as it is.
     pub recovers: bool,
+    /// Whether its author has dropped the file on the page. It is then a lesson even without questions.
+    pub is_dropped: bool,
 }
 
 /// A challenge whose script has been loaded.

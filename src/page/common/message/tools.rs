@@ -8,6 +8,7 @@ use crate::page::common::dom::generated_file::File;
 use raftglass_node::store::StorageError;
 use raftglass_view::embedding::embed_code::Embedding;
 use raftglass_view::embedding::presenter_keys::Press;
+use raftglass_view::share::storyboard::Form;
 use raftglass_view::stage::menu_placement::Area;
 use std::rc::Rc;
 use web_sys::Element;
@@ -52,6 +53,15 @@ pub struct MenuAnchor {
 #[derive(Debug)]
 pub enum PaletteMsg {
     Run(String),
+}
+
+#[derive(Debug)]
+pub enum StoryboardMsg {
+    Form(Form),
+    /// The preview's frame has loaded its document.
+    Loaded,
+    Print,
+    Save,
 }
 
 #[derive(Debug)]

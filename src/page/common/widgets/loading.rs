@@ -44,7 +44,7 @@ impl Loading {
             Dialog::Palette => palette::PALETTE,
             Dialog::Panels => text::PANELS,
             Dialog::Help => text::KEYS_TITLE,
-            Dialog::Picture | Dialog::File | Dialog::Embed | Dialog::Debug => text::NAME,
+            Dialog::Picture | Dialog::Storyboard | Dialog::File | Dialog::Embed | Dialog::Debug => text::NAME,
         };
         html! {
             <div class="coming">

@@ -16,7 +16,7 @@ use raftglass_text::panels::events;
 use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
 use raftglass_text::search::{palette, palette as text, synonyms};
-use raftglass_text::share::picture;
+use raftglass_text::share::{picture, storyboard};
 use raftglass_text::stage::narration;
 use raftglass_text::traces::debug_dialog::DEBUG;
 use raftglass_text::write_raft::WRITE_RAFT;
@@ -56,7 +56,7 @@ pub fn lessons_and_answers(has_lessons: bool) -> Vec<PageCommand> {
 }
 
 /// Returns all page commands.
-pub fn all(run: &RunState) -> Vec<PageCommand> {
+pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
     let key = |name: Label, key: &'static str, shortcut: Command| command(name, key, Msg::Command(shortcut));
     let dialog = |name: Label, key, dialog| command(name, key, Msg::Dialog(Some(dialog)));
     let back = TimelineMsg::Jump { kind: None, forward: false };
@@ -110,6 +110,9 @@ pub fn all(run: &RunState) -> Vec<PageCommand> {
             _ => shown,
         }
     }));
+    if has_storyboard {
+        all.push(dialog(storyboard::STORYBOARD, "", Dialog::Storyboard).synonyms(storyboard::SYNONYMS));
+    }
     all.push(dialog(names::PANELS, "", Dialog::Panels));
     all.retain(|command| !crate::page::common::message::exits::is_disabled(&command.msg));
     all

@@ -26,7 +26,13 @@ pub fn progress_view((done, total): (u64, u64), on: &Callback<Msg>) -> Html {
 }
 
 /// Renders the share dialog with the finished link and file.
-pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Callback<Msg>) -> Html {
+pub fn ready(
+    ready: &Ready,
+    field: &NodeRef,
+    copied: Option<CopyResult>,
+    has_storyboard: bool,
+    on: &Callback<Msg>,
+) -> Html {
     let Ready { run, link, too_large, .. } = ready;
     let length = link.chars().count();
     let long = length > LONG_LINK_CHARS;
@@ -45,6 +51,12 @@ pub fn ready(ready: &Ready, field: &NodeRef, copied: Option<CopyResult>, on: &Ca
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
+            if has_storyboard {
+                <div class="share-file">
+                    { Button { tooltip: text::share::storyboard::ABOUT.as_str(),
+                        ..Button::new(text::share::storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))) }.view(on) }
+                </div>
+            }
             <p>{ text::shares(end) }</p>
             if *too_large {
                 <p class="hint long">{ text::share_error(&ShareError::TooLarge) }{ " " }{ text::DELETE_BRANCHES }</p>

@@ -2,10 +2,11 @@
 
 use super::recording::{Flight, Frame};
 use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
-use super::{Picture, attributes};
+use super::{Picture, attributes, scene_marks};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
 use crate::common::views::LogView;
+use crate::learn::scene::Scene;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::Window;
@@ -13,8 +14,9 @@ use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
 use crate::stage::reason::{Grid, Reason};
 use crate::stage::server_shape::ServerShape;
-use crate::stage::service::current_wrong_answer;
-use raftglass_raft::Index;
+use crate::stage::service::{ServiceView, current_wrong_answer};
+use raftglass_raft::{Index, ServerSet};
+use raftglass_script::script::Detail;
 use raftglass_sim::World;
 use raftglass_text::share::picture as text;
 use std::f64::consts::TAU;
@@ -43,61 +45,102 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     // The sentence about a wrong answer takes the place of the story.
     let story = story.filter(|_| current_wrong_answer(world).is_none());
     let reason = story.and_then(|story| story.current_reason(world));
-    let count = frame.servers.len();
-    let (ring_width, ring_height) = match count {
-        // Clients, counts and reasons need room between the servers.
-        ..=5 if frame.service.clients.is_empty()
-            && frame.service.sides.is_empty()
-            && !reason.as_ref().is_some_and(Reason::is_on_ring) =>
-        {
-            (440, 320)
-        }
-        ..=7 => (530, 410),
-        _ => (600, 480),
-    };
-    let ring = Ring::round(count, f64::from(ring_width), f64::from(ring_height));
-    let (logs, logs_width) = logs(&frame.logs, reason.as_ref());
-    let logs_left = ring_width + SIDE_MARGIN;
-    let width = logs_left + logs_width + SIDE_MARGIN;
+    let cluster =
+        Cluster::draw(world, &frame, reason.as_ref(), &Scene { has_logs: true, ..Scene::default() });
+    let width = cluster.width;
 
     let sentence = frame.sentence_or_default();
     // Pixels per unit of line width, which underestimates Chinese characters.
     let unit = if sentence.sentence.chars().any(|letter| letter >= '\u{2e80}') { 5.4 } else { 4.3 };
     let lines = svg::sentence_lines(&sentence, (f64::from(width - 2 * SIDE_MARGIN) / unit) as usize);
     let top = LINE_HEIGHT * (lines.len().max(2) as i32 + 1);
-    let height = top + ring_height + 16;
+    let height = top + cluster.height + 16;
 
-    let flights = world.in_flight().take(MAX_MESSAGES).map(|flight| Flight::new(flight, 0, world));
-    let title = title.unwrap_or_else(|| text::still_title(count, world.now()));
-    let [behind, in_front] = svg::service(&ring, &frame, reason.as_ref()).map(|shapes| markup(&shapes));
+    let title = title.unwrap_or_else(|| text::still_title(frame.servers.len(), world.now()));
     let description = [vec![sentence.sentence.clone()], frame.service.description()].concat().join(" ");
     let markup = format!(
         "{}{}<path class=\"row-line\" d=\"M1 {top}.5H{}\"/><g class=\"told\">{}</g>\
-         <g transform=\"translate(0 {})\">{behind}{}{}{}{in_front}<g transform=\"translate({logs_left} {})\">{logs}</g></g></svg>\n",
+         <g transform=\"translate(0 {})\">{}</g></svg>\n",
         svg::header(width, height, &title, &description),
         svg::sheet(width, height),
         width - 1,
         lines.concat(),
         top + 8,
-        markup(&svg::lines(&ring, &frame)),
-        flights.filter_map(|flight| message(&ring, &flight)).collect::<String>(),
-        servers(&ring, &frame),
-        (ring_height - HEADER_HEIGHT - ROW_HEIGHT * count as i32) / 2,
+        cluster.markup,
     );
-    Picture { svg: attributes::apply(&[svg::STYLE, STYLE].concat(), &markup), title, millis: 0 }
+    finish(&markup, title)
+}
+
+/// Renders a step of a lesson like [`still`], with the parts and highlights of `scene`. It has no sentence and
+/// no reason of its own, which could give away an answer.
+pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
+    let frame = Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
+    let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();
+    let reason = story.and_then(|story| story.current_reason(world));
+    let Cluster { markup, width, height } = Cluster::draw(world, &frame, reason.as_ref(), scene);
+    let title = text::still_title(frame.servers.len(), world.now());
+    let header = svg::header(width, height, &title, &frame.service.description().join(" "));
+    finish(&format!("{header}{markup}</svg>\n"), title)
+}
+
+fn finish(markup: &str, title: String) -> Picture {
+    Picture { svg: attributes::apply(&[svg::STYLE, STYLE].concat(), markup), title, millis: 0 }
+}
+
+/// The drawing of the ring beside the logs.
+struct Cluster {
+    markup: String,
+    width: i32,
+    height: i32,
+}
+
+impl Cluster {
+    fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Cluster {
+        let count = frame.servers.len();
+        let (ring_width, height) = match count {
+            // Clients, counts and reasons need room between the servers.
+            ..=5 if frame.service.clients.is_empty()
+                && frame.service.sides.is_empty()
+                && !reason.is_some_and(Reason::is_on_ring) =>
+            {
+                (440, 320)
+            }
+            ..=7 => (530, 410),
+            _ => (600, 480),
+        };
+        let ring = Ring::round(count, f64::from(ring_width), f64::from(height));
+        let has_logs = scene.has_logs || frame.logs.iter().any(|log| log.last().index > Index::ZERO);
+        let (logs, logs_width) = if has_logs { logs(&frame.logs, reason, scene) } else { (String::new(), 0) };
+        let logs_left = ring_width + SIDE_MARGIN;
+        let flights = world.in_flight().take(MAX_MESSAGES).filter_map(|flight| {
+            message(&ring, &Flight::new(flight, 0, world), scene.messages.contains(&flight.id))
+        });
+        let [behind, in_front] = svg::service(&ring, frame, reason).map(|shapes| markup(&shapes));
+        let markup = format!(
+            "{behind}{}{}{}{in_front}<g transform=\"translate({logs_left} {})\">{logs}</g>",
+            markup(&svg::lines(&ring, frame)),
+            flights.collect::<String>(),
+            servers(&ring, frame, scene.servers),
+            (height - HEADER_HEIGHT - ROW_HEIGHT * count as i32) / 2,
+        );
+        Cluster { markup, width: logs_left + logs_width + SIDE_MARGIN, height }
+    }
 }
 
 fn markup(shapes: &[Shape]) -> String {
     shapes.iter().map(Shape::to_string).collect()
 }
 
-fn servers(ring: &Ring, frame: &Frame) -> String {
+fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
     let (names, mut svg) = (Names::default(), String::new());
     let places = ring.servers.iter().zip(&ring.captions);
     for ((view, timer), (at, caption)) in frame.servers.iter().zip(&frame.timers).zip(places) {
         let shape =
             ServerShape { view, radius: ring.radius.round() as i32, caption: *caption, names: &names };
-        let shapes = [shape.disc(), vec![timer_arc(shape.ring(), *timer)], shape.words()].concat();
+        let highlight = highlighted.contains(view.id).then(|| Shape::circle("highlight", shape.ring() + 5));
+        let shapes =
+            [Vec::from_iter(highlight), shape.disc(), vec![timer_arc(shape.ring(), *timer)], shape.words()]
+                .concat();
         let (class, shapes) = (shape.class(), markup(&shapes));
         let _ =
             write!(svg, "<g class=\"{class}\" transform=\"translate({:.0} {:.0})\">{shapes}</g>", at.x, at.y);
@@ -116,7 +159,7 @@ fn timer_arc(radius: i32, remaining: u64) -> Shape {
     Shape::path("timer", format!("M0 -{radius}{}", arcs.concat()))
 }
 
-fn message(ring: &Ring, flight: &Flight) -> Option<String> {
+fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String> {
     let ((from, to), (progress, opacity), glyph) = (flight.ends, *flight.steps.first()?, flight.glyph);
     let at = ring.on_the_way(from, to, progress)?;
     let transform = Some(format!("rotate({:.0})", ring.direction(from, to)?.to_degrees()));
@@ -125,6 +168,7 @@ fn message(ring: &Ring, flight: &Flight) -> Option<String> {
         Shape::path("outline", glyph.outline()),
         Shape::path("mark", glyph.mark()),
     ];
+    shapes.extend(is_highlighted.then(|| Shape::circle("highlight", 16)));
     shapes.extend(svg::entry_count(flight));
     Some(format!(
         "<g class=\"{}\" opacity=\"{}\" transform=\"translate({:.0} {:.0})\">{}</g>",
@@ -136,11 +180,13 @@ fn message(ring: &Ring, flight: &Flight) -> Option<String> {
     ))
 }
 
-/// Renders as many of the newest entries as fit, or the entries that `reason` is about, with its marks. Returns the
-/// markup and its width.
-fn logs(logs: &[LogView], reason: Option<&Reason>) -> (String, i32) {
+/// Renders as many of the newest entries as fit, or the entries that `reason` or `scene` is about, with their
+/// marks. Returns the markup and its width.
+fn logs(logs: &[LogView], reason: Option<&Reason>, scene: &Scene) -> (String, i32) {
     let last = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
-    let focus = reason.and_then(Reason::focus).map_or(u64::MAX, |index| index.0);
+    let highlighted =
+        scene.entries.iter().map(|(_, index)| *index).filter(|index| *index > Index::ZERO).min();
+    let focus = reason.and_then(Reason::focus).or(highlighted).map_or(u64::MAX, |index| index.0);
     let newest = |column: i32| {
         let count = (MAX_LOGS_WIDTH / column) as u64;
         let first = focus.min(last.saturating_sub(count) + 1);
@@ -153,7 +199,9 @@ fn logs(logs: &[LogView], reason: Option<&Reason>) -> (String, i32) {
         .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
         .fold(MIN_COLUMN.max(index_width), i32::max);
     let min_width = if reason.is_some() { MAX_LOGS_WIDTH } else { MIN_LOGS_WIDTH };
-    let columns = (newest(column).count() as i32).max(min_width / column);
+    // nextIndex may be beyond the last entry.
+    let spare = i32::from(scene.details.contains(&Detail::NextIndex));
+    let columns = (newest(column).count() as i32 + spare).max(min_width / column);
     let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
     let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
 
@@ -172,9 +220,16 @@ fn logs(logs: &[LogView], reason: Option<&Reason>) -> (String, i32) {
             let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
         });
     }
+    let first = *newest(column).start();
+    for (y, log) in rows() {
+        let indexes = first..=first + columns as u64 - 1;
+        let row = scene_marks::Row { at: (NAMES_WIDTH, y), indexes, column, height: CELL.height - 1 };
+        svg += &markup(&scene_marks::in_log(scene, log, &row));
+    }
+    let below = HEADER_HEIGHT + ROW_HEIGHT * logs.len() as i32 + 12;
+    svg += &markup(&scene_marks::legend(scene, (NAMES_WIDTH, below)));
     if let Some(reason) = reason {
-        let window =
-            Window { first: *newest(column).start(), columns: columns as u64, cut: 0.0, column: cell.column };
+        let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
         let [width, top, row, cell_height] =
             [width, HEADER_HEIGHT, ROW_HEIGHT, CELL.height - 1].map(f64::from);
         let marks = reason.log_marks(&Grid { window, width, top, row, cell_height }, logs, &Names::default());

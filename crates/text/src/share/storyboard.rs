@@ -1,0 +1,93 @@
+//! The storyboard of a lesson, its dialog and command, and the warnings about a question's key.
+
+use crate::Label;
+use crate::panels::scripts::{JOINED, failed_at, failure};
+use raftglass_script::script::{Doubt, Failure, Key};
+
+pub const STORYBOARD: Label = label!("Storyboard");
+pub const ABOUT: Label = label!("All steps on one page: check the answer key, or print a handout.");
+/// Search terms for the palette.
+pub const SYNONYMS: Label = label!("handout print answer key");
+pub const WITH_KEY: Label = label!("With the answer key");
+pub const PRINT: Label = label!("Print");
+pub const CORRECT: Label = label!("correct");
+pub const HINTS: Label = label!("Hints");
+pub const WARNING: Label = label!("Warning");
+pub const NO_STEPS: Label = label!("This script has no notes, questions or goals, so it has no storyboard.");
+pub const NO_SCRIPT: Label = label!("No script given. Usage: raftglass storyboard FILE.");
+
+pub fn too_many_steps(limit: usize) -> String {
+    t!("A storyboard can have at most {limit} steps.", limit)
+}
+
+pub fn step(number: usize) -> String {
+    t!("Step {number}", number)
+}
+
+/// Names a line of the script by its zero-based index.
+pub fn line(index: usize) -> String {
+    t!("Line {line}", line = index + 1)
+}
+
+/// Lists the first words of the actions that a challenge forbids.
+pub fn forbidden(words: &[&str]) -> String {
+    t!("Not allowed: {actions}", actions = words.join(crate::common::servers::LIST_SEPARATOR.as_str()))
+}
+
+/// Returns the texts of a question's correct answers.
+pub fn correct_answers(key: &Key) -> String {
+    let correct = key.answers.iter().filter(|answer| answer.right);
+    correct.map(|answer| format!("“{}”", answer.text)).collect::<Vec<_>>().join(JOINED.as_str())
+}
+
+fn evaluation_place(key: &Key) -> String {
+    match key.evaluated_at {
+        Some(index) => t!("line {line}", line = index + 1),
+        None => t!("the end of the script").to_owned(),
+    }
+}
+
+/// States where the conditions of a question's answers are evaluated.
+pub fn evaluation(key: &Key) -> String {
+    t!("The answers are evaluated at {place}.", place = evaluation_place(key))
+}
+
+/// Returns the warning about a key that is probably not meant, without the question's line.
+pub fn doubt(key: &Key) -> Option<String> {
+    let (answers, place) = (correct_answers(key), evaluation_place(key));
+    Some(match key.doubt? {
+        Doubt::NothingHappens => t!(
+            "The key is {answers}, but nothing happens before the answers are evaluated at {place}. Put the actions \
+             and a wait before that point. To ask about the present state, mark the answers with + and -.",
+            answers,
+            place
+        ),
+        Doubt::CorrectAnswerHasReason => t!(
+            "The key is {answers}, but a correct answer has a “because”, which is shown only for a wrong one. If you \
+             mean another key, check the answers and the waits after them. Otherwise, delete the “because”.",
+            answers
+        ),
+        Doubt::SeveralCorrect => t!(
+            "Several answers are correct: {answers}. If you mean only one, change the conditions so that only it \
+             holds at {place}.",
+            answers,
+            place
+        ),
+        Doubt::NoneCorrect => t!("No answer is correct. Mark the correct one with +.").to_owned(),
+    })
+}
+
+/// Returns the warning about a key that is probably not meant, with the question's line.
+pub fn located_doubt(key: &Key) -> Option<String> {
+    Some(t!("Line {line}: {warning}", line = key.line + 1, warning = doubt(key)?))
+}
+
+/// Describes the line that stopped a lesson.
+pub fn located_failure(failed: &Failure) -> String {
+    t!("{place}: {why}", place = failed_at(failed), why = failure(failed))
+}
+
+/// Returns the message of `raftglass storyboard` about the file that it has written.
+pub fn written(file: &str) -> String {
+    t!("{file}: open it in a browser to read or print it.", file)
+}

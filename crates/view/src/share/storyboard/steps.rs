@@ -1,0 +1,60 @@
+//! Plays a lesson, and draws the picture at each of its texts.
+
+use super::MAX_STEPS;
+use crate::learn::scene::Scene;
+use crate::share::picture::still_of_scene;
+use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
+use std::ops::Range;
+
+/// A picture with the texts that the reader sees beside it.
+pub struct Step {
+    /// The step's number in the web app, starting at 1. A prompt has that of the step before it.
+    pub number: usize,
+    /// Indexes of the lines of a paragraph, or of a question and its answers. Empty for a prompt alone.
+    pub lines: Range<usize>,
+    /// The text of the `!` line that follows before the cluster changes.
+    pub prompt: Option<String>,
+    pub svg: String,
+}
+
+/// Returns the steps up to the script's end, its first failure or the event limit. Returns `None` if there are
+/// more than [`MAX_STEPS`].
+pub fn of(script: &Script, max_events: u64) -> Option<Vec<Step>> {
+    let mut steps: Vec<Step> = Vec::new();
+    let Ok(mut world) = script.world() else { return Some(steps) };
+    let mut player = ScriptPlayer::new(script);
+    while !player.is_over() && world.events() <= max_events {
+        player.resume();
+        player.step(&mut world);
+        let number = steps.last().map_or(0, |step| step.number);
+        let (number, lines, prompt) = match player.state() {
+            PlayerState::Speaks(lines) => (number + 1, lines.clone(), None),
+            PlayerState::Asks { question, answers } => (number + 1, *question..answers.end, None),
+            PlayerState::Prompts(line) => (number, *line..*line, Some(text(script, *line..line + 1))),
+            _ => continue,
+        };
+        if prompt.is_some()
+            && let Some(last) = steps.last_mut()
+            && !script.lines[last.lines.end..lines.start].iter().any(Line::changes_cluster)
+        {
+            last.prompt = prompt;
+            continue;
+        }
+        if steps.len() == MAX_STEPS {
+            return None;
+        }
+        let text = prompt.clone().unwrap_or_else(|| text(script, lines.clone()));
+        let scene = Scene::at(&script.lines, lines.start, &text, &world);
+        steps.push(Step { number, lines, prompt, svg: still_of_scene(&world, &scene).svg });
+    }
+    Some(steps)
+}
+
+/// Joins the notes, questions and prompts on these lines.
+pub fn text(script: &Script, lines: Range<usize>) -> String {
+    let texts = script.lines[lines].iter().filter_map(|line| match line {
+        Line::Prose(text) | Line::Question(text) | Line::Prompt(text) => Some(text.as_str()),
+        _ => None,
+    });
+    texts.collect::<Vec<_>>().join(" ")
+}

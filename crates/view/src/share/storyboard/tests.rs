@@ -1,0 +1,116 @@
+use super::*;
+
+const LESSON: &str = "raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
+elect S1
+wait 30ms
+> S1 leads.
+> All follow.
+! Crash S3.
+crash S3
+? Commit?
+answer \"Yes\" when S1 commit 1
+answer \"No\" when S1 commit 0
+because \"Two suffice.\"
+propose S1 \"set x 5\"
+! Wait.
+wait 40ms
+> Done.
+";
+
+const CHALLENGE: &str =
+    "raftglass servers=3\nelect S1\nwait 30ms\n> Replace S1.\ngoal \"S2 leads\" when S2 leader
+forbid crash\nhint \"Try a timer.\"\nelect S2";
+
+fn try_render(lines: &str, form: Form) -> Result<String, String> {
+    let script = Script::parse(lines).expect("a script");
+    storyboard(&script, "<i>Title", form, 10_000).map(|storyboard| storyboard.document())
+}
+
+fn render(lines: &str, form: Form) -> String {
+    try_render(lines, form).expect("a storyboard")
+}
+
+/// Returns the text of each section without its picture, and the pictures.
+fn sections(html: &str) -> (Vec<String>, Vec<&str>) {
+    let text = |html: &str| {
+        let texts = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
+        texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+    };
+    let sections = html.split("<section>").skip(1);
+    sections
+        .map(|html| html.split_once("<svg").unwrap_or((html, "")))
+        .map(|(html, svg)| (text(html), svg))
+        .unzip()
+}
+
+#[test]
+fn shows_each_step_with_the_key_and_the_reasons() {
+    let html = render(LESSON, Form::WithKey);
+    let (texts, pictures) = sections(&html);
+    assert_eq!(
+        texts,
+        [
+            "Step 1 Line 4 S1 leads. All follow. Crash S3.",
+            "Step 2 Line 8 Commit? Yes correct when S1 commit 1 No when S1 commit 0 Two suffice. \
+             The answers are evaluated at line 15.",
+            "Step 2 Line 13 Wait.",
+            "Step 3 Line 15 Done.",
+        ]
+    );
+    let has = |text| pictures.iter().map(|svg| svg.contains(text)).collect::<Vec<_>>();
+    assert_eq!(
+        (has(">crashed<"), has(">x=5<")),
+        (vec![false, true, true, true], vec![false, false, true, true])
+    );
+    assert_eq!(has("#e69b00"), [true, false, false, false], "only the first text names a server");
+}
+
+#[test]
+fn handout_has_no_key_and_no_warning() {
+    let flipped = LESSON.replace("propose", "> Watch.\npropose");
+    let with_key = render(&flipped, Form::WithKey);
+    assert!(with_key.contains("Line 8: The key is “No”, but nothing happens"), "{:?}", sections(&with_key).0);
+    let handout = render(&flipped, Form::Handout);
+    assert_eq!(sections(&handout).0[1], "Step 2 Commit? Yes No");
+    assert!(!handout.contains("The key is") && !handout.contains("class=\"correct\""));
+}
+
+#[test]
+fn challenge_shows_its_goal_and_only_with_the_key_its_solution() {
+    let goal = "Goals Replace S1. S2 leads Not allowed: crash";
+    assert_eq!(sections(&render(CHALLENGE, Form::Handout)).0, [goal]);
+    assert_eq!(
+        sections(&render(CHALLENGE, Form::WithKey)).0,
+        [goal, "Hints Try a timer.", "Solution Time out S2"]
+    );
+}
+
+#[test]
+fn ends_at_a_failure_and_says_so() {
+    for last in ["expect S2 leader", "wait 1000000s"] {
+        let html = render(&format!("elect S1\n> One.\n{last}\n> Two."), Form::Handout);
+        assert_eq!(sections(&html).0, ["Step 1 One."]);
+        assert!(html.contains("Line 3 failed"), "{last}");
+    }
+}
+
+#[test]
+fn refuses_no_steps_and_too_many() {
+    assert!(try_render("elect S1", Form::WithKey).is_err());
+    let many = format!("raftglass servers=1\n{}", "? Why?\n".repeat(MAX_STEPS + 1));
+    assert_eq!(try_render(&many, Form::WithKey), Err(labels::too_many_steps(MAX_STEPS)));
+}
+
+#[test]
+fn texts_stay_text() {
+    let lesson = "elect S1\npropose S1 \"<i>\"\n> <i>\n! <i>\nwait 1ms\n? <i>\n+ <i>\nbecause \"<i>\"
+answer \"<i>\" when S1 has 2:\"<i>\"\nanswer \"<i>\" when S1 key \"<i>\" \"<i>\"\n> End.\nexpect S1 key x \"<i>\"";
+    let challenge = "elect S1\n> <i>\ngoal \"<i>\" when leader\nhint \"<i>\"\npropose S1 \"<i>\"";
+    for script in [lesson, challenge] {
+        for form in [Form::WithKey, Form::Handout] {
+            let html = render(script, form);
+            assert!(html.contains("&lt;i&gt;") && !html.contains("<i>"), "{script}");
+            assert!(["<script", "href", "src=", "url("].iter().all(|outside| !html.contains(outside)));
+        }
+    }
+}

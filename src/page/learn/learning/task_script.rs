@@ -1,0 +1,52 @@
+//! The whole script of the open lesson or challenge, for sharing it.
+
+use super::{Learning, OpenTask};
+use crate::page::common::message::script_start::{LoadedChallenge, Task};
+use crate::page::learn::{Player, dropped_lesson};
+use raftglass_run::student_result::name_of_file;
+use raftglass_script::script::Script;
+use raftglass_view::share::storyboard::is_lesson_or_challenge;
+
+/// A lesson or challenge. Unlike the script that plays, that of a challenge includes its goals and solution.
+pub struct TaskScript {
+    pub script: Script,
+    pub title: Option<String>,
+    /// The name of a built-in task, or that of the file without its extension.
+    pub name: Option<String>,
+}
+
+impl Learning {
+    /// Returns the challenge that is open, or whose solution is.
+    fn loaded_challenge(&self) -> Option<&LoadedChallenge> {
+        match &self.task {
+            Some(OpenTask::Challenge(challenge)) => Some(&challenge.view.loaded),
+            _ => Some(self.player.as_ref()?.solution_of()?),
+        }
+    }
+
+    /// Returns whether the open task is a lesson or challenge that is not built in.
+    pub fn has_custom_task(&self) -> bool {
+        let task = self.player.as_ref().and_then(|player| player.start.task.as_ref());
+        matches!(task, Some(Task::CustomLesson(_)))
+            || self.loaded_challenge().is_some_and(|loaded| loaded.card.is_none())
+    }
+
+    /// Returns the lesson or challenge that the run comes from, if any.
+    pub fn task_script(&self) -> Option<TaskScript> {
+        let challenge = self.loaded_challenge();
+        if challenge.is_none() && self.task.is_some() {
+            return None;
+        }
+        let script = challenge.map(|loaded| loaded.challenge.script.clone()).or_else(|| self.script());
+        let script = script.filter(is_lesson_or_challenge)?;
+        let lesson = self.player.as_ref().and_then(Player::lesson).map(|lesson| (lesson.title, lesson.name));
+        let (title, name) = match lesson.or_else(|| challenge?.card.map(|card| (card.title, card.name))) {
+            Some((title, name)) => (Some(title.to_string()), Some(name.to_owned())),
+            None => {
+                let name = dropped_lesson::open_name().and_then(|file| Some(name_of_file(&file)?.to_owned()));
+                (script.title().map(str::to_owned).or_else(|| name.clone()), name)
+            }
+        };
+        Some(TaskScript { script, title, name })
+    }
+}

@@ -1,0 +1,120 @@
+//! The dialog that shows a lesson's storyboard, and saves or prints it.
+
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::dom::url;
+use crate::page::common::message::Msg;
+use crate::page::common::message::tools::StoryboardMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::dialog::dialog_header;
+use crate::page::common::widgets::download;
+use crate::page::common::widgets::memoized_component::on_event;
+use crate::page::learn::dropped_lesson::{self, MAX_CHECKED_EVENTS};
+use crate::page::learn::learning::{Learning, TaskScript};
+use gloo_events::EventListener;
+use js_sys::{Array, Function, Reflect};
+use raftglass_text::share::storyboard as text;
+use raftglass_view::share::storyboard::{Form, STYLE, Storyboard, storyboard};
+use wasm_bindgen::JsCast as _;
+use web_sys::{HtmlIFrameElement, HtmlInputElement, Window};
+use yew::{AttrValue, Callback, Event, Html, NodeRef, TargetCast as _, html};
+
+/// The state of the open dialog.
+pub struct StoryboardDialog {
+    task: TaskScript,
+    form: Form,
+    /// The storyboard and the document of its preview, or the reason why there is none.
+    preview: Result<(Storyboard, AttrValue), String>,
+    frame: NodeRef,
+    /// Closes the dialog on Escape, which the browser does not do while the preview has the focus.
+    _escape_listener: Option<EventListener>,
+}
+
+/// Returns the script of which a storyboard is offered. A figure offers none, because it has the keys.
+pub fn offered_script(learning: &Learning) -> Option<TaskScript> {
+    learning.task_script().filter(|_| !url::options().embed && url::shows_exits())
+}
+
+fn render(task: &TaskScript, form: Form) -> Result<(Storyboard, AttrValue), String> {
+    let title = task.title.as_deref().unwrap_or(text::STORYBOARD.as_str());
+    let storyboard = storyboard(&task.script, title, form, MAX_CHECKED_EVENTS)?;
+    let document = storyboard.unstyled_document().into();
+    Ok((storyboard, document))
+}
+
+impl StoryboardDialog {
+    /// Creates the dialog. Only the author, who has dropped the file, sees the key without asking for it.
+    pub fn new(task: TaskScript) -> StoryboardDialog {
+        let form = if dropped_lesson::open_name().is_some() { Form::WithKey } else { Form::Handout };
+        let preview = render(&task, form);
+        StoryboardDialog { task, form, preview, frame: NodeRef::default(), _escape_listener: None }
+    }
+
+    pub fn handle_message(&mut self, msg: &StoryboardMsg, on: &Callback<Msg>) {
+        let window = self.frame.cast::<HtmlIFrameElement>().and_then(|frame| frame.content_window());
+        match (msg, &self.preview, window) {
+            (StoryboardMsg::Form(form), ..) => (self.form, self.preview) = (*form, render(&self.task, *form)),
+            (StoryboardMsg::Loaded, _, Some(window)) => {
+                adopt_style(&window);
+                let on = on.clone();
+                self._escape_listener = Some(EventListener::new(&window, "keydown", move |event| {
+                    // The event is of the frame's realm, so a cast to `KeyboardEvent` would fail.
+                    if Reflect::get(event, &"key".into()).is_ok_and(|key| key == "Escape") {
+                        on.emit(Msg::Dialog(None));
+                    }
+                }));
+            }
+            // A browser that refuses to print still saves the file.
+            (StoryboardMsg::Print, _, Some(window)) => drop(window.print()),
+            (StoryboardMsg::Save, Ok((storyboard, _)), _) => {
+                let name = self.form.file_name(self.task.name.as_deref().unwrap_or("lesson"));
+                let content = Content::Text(storyboard.document().into(), "text/html");
+                download::save(File { name, content }, on);
+            }
+            _ => {}
+        }
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let onchange = on_event(on, |event: Event| {
+            let has_key = event.target_dyn_into::<HtmlInputElement>()?.checked();
+            Some(StoryboardMsg::Form(if has_key { Form::WithKey } else { Form::Handout }))
+        });
+        html! {
+            <div class="share storyboard">
+                { dialog_header(text::STORYBOARD, on) }
+                { match &self.preview {
+                    Ok((_, document)) => html! {
+                        <>
+                            <footer>
+                                <label class="check">
+                                    <input type="checkbox" checked={self.form == Form::WithKey} {onchange} />{ text::WITH_KEY }
+                                </label>
+                                <div class="share-file">
+                                    { Button::new(text::PRINT, StoryboardMsg::Print.into()).view(on) }
+                                    { Button::new(raftglass_text::SAVE_FILE, StoryboardMsg::Save.into()).view(on) }
+                                </div>
+                            </footer>
+                            // With a key, each form gets a new frame. Navigating one would add to the tab's history.
+                            <>{ for [html! {
+                                <iframe key={self.form as u8} ref={&self.frame} title={text::STORYBOARD} srcdoc={document}
+                                    onload={on.reform(|_| StoryboardMsg::Loaded.into())} />
+                            }] }</>
+                        </>
+                    },
+                    Err(message) => html! { <p role="alert">{ message }</p> },
+                } }
+            </div>
+        }
+    }
+}
+
+/// Adds the style sheet to the preview. The frame inherits the page's Content-Security-Policy, which forbids a
+/// `<style>` element but allows a constructed sheet. Returns `None` if the browser does not support that.
+fn adopt_style(window: &Window) -> Option<bool> {
+    let constructor: Function = Reflect::get(window, &"CSSStyleSheet".into()).ok()?.unchecked_into();
+    let sheet = Reflect::construct(&constructor, &Array::new()).ok()?;
+    let replace: Function = Reflect::get(&sheet, &"replaceSync".into()).ok()?.unchecked_into();
+    replace.call1(&sheet, &STYLE.into()).ok()?;
+    let document = Reflect::get(window, &"document".into()).ok()?;
+    Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&sheet)).ok()
+}

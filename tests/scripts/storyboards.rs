@@ -1,0 +1,34 @@
+//! Tests the built-in lessons and challenges as their author would see them.
+
+use super::lessons::translated;
+use raftglass_text::learn::challenges::CHALLENGES;
+use raftglass_text::learn::lessons::LESSONS;
+use raftglass_text::share::storyboard::located_doubt;
+use raftglass_view::share::storyboard::{Form, storyboard};
+
+#[test]
+fn no_key_gets_a_warning_and_each_is_the_one_that_is_graded() {
+    let lessons = LESSONS.iter().map(|lesson| ("lessons", lesson.name));
+    let mut warnings = Vec::new();
+    for (folder, name) in lessons.chain(CHALLENGES.iter().map(|card| ("challenges", card.name))) {
+        for script in translated(folder, name) {
+            let review = script.review(100_000);
+            assert_eq!(review.failure, None, "{name}");
+            warnings
+                .extend(review.keys.iter().filter_map(located_doubt).map(|text| format!("{name}: {text}")));
+            let shown = review.keys.iter().map(|key| key.answers.iter().map(|answer| answer.right).collect());
+            let graded = script.questions().expect("it runs").into_iter().map(|question| question.right);
+            assert_eq!(shown.collect::<Vec<Vec<bool>>>(), graded.collect::<Vec<_>>(), "{name}");
+        }
+    }
+    assert_eq!(warnings, [""; 0]);
+}
+
+#[test]
+fn a_step_has_the_markers_that_it_shows() {
+    for (name, marker) in [("commit-index", ">commitIndex<"), ("follower-returns", ">nextIndex<")] {
+        let [script, _] = translated("lessons", name);
+        let html = storyboard(&script, name, Form::Handout, 100_000).expect("a storyboard").document();
+        assert!(html.contains(marker), "{name}");
+    }
+}
