@@ -35,6 +35,8 @@ pub struct Share {
     /// The open task, which a saved web page contains instead of the run.
     task: Option<PageContent>,
     saving_page: Saving,
+    /// Whether the dialog offers the storyboard of a lesson or challenge.
+    pub has_storyboard: bool,
     field: NodeRef,
     copied: Option<CopyResult>,
     /// Whether the file is saved as soon as it is ready.

@@ -50,6 +50,12 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
+            if has_storyboard {
+                <div class="share-file">
+                    { Button { tooltip: text::share::storyboard::ABOUT.as_str(),
+                        ..Button::new(text::share::storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))) }.view(on) }
+                </div>
+            }
             <p>{ text::shares(end) }</p>
             if *too_large {
                 <p class="hint long">{ text::share_error(&ShareError::TooLarge) }{ " " }{ text::DELETE_BRANCHES }</p>
