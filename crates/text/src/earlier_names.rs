@@ -30,6 +30,33 @@ pub const TRIED: Label = label!("done");
 pub const ALL_TRIED: Label =
     label!("Lessons, challenges and exam questions are under Learn. Ctrl K finds everything else.");
 
+/// The options that the embed dialog no longer has.
+pub(crate) mod embed_dialog {
+    use crate::Label;
+
+    pub const BEGINS: Label = label!("Start");
+    pub const PLAYING: Label = label!("automatically");
+    pub const PAUSED: Label = label!("paused");
+    pub const COLOURS: Label = label!("Theme");
+    pub const AUTO: Label = label!("reader’s setting");
+    pub const LIGHT: Label = label!("light");
+    pub const DARK: Label = label!("dark");
+    pub const PARTS: Label = label!("Show");
+    pub const HEAD: Label = label!("Header");
+    pub const NARRATION: Label = label!("Narration");
+    pub const COMMAND: Label = label!("Command field");
+    pub const LINKS: Label = label!("Links to other lessons");
+    pub const EXITS: Label = label!("Navigation buttons");
+    pub const DISKS: Label = label!("Save the run");
+    pub const FORGOTTEN: Label = label!("no");
+    pub const OF_THE_TAB: Label = label!("in the tab");
+    pub const OF_THE_BROWSER: Label = label!("in the browser");
+    pub const ID: Label = label!("Name");
+    pub const SIZE: Label = label!("Size");
+    pub const WIDTH: Label = label!("Width in pixels; empty for full width");
+    pub const HEIGHT: Label = label!("Height in pixels");
+}
+
 impl Label {
     #[doc(hidden)]
     pub fn say(self) -> &'static str {

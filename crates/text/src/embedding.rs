@@ -4,39 +4,16 @@ pub mod presenter;
 pub mod scorm;
 
 use crate::Label;
+#[doc(hidden)]
+pub use crate::earlier_names::embed_dialog::*;
 
 pub const EMBED: Label = label!("Embed in a page");
-pub const ABOUT: Label = label!("Choose what readers see, then paste the code into the HTML of your page.");
+pub const ABOUT: Label = label!("Paste the code into the HTML of your page.");
 pub const WHAT: Label = label!("Content");
 pub const CLUSTER: Label = label!("A new cluster");
 pub const RUN: Label = label!("This run, from here");
 pub const SCRIPT: Label = label!("This script, from the start");
-/// Label of the choice whether an embedded page starts automatically or paused.
-pub const BEGINS: Label = label!("Start");
-pub const PLAYING: Label = label!("automatically");
-pub const PAUSED: Label = label!("paused");
-pub const COLOURS: Label = label!("Theme");
-pub const AUTO: Label = label!("reader’s setting");
-pub const LIGHT: Label = label!("light");
-pub const DARK: Label = label!("dark");
 pub const LANGUAGE: Label = label!("Language");
-/// Label of the checkboxes that select which parts of the page an embedding shows.
-pub const PARTS: Label = label!("Show");
-pub const HEAD: Label = label!("Header");
-pub const NARRATION: Label = label!("Narration");
-pub const COMMAND: Label = label!("Command field");
-pub const LINKS: Label = label!("Links to other lessons");
-pub const EXITS: Label = label!("Navigation buttons");
-/// Label of the choice where an embedded page saves its run: nowhere, in the tab or in the browser.
-pub const DISKS: Label = label!("Save the run");
-pub const FORGOTTEN: Label = label!("no");
-pub const OF_THE_TAB: Label = label!("in the tab");
-pub const OF_THE_BROWSER: Label = label!("in the browser");
-/// Label of the field for the name under which the run is saved.
-pub const ID: Label = label!("Name");
-pub const SIZE: Label = label!("Size");
-pub const WIDTH: Label = label!("Width in pixels; empty for full width");
-pub const HEIGHT: Label = label!("Height in pixels");
 pub const PREVIEW: Label = label!("Preview");
 pub const NO_PREVIEW: Label = label!(
     "No preview: the content security policy of this page does not allow frames (frame-src 'self'). The \
@@ -52,6 +29,11 @@ pub const ELEMENT_ABOUT: Label = label!(
      control it."
 );
 pub const LINK_ABOUT: Label = label!("For places that do not allow frames.");
+/// Warning for a link or embed code whose URL is a file or a loopback address.
+pub const LOCAL_URL: Label = label!(
+    "Others cannot open this: it points to your own computer. Put Raftglass on a web server and open it \
+     there, or use Share › Save as a web page."
+);
 pub const COPY: Label = label!("Copy the code");
 pub const COPIED: Label = label!("Code copied.");
 pub const COPY_BY_HAND: Label =

@@ -1,34 +1,39 @@
-//! The embed dialog: options, a preview, and the code to copy into a course page.
+//! The embed dialog: the choice of content, a preview, and the code to copy into a course page.
 
-mod fields;
 mod preview;
 
+use crate::page::common::dom::query::find;
+use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::EmbedMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::dialog::dialog_header;
-use fields::Fields;
 use preview::Preview;
-use raftglass_embed::{Layout, Options, ScriptSource};
-use raftglass_text::embedding as text;
-use raftglass_view::embedding::embed_code::{Embedding, Form, Site, Source};
+use raftglass_embed::{Options, ScriptSource};
+use raftglass_text::{Label, embedding as text};
+use raftglass_view::embedding::embed_code::{EmbeddedContent, Embedding, Form, Site, Source};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
+
+/// URL length in characters above which some hosts truncate URLs.
+const LONG_URL_CHARS: usize = 8_000;
 
 #[derive(Default)]
 pub struct EmbeddingTool {
     /// The current options; `None` while the dialog is closed.
     settings: Option<Rc<Embedding>>,
+    /// Whether a task is open. It is embedded from its start, without a choice of content.
+    is_task: bool,
 }
 
-/// URL length in characters above which some hosts truncate URLs.
-const LONG_URL_CHARS: usize = 8_000;
-
 impl EmbeddingTool {
-    /// Opens or closes the dialog. `script` is the script that produced the run, if any.
+    /// Opens or closes the dialog. `script` is the open task, or the script that produced the run.
     pub fn open(&mut self, run: &RunState, script: Option<ScriptSource>, open: bool) {
-        self.settings = open.then(|| Rc::new(initial_settings(run, script)));
+        self.is_task = run.task.is_some() && script.is_some();
+        self.settings = open.then(|| {
+            Rc::new(Embedding::new(Source::of(run.session.world()).made_by(script), Options::default()))
+        });
     }
 
     pub fn handle_message(&mut self, EmbedMsg(settings): &EmbedMsg) {
@@ -39,63 +44,78 @@ impl EmbeddingTool {
 
     pub fn view(&self, on: &Callback<Msg>) -> Html {
         let Some(settings) = &self.settings else { return Html::default() };
-        let fields = Fields { settings, on };
-        let address = format!("{}?{}", site().page, settings.preview());
+        let site = site();
+        let address = format!("{}?{}", site.page, settings.preview());
+        // The single file has no `embed.js` beside it, and makes no requests, not even for a preview.
+        let is_single_file = find(":root[data-single-file]").is_some();
+        let mut contents = vec![(EmbeddedContent::Cluster, text::CLUSTER), (EmbeddedContent::Run, text::RUN)];
+        contents.extend(settings.source.has_script().then_some((EmbeddedContent::Script, text::SCRIPT)));
+        let mut forms =
+            vec![(Form::Frame, text::FRAME), (Form::Element, text::ELEMENT), (Form::Link, text::LINK)];
+        forms.retain(|(form, _)| !is_single_file || *form != Form::Element);
+        let hint = match settings.form {
+            Form::Frame => text::FRAME_ABOUT,
+            Form::Element => text::ELEMENT_ABOUT,
+            Form::Link => text::LINK_ABOUT,
+        };
+        let choose_form = |form| Embedding { form, ..(**settings).clone() };
         html! {
             <section class="embedding" aria-labelledby="dialog-title">
                 { dialog_header(text::EMBED, on) }
-                <p class="hint">{ text::ABOUT }</p>
-                <div class="embedding-choices">{ fields.view() }</div>
-                <Preview {address} width={settings.width} height={settings.height} language={raftglass_text::language()} />
-                { code_view(&fields) }
+                if !is_single_file {
+                    <Preview address={address.clone()} language={raftglass_text::language()} />
+                }
+                <div class="embedding-code">
+                    if !self.is_task {
+                        { radio_group(text::WHAT, &contents, settings.what, &|what| with_content(settings, what), on) }
+                    }
+                    { radio_group(text::COPY_AS, &forms, settings.form, &choose_form, on) }
+                    if url::is_local() {
+                        <p class="bad">{ text::LOCAL_URL }</p>
+                    } else {
+                        <p class="hint">{ hint }</p>
+                    }
+                    if address.len() > LONG_URL_CHARS {
+                        <p class="bad">{ text::length(address.len(), true) }</p>
+                    }
+                    <CopyField label={text::COPY_AS} text={settings.code(&site)} rows=4 copy={text::COPY} class="main"
+                        copied={text::COPIED} />
+                </div>
             </section>
         }
     }
 }
 
-/// Renders the HTML or link to copy.
-fn code_view(fields: &Fields) -> Html {
-    let form = fields.settings.form;
-    let code = fields.settings.code(&site());
-    let length = code.chars().count();
-    let long = length > LONG_URL_CHARS && form != Form::Element;
-    let hint = match form {
-        Form::Frame => text::FRAME_ABOUT,
-        Form::Element => text::ELEMENT_ABOUT,
-        Form::Link => text::LINK_ABOUT,
-    };
-    let forms = [(Form::Frame, text::FRAME), (Form::Element, text::ELEMENT), (Form::Link, text::LINK)];
-    html! {
-        <section class="embedding-code" aria-label={text::COPY_AS}>
-            { fields.radio_group("embed-form", text::COPY_AS, &forms, form, |embedding, form| embedding.form = form) }
-            <p class="hint">{ hint }</p>
-            <CopyField label={text::COPY_AS} text={code} rows=4 copy={text::COPY} class="main" copied={text::COPIED}>
-                <p class={if long { "hint long" } else { "hint" }}>{ text::length(length, long) }</p>
-            </CopyField>
-        </section>
-    }
+/// Returns the settings for another content. Only a moment of a run starts paused, so that readers see it.
+fn with_content(settings: &Embedding, what: EmbeddedContent) -> Embedding {
+    let options = Options { paused: what == EmbeddedContent::Run, ..Options::default() };
+    Embedding { what, options, ..settings.clone() }
 }
 
-/// Returns the options that the dialog opens with: the run's current speed, pause state and layout.
-fn initial_settings(run: &RunState, script: Option<ScriptSource>) -> Embedding {
-    let options = Options {
-        speed: run.playback.fixed_speed(),
-        paused: !run.playback.playing,
-        panels: Some(*run.layout).filter(|layout| *layout != Layout::default()),
-        ..Options::default()
-    };
-    Embedding::new(Source::of(run.session.world()).made_by(script), options)
+/// Renders radio buttons. `choose` returns the settings that result from an option.
+fn radio_group<T: Copy + PartialEq>(
+    label: Label,
+    options: &[(T, Label)],
+    current: T,
+    choose: &dyn Fn(T) -> Embedding,
+    on: &Callback<Msg>,
+) -> Html {
+    let radios = options.iter().map(|&(value, caption)| {
+        let chosen = Rc::new(choose(value));
+        let onchange = on.reform(move |_| EmbedMsg(chosen.clone()).into());
+        html! { <label><input type="radio" name={label} checked={value == current} {onchange} /><span>{ caption }</span></label> }
+    });
+    html! {
+        <>
+            <span aria-hidden="true">{ label }</span>
+            <div class="choice" role="radiogroup" aria-label={label}>{ for radios }</div>
+        </>
+    }
 }
 
 /// Returns the URLs of this page and of `embed.js`, the script that embeds it as a custom element.
 fn site() -> Site {
-    let location = web_sys::window().map(|window| window.location());
-    let origin = location.as_ref().and_then(|location| location.origin().ok()).unwrap_or_default();
-    let path = location.and_then(|location| location.pathname().ok()).unwrap_or_default();
-    let folder = path.rfind('/').map_or("/", |end| &path[..=end]);
-    Site {
-        page: format!("{origin}{path}"),
-        element: format!("{origin}{folder}embed.js"),
-        title: text::TITLE.to_string(),
-    }
+    let page = url::page_url();
+    let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
+    Site { element: format!("{folder}/embed.js"), title: text::TITLE.to_string(), page }
 }

@@ -21,7 +21,8 @@ use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::memoized_component::{Part, part};
 use crate::page::timeline::Timeline;
-use raftglass_embed::ScriptSource;
+use raftglass_embed::{PRACTICE, RULES, ScriptSource};
+use raftglass_practice::QuestionFilter;
 use raftglass_run::travel::Travel;
 use raftglass_script::script::Script;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
@@ -93,14 +94,29 @@ impl Learning {
         self.player.as_ref().map(Player::script).or_else(|| self.source_script.clone())
     }
 
-    /// Returns the run's script for the HTML that embeds the page: a built-in one as a URL, any other as
-    /// text. Returns `None` if there is no script.
+    /// Returns the open task or the run's script for the HTML that embeds the page: a built-in one as a URL, any
+    /// other as text. Returns `None` if there is neither.
     pub fn script_source(&self) -> Option<ScriptSource> {
-        let lesson = self.player.as_ref().and_then(Player::lesson);
-        let built_in_url = lesson.map(|lesson| lessons::address_of(lesson.name));
-        let built_in_url =
-            built_in_url.or_else(|| Some(challenges::address_of(self.built_in_challenge()?.name)));
-        built_in_url.map(ScriptSource::Url).or_else(|| Some(ScriptSource::Text(self.script()?.to_string())))
+        let player = self.player.as_ref();
+        let challenge = match &self.task {
+            Some(OpenTask::Challenge(challenge)) => Some(&challenge.view.loaded),
+            // A question about a trace cannot be generated again from its name.
+            Some(OpenTask::Question(question)) if question.view.posed.traced.is_empty() => {
+                let name = QuestionFilter::from(question.view.posed.question.name);
+                return Some(ScriptSource::Url(format!("{PRACTICE}{name}")));
+            }
+            Some(OpenTask::Question(_)) => return None,
+            Some(OpenTask::Rules) => return Some(ScriptSource::Url(RULES.to_owned())),
+            None => player.and_then(Player::solution_of),
+        };
+        Some(match (challenge, player.and_then(Player::lesson)) {
+            (Some(loaded), _) => match loaded.card {
+                Some(card) => ScriptSource::Url(challenges::address_of(card.name)),
+                None => ScriptSource::Text(loaded.challenge.script.to_string()),
+            },
+            (None, Some(lesson)) => ScriptSource::Url(lessons::address_of(lesson.name)),
+            (None, None) => ScriptSource::Text(self.script()?.to_string()),
+        })
     }
 
     /// Returns the result for the host page: the kind (`lesson`, `challenge` or `practice`), the name if

@@ -1,6 +1,6 @@
 //! The embed code for a course page: the choices in the dialog, and the HTML that they produce.
 
-use raftglass_embed::{Options, Parameter, Persist, ScriptSource};
+use raftglass_embed::{Options, PRACTICE, Parameter, Persist, ScriptSource};
 use raftglass_script::script::{Script, print_setup};
 use raftglass_sim::{Micros, Setup, World};
 use raftglass_text::common::html_escaping;
@@ -162,7 +162,11 @@ impl Embedding {
         let script = options.value(Parameter::Script);
         // The content of a script element cannot be escaped, and these sequences would break out of it.
         let inline_script = script.filter(|script| !script.contains("</") && !script.contains("<!--"));
+        let script_url = options.value(Parameter::ScriptUrl);
+        let practice = script_url.as_deref().and_then(|url| url.strip_prefix(PRACTICE));
         let attribute = |parameter: Parameter| match parameter {
+            Parameter::ScriptUrl if practice.is_some() => None,
+            Parameter::Practice => practice.map(|questions| format!(" practice=\"{}\"", escaped(questions))),
             Parameter::Embed => None,
             Parameter::Script if inline_script.is_some() => None,
             other => options.value(other).map(|value| match value.as_str() {
@@ -170,14 +174,15 @@ impl Embedding {
                 value => format!(" {}=\"{}\"", other.name(), escaped(value)),
             }),
         };
-        let attributes: String = Parameter::EVERY.into_iter().filter_map(attribute).collect();
+        // Without the attribute, the element fits its column or slide.
+        let height = (self.height != Self::HEIGHT).then(|| format!(" height=\"{}\"", self.height));
+        let attributes: String = Parameter::EVERY.into_iter().filter_map(attribute).chain(height).collect();
         let child =
             |script: &String| format!("  <script type=\"text/raft\">\n{}\n  </script>\n", script.trim_end());
         format!(
             "<script type=\"module\" src=\"{}\"></script>\n\
-             <raft-glass{attributes} height=\"{}\">\n{}  <a href=\"{}\">{}</a>\n</raft-glass>",
+             <raft-glass{attributes}>\n{}  <a href=\"{}\">{}</a>\n</raft-glass>",
             escaped(&site.element),
-            self.height,
             inline_script.as_ref().map(child).unwrap_or_default(),
             escaped(&self.link(site)),
             escaped(&site.title),
@@ -275,7 +280,7 @@ mod tests {
         assert!(embedding.code(&site()).contains("https://host/raft/?lesson=figure-8&amp;embed\""));
         embedding.form = Form::Element;
         let code = embedding.code(&site());
-        assert!(code.contains("<raft-glass lesson=\"figure-8\" height=\"580\">"), "{code}");
+        assert!(code.contains("<raft-glass lesson=\"figure-8\">"), "{code}");
         assert!(!code.contains("text/raft"), "{code}");
     }
 
@@ -293,7 +298,7 @@ mod tests {
         (plain.what, plain.form) = (EmbeddedContent::Run, Form::Element);
         let code = plain.code(&site());
         assert!(code.contains("<script type=\"text/raft\">\nraftglass engine=1 seed=4 servers=3"), "{code}");
-        assert!(code.contains(" paused height=\"580\">") && !code.contains("script=\""), "{code}");
+        assert!(code.contains(" paused>") && !code.contains("script=\""), "{code}");
 
         let mut hostile = embedding(RUN);
         (hostile.what, hostile.form) = (EmbeddedContent::Run, Form::Element);

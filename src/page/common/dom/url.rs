@@ -23,6 +23,18 @@ pub fn page_url() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
+/// Returns whether the page's URL works only on this computer: it is a file, or its host is a loopback address.
+pub fn is_local() -> bool {
+    let location = window().map(|window| window.location());
+    let host = location.and_then(|location| location.hostname().ok()).unwrap_or_default();
+    let is_loopback_v4 =
+        host.starts_with("127.") && host.bytes().all(|byte| byte == b'.' || byte.is_ascii_digit());
+    !page_url().starts_with("http")
+        || is_loopback_v4
+        || matches!(host.as_str(), "localhost" | "[::1]" | "0.0.0.0")
+        || host.ends_with(".localhost")
+}
+
 /// Returns the URL's path and query, without the parameters `remove` and with the pair `add` in front.
 pub fn edited(remove: &[&str], add: Option<String>) -> Option<String> {
     let (path, query) = (window()?.location().pathname().ok()?, query());

@@ -16,9 +16,6 @@ pub struct Props {
     /// The button's CSS class.
     #[prop_or_default]
     pub class: &'static str,
-    /// A hint beside the button.
-    #[prop_or_default]
-    pub children: Html,
     #[prop_or_else(text::language)]
     pub language: Language,
 }
@@ -47,7 +44,7 @@ impl Component for CopyField {
     }
 
     fn view(&self, ctx: &Context<CopyField>) -> Html {
-        let Props { label, text, rows, copy, copied, class, children, .. } = ctx.props();
+        let Props { label, text, rows, copy, copied, class, .. } = ctx.props();
         let (link, field, text_to_copy) = (ctx.link().clone(), self.field.clone(), text.clone());
         let on_copy = move |_: MouseEvent| {
             let link = link.clone();
@@ -61,7 +58,6 @@ impl Component for CopyField {
                 <textarea ref={self.field.clone()} readonly=true spellcheck="false" rows={rows.to_string()} value={text}
                     aria-label={label} />
                 <footer>
-                    { children.clone() }
                     <p class="hint said" role="status">{ status }</p>
                     <button type="button" class={*class} onclick={on_copy}>{ *copy }</button>
                 </footer>

@@ -1,18 +1,16 @@
 //! The embed dialog's preview: the iframe as a course page would show it, scaled down.
 
 use raftglass_text::{Language, embedding as text};
+use raftglass_view::embedding::embed_code::Embedding;
 use web_sys::HtmlElement;
 use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, html};
 
 /// The likely width of a course page, in CSS pixels.
-const DEFAULT_WIDTH: u32 = 800;
+const WIDTH: f64 = 800.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub address: AttrValue,
-    /// Width in CSS pixels; `None` for the full width.
-    pub width: Option<u32>,
-    pub height: u32,
     /// The page's language. A change re-renders the preview.
     pub language: Language,
 }
@@ -32,9 +30,9 @@ impl Component for Preview {
         Preview { container: NodeRef::default(), frame: NodeRef::default(), blocked: false }
     }
 
-    fn update(&mut self, ctx: &Context<Preview>, blocked: bool) -> bool {
+    fn update(&mut self, _: &Context<Preview>, blocked: bool) -> bool {
         // The dialog may have been opened after it was rendered, so its width may be known only now.
-        self.fit(ctx.props());
+        self.fit();
         std::mem::replace(&mut self.blocked, blocked) != blocked
     }
 
@@ -54,17 +52,17 @@ impl Component for Preview {
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Preview>, _: bool) {
-        self.fit(ctx.props());
+    fn rendered(&mut self, _: &Context<Preview>, _: bool) {
+        self.fit();
     }
 }
 
 impl Preview {
     /// Sizes and scales the iframe, and gives the container the scaled height. Returns `None` if they are not
     /// laid out yet.
-    fn fit(&self, props: &Props) -> Option<()> {
+    fn fit(&self) -> Option<()> {
         let (container, frame) = (self.container.cast::<HtmlElement>()?, self.frame.cast::<HtmlElement>()?);
-        let (width, height) = (f64::from(props.width.unwrap_or(DEFAULT_WIDTH)), f64::from(props.height));
+        let (width, height) = (WIDTH, f64::from(Embedding::HEIGHT));
         if container.client_width() == 0 {
             return None;
         }
