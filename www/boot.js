@@ -178,7 +178,7 @@ function cover(state, { title, what, todo }, ...rest) {
   panel.setAttribute("aria-modal", "true");
   panel.setAttribute("aria-labelledby", heading.id);
   panel.hidden = false;
-  heading.focus();
+  heading.focus({ preventScroll: true });
 }
 
 function reload() {

@@ -218,7 +218,12 @@ export interface RaftGlassEventMap {
   "raft-resize": CustomEvent<Size>;
 }
 
-/** The element `<raft-glass>`. Its calls wait until the frame is ready; they are rejected with a {@link CallError}. */
+/**
+ * The element `<raft-glass>`. Its calls wait until the frame is ready; they are rejected with a {@link CallError}.
+ *
+ * With the attribute `clicker`, it takes the keys of a remote control in any slide tool. After its last step, it dispatches
+ * them as `keydown` and `keyup` events, which bubble.
+ */
 export interface RaftGlassElement extends HTMLElement {
   /** The address of its frame. */
   readonly address: string;

@@ -1,10 +1,10 @@
 // The element <raft-glass>: a Raft cluster in a frame, for any page. It is all that a host page loads; what it can do is
 // described in docs/reference/embedding-api.md, and its types in embed.d.ts.
 
-import { availableHeight, columnHeight, scaleToFit } from "./embedding/fit.js";
+import { availableHeight, columnHeight, scaleToFit, setHeight } from "./embedding/fit.js";
 import { course, observePage, pageLanguage, pageTheme } from "./embedding/host-page.js";
 import { positionKey, savedPosition, savePosition } from "./embedding/position.js";
-import { isInSlide, isOnHiddenSlide, pressKey, stepKey } from "./embedding/slides.js";
+import { isInSlide, isOnHiddenSlide, isOutOfReach, pressKey, stepKey } from "./embedding/slides.js";
 import { decode, fetchFile, fetchFileSync, hasUnreadableScript, inlineScript } from "./embedding/source.js";
 import { renderStill } from "./embedding/still.js";
 import { styles } from "./embedding/styles.js";
@@ -29,6 +29,8 @@ const EVENTS = ["ready", "leader", "commit", "crash", "violation", "expectation"
 const READY_WITHIN = 60_000;
 const ANSWER_WITHIN = 10_000;
 const RUN_WITHIN = 120_000;
+/** The longest delay of `setTimeout`, in milliseconds. A longer one would expire at once. */
+const MAX_TIMEOUT = 2 ** 31 - 1;
 
 const LATE = "the frame was not ready in time";
 
@@ -79,7 +81,7 @@ function ring() {
 }
 
 class RaftGlass extends HTMLElement {
-  static observedAttributes = [...SWITCHES, ...VALUES, "id", "src", "course", "script", "run", "title", "height"];
+  static observedAttributes = [...SWITCHES, ...VALUES, "id", "src", "clicker", "course", "script", "run", "title", "height"];
 
   #box = element("figure", { className: "box" });
   #caption = element("figcaption");
@@ -252,7 +254,7 @@ class RaftGlass extends HTMLElement {
     this.#measure();
     const isHidden = isOnHiddenSlide(this);
     this.#box.classList.toggle("on-hidden-slide", isHidden);
-    if (isHidden && this.#frame && this.shadowRoot.activeElement === this.#frame) window.focus();
+    if (this.#frame && this.shadowRoot.activeElement === this.#frame && (isHidden || isOutOfReach(this))) window.focus();
     this.#wasSeen ||= this.#open && this.#isInViewport && !isHidden;
     const page = this.#page();
     if (this.#answers && this.#sentPage !== JSON.stringify(page)) {
@@ -308,7 +310,7 @@ class RaftGlass extends HTMLElement {
     const wanted = this.getAttribute("height");
     const room = wanted === null ? availableHeight(box) : null;
     const height = wanted ?? room ?? (this.#requestedHeight || columnHeight(box.clientWidth));
-    box.style.height = /^\d+$/.test(height) ? `${height}px` : height;
+    setHeight(box, /^\d+$/.test(height) ? `${height}px` : height);
     const isInColumn = wanted === null && room === null;
     box.classList.toggle("in-column", isInColumn && !this.hasAttribute("panels"));
     // Panels and exercises scroll instead.
@@ -324,7 +326,7 @@ class RaftGlass extends HTMLElement {
     const button = element("button", { type: "button", textContent: this.#words().start });
     button.addEventListener("click", () => {
       this.#start();
-      this.#frame?.focus();
+      this.#frame?.focus({ preventScroll: true });
     });
     this.#poster.append(button);
   }
@@ -473,7 +475,7 @@ class RaftGlass extends HTMLElement {
     const { method, fields, timeout } = call;
     call.sent = true;
     clearTimeout(call.timer);
-    if (timeout < Infinity) {
+    if (timeout <= MAX_TIMEOUT) {
       call.timer = setTimeout(() => {
         this.#settle(number, null, { message: `there was no reply within ${timeout} ms` });
         // Nobody waits for it, and it would keep the next ones waiting.

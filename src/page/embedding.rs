@@ -4,3 +4,4 @@ pub mod dialog;
 pub mod host;
 pub mod presenter;
 pub mod slide_keys;
+mod touch;

@@ -9,6 +9,7 @@ pub mod card;
 pub mod card_focus;
 pub mod card_keys;
 mod challenge;
+pub mod figure_task;
 pub mod introduction;
 pub mod learn_dialog;
 pub mod learning;

@@ -37,6 +37,7 @@ test("a call that has timed out is stopped, and the next one begins", async (t) 
     const message = (promise) => promise.then(() => "done", (error) => error.message);
     const late = await message(glass.run("wait 50s\ncrash S1", { timeout: 300 }));
     const { now } = await glass.run("elect S2");
+    await glass.run("wait 1ms", { timeout: 2 ** 31 });
     return { late, wrong: await message(glass.run("wait 1ms", { timeout: "x" })), now };
   }));
   assert.match(late, /no reply within 300 ms/);

@@ -203,7 +203,10 @@ test("the reader's theme overrides the page", async (t) => {
   const { page, frameOf } = await open(t, "file/");
   const frame = await frameOf("raft-glass");
   await shows(frame, FIRST_NOTE);
-  await frame.getByRole("button", { name: /dark/i }).click();
+  await frame.getByText(FIRST_NOTE).click();
+  await page.keyboard.press("Control+k");
+  await frame.getByRole("combobox", { name: "Question or command" }).fill("Theme: dark");
+  await page.keyboard.press("Enter");
   await soon(rootAttribute(frame, "data-theme"), "dark");
   for (const theme of ["dark", "light"]) {
     await page.getByTitle(`Switch to ${theme}`).click();

@@ -7,6 +7,7 @@ import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { soon } from "./harness/soon.mjs";
+import { answer } from "./harness/tasks.mjs";
 
 const card = (page) => page.getByRole("region", { name: "Practice" });
 const button = (page, name) => card(page).getByRole("button", { name, exact: true });
@@ -29,6 +30,15 @@ test("a question from the address is answered, explained and watched", async (t)
   await button(page, "Watch").click();
   await cluster.until((view) => view.timeUs > timeUs && !view.playing, "the run to show the answer");
   await advanceUntil(card(page).getByText("In the cluster:"));
+});
+
+test("the violation that ends a demonstration is reported only by the card", async (t) => {
+  const { page, cluster } = await openCluster(t, { query: "?practice=rule-1-1" });
+  await answer(page);
+  await button(page, "Watch").click();
+  await advanceUntil(card(page).getByText("In the cluster:"));
+  await cluster.until(({ playing }) => !playing, "the end of the demonstration");
+  assert.equal(await page.getByText("Stopped at event").count(), 0);
 });
 
 test("questions go on by keyboard alone, and stay after a reload", async (t) => {

@@ -105,7 +105,6 @@ test("hostile commands, scripts, files, links and addresses are text wherever th
   // The dialog that makes HTML shows it as text, in every form.
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Embed in a page" }).click();
-  await page.getByText("This run, from here").click();
   for (const form of ["iframe", "<raft-glass>", "link"]) {
     await page.getByRole("radiogroup", { name: "Copy as" }).getByText(form, { exact: true }).click();
     await untouched(page, form, page.getByRole("textbox", { name: "Copy as" }));

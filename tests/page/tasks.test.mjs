@@ -246,15 +246,13 @@ test("only the latest task runs are kept, and the own run stays", async (t) => {
   await showsOwnRun(cluster);
 });
 
-test("an embedded page adds no history entry, and shows its lesson again after it was closed or replaced", async (t) => {
+test("an embedded page adds no history entry, and shows its lesson again after it was replaced", async (t) => {
   const body = `<raft-glass id="one" lesson="split-vote" speed="10" persist="named" loading="eager"></raft-glass>`;
   const { page, frameOf } = await openHost(t, { body });
   const entries = await page.evaluate(() => history.length);
   let frame = await frameOf("#one");
   await press(frame, "Next");
   await shows(frame, "2 of 7");
-  await press(frame, "Leave");
-  await card(frame).waitFor({ state: "detached" });
   await page.reload();
   frame = await frameOf("#one");
   await shows(frame, "2 of 7");

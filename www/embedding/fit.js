@@ -61,19 +61,67 @@ function unusedSheetHeight(host) {
 }
 
 /**
+ * Calls `measure` while the figure is enlarged. Scroll anchoring is off until the layout is restored, because the
+ * browser would follow the content that the figure pushes down, and not always follow it back.
+ * @template T
+ * @param {HTMLElement} figure
+ * @param {() => T} measure
+ */
+function whileEnlarged(figure, measure) {
+  const ancestors = /** @type {HTMLElement[]} */ (withAncestors(figure));
+  // Reading `scrollTop` also lets the browser anchor any earlier change.
+  const scrolled = ancestors.filter((element) => element.scrollTop !== 0);
+  const scrollers = scrolled.length && document.body ? [...new Set([...scrolled, document.body, document.documentElement])] : [];
+  const before = scrollers.map((element) => ({ element, value: element.style.overflowAnchor, hasStyle: element.hasAttribute("style") }));
+  for (const element of scrollers) element.style.overflowAnchor = "none";
+  const { height } = figure.style;
+  figure.style.height = `${PROBE_HEIGHT}px`;
+  const result = measure();
+  figure.style.height = height;
+  figure.getBoundingClientRect();
+  for (const { element, value, hasStyle } of before) {
+    element.style.overflowAnchor = value ?? "";
+    if (!hasStyle && !element.getAttribute("style")) element.removeAttribute("style");
+  }
+  return result;
+}
+
+/**
+ * Sets a figure's height. If the figure is above the visible part of its page, that part stays in place, also in a
+ * browser without scroll anchoring.
+ * @param {HTMLElement} figure
+ * @param {string} height a CSS length
+ */
+export function setHeight(figure, height) {
+  if (figure.style.height === height) return;
+  const scroller = withAncestors(figure).find((element) => element.scrollTop > 0);
+  const visibleTop = !scroller || scroller === document.scrollingElement ? 0 : scroller.getBoundingClientRect().top;
+  const { bottom } = figure.getBoundingClientRect();
+  figure.style.height = height;
+  const shift = figure.getBoundingClientRect().bottom - bottom;
+  if (bottom <= visibleTop && Math.abs(shift) >= 1) scroller?.scrollBy({ top: shift, behavior: "instant" });
+}
+
+/**
+ * Returns the innermost ancestor that stays smaller than the enlarged figure, and the height that it leaves for the
+ * figure.
+ * @param {HTMLElement} figure
+ */
+function fixedContainer(figure) {
+  const path = withAncestors(figure).filter((element) => element.clientHeight > 0 && !element.matches("html, body"));
+  const index = path.findIndex((element) => element.clientHeight < PROBE_HEIGHT);
+  const [host, child, container] = [path[1], /** @type {HTMLElement} */ (path[index - 1]), path[index]];
+  const unused = unusedSheetHeight(host) ?? (index > 0 ? unusedHeight(container, child) : -PROBE_HEIGHT);
+  return { host, container, room: Math.floor(PROBE_HEIGHT + unused) };
+}
+
+/**
  * Returns the height that a slide or a box of fixed height leaves for the figure, or null in a page that grows with
  * it. Styles do not say which height is fixed, so this enlarges the figure for a moment and sees which ancestor stays.
  * @param {HTMLElement} figure
  */
 export function availableHeight(figure) {
-  const { height } = figure.style;
-  figure.style.height = `${PROBE_HEIGHT}px`;
-  const path = withAncestors(figure).filter((element) => element.clientHeight > 0 && !element.matches("html, body"));
-  const index = path.findIndex((element) => element.clientHeight < PROBE_HEIGHT);
-  const [host, child, container] = [path[1], /** @type {HTMLElement} */ (path[index - 1]), path[index]];
-  const unused = unusedSheetHeight(host) ?? (index > 0 ? unusedHeight(container, child) : -PROBE_HEIGHT);
-  const room = Math.floor(PROBE_HEIGHT + unused);
-  figure.style.height = height;
+  const { host, container, room } = whileEnlarged(figure, () => fixedContainer(figure));
   if (room < MIN_ROOM) return null;
   if (container === host || isInSlide(host)) return room;
   // A scrolling pane, or a wrapper as high as the window, is the page itself.

@@ -7,7 +7,10 @@ const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.g
 
 /** The path of the page that the reader has last returned to. */
 let returnedTo = navigation?.type === "back_forward" ? location.pathname : null;
-addEventListener("popstate", () => { returnedTo = location.pathname; });
+addEventListener("popstate", ({ state }) => {
+  // A link to an anchor also fires this event, for a new history entry without a state.
+  if (state !== null || !location.href.includes("#")) returnedTo = location.pathname;
+});
 
 /**
  * Returns the storage key of an element on the current page.

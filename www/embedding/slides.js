@@ -1,5 +1,9 @@
-// Figures in reveal.js and Marp slides. The keys of a remote control go to the figures of the current slide first, and
-// move the slides once none of them has a step left. src/page/embedding/slide_keys.rs is the iframe's side.
+// Figures in slides: those of reveal.js and Marp, or of any tool with the attribute `clicker`. The keys of a remote
+// control go to the figures of the current slide first, and move the slides once none of them has a step left.
+// src/page/embedding/slide_keys.rs is the iframe's side.
+
+/** The slides that are recognized without the attribute. */
+const KNOWN_SLIDES = ".reveal .slides, [data-marpit-svg]";
 
 /** The keys that an iframe can send, with the legacy codes that reveal.js reads. */
 const KEY_CODES = new Map([
@@ -15,7 +19,24 @@ const returnedBy = new WeakMap();
 
 /** @param {Element} host */
 export function isInSlide(host) {
-  return host.closest(".reveal .slides, [data-marpit-svg]") !== null;
+  return host.hasAttribute("clicker") || host.closest(KNOWN_SLIDES) !== null;
+}
+
+/**
+ * Returns whether a figure with the attribute `clicker` is not on the current slide. Every tool hides slides in its own
+ * way, so this tests whether a pointer could reach the figure. That also excludes covered slides.
+ * @param {Element} host
+ */
+export function isOutOfReach(host) {
+  if (!host.hasAttribute("clicker") || host.closest(KNOWN_SLIDES)) return false;
+  // Slidev's preview of the next slide accepts a pointer.
+  if (host.closest(".slidev-presenter .next")) return true;
+  const { left, top, right, bottom } = host.getBoundingClientRect();
+  const [x, y] = [Math.max(left, 0) + Math.min(right, innerWidth), Math.max(top, 0) + Math.min(bottom, innerHeight)];
+  const root = /** @type {Document | ShadowRoot} */ (host.getRootNode());
+  // Transparent slides may lie on top of the current one.
+  const isSeen = (/** @type {Element} */ element) => element.checkVisibility?.({ checkOpacity: true }) ?? true;
+  return root.elementsFromPoint(x / 2, y / 2).find(isSeen) !== host;
 }
 
 /**
@@ -40,6 +61,7 @@ export function stepKey(host, event) {
   // Several figures on one slide take turns.
   const previous = returnedBy.get(event);
   if (previous && !(previous.compareDocumentPosition(host) & Node.DOCUMENT_POSITION_FOLLOWING)) return null;
+  if (isOutOfReach(host)) return null;
   if (event.key === " ") return event.shiftKey ? "PageUp" : "PageDown";
   return /^(Page(Up|Down)|Arrow(Left|Right))$/.test(event.key) ? event.key : null;
 }
@@ -53,7 +75,11 @@ export function stepKey(host, event) {
 export function pressKey(host, key, isUnused) {
   const keyCode = KEY_CODES.get(key);
   if (!keyCode || !isInSlide(host)) return;
-  const event = new KeyboardEvent("keydown", { key, keyCode, bubbles: true, cancelable: true });
+  const code = { b: "KeyB", ".": "Period" }[key] ?? key;
+  const init = { key, code, keyCode, bubbles: true, cancelable: true, composed: true };
+  const event = new KeyboardEvent("keydown", init);
   if (isUnused) returnedBy.set(event, host);
   host.dispatchEvent(event);
+  // Slidev repeats a key until it is released.
+  host.dispatchEvent(new KeyboardEvent("keyup", init));
 }

@@ -1,6 +1,6 @@
 //! The contents of each dialog. Those that belong to a run are rendered by its tools.
 
-use crate::page::common::dom::url::shows_exits;
+use crate::page::common::message::exits::can_leave;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
@@ -59,7 +59,7 @@ fn help(DialogProps { shortcuts_enabled, on, .. }: &DialogProps) -> Html {
             event.target_dyn_into::<HtmlInputElement>().is_none_or(|checkbox| checkbox.checked()),
         )
     });
-    let is_available = |(_, description): &&(_, Label)| *description != text::KEY_NEW_RUN || shows_exits();
+    let is_available = |(_, description): &&(_, Label)| *description != text::KEY_NEW_RUN || can_leave();
     html! {
         <>
             { dialog_header(text::KEYS_TITLE, on) }

@@ -1,7 +1,9 @@
 //! The page's header: title, save status, and the toolbar.
 
 use crate::page::app::lazy::{self, Level};
+use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_press::{is_in, target};
+use crate::page::common::dom::url::shows_exits;
 use crate::page::common::languages;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::message::{Dialog, Msg};
@@ -55,6 +57,9 @@ impl Part for Header {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
         let has_panels = self.panels_open == Some(true);
+        // The element follows its page's theme and language. A SCORM package has no language to follow.
+        let follows_page = host_settings::is_in_element();
+        let is_package = host_settings::get("lang").is_some_and(|tag| tag.is_empty()) && !shows_exits();
         html! {
             <header class="head" onmouseover={preload}>
                 <h1>{ text::NAME }</h1>
@@ -83,9 +88,11 @@ impl Part for Header {
                         { icon_button("quiet bare", text::search::palette::PALETTE, icons::PALETTE, None, on, open(Dialog::Palette)) }
                     }
                 }
-                { languages::menu(on) }
+                if !follows_page || is_package {
+                    { languages::menu(on) }
+                }
                 if self.panels_open != Some(false) {
-                    if !(self.offers_course && has_panels) {
+                    if !(follows_page || self.offers_course && has_panels) {
                         { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
                     }
                     if self.introduction.is_none() && !self.reduced {

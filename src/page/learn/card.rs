@@ -1,9 +1,9 @@
 //! The card of a task: one frame for lessons, challenges, exam questions and the rules, and shared buttons.
 
 use super::card_keys;
-use crate::page::common::dom::url::{options, shows_exits};
-use crate::page::common::message::Msg;
+use crate::page::common::dom::url::options;
 use crate::page::common::message::learn::{LearnMsg, TaskMsg};
+use crate::page::common::message::{Msg, exits};
 use crate::page::common::widgets::buttons::{Button, close_button, icon_button};
 use crate::page::common::widgets::icons;
 use raftglass_embed::Part;
@@ -53,12 +53,12 @@ impl Card {
                 }
                 <div class="lesson-says" tabindex={tab_index}>{ body }</div>
                 <div class="lesson-go">{ buttons }</div>
-                if shows_exits() {
-                    if finished {
-                        { close_button(on, close) }
-                    } else {
-                        { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, close) }
-                    }
+                if exits::can_start_again() {
+                    { icon_button("quiet bare", learn::challenges::START_AGAIN, icons::NEW_RUN, None, on, TaskMsg::StartAgain.into()) }
+                } else if finished {
+                    { close_button(on, close) }
+                } else {
+                    { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, close) }
                 }
             </div>
         }
@@ -81,9 +81,9 @@ pub fn checklist_item(text: Html, reached: bool) -> Html {
     }
 }
 
-/// Returns whether cards have buttons that open other tasks. A host page can hide them.
+/// Returns whether cards have buttons that open other tasks.
 pub fn shows_links() -> bool {
-    !options().hide.has(Part::Links) && shows_exits()
+    !options().hide.has(Part::Links) && exits::can_leave()
 }
 
 pub fn lesson_button(lesson: &'static Lesson) -> Button {

@@ -2,7 +2,8 @@
 
 use super::card_keys::find;
 use crate::page::common::dom::key_press::is_field;
-use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
+use crate::page::common::dom::query::{host_has_focus, scroll_to};
+use web_sys::{Element, FocusOptions, HtmlElement, window};
 
 /// The selector of the card's text.
 const TEXT: &str = ".lesson-says";
@@ -82,13 +83,9 @@ fn scroll_to_right_answer() {
     }
 }
 
-/// Scrolls the element with this selector into view, unless that would scroll a host page that has the focus.
+/// Scrolls the element with this selector into view.
 pub fn scroll_card_to(selector: &str) {
-    if let Some(element) = find(selector).filter(|_| !host_has_focus()) {
-        let nearest = ScrollIntoViewOptions::new();
-        nearest.set_block(ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&nearest);
-    }
+    find(selector).inspect(|element| scroll_to(element));
 }
 
 /// Focuses an element without scrolling, unless the host page has the focus.
@@ -96,12 +93,4 @@ pub fn focus(element: &HtmlElement) -> Option<()> {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     (!host_has_focus()).then(|| element.focus_with_options(&options).ok())?
-}
-
-/// Returns whether the page is in an iframe that does not have the focus.
-fn host_has_focus() -> bool {
-    window().is_some_and(|window| {
-        let is_framed = window.parent().ok().flatten().is_some_and(|parent| parent != window);
-        is_framed && window.document().is_some_and(|document| document.has_focus() != Ok(true))
-    })
 }

@@ -4,6 +4,7 @@
 use super::card::{Card, checklist_item, shows_links};
 use super::next_task::{FinishedTask, next_button};
 use super::{Score, progress_storage, script_loading};
+use crate::page::common::message::exits;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart};
 use crate::page::common::message::timeline::TimelineMsg;
@@ -299,7 +300,7 @@ impl ChallengeView {
                     { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).primary().view(on) }
                 }
                 { self.remedy_button(on) }
-                if judgement.begins_otherwise || self.begun && !solved {
+                if (judgement.begins_otherwise || self.begun && !solved) && !exits::can_start_again() {
                     { button(text::START_AGAIN.to_string(), TaskMsg::Restart) }
                 }
                 if !solved && *hints_shown < hint_count {

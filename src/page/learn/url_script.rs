@@ -6,12 +6,13 @@
 
 use super::practice::question_code::QuestionCode;
 use super::practice::question_generation;
-use super::progress_storage;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::script_origin::{self, has_user_actions, is_outdated};
 use super::task_resumption::{self, StoredTask};
+use super::{figure_task, progress_storage};
 use crate::page::common::browser::{self, Area, KeepReplaced, RunChoice, course_scope, host_settings};
 use crate::page::common::dom::url;
+use crate::page::common::message::exits;
 use crate::page::common::message::open_request::{
     Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange,
 };
@@ -47,7 +48,8 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
     let run = run.filter(browser::is_stored);
     let stored = run.as_ref().and_then(StoredTask::of);
     script_origin::set_url_script(None);
-    let mut request = match (start_or_resume(options, stored.as_ref()).await, &run) {
+    let position = host_settings::get("position").and_then(|position| TaskNote::read(&position));
+    let mut request = match (start_or_resume(options, stored.as_ref(), position).await, &run) {
         (Ok(request), _) => request,
         // A script that cannot be fetched, as without a network, is not known to have changed.
         (Err(problems), Some(run))
@@ -59,6 +61,9 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
         }
         (Err(problems), _) => return Err(problems),
     };
+    // A task that resumes may have to fetch its script first.
+    let is_task = request.options.script.as_deref().map_or(stored.is_some(), figure_task::is_task);
+    exits::set_figure_task(is_task.then(start_again));
     if let (RunSource::New(setup), Some(start)) = (request.source.clone(), request.options.script.clone()) {
         request.source = RunSource::UrlScript(setup.clone());
         match (run, embed_area) {
@@ -88,6 +93,13 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
     Ok(task_resumption::beside_branches(request).with_url(UrlChange::Keep))
 }
 
+/// Returns the request that opens the URL's task at its start, in place of the figure's run.
+fn start_again() -> OpenRequest {
+    script_loading::request_after_fetch(Box::new(|| {
+        Box::pin(async { start_or_resume(&Options { paused: false, ..url::options() }, None, None).await })
+    }))
+}
+
 /// Returns whether the URL's task replaces the stored run of an embedded page, which holds no position in
 /// that task.
 fn replaces(run: &RunId, start: &ScriptStart) -> bool {
@@ -109,8 +121,12 @@ fn always_shows_task(start: &ScriptStart) -> bool {
 }
 
 /// Returns the request that resumes `stored` if that is the URL's task, and otherwise the request for a new
-/// run.
-async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Result<OpenRequest, Problems> {
+/// run. A lesson starts at `position`, if there is one.
+async fn start_or_resume(
+    options: &Options,
+    stored: Option<&StoredTask>,
+    position: Option<TaskNote>,
+) -> Result<OpenRequest, Problems> {
     let (url, script) = match &options.script {
         Some(ScriptSource::Url(url)) if url == RULES => {
             let resumed = stored.and_then(StoredTask::resume_rules);
@@ -155,7 +171,7 @@ async fn start_or_resume(options: &Options, stored: Option<&StoredTask>) -> Resu
     if let Some(stored) = resumed.filter(|stored| is_outdated(&stored.run)) {
         course_scope::leave_if_unowned(&stored.run);
     }
-    if let Some(position) = host_settings::get("position").and_then(|position| TaskNote::read(&position)) {
+    if let Some(position) = position {
         resume_at(&mut start, &position);
     }
     Ok(start.into_request().replacing(resumed.map(|stored| stored.run.clone())))

@@ -6,8 +6,8 @@ mod editor;
 mod examples;
 mod listing;
 
-use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
+use crate::page::common::message::exits::can_leave;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::panels::{ScriptMsg, ScriptTab};
 use crate::page::common::message::script_start::ScriptStart;
@@ -102,7 +102,7 @@ impl PanelState for ScriptPanel {
             (ScriptTab::Record, _) => record_view(self, on),
             (ScriptTab::Script, Some(played)) if !self.editing => player_view(played, on),
             // The editor would start another run.
-            (ScriptTab::Script, _) if !shows_exits() => record_view(self, on),
+            (ScriptTab::Script, _) if !can_leave() => record_view(self, on),
             (ScriptTab::Script, _) => {
                 html! { <Editor line={self.line} language={language()} on={on.clone()} /> }
             }

@@ -78,7 +78,7 @@ impl PaletteTool {
         };
         self.result.number += 1;
         match script.lines.first() {
-            Some(Line::Setup(_)) if !crate::page::common::dom::url::shows_exits() => {
+            Some(Line::Setup(_)) if !crate::page::common::message::exits::can_leave() => {
                 self.refuse(run, raftglass_text::embedding::scorm::RUN_IS_FIXED.to_string());
             }
             Some(Line::Setup(header)) => {

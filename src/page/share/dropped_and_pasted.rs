@@ -3,7 +3,7 @@
 
 use super::import::run_fragment;
 use crate::page::common::browser::{self, ImportSource, Opened, import};
-use crate::page::common::dom::url::shows_exits;
+use crate::page::common::message::exits::can_leave;
 use crate::page::common::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
 use crate::page::common::message::open_request::{
     Fetch, Fetching, OpenRequest, OpenStepResult, RunSource, Ticket,
@@ -295,7 +295,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     let leave = move |event: &Event| (*left.borrow() == event.target()).then_some(ImportMsg::Dragging(false));
     let dropped = on.clone();
     let ondrop = move |event: &Event| {
-        let files = dragged_files(event)?.files().filter(|_| shows_exits());
+        let files = dragged_files(event)?.files().filter(|_| can_leave());
         event.prevent_default();
         let Some((files, first)) = files.and_then(|files| files.get(0).map(|first| (files, first))) else {
             return Some(ImportMsg::Dragging(false));
@@ -347,7 +347,7 @@ fn handler(
 
 /// Accepts dragged files anywhere on the page, and ignores other drags.
 fn drag_over(event: &Event) -> Option<ImportMsg> {
-    dragged_files(event)?.set_drop_effect(if shows_exits() { "copy" } else { "none" });
+    dragged_files(event)?.set_drop_effect(if can_leave() { "copy" } else { "none" });
     event.prevent_default();
     Some(ImportMsg::Dragging(true))
 }

@@ -4,6 +4,7 @@
 use super::drawing::Drawing;
 use super::playhead_updates::{AHEAD, BEYOND_END, PLAYHEAD};
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::query::focus;
 use crate::page::common::message::Msg;
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::widgets::memoized_component::{Part, on_event};
@@ -176,7 +177,7 @@ fn on_pointer_down(on: &Callback<Msg>) -> Callback<PointerEvent> {
         let strip = strip_of(&event).filter(|_| event.button() == 0)?;
         // Fails if the pointer is gone already; then there is no drag.
         strip.set_pointer_capture(event.pointer_id()).ok();
-        strip.focus().ok();
+        focus(&strip);
         Some(TimelineMsg::Pointer { x: offset_x(&strip, event.client_x()), pressed: true })
     })
 }

@@ -7,6 +7,7 @@ mod timeline;
 
 use crate::page::common::browser::{AnimationLoop, NextFrame};
 use crate::page::common::dom::measure::SizeObserver;
+use crate::page::common::dom::query::scroll_to;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::common::widgets::shapes::shapes;
@@ -26,7 +27,7 @@ use run::{Run, layout_ring};
 use std::cell::Cell;
 use std::rc::Rc;
 use timeline::Timeline;
-use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::Element;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, classes, html};
 
 /// Minimum interval between refreshes of the clock, the caption and the logs during playback, in milliseconds.
@@ -380,8 +381,6 @@ fn reason_on_ring(run: &Run) -> Option<Html> {
 /// Scrolls a part of the player into view. In a small window it may be out of sight.
 fn reveal(player: &NodeRef, selector: &str) {
     if let Some(Ok(Some(part))) = player.cast::<Element>().map(|root| root.query_selector(selector)) {
-        let nearest = ScrollIntoViewOptions::new();
-        nearest.set_block(ScrollLogicalPosition::Nearest);
-        part.scroll_into_view_with_scroll_into_view_options(&nearest);
+        scroll_to(&part);
     }
 }

@@ -29,7 +29,9 @@ impl LessonTools {
             true => self.learning.step_message(*press).is_some(),
             false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),
         };
-        if let Some(press) = press(key).filter(has_step) {
+        if let Some(msg) = press(key).and_then(|press| self.learning.question_message(press)) {
+            self.handle_message(context, &ToolMsg::Task(msg));
+        } else if let Some(press) = press(key).filter(has_step) {
             self.handle_presenter_message(context, PresenterMsg::Press(press));
         } else if let Some(channel) = self.host.channel() {
             channel.notify_element("unused-key", key);

@@ -23,6 +23,7 @@ use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
+use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::actions::{self, Effect, Group};
 use raftglass_view::stage::quick_actions::next_command;
 use std::rc::Rc;
@@ -130,9 +131,14 @@ impl OpenRun {
         if let Some(card) = self.introduction_card() {
             return part(card);
         }
+        // The card of a question reports the violation that its demonstration leads to.
+        let is_question = matches!(self.task_kind(), Some(TaskKind::Question | TaskKind::StudyQuiz));
         html! {
             <>
-                { for [Slot::Violation(&self.safety), Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
+                if !is_question {
+                    { self.slot(Slot::Violation(&self.safety)) }
+                }
+                { for [Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
                 if shows_narration && (self.scene().is_none() || self.panels_open) {
                     { self.narration() }
                 }

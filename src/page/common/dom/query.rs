@@ -1,7 +1,8 @@
-//! Finds, focuses and styles elements of the document.
+//! Finds, focuses, scrolls to and styles elements of the document.
 
+use super::measure::zoom;
 use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlElement, SvgElement, window};
+use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
 
 /// Returns the first element that matches `selector`.
 pub fn find(selector: &str) -> Option<Element> {
@@ -13,13 +14,48 @@ pub fn focused() -> Option<Element> {
     window()?.document()?.active_element()
 }
 
-/// Focuses an HTML or SVG element.
+/// Focuses an HTML or SVG element, without scrolling a host page.
 pub fn focus(element: &Element) {
-    if let Some(element) = element.dyn_ref::<HtmlElement>() {
-        element.focus().ok();
-    } else if let Some(element) = element.dyn_ref::<SvgElement>() {
-        element.focus().ok();
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(is_in_iframe());
+    element.unchecked_ref::<HtmlElement>().focus_with_options(&options).ok();
+    if is_in_iframe() {
+        scroll_ancestors_to(element);
     }
+}
+
+/// Scrolls as little as is needed to show an element, without scrolling a host page.
+pub fn scroll_to(element: &Element) {
+    if is_in_iframe() {
+        return scroll_ancestors_to(element);
+    }
+    let nearest = ScrollIntoViewOptions::new();
+    nearest.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&nearest);
+}
+
+/// Scrolls vertically like `scrollIntoView`, which would continue with the ancestors of the iframe.
+fn scroll_ancestors_to(element: &Element) {
+    let mut next = element.parent_element();
+    while let Some(ancestor) = next {
+        next = ancestor.parent_element();
+        let (bounds, zoom) = (element.get_bounding_client_rect(), zoom(&ancestor));
+        let top = if next.is_some() { ancestor.get_bounding_client_rect().top() } else { 0.0 };
+        let to_top = (bounds.top() - top) / zoom;
+        let to_bottom = to_top + bounds.height() / zoom - f64::from(ancestor.client_height());
+        // An element that is too high moves only until it fills the ancestor.
+        ancestor.scroll_by_with_x_and_y(0.0, to_top.min(to_bottom).max(0.0) + to_top.max(to_bottom).min(0.0));
+    }
+}
+
+fn is_in_iframe() -> bool {
+    window().is_some_and(|window| window.parent().ok().flatten().is_some_and(|parent| parent != window))
+}
+
+/// Returns whether the page is in an iframe that does not have the focus.
+pub fn host_has_focus() -> bool {
+    let document = window().and_then(|window| window.document());
+    is_in_iframe() && document.is_some_and(|document| document.has_focus() != Ok(true))
 }
 
 /// Sets a style property of an HTML element.

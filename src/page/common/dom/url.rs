@@ -12,7 +12,7 @@ pub fn options() -> Options {
     embed::parse(&query()).0
 }
 
-/// Returns whether the user may close the host's task or open another run, which `hide=exits` forbids.
+/// Returns `false` with `hide=exits`, with which a host page grades its task. See also `exits::can_leave`.
 pub fn shows_exits() -> bool {
     !options().hide.has(embed::Part::Exits)
 }

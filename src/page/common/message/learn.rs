@@ -74,6 +74,8 @@ pub enum TaskMsg {
     Type(String),
     /// Submits the answer to an exam question.
     Submit,
+    /// Shows or hides the right answer to an exam question, without counting an answer.
+    Reveal(bool),
     Hint,
     /// Plays the solution of a challenge, or the demonstration of the right answer.
     Solution,
@@ -81,6 +83,8 @@ pub enum TaskMsg {
     ReplayCorrectly,
     /// Restarts the challenge or the script.
     Restart,
+    /// Opens the task of a figure at its start.
+    StartAgain,
     /// Opens the previous run, or the challenge whose solution was shown.
     OpenPreviousRun,
     /// Closes the card, and stops its lesson, challenge or question.

@@ -2,6 +2,7 @@
 
 use super::buttons::close_button;
 use super::memoized_component::on_event;
+use crate::page::common::dom::query::host_has_focus;
 use crate::page::common::message::Msg;
 use raftglass_text::Label;
 use wasm_bindgen::JsCast as _;
@@ -27,7 +28,10 @@ pub fn close() {
 pub fn open(root: &Element) {
     let new = root.query_selector("dialog:not([open], [data-seen])").ok().flatten();
     if let Some(dialog) = new.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
+        // A dialog that a figure opens by itself must not take the focus, which would scroll the host page.
+        dialog.toggle_attribute_with_force("inert", host_has_focus()).ok();
         dialog.show_modal().ok();
+        dialog.remove_attribute("inert").ok();
         dialog.set_attribute(OPENED_ATTRIBUTE, "").ok();
     }
 }

@@ -9,8 +9,8 @@ use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSo
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::tools::HostMsg;
 use crate::page::common::run_state::RunState;
-use crate::page::learn::Player;
 use crate::page::learn::learning::Learning;
+use crate::page::learn::{Player, figure_task};
 use crate::page::panels::panel::PanelContext;
 use crate::page::timeline::emit_deferred;
 use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
@@ -156,8 +156,10 @@ impl dyn Hosted {
     fn reset_request(&mut self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
         let script = script.map(parse_script).transpose()?;
         let watch = |script| ScriptStart::new(Rc::new(script), run.session.run().cloned());
-        let start =
-            script.map(watch).or_else(|| self.learning().player.as_ref().map(Player::restart_options));
+        let start = script
+            .map(watch)
+            .inspect(figure_task::set)
+            .or_else(|| self.learning().player.as_ref().map(Player::restart_options));
         let plays = !starts_paused();
         Ok(match start {
             Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into_request(),

@@ -6,6 +6,7 @@ use super::starts_paused;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
 use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Msg, ScriptProblem};
+use crate::page::learn::figure_task;
 use raftglass_embed::{Call, Method};
 use std::rc::Rc;
 use yew::Callback;
@@ -50,6 +51,7 @@ fn reset(channel: &Rc<Channel>, call: &Call, on: &Callback<Msg>) -> Option<Resul
     let request = match script.as_deref().map(parse_script) {
         Some(Ok(script)) => {
             let start = ScriptStart::new(Rc::new(script), None);
+            figure_task::set(&start);
             ScriptStart { autoplay: !starts_paused(), ..start }.into_request()
         }
         Some(Err(failure)) => return Some(Err(failure)),

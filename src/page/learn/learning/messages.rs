@@ -7,7 +7,7 @@ use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::page::common::message::timeline::TimelineMsg;
-use crate::page::common::message::{Msg, Selection};
+use crate::page::common::message::{Msg, Selection, exits};
 use crate::page::common::opening;
 use crate::page::common::run_state::RunState;
 use crate::page::learn::card_focus::{self, Scroll};
@@ -29,6 +29,9 @@ impl Learning {
                 return self.leave(run);
             }
             (TaskMsg::Close, _) => self.close(run, timeline),
+            (TaskMsg::StartAgain, _) => {
+                return exits::figure_task().into_iter().for_each(|request| run.on.emit(request.into()));
+            }
             (TaskMsg::NextLine, _) => {
                 if let Some(player) = self.active_player(run) {
                     run.session.ignore_past_violations();

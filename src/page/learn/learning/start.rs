@@ -10,7 +10,7 @@ use crate::page::common::opening::{self, STORAGE_FULL};
 use crate::page::common::run_state::RunState;
 use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::practice::question_code::QuestionCode;
-use crate::page::learn::{Player, script_origin, task_resumption};
+use crate::page::learn::{Player, figure_task, script_origin, task_resumption};
 use crate::page::timeline::Timeline;
 use raftglass_embed::Panel;
 use raftglass_run::share::has_narration;
@@ -45,6 +45,7 @@ impl Learning {
             Learning { offers_replay: source_script.is_some(), source_script, ..Learning::default() };
         if let Some(player) = resumed {
             run.playback.playing &= !player.is_paused();
+            figure_task::set(&player.restart_options());
             learning.start(player, run);
         } else if let Some(start) = requested {
             learning.begin(&start, run);

@@ -1,6 +1,6 @@
 //! The steps of a lesson, as a remote control takes them.
 
-use super::Learning;
+use super::{Learning, OpenTask};
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::learn::TaskMsg;
 use raftglass_view::embedding::presenter_keys::Press;
@@ -18,6 +18,18 @@ impl Learning {
         match press {
             Press::Next if !player.is_over() || step?.revisited => Some(TaskMsg::Continue),
             Press::Back if step?.has_previous => Some(TaskMsg::Back),
+            _ => None,
+        }
+    }
+
+    /// Returns the message that answers an open exam question, reveals its answer, or hides that again.
+    pub fn question_message(&self, press: Press) -> Option<TaskMsg> {
+        let Some(OpenTask::Question(question)) = &self.task else { return None };
+        match (press, &question.view) {
+            (Press::Next, view) if view.answer.is_some() => None,
+            (Press::Next, view) if view.draft().is_some() => Some(TaskMsg::Submit),
+            (Press::Next, _) => shows_exits().then_some(TaskMsg::Reveal(true)),
+            (Press::Back, view) => view.is_revealed.then_some(TaskMsg::Reveal(false)),
             _ => None,
         }
     }

@@ -32,6 +32,8 @@ pub struct QuestionView {
     /// The text in the number field.
     pub typed: String,
     pub answer: Option<Answer>,
+    /// Whether `answer` is the right one, which a remote control has revealed. It is not part of the series.
+    pub is_revealed: bool,
     /// The score of the series, after its last question.
     pub score: Option<Score>,
     /// The series with all answers graded; `Some` once its result is shown.
@@ -50,11 +52,7 @@ enum NextQuestion {
 impl QuestionTask {
     pub fn new(posed: Rc<PosedQuestion>, run: &RunState, focus: &mut CardFocus) -> QuestionTask {
         let answer = posed.series.last().and_then(|(_, answer)| answer).cloned();
-        let (chosen, typed) = match &answer {
-            Some(Answer::Chosen(indexes)) => (indexes.clone(), String::new()),
-            Some(Answer::Number(number)) => (Vec::new(), number.to_string()),
-            None => Default::default(),
-        };
+        let (chosen, typed) = fields(answer.as_ref());
         let series = posed.series.clone();
         let score = Score::of_series(&series, posed.length);
         let steps = posed.question.steps();
@@ -63,6 +61,7 @@ impl QuestionTask {
             chosen,
             typed,
             answer,
+            is_revealed: false,
             score,
             result: None,
             step: None,
@@ -130,6 +129,10 @@ impl QuestionTask {
                     self.focus_newest(focus);
                 }
             }
+            TaskMsg::Reveal(is_revealed) => {
+                self.view.reveal(*is_revealed);
+                self.focus_newest(focus);
+            }
             TaskMsg::Solution => {
                 let (posed, series) = ((*self.view.posed).clone(), self.series.clone());
                 open(PosedQuestion { series, is_demonstration: true, fallback_notice: None, ..posed });
@@ -189,6 +192,15 @@ impl QuestionTask {
     }
 }
 
+/// Returns the selected options and the text of the number field that show an answer.
+fn fields(answer: Option<&Answer>) -> (Vec<usize>, String) {
+    match answer {
+        Some(Answer::Chosen(indexes)) => (indexes.clone(), String::new()),
+        Some(Answer::Number(number)) => (Vec::new(), number.to_string()),
+        None => Default::default(),
+    }
+}
+
 impl QuestionView {
     /// Returns the selected or typed answer, if it can be submitted.
     pub fn draft(&self) -> Option<Answer> {
@@ -202,6 +214,11 @@ impl QuestionView {
     /// Returns whether the result of the series is shown next. A single question has no result.
     pub fn result_is_next(&self) -> bool {
         self.score.is_some() && self.result.is_none() && self.posed.length > 1
+    }
+
+    fn reveal(&mut self, is_revealed: bool) {
+        (self.answer, self.is_revealed) = (is_revealed.then(|| self.posed.question.right()), is_revealed);
+        (self.chosen, self.typed) = fields(self.answer.as_ref());
     }
 
     fn choose(&mut self, index: usize) {

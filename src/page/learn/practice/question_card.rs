@@ -12,7 +12,7 @@ use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use crate::page::learn::card::{Card, digit_key, lesson_button, shows_links};
 use raftglass_practice::{Answer, Answers, Claim, Kind, Prompt};
 use raftglass_text::learn::practice::log_markup::with_marked_logs;
-use raftglass_text::learn::{exams, practice as text, practice_ui};
+use raftglass_text::learn::{exams, lessons, practice as text, practice_ui};
 use raftglass_text::panels::{safety, scripts};
 use raftglass_text::traces;
 use web_sys::HtmlInputElement;
@@ -205,7 +205,9 @@ impl QuestionView {
             Answer::Number(number) if !right => Some(scripts::right_answer(&number.to_string())),
             _ => None,
         };
-        let word = if right {
+        let word = if self.is_revealed {
+            Html::default()
+        } else if right {
             html! { <b class="good">{ scripts::RIGHT }</b> }
         } else {
             html! { <b class="bad">{ scripts::WRONG }</b> }
@@ -240,6 +242,9 @@ impl QuestionView {
             let submit = Button::new(practice_ui::ANSWER, TaskMsg::Submit.into()).primary();
             return Button { enabled: self.draft().is_some(), ..submit }.view(on);
         };
+        if self.is_revealed {
+            return Button::new(lessons::BACK, TaskMsg::Reveal(false).into()).view(on);
+        }
         let posed = &self.posed;
         let show_line =
             posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show_msg().into()));

@@ -3,6 +3,7 @@
 use super::LineResult;
 use super::commands::PageCommand;
 use crate::page::common::dom::key_press::KeyPress;
+use crate::page::common::dom::query;
 use crate::page::common::dom::{fetch, key_buffer};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::PaletteMsg;
@@ -73,7 +74,7 @@ impl Component for PaletteView {
         let Props { around: completion_context, commands, result, searches_only, .. } = ctx.props();
         let history = if *searches_only { Vec::new() } else { HISTORY.with_borrow(Vec::clone) };
         let mut palette = Palette::new(&super::names(commands), history, completion_context);
-        palette.offers_new_run = crate::page::common::dom::url::shows_exits();
+        palette.offers_new_run = crate::page::common::message::exits::can_leave();
         palette.searches_only = *searches_only;
         palette.refresh(completion_context);
         fetch_questions(ctx);
@@ -134,9 +135,7 @@ impl Component for PaletteView {
         let list = self.list.cast::<Element>();
         let active = list.and_then(|list| list.query_selector("[aria-selected=true]").ok().flatten());
         if let Some(active) = active {
-            let nearest = web_sys::ScrollIntoViewOptions::new();
-            nearest.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            active.scroll_into_view_with_scroll_into_view_options(&nearest);
+            query::scroll_to(&active);
         }
     }
 
@@ -191,7 +190,7 @@ impl PaletteView {
         let units = line.get(..cursor).unwrap_or(line).encode_utf16().count();
         let units = u32::try_from(units).unwrap_or(u32::MAX);
         field.set_selection_range(units, units).ok();
-        field.focus().ok();
+        query::focus(&field);
     }
 
     /// Renders the status line: the line's result, its parse error, or a hint about Enter.

@@ -146,7 +146,7 @@ fn move_focus(root: &NodeRef, key: &str) {
         ("ArrowDown" | "Home", _) => 0,
         _ => last,
     };
-    items.get(to).map(|item| item.focus());
+    items.get(to).inspect(|item| focus(item));
 }
 
 fn items(root: &NodeRef) -> Vec<HtmlElement> {
