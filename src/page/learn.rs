@@ -10,6 +10,7 @@ pub mod card_focus;
 pub mod card_keys;
 mod challenge;
 pub mod dropped_lesson;
+pub mod figure_task;
 pub mod introduction;
 pub mod learn_dialog;
 pub mod learning;

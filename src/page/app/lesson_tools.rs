@@ -4,6 +4,7 @@ mod remote_control;
 
 use super::stage_tools::{StageTools, reload_with_link};
 use super::tools::{self, RunEvent, Slot, Tools, downcast};
+use crate::page::common::dom::url;
 use crate::page::common::message::script_start::{ScriptStart, Task};
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::embedding::host::{Host, Hosted};
@@ -105,7 +106,7 @@ impl Tools for LessonTools {
     }
 
     fn has_custom_task(&self) -> bool {
-        self.learning.has_custom_task()
+        self.learning.has_custom_task() && !url::is_handed_out()
     }
 
     fn has_text(&self) -> bool {

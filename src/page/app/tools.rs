@@ -51,7 +51,8 @@ pub trait Tools: Any {
         None
     }
 
-    /// Returns whether the open task is a lesson or challenge that is not built in.
+    /// Returns whether the open task is a lesson or challenge that is not built in, and the user may be its
+    /// author.
     fn has_custom_task(&self) -> bool {
         false
     }

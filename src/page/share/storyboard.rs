@@ -29,9 +29,10 @@ pub struct StoryboardDialog {
     _escape_listener: Option<EventListener>,
 }
 
-/// Returns the script of which a storyboard is offered. A figure offers none, because it has the keys.
+/// Returns the script of which a storyboard is offered. A figure and a page for students offer none, because it has
+/// the keys.
 pub fn offered_script(learning: &Learning) -> Option<TaskScript> {
-    learning.task_script().filter(|_| !url::options().embed && url::shows_exits())
+    learning.task_script().filter(|_| !url::options().embed && url::shows_exits() && !url::is_handed_out())
 }
 
 fn render(task: &TaskScript, form: Form) -> Result<(Storyboard, AttrValue), String> {

@@ -5,6 +5,9 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::window;
 
+/// The folder under which `www/single_file/loader.js` serves a packed script.
+const SCRIPT_FOLDER: &str = "custom/";
+
 #[wasm_bindgen]
 extern "C" {
     /// Defined by `www/boot.js`, or in the single file by its loader.
@@ -32,6 +35,11 @@ fn root_attribute(name: &str) -> Option<String> {
 /// Returns whether this page is the single file.
 pub fn is_active() -> bool {
     root_attribute("data-single-file").is_some()
+}
+
+/// Returns whether `url` names the script that a teacher has packed into this page.
+pub fn is_packed_script(url: &str) -> bool {
+    is_active() && url.starts_with(SCRIPT_FOLDER)
 }
 
 /// Returns the query that opens the file's content, if the browser did not allow it in the URL.

@@ -1,7 +1,7 @@
 //! The page's URL, its query parameters and the tab's history.
 
 use super::single_file;
-use raftglass_embed::{self as embed, Options};
+use raftglass_embed::{self as embed, Options, ScriptSource};
 use web_sys::{History, window};
 
 pub fn query() -> String {
@@ -13,15 +13,32 @@ pub fn options() -> Options {
     embed::parse(&query()).0
 }
 
-/// Returns whether the user may close the host's task or open another run, which `hide=exits` forbids.
+/// Returns `false` with `hide=exits`, with which a host page grades its task. See also `exits::can_leave`.
 pub fn shows_exits() -> bool {
     !options().hide.has(embed::Part::Exits)
+}
+
+/// Returns whether the page shows the script that a teacher has packed into it, so that its reader is a student.
+pub fn is_handed_out() -> bool {
+    matches!(options().script, Some(ScriptSource::Url(url)) if single_file::is_packed_script(&url))
 }
 
 /// Returns the page's URL without query and fragment.
 pub fn page_url() -> String {
     let href = window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// Returns whether the page's URL works only on this computer: it is a file, or its host is a loopback address.
+pub fn is_local() -> bool {
+    let location = window().map(|window| window.location());
+    let host = location.and_then(|location| location.hostname().ok()).unwrap_or_default();
+    let is_loopback_v4 =
+        host.starts_with("127.") && host.bytes().all(|byte| byte == b'.' || byte.is_ascii_digit());
+    !page_url().starts_with("http")
+        || is_loopback_v4
+        || matches!(host.as_str(), "localhost" | "[::1]" | "0.0.0.0")
+        || host.ends_with(".localhost")
 }
 
 /// Returns the URL's path and query, without the parameters `remove` and with the pair `add` in front.

@@ -1,6 +1,6 @@
 //! Describes the open task for *Save as a web page*.
 
-use super::{Learning, OpenTask};
+use super::{Learning, OpenTask, TaskScript};
 use crate::page::common::dom::single_file::PageContent;
 use crate::page::common::message::open_request::UrlChange;
 use crate::page::common::message::script_start::Task;
@@ -17,16 +17,12 @@ impl Learning {
             Some(OpenTask::Rules) => Task::Rules,
             Some(OpenTask::Question(_)) | None => self.player.as_ref()?.start.task.clone()?,
         };
-        let (name, text) = match (task.url(), &task) {
+        let custom_name = match (task.url(), &task) {
             (UrlChange::Push(Some(query)), _) => return Some(PageContent::Query(query)),
-            (_, Task::CustomLesson(custom)) => {
-                (custom.file.as_deref().unwrap_or(UNNAMED), self.player.as_ref()?.start.script.to_string())
-            }
-            (_, Task::Challenge(loaded) | Task::Solution(loaded)) => {
-                ("challenge", loaded.challenge.script.to_string())
-            }
-            _ => return None,
+            (_, Task::CustomLesson(custom)) => custom.file.as_deref().map(str::to_owned),
+            _ => None,
         };
-        Some(PageContent::Script { name: name.to_owned(), text })
+        let TaskScript { script, name, .. } = self.task_script()?;
+        Some(PageContent::Script { name: custom_name.or(name).unwrap_or_else(|| UNNAMED.to_owned()), text: script.to_string() })
     }
 }

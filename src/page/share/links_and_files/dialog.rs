@@ -1,14 +1,14 @@
 //! The views of sharing: the share dialog, and the banner of a run from a link or file.
 
 use super::{BannerText, CopyResult, Ready, Share};
-use crate::page::common::dom::single_file;
+use crate::page::common::dom::{single_file, url};
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_run::share::ShareError;
-use raftglass_text::share::{picture, web_page};
+use raftglass_text::share::{picture, storyboard, web_page};
 use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, TargetCast as _, html};
@@ -34,7 +34,13 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     let length = link.chars().count();
     let long = length > LONG_LINK_CHARS;
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
-    let (copy_class, save_class) = if long { ("", "main") } else { ("main", "") };
+    let is_local = url::is_local();
+    let (copy_class, page_class, save_class) = match (is_local, long) {
+        (true, _) => ("", "main", ""),
+        (false, true) => ("", "", "main"),
+        (false, false) => ("main", "", ""),
+    };
+    let link_hint = if is_local { text::embedding::LOCAL_URL.to_string() } else { text::link_length(length, long) };
     let copy_label = if copied == Some(CopyResult::Copied) { text::COPIED_LINK } else { text::COPY_LINK };
     let status = copied.map(|copied| match copied {
         CopyResult::Copied => text::LINK_IS_COPIED,
@@ -50,13 +56,9 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     html! {
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
-            if has_storyboard {
-                <div class="share-file">
-                    { Button { tooltip: text::share::storyboard::ABOUT.as_str(),
-                        ..Button::new(text::share::storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))) }.view(on) }
-                </div>
+            if !is_local {
+                <p>{ text::shares(end) }</p>
             }
-            <p>{ text::shares(end) }</p>
             if *too_large {
                 <p class="hint long">{ text::share_error(&ShareError::TooLarge) }{ " " }{ text::DELETE_BRANCHES }</p>
             }
@@ -66,12 +68,15 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
                     aria-describedby="link-length" onfocus={select_all} />
                 { Button { class: copy_class, ..Button::new(copy_label, ShareMsg::Copy.into()) }.view(on) }
             </div>
-            <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
+            <p id="link-length" class={if long || is_local { "hint long" } else { "hint" }}>{ link_hint }</p>
             <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
             <p class="hint">{ if share.task.is_some() { web_page::WITH_TASK } else { web_page::WITH_RUN } }</p>
             <div class="share-file">
-                { Button::new(web_page::SAVE, ShareMsg::SavePage.into()).view(on) }
+                { Button { class: page_class, ..Button::new(web_page::SAVE, ShareMsg::SavePage.into()) }.view(on) }
+                if share.has_storyboard {
+                    { button(storyboard::STORYBOARD, storyboard::ABOUT, Msg::Dialog(Some(Dialog::Storyboard))) }
+                }
                 if !single_file::is_active() {
                     { button(web_page::DOWNLOAD_APP, web_page::DOWNLOAD_APP_ABOUT, ShareMsg::SaveApp.into()) }
                 }
