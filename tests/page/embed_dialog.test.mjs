@@ -125,6 +125,10 @@ test("the dialog warns about a local URL, and a hosted single file offers no ele
   const dialog = await openDialog(page);
   assert.deepEqual(await dialog.getByRole("radiogroup", { name: "Copy as" }).locator("label").allInnerTexts(), ["iframe", "link"]);
   assert.equal(await dialog.getByText(LOCAL_WARNING).or(dialog.locator("iframe")).count(), 0);
+  await page.keyboard.press("Escape");
+  await command(page, "Share");
+  await dialog.getByText("Anyone with the link").waitFor();
+  assert.equal(await dialog.getByText(LOCAL_WARNING).count(), 0);
   await page.goto("about:blank");
   await context.unrouteAll({ behavior: "ignoreErrors" });
 });

@@ -6,6 +6,7 @@ import { basename, join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { Cluster, allCommitted } from "./harness/cluster.mjs";
+import { dropFile } from "./harness/drop.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { browser, openCluster, openPage } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
@@ -77,6 +78,20 @@ test("a custom challenge keeps its goal, and an attempt survives closing the pag
   await shows(page, "Result code");
   await page.close();
   await shows(await open(file), "Result code");
+});
+
+test("a dropped lesson without questions stays a lesson, and its page offers no storyboard", async (t) => {
+  const open = await offlineProfile(t);
+  const teacher = await open(SINGLE_FILE, "?seed=1");
+  await dropFile(teacher, "raftglass servers=3\nelect S1\n> First.\nwait 30ms\n> Last.\n");
+  await shows(teacher, "First.");
+  await openShare(teacher);
+  await teacher.getByRole("button", { name: "Storyboard" }).waitFor();
+  const student = await open(await savePage(t, teacher));
+  await shows(student, "1 of 2");
+  await command(student, "Share");
+  await student.getByRole("button", { name: "Save as a web page" }).waitFor();
+  assert.equal(await student.getByRole("button", { name: "Storyboard" }).count(), 0);
 });
 
 test("a run opens as it was, also after a reload, and its page saves another", async (t) => {

@@ -41,6 +41,7 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   await dropFile(teacher, LESSON);
   await shows(teacher, MARKUP);
   await openShare(teacher);
+  await teacher.getByText("Others cannot open this").waitFor();
   const file = await savePage(t, teacher);
   assert.equal(basename(file), "run.html");
   assert.ok(!(await readFile(file, "utf8")).includes("<script>document.title"));
@@ -49,6 +50,7 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   const first = await open(file);
   await shows(first, MARKUP);
   assert.equal(await first.title(), "Raftglass");
+  assert.equal(await first.getByRole("button", { name: "Share" }).count(), 0);
   await press(first, "Next");
   await shows(first, "Will S1 commit a command?");
   await first.close();

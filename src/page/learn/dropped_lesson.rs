@@ -88,7 +88,7 @@ pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<Op
     let (name, warnings) = (file.name(), warnings(&script));
     let script_url = format!("{URL_PREFIX}{name}");
     let appearance = Options { panels: options.panels, ..Options::default() };
-    let request = url_script::start(&script_url, script.clone(), &appearance, None).ok()?;
+    let request = url_script::start(&script_url, script.clone(), &appearance, None, None).ok()?;
     store(&name, &script);
     warnings.into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
     let query = Options { script: Some(ScriptSource::Url(script_url)), ..Options::default() }.to_string();

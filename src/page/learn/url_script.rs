@@ -143,7 +143,7 @@ async fn start_or_resume(
         Some(ScriptSource::Text(text)) => ("", parse_script(text)?),
         None => ("", parse_script("")?),
     };
-    start(url, script, options, stored)
+    start(url, script, options, stored, position)
 }
 
 /// Returns the request that starts or resumes `script`, which comes from `url` unless that is empty.
@@ -152,6 +152,7 @@ pub(super) fn start(
     script: Script,
     options: &Options,
     stored: Option<&StoredTask>,
+    position: Option<TaskNote>,
 ) -> Result<OpenRequest, Problems> {
     let script = Rc::new(script);
     script_origin::set_url_script(Some(script.clone()));

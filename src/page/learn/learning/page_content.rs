@@ -23,6 +23,9 @@ impl Learning {
             _ => None,
         };
         let TaskScript { script, name, .. } = self.task_script()?;
-        Some(PageContent::Script { name: custom_name.or(name).unwrap_or_else(|| UNNAMED.to_owned()), text: script.to_string() })
+        Some(PageContent::Script {
+            name: custom_name.or(name).unwrap_or_else(|| UNNAMED.to_owned()),
+            text: script.to_string(),
+        })
     }
 }

@@ -40,7 +40,6 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
         (false, true) => ("", "", "main"),
         (false, false) => ("main", "", ""),
     };
-    let link_hint = if is_local { text::embedding::LOCAL_URL.to_string() } else { text::link_length(length, long) };
     let copy_label = if copied == Some(CopyResult::Copied) { text::COPIED_LINK } else { text::COPY_LINK };
     let status = copied.map(|copied| match copied {
         CopyResult::Copied => text::LINK_IS_COPIED,
@@ -68,7 +67,10 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
                     aria-describedby="link-length" onfocus={select_all} />
                 { Button { class: copy_class, ..Button::new(copy_label, ShareMsg::Copy.into()) }.view(on) }
             </div>
-            <p id="link-length" class={if long || is_local { "hint long" } else { "hint" }}>{ link_hint }</p>
+            <p id="link-length" class={if long { "hint long" } else { "hint" }}>{ text::link_length(length, long) }</p>
+            if is_local {
+                <p class="hint long">{ text::embedding::LOCAL_URL }</p>
+            }
             <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
             <p class="hint">{ if share.task.is_some() { web_page::WITH_TASK } else { web_page::WITH_RUN } }</p>
