@@ -26,6 +26,7 @@ wait 40ms
 
 const CHALLENGE = `raftglass servers=3 election-timeout=60..60s
 elect S1
+wait 30ms
 > Replace the leader.
 Goal "S2 leads" when S2 leader
 Hint "Try a timer."

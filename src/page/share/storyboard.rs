@@ -85,16 +85,14 @@ impl StoryboardDialog {
                 { match &self.preview {
                     Ok((_, document)) => html! {
                         <>
-                            <footer>
+                            <div class="storyboard-options">
                                 <label class="check">
                                     <input type="checkbox" checked={self.form == Form::WithKey} {onchange} />{ text::WITH_KEY }
                                 </label>
-                                <div class="share-file">
-                                    { Button::new(text::PRINT, StoryboardMsg::Print.into()).view(on) }
-                                    { Button::new(raftglass_text::SAVE_FILE, StoryboardMsg::Save.into()).view(on) }
-                                </div>
-                            </footer>
-                            // With a key, each form gets a new frame. Navigating one would add to the tab's history.
+                                { Button::new(text::PRINT, StoryboardMsg::Print.into()).view(on) }
+                                { Button::new(raftglass_text::SAVE_FILE, StoryboardMsg::Save.into()).view(on) }
+                            </div>
+                            // Each form gets a new frame, because navigating one would add to the tab's history.
                             <>{ for [html! {
                                 <iframe key={self.form as u8} ref={&self.frame} title={text::STORYBOARD} srcdoc={document}
                                     onload={on.reform(|_| StoryboardMsg::Loaded.into())} />

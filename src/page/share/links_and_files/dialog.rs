@@ -52,9 +52,9 @@ pub fn ready(
         <div class="share">
             { dialog_header(text::SHARE_TITLE, on) }
             if has_storyboard {
+                <p class="hint">{ text::share::storyboard::ABOUT }</p>
                 <div class="share-file">
-                    { Button { tooltip: text::share::storyboard::ABOUT.as_str(),
-                        ..Button::new(text::share::storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))) }.view(on) }
+                    { Button::new(text::share::storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))).view(on) }
                 </div>
             }
             <p>{ text::shares(end) }</p>
