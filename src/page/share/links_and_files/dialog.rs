@@ -36,8 +36,8 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
     let end = run.branches.first().map_or(0, |branch| branch.end.at.0);
     let is_local = url::is_local();
     let (copy_class, page_class, save_class) = match (is_local, long) {
-        (true, _) => ("", "main", ""),
-        (false, true) => ("", "", "main"),
+        (true, false) => ("", "main", ""),
+        (_, true) => ("", "", "main"),
         (false, false) => ("main", "", ""),
     };
     let copy_label = if copied == Some(CopyResult::Copied) { text::COPIED_LINK } else { text::COPY_LINK };
