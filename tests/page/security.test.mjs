@@ -146,6 +146,17 @@ test("with no policy at all the page asks its own host only, and sets nothing bu
   assert.ok(keys.length > 0 && keys.every((key) => key.startsWith("raftglass/")), String(keys));
 });
 
+test("a storyboard shows a hostile lesson as text, in a frame without scripts", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused", policy: null, before: mockOtherHost });
+  await dropFile(page, ["//", ">", "?", "+", "-"].map((marker) => `${marker} ${HOSTILE}`).join("\n"));
+  await untouched(page, "a lesson", page.locator(".lesson", { hasText: AS_TEXT }));
+  await page.getByRole("button", { name: "Share" }).click();
+  await page.getByRole("button", { name: "Storyboard" }).click();
+  const storyboard = page.frameLocator("dialog iframe[sandbox]:not([sandbox~=allow-scripts])");
+  await storyboard.locator(".correct", { hasText: AS_TEXT }).waitFor();
+  assert.equal(await storyboard.locator("#injected, img, script, [onload]").count(), 0);
+});
+
 test("nothing of the site turns text into markup or code, or names another host", async () => {
   const sinks = /\b(innerHTML|outerHTML|insertAdjacentHTML|from_html_unchecked|set_inner_html|document\.write|srcdoc|parseFromString)\b|\beval\(|new Function\b/g;
   const sources = [];
@@ -161,9 +172,11 @@ test("nothing of the site turns text into markup or code, or names another host"
   // What they draw is numbers and the names of servers, terms and messages: crates/view/src/panels/diagram/tests/drawing.rs and
   // crates/view/src/traces/timeline_svg.rs; and the page's own words, escaped: crates/view/src/panels/rules/survey_histogram.rs.
   // A still picture has a script's title and commands, escaped: crates/view/src/share/picture/still_tests.rs.
+  // A storyboard has a script's texts, escaped, in a frame without scripts: crates/view/src/share/storyboard/tests.rs, and above.
   assert.deepEqual(found.sort(), [
     "src/page/panels/diagram/painting.rs: set_inner_html",
     "src/page/panels/rules/multi_run_statistics.rs: from_html_unchecked",
+    "src/page/share/storyboard.rs: srcdoc",
     "src/page/traces/lane_drawing.rs: from_html_unchecked",
     "www/embedding/still.js: parseFromString",
   ]);

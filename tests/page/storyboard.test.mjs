@@ -85,7 +85,7 @@ test("a dropped lesson opens at step 1, survives a reload, and starts again when
 });
 
 test("a wrong key gets a warning, and the storyboard shows, saves and prints both forms", async (t) => {
-  const { page } = await openCluster(t, { query: QUERY });
+  const { page, troubles } = await openCluster(t, { query: QUERY, troublesExpected: true });
   await dropFile(page, LESSON.replace("propose", "> Watch.\npropose"), "flipped.raft");
   await page.getByRole("alert").filter({ hasText: "Line 6: The key is “No”, but nothing happens" }).waitFor();
   await says(page, "1 of 4");
@@ -111,11 +111,14 @@ test("a wrong key gets a warning, and the storyboard shows, saves and prints bot
   await dropFile(page, LESSON, "flipped.raft");
   await says(page, "1 of 3");
   assert.equal(await page.locator(".notice").count(), 0);
+  // The harness adds listeners to every frame, and the preview's sandbox blocks them.
+  assert.deepEqual(troubles.filter((trouble) => !trouble.includes("Blocked script execution in 'about:srcdoc'")), []);
 });
 
 test("a pasted challenge opens at its start, and is shared with its goals after a reload", async (t) => {
-  const { page } = await openCluster(t, { query: QUERY });
+  const { page } = await openCluster(t, { query: QUERY, policy: { "frame-src": "'self'" } });
   assert.equal(await paste(page, "main", "Some text"), false);
+  assert.equal(await paste(page, "#command", CHALLENGE), false);
   assert.equal(await paste(page, "main", CHALLENGE), true);
   await says(page, "Replace the leader.");
   await page.reload();

@@ -95,6 +95,7 @@ impl StoryboardDialog {
                             // Each form gets a new frame, because navigating one would add to the tab's history.
                             <>{ for [html! {
                                 <iframe key={self.form as u8} ref={&self.frame} title={text::STORYBOARD} srcdoc={document}
+                                    sandbox="allow-same-origin allow-modals"
                                     onload={on.reform(|_| StoryboardMsg::Loaded.into())} />
                             }] }</>
                         </>
