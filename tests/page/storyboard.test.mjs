@@ -116,6 +116,7 @@ test("a wrong key gets a warning, and the storyboard shows, saves and prints bot
 });
 
 test("a pasted challenge opens at its start, and is shared with its goals after a reload", async (t) => {
+  // The dialog *Embed in a page* has a preview.
   const { page } = await openCluster(t, { query: QUERY, policy: { "frame-src": "'self'" } });
   assert.equal(await paste(page, "main", "Some text"), false);
   assert.equal(await paste(page, "#command", CHALLENGE), false);
