@@ -104,7 +104,7 @@ fn reason(event: &NotificationKind) -> Option<String> {
 fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
     if let Some(Obstacle::TooFewCopies { index, stored_on, majority }) = answer.obstacle {
         return t!(
-            "Entry {index} is on the disks of {servers}. The leader commits it only when {majority} servers have it.",
+            "Entry {index} is saved on {servers}. The leader commits it only when {majority} servers have it.",
             index,
             servers = server_list(stored_on),
             majority

@@ -5,7 +5,7 @@ use crate::panels::scripts::{JOINED, failed_at, failure};
 use raftglass_script::script::{Doubt, Failure, Key};
 
 pub const STORYBOARD: Label = label!("Storyboard");
-pub const ABOUT: Label = label!("All steps on one page: check the answer key, or print a handout.");
+pub const ABOUT: Label = label!("The storyboard shows all steps, with the answer key or as a handout.");
 /// Search terms for the palette.
 pub const SYNONYMS: Label = label!("handout print answer key");
 pub const WITH_KEY: Label = label!("With the answer key");

@@ -73,11 +73,16 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
             }
             <p class="hint said" role="status">{ status }</p>
             <h3>{ text::FILE }</h3>
-            <p class="hint">{ if share.task.is_some() { web_page::WITH_TASK } else { web_page::WITH_RUN } }</p>
+            <p class="hint">
+                { if share.task.is_some() { web_page::WITH_TASK } else { web_page::WITH_RUN } }
+                if share.has_storyboard {
+                    { " " }{ storyboard::ABOUT }
+                }
+            </p>
             <div class="share-file">
                 { Button { class: page_class, ..Button::new(web_page::SAVE, ShareMsg::SavePage.into()) }.view(on) }
                 if share.has_storyboard {
-                    { button(storyboard::STORYBOARD, storyboard::ABOUT, Msg::Dialog(Some(Dialog::Storyboard))) }
+                    { Button::new(storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))).view(on) }
                 }
                 if !single_file::is_active() {
                     { button(web_page::DOWNLOAD_APP, web_page::DOWNLOAD_APP_ABOUT, ShareMsg::SaveApp.into()) }
