@@ -33,6 +33,8 @@ test("an entry's quorum is shown on all logs, on the ring and in the inspector",
     await cluster.propose("set y 6");
     await cluster.until((view) => view.servers.every(({ id, commitIndex }) => id === follower || commitIndex >= 3), "index 3");
     await cluster.stop();
+    // The tally of the commit takes the place of the count, until the sentence is about something else.
+    await cluster.act(follower, `Crash ${follower}`);
     await entry(leader, 3).hover();
     await page.getByText("3: on 4 of 5 disks").waitFor();
     await cluster.view();

@@ -10,7 +10,7 @@
   const OTHER_CONTENT = ["lesson", "challenge", "practice", "rules", "write", "learn", "script", "script-url", "servers", "seed"];
 
   const root = document.documentElement;
-  /** Whether the page comes from `srcdoc` or a blob, as in the preview of a file store. Such a URL takes no parameters. */
+  /** Whether the page is an inline frame's text or a blob, as in the preview of a file store. Its URL takes no parameters. */
   const hasFixedUrl = ["about:", "blob:"].includes(location.protocol);
   /** @type {import("./pack.js").Content & { id?: string }} */
   const content = JSON.parse(document.getElementById("page-content")?.textContent ?? "{}");
