@@ -182,7 +182,8 @@ test("nothing of the site turns text into markup or code, or names another host"
 
   const built = (await readdir(DIST)).filter((file) => /\.(js|html|css)$/.test(file));
   for (const file of built) {
-    const text = await readFile(join(DIST, file), "utf8");
+    // The single file has the site's licence texts inside, which name their publishers.
+    const text = (await readFile(join(DIST, file), "utf8")).replace(/<script type="text\/plain" data-file="LICENSE.*?<\/script>/gs, "");
     assert.doesNotMatch(text, /\beval\(|new Function|\bFunction\("/, file);
     const hosts = [...text.matchAll(/\b(?:https?|wss?):\/\/([\w.-]+)/g)].map(([, host]) => host).filter((host) => host !== "www.w3.org");
     assert.deepEqual(hosts, [], file);
