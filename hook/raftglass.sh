@@ -31,17 +31,53 @@ put() {
 	replace "$1"
 }
 
-for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft/config.go shard*/config.go; do
-	if [ -f "$f" ] && grep -q '// raftglass$' "$f"; then
-		grep -v '// raftglass$' "$f" >"$f.raftglass"
+# remove: deletes the hook's lines and files. gofmt moves the first statement of one line into three lines without a marker.
+remove() {
+	marker='// raftglass[[:space:]]*$'
+	for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft/config.go shard*/config.go; do
+		grep -qs "$marker" "$f" || continue
+		awk '
+			!/\/\/ raftglass[ \t\r]*$/ { kept[++n] = $0; next }
+			kept[n - 2] ~ /if i == 0 \{/ && kept[n - 1] ~ /labrpc\.GlassNewGroup\(0\)/ { n -= 3 }
+			END { for (i = 1; i <= n; i++) print kept[i] }
+		' "$f" >"$f.raftglass"
 		replace "$f"
-	fi
-done
-rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go
+	done
+	rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go
+}
+
+# refuse REASON: ends an undo that would break the lab.
+refuse() {
+	echo "Nothing was changed, because $1 Correct the lines above, and run this command again." >&2
+	exit 1
+}
+
+# verify: removes the hook from a copy of the lab. Sets "compiled" to the packages that compile before and after.
+verify() {
+	copy=$(mktemp -d)
+	trap 'rm -rf "$copy"' EXIT
+	find -L . -type f \( -name '*.go' -o -name go.mod -o -name go.sum \) | tar -chf - -T - | tar -xf - -C "$copy"
+	lab=$PWD compiled=
+	cd "$copy"
+	for d in labrpc raft* tester* kvraft* shard*; do
+		if GOPROXY=off go build "./$d" >/dev/null 2>&1; then compiled="$compiled $d"; fi
+	done
+	remove
+	! grep -rE --exclude='raftglass*.go' '^[^/]*(labrpc\.Glass[A-Za-z]*|glass(Handle|Reach|Watch[A-Za-z]*))\(' . >&2 || refuse "these calls of the hook would stay."
+	for d in $compiled; do
+		GOPROXY=off go build "./$d" || refuse "$d would no longer compile."
+	done
+	cd "$lab"
+}
+
 if [ "${2:-all}" = undo ]; then
-	echo "Taken out. The lab is as it was."
+	verify
+	remove
+	echo "Taken out. No call of the hook is left."
+	if [ -n "$compiled" ]; then echo "Compiled without it:$compiled."; else echo "The lab was not compiled: run its tests before you submit it."; fi
 	exit 0
 fi
+remove
 
 cp "$here/raftglass.go" "$here/raftglass_hang.go" labrpc/
 put labrpc/labrpc.go before 'function\.Call\(' 'defer glassHandle(svc.rcvr, req, args, replyv)()'

@@ -147,3 +147,82 @@ fn hook_installs_and_uninstalls() {
     assert!(!added.iter().any(|file| lab.join(file).exists()));
     fs::remove_dir_all(lab).expect("a folder that can go");
 }
+
+/// A tester of lab 5 until 2024, before which the installer inserts a line with two statements.
+const SHARD_TESTER: (&str, &str) = (
+    "shardkv/config.go",
+    "package shardkv\n\nfunc (cfg *config) start(i int) {\n\tif i == 0 {\n\t\tcfg.reset()\n\t}\n\tcfg.servers[i] = shardctrler.StartServer(ends, i, p)\n}\n",
+);
+
+fn edit(file: &Path, change: impl Fn(&str) -> String) {
+    fs::write(file, change(&fs::read_to_string(file).expect("a file"))).expect("a file");
+}
+
+/// Runs `undo`, checks that it fails and keeps the hook, and returns its message.
+fn refused_undo(lab: &Path) -> String {
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("hook/raftglass.sh");
+    let output = Command::new("sh").arg(script).arg(lab).arg("undo").output().expect("a shell");
+    assert_eq!((output.status.code(), output.stdout.as_slice()), (Some(1), &[][..]), "{output:?}");
+    assert!(lab.join("labrpc/raftglass.go").exists());
+    String::from_utf8(output.stderr).expect("text")
+}
+
+#[test]
+fn undo_removes_lines_that_were_formatted_or_got_other_endings() {
+    for ending in ["\n", "\r\n"] {
+        let files = [&LAB[..], &[SHARD_TESTER]].concat();
+        let lab = write_lab("formatted", &files);
+        run_installer(&lab, &[]);
+        edit(&lab.join(SHARD_TESTER.0), |text| {
+            let line = "if i == 0 { labrpc.GlassNewGroup(0) }; ";
+            assert!(text.contains(line), "{text}");
+            // As gofmt writes it.
+            text.replace(line, "if i == 0 {\n\t\tlabrpc.GlassNewGroup(0)\n\t}\n\t")
+        });
+        files.iter().for_each(|(file, _)| edit(&lab.join(file), |text| text.replace('\n', ending)));
+        run_installer(&lab, &["undo"]);
+        for (file, text) in files {
+            assert_eq!(fs::read_to_string(lab.join(file)).expect("a file"), text.replace('\n', ending));
+        }
+        fs::remove_dir_all(lab).expect("a folder");
+    }
+}
+
+#[test]
+fn undo_changes_nothing_if_a_call_has_lost_its_marker() {
+    let lab = write_lab("unmarked", &LAB);
+    run_installer(&lab, &[]);
+    edit(&lab.join("raft/config.go"), |text| text.replace("cfg.saved[i]) // raftglass", "cfg.saved[i])"));
+    let read = || LAB.map(|(file, _)| fs::read_to_string(lab.join(file)).expect("a file"));
+    let before = read();
+    let message = refused_undo(&lab);
+    assert!(message.contains("raft/config.go") && message.contains("labrpc.GlassStart("), "{message}");
+    assert_eq!(read(), before);
+    fs::remove_dir_all(lab).expect("a folder");
+}
+
+#[test]
+fn undo_compiles_the_lab_or_says_that_it_has_not() {
+    let user = "package raft\n\nimport \"lab/labrpc\" // raftglass\n\nvar End labrpc.End\n";
+    let lab = write_lab(
+        "compiled",
+        &[
+            ("go.mod", "module lab\n"),
+            ("labrpc/labrpc.go", "package labrpc\n\ntype End struct{}\n"),
+            ("labrpc/raftglass.go", "package labrpc\n"),
+            ("raft/persister.go", user),
+        ],
+    );
+    let has_go = Command::new("go").arg("version").output().is_ok();
+    if has_go {
+        let message = refused_undo(&lab);
+        assert!(message.contains("raft/persister.go") && message.contains("undefined: labrpc"), "{message}");
+    }
+    edit(&lab.join("raft/persister.go"), |text| {
+        text.replace("var End labrpc.End", "var _ labrpc.End // raftglass")
+    });
+    let output = run_installer(&lab, &["undo"]);
+    assert_eq!(output.contains("Compiled without it: labrpc raft."), has_go, "{output}");
+    assert_eq!(output.contains("not compiled"), !has_go, "{output}");
+    fs::remove_dir_all(lab).expect("a folder");
+}
