@@ -48,7 +48,7 @@ remove() {
 
 # refuse REASON: ends an undo that would break the lab.
 refuse() {
-	echo "Nothing was changed, because $1 Correct the lines above, and run this command again." >&2
+	echo "Nothing was changed, because $1 Correct what is reported above, and run this command again." >&2
 	exit 1
 }
 
@@ -63,7 +63,10 @@ verify() {
 		if GOPROXY=off go build "./$d" >/dev/null 2>&1; then compiled="$compiled $d"; fi
 	done
 	remove
-	! grep -rE --exclude='raftglass*.go' '^[^/]*(labrpc\.Glass[A-Za-z]*|glass(Handle|Reach|Watch[A-Za-z]*))\(' . >&2 || refuse "these calls of the hook would stay."
+	status=0
+	grep -rE --exclude='raftglass*.go' '^[^/]*(labrpc\.Glass[A-Za-z]*|glass(Handle|Reach|Watch[A-Za-z]*))\(' . >&2 || status=$?
+	[ "$status" -ne 0 ] || refuse "these calls of the hook would stay."
+	[ "$status" -eq 1 ] && [ -f labrpc/labrpc.go ] || refuse "the lab could not be searched for calls of the hook."
 	for d in $compiled; do
 		GOPROXY=off go build "./$d" || refuse "$d would no longer compile."
 	done

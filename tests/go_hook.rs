@@ -226,3 +226,21 @@ fn undo_compiles_the_lab_or_says_that_it_has_not() {
     assert_eq!(output.contains("not compiled"), !has_go, "{output}");
     fs::remove_dir_all(lab).expect("a folder");
 }
+
+#[cfg(unix)]
+#[test]
+fn undo_changes_nothing_if_it_cannot_search_the_lab() {
+    use std::os::unix::fs::PermissionsExt as _;
+
+    let lab = write_lab("unsearched", &[&LAB[..], &[("bin/grep", "#!/bin/sh\nexit 2\n")]].concat());
+    run_installer(&lab, &[]);
+    fs::set_permissions(lab.join("bin/grep"), fs::Permissions::from_mode(0o755)).expect("a file");
+    let path = format!("{}:{}", lab.join("bin").display(), env::var("PATH").expect("a path"));
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("hook/raftglass.sh");
+    let output = Command::new("sh").arg(script).arg(&lab).arg("undo").env("PATH", path).output();
+    let output = output.expect("a shell");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("could not be searched"), "{output:?}");
+    assert_eq!(output.status.code(), Some(1));
+    assert!(lab.join("labrpc/raftglass.go").exists());
+    fs::remove_dir_all(lab).expect("a folder");
+}
