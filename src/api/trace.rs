@@ -213,7 +213,8 @@ pub struct ReplyView {
     pub lost: Option<&'static str>,
     /// Term of the reply, or `None` if this line has no reply.
     pub term: Option<u64>,
-    /// The reply's `voteGranted` or `success` field, or `None` if this line has no reply.
+    /// The reply's `voteGranted` or `success` field, or `None` if this line has no reply. For a snapshot, whether
+    /// the reply has no later term.
     pub agreed: Option<bool>,
 }
 
@@ -398,7 +399,7 @@ impl ReplyView {
         ReplyView {
             lost,
             term: reply.map(|reply| number(reply.term.0)),
-            agreed: reply.map(|reply| reply.agreed),
+            agreed: reply.map(|reply| reply.agreed || call.is_delivered_snapshot()),
         }
     }
 }

@@ -118,12 +118,12 @@ fn report_test(
         let line = line.map_or_else(String::new, |line| format!(":{line}"));
         print_verdict(Some(&format!("{name}{line}")), label, &format!("{prefix}{text}"), host);
     };
+    if let Some(ending) = text::ending(trace, test, judgement) {
+        print(None, if test.unfinished { "unfinished" } else { "failed" }, &ending);
+    }
     let (lasting, passing): (Vec<_>, Vec<_>) = test.judged_hangs().partition(|(_, is_lasting)| *is_lasting);
     for (hang, _) in lasting {
         print(Some(hang.line), "hangs", &text::judged_hang(trace, hang, true));
-    }
-    if let Some(ending) = text::ending(test, judgement) {
-        print(None, if test.unfinished { "unfinished" } else { "failed" }, &ending);
     }
     for (event, fault) in judgement.faults() {
         let Sentence { sentence, section } = text::fault(trace, fault);
@@ -149,6 +149,9 @@ fn report_test(
     }
     for hint in text::hints(trace, test, judgement) {
         print(None, "hint", &hint);
+    }
+    if test.may_fail_in_service(judgement) {
+        print(None, "hint", &text::service_lessons());
     }
 }
 

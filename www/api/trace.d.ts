@@ -83,7 +83,7 @@ export interface TraceFault {
 export interface TraceReply {
   lost: "request" | "reply" | null;
   term: number | null;
-  /** voteGranted or success. */
+  /** voteGranted or success. For a snapshot, whether the reply has no later term. */
   agreed: boolean | null;
 }
 

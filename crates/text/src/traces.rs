@@ -12,18 +12,20 @@ mod line_times;
 mod outcomes;
 pub mod player;
 mod rule_violations;
+mod snapshots;
 mod unsaved_state;
 
 pub use code_hints::place_in_code;
 pub use contradictions::{cause, loss};
 pub use coverage::{ok_verdict, skip_reason, unchecked};
-pub use failure_hints::{OTHER_REASONS, hints, why_failed};
+pub use failure_hints::{OTHER_REASONS, SERVICE_LESSONS, hints, service_lessons, why_failed};
 pub use findings::fault;
 pub use hangs::{hang, hang_in, judged_hang};
 pub use inconclusive::not_judged;
 pub use line_times::with_times;
 pub use outcomes::{
-    HARMLESS, HARMLESS_STEP, OUTDATED_TERM, ending, harmless_in_tests, outcome_label, overview, read_up_to,
+    HARMLESS, HARMLESS_STEP, OUTDATED_TERM, ending, failure_message, harmless_in_tests, outcome_label,
+    overview, read_up_to,
 };
 pub use rule_violations::fault_here;
 use rule_violations::short_command;
@@ -269,6 +271,7 @@ pub fn unsure(replies: usize) -> String {
 fn outcome(call: &Call) -> Label {
     let is_vote = matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }));
     match call.outcome {
+        _ if call.is_delivered_snapshot() => label!("delivered"),
         Outcome::Handled { reply, .. } => match (is_vote, reply.agreed) {
             (true, true) => label!("granted"),
             (true, false) => label!("refused"),

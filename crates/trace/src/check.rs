@@ -27,8 +27,10 @@ mod known_commit;
 mod leader_logs;
 mod leaders;
 mod liveness;
+mod lost_terms;
 mod persistence;
 pub(crate) mod replies;
+mod snapshots;
 pub(crate) mod test_outcome;
 
 use crate::cooperative_yield::{Pause, block_on};
@@ -183,10 +185,14 @@ impl Test {
             coverage.skip(Check::Applies, SkipReason::NoApplies);
         }
         judgement.add_faults(applies::conflicting_commands(self));
-        judgement.add_faults(applies::old_snapshots(self));
+        judgement.add_faults(snapshots::wrong_bytes::check(self));
+        judgement.add_faults(snapshots::old_snapshots::check(self, &mut coverage));
+        judgement.add_faults(snapshots::not_installed::check(facts));
         judgement.add_faults(applies::premature_applies(facts, &known_commit, &mut coverage));
         judgement.add_faults(apply_order::check(facts, &mut coverage));
         let disks = Disks::new(self);
+        judgement.add_faults(lost_terms::check(facts, &disks));
+        judgement.add_faults(snapshots::unsaved::check(self, &disks));
         if save_before_reply::persists(self, &disks) {
             judgement.add_faults(saved_state::check(facts, &disks, &mut coverage));
             judgement.add_faults(save_before_reply::check(facts, &disks, &mut coverage));

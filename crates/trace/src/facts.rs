@@ -318,8 +318,9 @@ fn starts_fresh(test: &Test, members: ServerSet) -> bool {
     if !test.told.is_empty() {
         return has_starts;
     }
-    let Some((_, call, Message { term, body, .. })) = test.messages().min_by_key(|(_, call, _)| call.sent)
-    else {
+    // A request of term 0 may have no arguments at all.
+    let requests = test.messages().filter(|(.., message)| message.term > Term::ZERO);
+    let Some((_, call, Message { term, body, .. })) = requests.min_by_key(|(_, call, _)| call.sent) else {
         return has_starts;
     };
     let (last, is_vote_request) = match body {

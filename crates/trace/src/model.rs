@@ -2,19 +2,26 @@
 
 mod coverage;
 mod event;
+mod event_details;
+mod failure;
 mod fields;
 mod hint;
 mod server_state;
+mod snapshot_fault;
 mod trace;
 mod verdict;
 
 pub use coverage::{Check, Coverage, SkipReason, Unchecked};
 pub use event::{Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Step, Waiting};
 pub(crate) use event::{MAX_FIRST_REQUEST_DELAY, earliest_times, last_entry_id};
+pub use event_details::EventDetails;
+pub(crate) use event_details::Snapshot;
+pub use failure::FailureMessage;
 pub(crate) use fields::FieldMeaning;
 pub use fields::{FieldForm, GuessedField, UnclearField};
 pub use hint::{Hint, Pace};
 pub(crate) use server_state::SavedList;
 pub use server_state::{Condition, SavedState, ServerState};
+pub use snapshot_fault::SnapshotFault;
 pub use trace::{Skipped, Test, Trace, Unread};
 pub use verdict::{DependentStep, Earlier, Fault, FaultPlace, Judgement, Loss, LossKind, Verdict};

@@ -2,8 +2,11 @@
 
 mod calls;
 mod etcd;
+mod event_details;
+mod failure_messages;
 mod hangs;
 pub(crate) mod maelstrom_logs;
+mod placeholders;
 mod recent_entries;
 mod run_state;
 mod saved_state;
@@ -25,7 +28,10 @@ use crate::split::groups::Groups;
 use crate::split::runs::RunFilter;
 use crate::split::test_endings::mark_missing_ends;
 use calls::{CallParser, command};
+use event_details::{DetailLines, records};
+use failure_messages::parse_failure;
 use hangs::parse_hang;
+use placeholders::remove_placeholders;
 use run_state::Run;
 use saved_state::SavedStates;
 use skipped::resembles_trace_line;
@@ -213,6 +219,7 @@ struct Reader {
     runs: RunFilter,
     groups: Groups,
     saved: SavedStates,
+    details: DetailLines,
     /// State of the run of the latest line.
     run: Run,
     /// Number of that run.
@@ -223,7 +230,7 @@ struct Reader {
     run_starts: Vec<usize>,
     /// Numbers of the torn lines.
     torn_lines: Vec<usize>,
-    /// Numbers of the lines that show a snapshot, or start a server whose snapshots are not recorded.
+    /// Numbers of the lines that apply a snapshot, or start a server whose snapshots are not recorded.
     snapshot_lines: BTreeSet<usize>,
 }
 
@@ -329,6 +336,7 @@ impl Reader {
         }
         let call_times = self.clock.call_times(object, time);
         let call = self.parser.parse_call(object, line, call_times)?;
+        self.details.add(object, line);
         self.run.splitter.add(Event { line, time: call_times.start, what: EventKind::Call(Box::new(call)) });
         Some(())
     }
@@ -351,6 +359,12 @@ impl Reader {
                 self.run.splitter.end(time, object.get("failed").and_then(Json::as_bool));
                 return Some(());
             }
+            "fail" | "panic" => {
+                let server = object.get("at").and_then(|name| self.parser.ids.known_server(name));
+                self.run.failure_messages.push(parse_failure(object, line, time, server)?);
+                return Some(());
+            }
+            "snapshot" => return self.details.add_taken(object, line),
             _ => {}
         }
         let server = self.parser.ids.server_id(object.get("at")?)?;
@@ -358,16 +372,10 @@ impl Reader {
             self.run.splitter.hang(parse_hang(object, line, time, server)?, time);
             return Some(());
         }
-        let records = |fact| {
-            object
-                .get("records")
-                .is_some_and(|all| all.items().iter().any(|item| item.as_str() == Some(fact)))
-        };
         if event == "start" {
-            self.groups.are_recorded = records("groups");
+            self.groups.are_recorded = records(object, "groups");
         }
-        let has_snapshot = object.get("snapshot").is_some_and(|bytes| bytes.as_u64() != Some(0));
-        if has_snapshot || event == "apply-snapshot" || event == "start" && !records("snapshots") {
+        if event == "apply-snapshot" || event == "start" && !records(object, "snapshots") {
             self.snapshot_lines.insert(line);
         }
         let kind = match event {
@@ -386,6 +394,7 @@ impl Reader {
         };
         let event = Event { line, time, what: kind };
         self.saved.add(&event, object);
+        self.details.add(object, line);
         self.run.splitter.add(event);
         Some(())
     }
@@ -415,6 +424,8 @@ impl Reader {
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
             self.saved.assign(test);
+            self.details.assign(test);
+            remove_placeholders(test);
             test.guessed.clone_from(&guessed);
             test.shares_commit_index = self.parser.shares_commit_index;
             test.has_too_many_servers = self.trace.has_too_many_servers;
@@ -424,9 +435,9 @@ impl Reader {
                 .take()
                 .or_else(|| unjudgeable_reason(test, &self.trace.unknown, &self.trace.ambiguous))
                 .or(mixed);
-            let has_starts = test.has_starts();
-            test.rules_out_snapshots =
-                has_starts && !test.events.iter().any(|event| self.snapshot_lines.contains(&event.line));
+            test.rules_out_snapshots = test.has_starts()
+                && !self.details.show_snapshot(test)
+                && !test.events.iter().any(|event| self.snapshot_lines.contains(&event.line));
         }
         self.trace
     }

@@ -102,7 +102,7 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
             }
         }
         Fault::NotSaved { entry: Some(_), .. } => "saved-too-late",
-        Fault::NotSaved { .. } | Fault::SecondVote { .. } => "forgotten-vote",
+        Fault::NotSaved { .. } | Fault::SecondVote { .. } | Fault::LostTerm { .. } => "forgotten-vote",
         Fault::UnsavedState {
             step: DependentStep::Accept(_) | DependentStep::Commit(_) | DependentStep::Apply(_),
             ..
@@ -123,7 +123,7 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
 pub fn rule_lesson(test: &Test, judgement: &Judgement) -> Option<&'static Lesson> {
     let (event, fault) = judgement.fault()?;
     Lesson::named(match (fault, fault.loss().map(|loss| loss.kind)) {
-        (_, Some(LossKind::Restart)) => "saved-too-late",
+        (_, Some(LossKind::Restart | LossKind::Overwrite)) => "saved-too-late",
         (_, Some(LossKind::AppendEntries)) => "late-message",
         (Fault::Answer { why: Some(Decision::RefuseStaleTerm { .. }), .. }, _) => "minority-leader",
         (Fault::NotElected { .. }, _) if old_vote(test, judgement).is_none() => "first-election",

@@ -3,7 +3,9 @@
 use super::line_of;
 use raftglass_exam::JsonObject;
 use raftglass_text::{Sentence, traces as text};
-use raftglass_trace::{Check, Coverage, Fault, Hang, Judgement, Skipped, Test, Trace, Unchecked};
+use raftglass_trace::{
+    Check, Coverage, FailureMessage, Fault, Hang, Judgement, Skipped, Test, Trace, Unchecked,
+};
 
 /// Formats the results of all tests in a trace.
 pub(super) fn format(trace: &Trace, judged: &[(&Test, Judgement)]) -> JsonObject {
@@ -33,6 +35,9 @@ fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject 
         at(hang.line).with("text", text::judged_hang(trace, hang, lasting)).with("lasting", lasting)
     };
     let hangs: Vec<_> = test.judged_hangs().map(hang).collect();
+    let message =
+        |message: &FailureMessage| at(message.line).with("text", text::failure_message(trace, message));
+    let messages: Vec<_> = test.failure_messages.iter().map(message).collect();
     let cause = text::cause(trace, test, judgement).map(|(line, text)| at(line).with("text", text));
     JsonObject::default()
         .with("name", &test.name)
@@ -47,6 +52,7 @@ fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject 
         .with("outcome", test.outcome(judgement).name())
         .with("failed", test.failed)
         .with("unfinished", test.unfinished)
+        .with_some("messages", (!messages.is_empty()).then_some(messages))
         .with("hints", text::hints(trace, test, judgement))
         .with_list("checks", Check::ALL.iter().map(|check| format_check(*check, &judgement.coverage)))
 }

@@ -1,6 +1,7 @@
 //! Hints on where in a program to look for the cause of an error.
 
 use super::contradictions::only_named_entry;
+use super::snapshots;
 use crate::Label;
 use raftglass_raft::{Body, Message};
 use raftglass_trace::{DependentStep, Event, Fault, FaultPlace, LossKind, Request};
@@ -12,7 +13,9 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         matches!(&call.request, Request::Message(Message { body: Body::RequestVote { .. }, .. }))
     });
     match fault.loss().map(|loss| loss.kind) {
-        Some(LossKind::Restart) => return label!("where your server restores its log after a restart"),
+        Some(LossKind::Restart | LossKind::Overwrite) => {
+            return label!("where your server restores its log after a restart");
+        }
         Some(LossKind::AppendEntries) => return label!("in your AppendEntries handler"),
         Some(LossKind::Snapshot) => return label!("in your InstallSnapshot handler"),
         None => {}
@@ -28,6 +31,8 @@ pub fn place_in_code(event: &Event, fault: &Fault) -> Label {
         (Fault::UnsavedState { step: DependentStep::Commit(_) | DependentStep::Apply(_), .. }, _) => {
             label!("where your leader appends an entry")
         }
+        (Fault::LostTerm { .. }, _) => label!("where your server saves and restores its term"),
+        (Fault::Snapshot { mistake, .. }, _) => snapshots::place_in_code(*mistake),
         (Fault::NotCommitted { .. }, _) => label!("where your leader advances commitIndex"),
         (_, FaultPlace::Reply) if is_vote => label!("in your RequestVote handler"),
         (_, FaultPlace::Reply) => label!("in your AppendEntries handler"),

@@ -23,6 +23,12 @@ pub fn loss(trace: &Trace, fault: &Fault) -> Option<(usize, String)> {
             server,
             line
         ),
+        LossKind::Overwrite => t!(
+            "{server} probably lost the entry with its save in line {line}, which overwrites the state that it restarted \
+             with. A server must restore its state before its first save.",
+            server,
+            line
+        ),
         LossKind::AppendEntries => t!(
             "{server} probably deleted the entry at the AppendEntries in line {line}, which ends before it. A follower \
              deletes entries only if they conflict with new ones.",

@@ -6,6 +6,10 @@ use raftglass_trace::{Check, Judgement, SkipReason, Test, Unchecked};
 
 /// Returns the verdict on a test without harmful errors, with what was not checked.
 pub fn ok_verdict(test: &Test, judgement: &Judgement) -> String {
+    if test.passed_without_messages() {
+        return t!("the test passed without any message between the servers, so nothing was checked")
+            .to_owned();
+    }
     let verdict = passed(test, judgement);
     match unchecked(judgement) {
         Some(unchecked) => t!("{verdict}. {unchecked}", verdict, unchecked),
@@ -57,7 +61,8 @@ pub fn skip_reason(item: &Unchecked) -> String {
         SkipReason::TornLine => t!("a line is unreadable"),
         SkipReason::Truncated | SkipReason::TooManyServers => t!("the trace exceeds a limit"),
         SkipReason::UncertainState => t!("a server's state is uncertain"),
-        SkipReason::Snapshot => t!("snapshots are not followed"),
+        SkipReason::Snapshot => t!("a snapshot may be involved"),
+        SkipReason::Restart => t!("a restarted server may have kept what it applied"),
         SkipReason::NoEntries => t!("entries are not recorded"),
         SkipReason::NoSaves => t!("no save is recorded"),
         SkipReason::NoSavedState => t!("what is saved is not recorded"),

@@ -12,7 +12,7 @@ pub const OPEN_EXAMPLE: Label = label!("Open an example");
 pub const OPEN_TRACE: Label = label!("Open a trace…");
 pub const RECORD: Label = label!("Record a trace of your lab");
 pub const RECORD_ABOUT: Label = label!(
-    "Run these commands in the folder that contains 6.5840. The second one adds a hook to the lab's tester, not to your code, \
+    "Run these commands in the folder that contains 6.5840. The second one adds a removable hook to the lab, \
      and prints the third one as your lab needs it."
 );
 pub const THEN_OPEN: Label = label!(

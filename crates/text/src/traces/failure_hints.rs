@@ -1,25 +1,50 @@
 //! Hints at mistakes that a trace suggests, although none of its steps is wrong.
 
-use super::hangs;
+use super::{failure_message, hangs};
 use crate::common::servers::server_list;
 use crate::common::units::grouped;
 use crate::{Label, Numbering};
 use raftglass_trace::{Hint, Judgement, Test, TestOutcome, Trace};
 
-pub const OTHER_REASONS: Label = label!(
-    "No message shows why this test failed. Look for a deadlock, a data race (go test -race) or an election timeout that is too \
-     long."
+/// The answer for a test that did not pass, if no fault and no hint bears on that.
+pub const OTHER_REASONS: Label = label!("The trace does not show why this test did not pass.");
+const NOT_EXAMINED: Label = label!(
+    "Not examined: the tester's limits on time, messages and sizes, and anything in a server that its messages, saves and \
+     applies do not reveal."
 );
+const SERVICE_NOT_EXAMINED: Label =
+    label!("The checks found no error in your Raft. Clients and the service were not examined.");
 
-/// Describes the hints for a test. A failed test without any gets [`OTHER_REASONS`], unless a reply may
-/// explain it.
+/// The names of the lessons on retries and on reads.
+pub const SERVICE_LESSONS: [&str; 2] = ["counted-twice", "old-read"];
+
+/// Tells a user of the CLI how to open the [`SERVICE_LESSONS`].
+pub fn service_lessons() -> String {
+    let [retries, reads] = SERVICE_LESSONS;
+    t!(
+        "Two lessons show the usual mistakes in a service. Run “raftglass serve”, and open /?lesson={retries} for retries \
+         and /?lesson={reads} for reads.",
+        retries,
+        reads
+    )
+}
+
+/// Describes the hints for a test. One that did not pass gets [`OTHER_REASONS`] if nothing bears on that, and what was
+/// not examined.
 pub fn hints(trace: &Trace, test: &Test, judgement: &Judgement) -> Vec<String> {
     let hints = test.hints(judgement);
-    let is_unexplained =
-        test.outcome(judgement) == TestOutcome::Failed && hints.is_empty() && test.hangs.is_empty();
-    if is_unexplained && !test.is_inconclusive(judgement) && test.suspect_reply(judgement).is_none() {
-        return vec![OTHER_REASONS.to_string()];
-    }
+    let is_unexplained = matches!(test.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished)
+        && hints.is_empty()
+        && test.suspect_reply(judgement).is_none()
+        && !test.failure_messages.iter().any(|message| message.is_panic);
+    let unexamined = match test.may_fail_in_service(judgement) {
+        true => Some(SERVICE_NOT_EXAMINED),
+        false => is_unexplained.then_some(NOT_EXAMINED),
+    };
+    let answer = is_unexplained.then_some(OTHER_REASONS).into_iter().chain(unexamined);
+    let answer = answer.map(|label| label.to_string()).reduce(|first, second| [first, second].join(" "));
+    // A server's process can panic without failing the test.
+    let panics = test.failure_messages.iter().filter(|_| test.failed == Some(false));
     let describe = |found: &Hint| match (hint(trace, found), found.stale_line()) {
         (hint, Some(line)) => t!(
             "{hint} The likely reason is that replies with an outdated term, as in line {line}, are ignored.",
@@ -28,7 +53,11 @@ pub fn hints(trace: &Trace, test: &Test, judgement: &Judgement) -> Vec<String> {
         ),
         (hint, None) => hint,
     };
-    hints.iter().map(describe).collect()
+    panics
+        .map(|panic| failure_message(trace, panic))
+        .chain(hints.iter().map(describe))
+        .chain(answer)
+        .collect()
 }
 
 /// Returns the [`hints`] for a test as one paragraph, or `None` if there are none.
@@ -38,10 +67,7 @@ pub fn why_failed(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
 
 fn hint(trace: &Trace, hint: &Hint) -> String {
     match *hint {
-        Hint::Silent => t!(
-            "The servers stopped sending messages after they started. Look for a lock that is never released, for example by Start, and check the election timer."
-        )
-        .to_owned(),
+        Hint::Silent => t!("The servers fell silent after they started: none of them replied to a request.").to_owned(),
         Hint::NoEntries => t!("No leader sent an entry. Check that Start appends the command.").to_owned(),
         Hint::NeverApplied { index, servers } => trace.rename(&t!(
             "Entry {index} is committed, as known to {servers}, but no server applies it. Check that committed \
@@ -79,6 +105,31 @@ fn hint(trace: &Trace, hint: &Hint) -> String {
             term,
             line,
             millis = grouped(silence / 1_000)
+        ),
+        Hint::SaveWithoutSnapshot { server, lines: [with, without, restart] } => t!(
+            "The save of {server} in line {without} lacks the snapshot of line {with}, and {server} restarts in line {restart}. \
+             Save(state, nil) erases a snapshot, whereas SaveRaftState, in labs until 2022, keeps it. To be sure, record \
+             the trace with the current hook.",
+            server = trace.name_of(server), without, with, restart
+        ),
+        Hint::CrashedProcessApplies { server, line } => t!(
+            "The apply in line {line} is from a process of {server} that had been killed and replaced. Check that a killed \
+             server stops sending on applyCh.",
+            line, server = trace.name_of(server)
+        ),
+        Hint::AppliesBeforeSnapshot { server, index, snapshot, lines: (restart, line) } => t!(
+            "{server} restarted in line {restart} with a snapshot up to index {snapshot}, but applied index {index} in line \
+             {line}. Check that lastApplied restarts from the snapshot.",
+            server = trace.name_of(server), restart, snapshot, index, line
+        ),
+        Hint::NoLeader { duration, elections } => t!(
+            "No server acted as leader in the last {millis} ms. Elections in that time: {elections}.",
+            millis = grouped(duration / 1_000), elections
+        ),
+        Hint::Behind { server, applied, highest, line } => t!(
+            "{server} still got requests in line {line}, but its applies had stopped at index {applied}, while another \
+             server had reached index {highest}.",
+            server = trace.name_of(server), line, applied, highest
         ),
         Hint::Paced(pace) => hangs::pace(trace, &pace),
     }

@@ -2,8 +2,13 @@
 
 use super::{NOT_JUDGED, NOT_WRONG, WRONG, nothing_wrong, result, summary, unchecked, unsure};
 use crate::Label;
-use crate::common::units::grouped;
-use raftglass_trace::{Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome};
+use crate::common::units::{grouped, truncated};
+use raftglass_trace::{
+    FailureMessage, Judgement, MAX_EXPANDED_BYTES, MAX_TRACE_BYTES, MAX_TRACE_LINES, Test, TestOutcome, Trace,
+};
+
+/// Length to which a failure message is shortened.
+const MAX_MESSAGE_CHARS: usize = 300;
 
 /// Follows the description of a harmless fault.
 pub const HARMLESS: Label = label!("This causes no other errors.");
@@ -62,9 +67,24 @@ pub fn overview(outcomes: &[TestOutcome]) -> String {
     }
 }
 
-/// States that a test failed or did not end and, if its trace does not explain that, what was checked. Returns
-/// `None` for any other test.
-pub fn ending(test: &Test, judgement: &Judgement) -> Option<String> {
+/// Quotes a failure message of the tester or a panic, with its source location.
+pub fn failure_message(trace: &Trace, message: &FailureMessage) -> String {
+    let text = truncated(&message.text, MAX_MESSAGE_CHARS);
+    let place =
+        [message.location.clone(), message.code.as_ref().map(|code| truncated(code, MAX_MESSAGE_CHARS))];
+    let place = place.into_iter().flatten().collect::<Vec<_>>().join(": ");
+    let quote =
+        if place.is_empty() { format!("“{text}”") } else { t!("“{text}” ({place})", text, place) };
+    match (message.is_panic, message.server) {
+        (false, _) => t!("The tester says {quote}.", quote),
+        (true, None) => t!("The program stopped with {quote}.", quote),
+        (true, Some(server)) => t!("{server} stopped with {quote}.", server = trace.name_of(server), quote),
+    }
+}
+
+/// States that a test failed or did not end, with its messages and, if its trace does not explain that, what was
+/// checked. Returns `None` for any other test.
+pub fn ending(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<String> {
     let ending = if test.failed == Some(true) {
         t!("the test failed.")
     } else if test.unfinished {
@@ -73,6 +93,7 @@ pub fn ending(test: &Test, judgement: &Judgement) -> Option<String> {
         return None;
     };
     let mut sentences = vec![ending.to_owned()];
+    sentences.extend(test.failure_messages.iter().map(|message| failure_message(trace, message)));
     let is_unexplained = matches!(test.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished);
     if is_unexplained && let Some(reply) = test.suspect_reply(judgement) {
         sentences.push(t!(

@@ -1,7 +1,7 @@
 //! Describes the errors found in the trace of another Raft.
 
 use super::contradictions::{earlier_line, only_named_entry, other_last_entry, rejected_own_entry};
-use super::unsaved_state;
+use super::{snapshots, unsaved_state};
 use crate::Numbering;
 use crate::common::decisions::{Sentence, decision, reason, waits_for_own_term};
 use crate::common::servers::server_list;
@@ -262,6 +262,19 @@ fn describe(numbering: Numbering, fault: &Fault) -> Sentence {
                 line = earlier_line
             ),
         ),
+        Fault::LostTerm { server, term, had, earlier_line, restart_line } => Sentence::new(
+            t!("Figure 2"),
+            t!(
+                "{server} sends a request in term {term}, but was in term {had} in line {earlier_line}, before its restart in \
+                 line {restart_line}. A server must save currentTerm and restore it.",
+                server,
+                term,
+                had,
+                earlier_line,
+                restart_line
+            ),
+        ),
+        Fault::Snapshot { server, mistake } => snapshots::describe(numbering, *server, *mistake),
         Fault::NobodyLeads { candidate, quiet, elections } => nobody_leads(*candidate, *quiet, *elections),
     }
 }

@@ -1,12 +1,12 @@
 //! Checks that each server applies every command once and in order: "increment lastApplied, apply
 //! log\[lastApplied\] to state machine" (Figure 2, All Servers).
 //!
-//! A tester only disconnects a crashed server, which may go on applying beside its successor. An apply is
-//! therefore wrong only if it continues the sequence of none of the server's instances.
+//! A tester only disconnects a crashed server, which may go on applying beside its successor. Unless lines name
+//! their instance, an apply is therefore wrong only if it continues the sequence of none of the server's instances.
 
-use super::applies::received_snapshots;
+use super::snapshots::old_snapshots::received_snapshots;
 use crate::facts::{Facts, has_all_starts};
-use crate::model::{Check, Coverage, Event, EventKind, Fault, Request, SkipReason};
+use crate::model::{Check, Coverage, Event, EventKind, Fault, Request, SkipReason, SnapshotFault, Test};
 use raftglass_raft::{Command, Entry, Index, Log, Payload, ServerId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -24,6 +24,12 @@ struct Instances {
     is_running: bool,
     has_restarted: bool,
     has_received_snapshot: bool,
+    /// The highest index that any instance has applied.
+    highest: u64,
+    /// Line number of the latest start, and the last index of the snapshot on its disk if that is known.
+    start: (usize, Option<u64>),
+    /// Whether lines name their instance, so that only the latest one is followed.
+    are_named: bool,
 }
 
 impl Instances {
@@ -39,7 +45,12 @@ impl Instances {
 
     fn start(&mut self, shows_first_starts: bool) {
         self.has_restarted = self.has_started || !shows_first_starts;
-        if self.has_restarted {
+        if self.are_named {
+            (self.next, self.previous, self.unknown) = (BTreeMap::new(), None, 0);
+        }
+        if self.has_restarted && self.are_named {
+            self.unknown = 1;
+        } else if self.has_restarted {
             // The previous instance may be unrecorded, or may still apply a snapshot, which gets no line.
             self.unknown += 1 + usize::from(!self.has_started || self.has_received_snapshot);
         } else {
@@ -48,9 +59,10 @@ impl Instances {
         (self.has_started, self.is_running, self.has_received_snapshot) = (true, true, false);
     }
 
-    fn apply_snapshot(&mut self, index: u64, line: usize) {
-        if !self.has_restarted {
-            self.next = self.next.split_off(&index.saturating_add(2));
+    /// Continues after a snapshot. If it `may_be_refused`, an instance may also continue where it was.
+    fn apply_snapshot(&mut self, index: u64, line: usize, may_be_refused: bool) {
+        if (!self.has_restarted || self.are_named) && !may_be_refused {
+            (self.next, self.unknown) = (self.next.split_off(&index.saturating_add(2)), 0);
         }
         self.add(index.saturating_add(1));
         self.previous = Some((index, line));
@@ -62,7 +74,7 @@ impl Instances {
         self.add(index.saturating_add(1));
         if self.unknown > 0 && !matches!(closest, Some((_, Skipped::Nothing | Skipped::PossibleNoOp))) {
             self.unknown -= 1;
-            return Some(Skipped::Nothing);
+            return Some(Skipped::Restart);
         }
         let (next, skipped) = closest?;
         self.remove(next);
@@ -75,6 +87,8 @@ impl Instances {
 enum Skipped {
     /// There are none, or only no-ops.
     Nothing,
+    /// The apply is the first of a restarted instance.
+    Restart,
     PossibleNoOp,
     /// The entry with this index is a command.
     Command(u64),
@@ -151,6 +165,38 @@ pub(crate) fn own_events<'a>(facts: &'a Facts<'_>) -> impl Iterator<Item = (usiz
     })
 }
 
+/// Returns whether every start and apply names its instance.
+pub(crate) fn names_instances(test: &Test) -> bool {
+    test.events.iter().enumerate().all(|(event_index, event)| {
+        !matches!(event.what, EventKind::Start(_) | EventKind::Apply { .. } | EventKind::ApplySnapshot { .. })
+            || test.details_of(event_index).instance.is_some()
+    })
+}
+
+/// Checks the first apply of a restarted instance. Returns a command that it wrongly skips with the last index of
+/// its snapshot, or the reason why that cannot be checked.
+///
+/// A state machine with snapshots, or a service, restarts from the snapshot on the disk. Any other may have kept
+/// what the server applied before, as the tester's does.
+fn skipped_after_restart(
+    facts: &Facts<'_>,
+    instances: &Instances,
+    skipped_since: impl Fn(u64) -> Skipped,
+) -> Result<Option<(u64, u64)>, SkipReason> {
+    let test = facts.test;
+    let snapshot = instances.start.1.filter(|_| instances.are_named);
+    let snapshot = snapshot.or((test.rules_out_snapshots && !facts.sends_snapshots).then_some(0));
+    let Skipped::Command(skipped) = skipped_since(snapshot.unwrap_or(0)) else { return Ok(None) };
+    let snapshot = snapshot.ok_or(SkipReason::Snapshot)?;
+    if instances.are_named && (test.has_service || !test.rules_out_snapshots) {
+        return Ok(Some((skipped, snapshot)));
+    }
+    match skipped_since(instances.highest) {
+        Skipped::Command(skipped) if facts.starts_fresh => Ok(Some((skipped, snapshot))),
+        _ => Err(SkipReason::Restart),
+    }
+}
+
 /// Finds applies that repeat an index, go back, or skip a command. Returns each fault with its event index.
 pub(crate) fn check(facts: &Facts<'_>, coverage: &mut Coverage) -> Vec<(usize, Fault)> {
     let test = facts.test;
@@ -174,17 +220,30 @@ pub(crate) fn check(facts: &Facts<'_>, coverage: &mut Coverage) -> Vec<(usize, F
         }
     };
     let shows_first_starts = facts.starts_fresh && has_all_starts(test, facts.members);
-    let mut servers: Vec<Instances> = (0..=ServerId::MAX).map(|_| Instances::default()).collect();
+    let are_named = names_instances(test);
+    let mut servers: Vec<Instances> =
+        (0..=ServerId::MAX).map(|_| Instances { are_named, ..Instances::default() }).collect();
     let position = |server: &ServerId| usize::from(server.number());
     let mut faults = Vec::new();
     for (event_index, event) in
         own_events(facts).filter(|(_, event)| test.end.is_none_or(|end| event.time < end))
     {
+        let details = test.details_of(event_index);
         match &event.what {
-            EventKind::Start(server) => servers[position(server)].start(shows_first_starts),
+            // The state machine may outlive the process.
+            EventKind::Apply { server, index, .. } if are_named && details.is_replaced => {
+                let instances = &mut servers[position(server)];
+                instances.highest = instances.highest.max(*index);
+            }
+            _ if are_named && details.is_replaced => {}
+            EventKind::Start(server) => {
+                let instances = &mut servers[position(server)];
+                instances.start(shows_first_starts);
+                instances.start = (event.line, details.snapshot_index());
+            }
             EventKind::Crash(server) => servers[position(server)].is_running = false,
             EventKind::ApplySnapshot { server, index } => {
-                servers[position(server)].apply_snapshot(*index, event.line)
+                servers[position(server)].apply_snapshot(*index, event.line, test.has_service)
             }
             EventKind::Call(call) => {
                 if let (Request::Snapshot { to, .. }, Some(_)) = (&call.request, call.handled()) {
@@ -194,23 +253,41 @@ pub(crate) fn check(facts: &Facts<'_>, coverage: &mut Coverage) -> Vec<(usize, F
             &EventKind::Apply { server, index, ref command } => {
                 let instances = &mut servers[position(&server)];
                 let previous = instances.previous.replace((index, event.line));
-                let fault =
-                    match (instances.apply(index, |indexes| commands.skipped(indexes, command)), previous) {
-                        (Some(Skipped::Nothing), _) | (None, None) => continue,
-                        (Some(Skipped::PossibleNoOp), _) => {
-                            coverage.limit(Check::Applies, SkipReason::PossibleNoOp, Some(event.line));
+                let skipped = instances.apply(index, |indexes| commands.skipped(indexes, command));
+                let skipped_since =
+                    |last: u64| commands.skipped(last.saturating_add(1).min(index)..index, command);
+                let first_apply = matches!(skipped, Some(Skipped::Restart))
+                    .then(|| skipped_after_restart(facts, instances, skipped_since));
+                instances.highest = instances.highest.max(index);
+                let fault = match (skipped, previous) {
+                    (Some(Skipped::Restart), _) => match first_apply {
+                        Some(Ok(Some((skipped, snapshot)))) => {
+                            let restart_line = instances.start.0;
+                            let mistake =
+                                SnapshotFault::SkippedAfterRestart { index, skipped, snapshot, restart_line };
+                            Fault::Snapshot { server, mistake }
+                        }
+                        Some(Err(reason)) => {
+                            coverage.limit(Check::Applies, reason, Some(event.line));
                             continue;
                         }
-                        (Some(Skipped::Command(skipped)), _)
-                            if previous.is_none_or(|(previous, _)| previous < index) =>
-                        {
-                            Fault::SkippedCommand { server, index, skipped }
-                        }
-                        (_, previous) => {
-                            let (previous, earlier_line) = previous.unwrap_or_default();
-                            Fault::AppliedAgain { server, index, previous, earlier_line }
-                        }
-                    };
+                        _ => continue,
+                    },
+                    (Some(Skipped::Nothing), _) | (None, None) => continue,
+                    (Some(Skipped::PossibleNoOp), _) => {
+                        coverage.limit(Check::Applies, SkipReason::PossibleNoOp, Some(event.line));
+                        continue;
+                    }
+                    (Some(Skipped::Command(skipped)), _)
+                        if previous.is_none_or(|(previous, _)| previous < index) =>
+                    {
+                        Fault::SkippedCommand { server, index, skipped }
+                    }
+                    (_, previous) => {
+                        let (previous, earlier_line) = previous.unwrap_or_default();
+                        Fault::AppliedAgain { server, index, previous, earlier_line }
+                    }
+                };
                 match explanation(server, instances, event) {
                     Some(reason) => coverage.limit(Check::Applies, reason, Some(event.line)),
                     None => faults.push((event_index, fault)),

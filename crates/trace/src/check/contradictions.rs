@@ -2,7 +2,9 @@
 //! log entry.
 
 use crate::facts::Facts;
-use crate::model::{Call, Earlier, Event, EventKind, Fault, Loss, LossKind, Reply, Request, last_entry_id};
+use crate::model::{
+    Call, Earlier, Event, EventKind, Fault, Loss, LossKind, Reply, Request, SavedState, last_entry_id,
+};
 use raftglass_raft::{Body, Decision, EntryId, Index, Message, ServerId, Term, VoteRefusal};
 use std::collections::BTreeMap;
 
@@ -106,9 +108,27 @@ impl<'a> History<'a> {
                 && !self.still_has(entry)
                 && !self.may_reject_known_entries()
         });
+        let loss = loss.map(|loss| self.overwrite_after(loss).unwrap_or(loss));
         let is_only_named =
             evidence().all(|(_, event, message)| message.from == self.server && follows_it(event));
         Some(Earlier { line: first.line, was_sender: message.from == self.server, is_only_named, loss })
+    }
+
+    /// Returns the first save after the restart in `loss`, if it replaces the restored values with initial ones.
+    fn overwrite_after(&self, loss: Loss) -> Option<Loss> {
+        let test = self.facts.test;
+        let is_own = |event: &Event| matches!(event.what, EventKind::Start(at) | EventKind::Save(at) if at == self.server);
+        let mut disks =
+            test.saved.iter().map(|(event_index, state)| (&test.events[*event_index], state.as_ref()));
+        let mut next = || disks.find(|(event, _)| event.line >= loss.line && is_own(event));
+        let ((start, restored), (save, saved)) = (next()?, next()?);
+        let is_initial = |state: &SavedState| state.numbers.iter().all(|number| *number <= 0);
+        let overwrites = (loss.kind, start.line) == (LossKind::Restart, loss.line)
+            && save.what == EventKind::Save(self.server)
+            && save.time <= self.fault_time()
+            && !is_initial(restored?)
+            && is_initial(saved?);
+        overwrites.then_some(Loss { line: save.line, kind: LossKind::Overwrite })
     }
 
     /// Returns whether a faulty reply with term 0 and false is a rejection, as opposed to a reply that was never

@@ -74,7 +74,7 @@ pub(crate) struct ReplyChecker<'a> {
     /// Event indexes of the handlers that were running at a crash. Their replies are assumed undelivered and
     /// get no verdict.
     interrupted: BTreeSet<usize>,
-    /// Whether the server has crashed, and has neither started nor replied since.
+    /// Whether the server has crashed, and has not started since. Without start events, a reply counts as a start.
     is_down: bool,
     /// Whether a start event has been seen. Any further start is a restart.
     has_started: bool,
@@ -316,7 +316,9 @@ impl<'a> ReplyChecker<'a> {
             // request commits.
             return self.assume_commit_learned(call);
         }
-        let was_down = mem::take(&mut self.is_down);
+        let was_down = self.is_down;
+        // If the trace records this server's starts, only the next one ends its crash.
+        self.is_down &= self.has_started;
         if was_down {
             // A reply after a crash means that a start line is missing, or that the server is still shutting
             // down and this change may never become durable. Keep the states both with and without the

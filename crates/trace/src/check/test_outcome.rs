@@ -20,7 +20,7 @@ pub enum TestOutcome {
     NotJudged,
     /// The only faults are harmless.
     Harmless,
-    /// Nothing is wrong.
+    /// Nothing is wrong, or the test [needed no message](Test::passed_without_messages).
     Ok,
 }
 
@@ -70,7 +70,10 @@ impl Test {
             || self.has_too_many_servers
             || judgement.judged == 0
             || judgement.doubt.is_some();
-        is_open && !has_harmful_fault(judgement) && !self.has_lasting_hang()
+        is_open
+            && !self.passed_without_messages()
+            && !has_harmful_fault(judgement)
+            && !self.has_lasting_hang()
     }
 
     /// Returns whether `hang` lasts until the server is stopped, the test ends or the trace ends: the server

@@ -1,12 +1,14 @@
 //! Collects hints: patterns in a test that suggest a mistake, but violate no rule by themselves.
 
 mod early_elections;
+mod failure_facts;
 mod heartbeat_only_replication;
 mod ignored_replies;
 mod no_entries_replicated;
 mod prompt_replies;
 mod repeated_rejections;
 mod repeated_requests;
+mod saves_without_snapshot;
 mod unapplied_commits;
 mod unused_majorities;
 
@@ -14,8 +16,8 @@ use crate::check::test_outcome::TestOutcome;
 use crate::model::{EventKind, Fault, Hint, Judgement, Test, Unread};
 
 impl Test {
-    /// Returns the hints for this test, given the result of [`Test::judge`]. There are none if a lasting hang
-    /// or a harmful fault other than unsaved state was found. Patterns that correct Rafts can also show are
+    /// Returns the hints for this test, given the result of [`Test::judge`]. There are none if a panic, a lasting
+    /// hang or a harmful fault other than unsaved state was found. Patterns that correct Rafts can also show are
     /// returned only for a test that did not pass.
     #[must_use]
     pub fn hints(&self, judgement: &Judgement) -> Vec<Hint> {
@@ -26,7 +28,7 @@ impl Test {
         {
             return ignored_replies::stalls(self, judgement).into_iter().flatten().collect();
         }
-        if matches!(outcome, TestOutcome::Wrong | TestOutcome::Hangs) {
+        if self.has_panic() || matches!(outcome, TestOutcome::Wrong | TestOutcome::Hangs) {
             return Vec::new();
         }
         let did_not_pass = matches!(outcome, TestOutcome::Failed | TestOutcome::Unfinished);
@@ -49,10 +51,27 @@ impl Test {
                 hints.extend(unapplied_commits::find(self));
             }
             hints.extend(repeated_requests::find(self));
+            hints.extend(saves_without_snapshot::find(self));
+            hints.splice(..0, failure_facts::find(self));
         }
         if self.failed != Some(false) {
             hints.extend(self.paced_by_heartbeats().map(Hint::Paced));
         }
         hints
+    }
+
+    /// Returns whether the test of a service did not pass, although the checks of its Raft found nothing that could
+    /// explain that.
+    #[must_use]
+    pub fn may_fail_in_service(&self, judgement: &Judgement) -> bool {
+        self.has_service
+            && matches!(self.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished)
+            && !self.is_inconclusive(judgement)
+            && self.suspect_reply(judgement).is_none()
+            && !self.has_panic()
+    }
+
+    fn has_panic(&self) -> bool {
+        self.failure_messages.iter().any(|message| message.is_panic)
     }
 }

@@ -94,7 +94,7 @@ impl IndexBase {
     }
 
     /// Returns the entries of a request that follow `prev`, and a `Misplaced` if it also carries earlier ones
-    /// or has an impossible `prevLogIndex`. A dummy entry at index 0 is dropped.
+    /// or has an impossible `prevLogIndex`. A dummy entry at index 0 and a placeholder are dropped.
     ///
     /// `raw_prev` is `prevLogIndex` as written in the trace, `prev` its converted value, and `first_term` the
     /// term of the first entry. Returns `None` if the entries' own indexes leave their position ambiguous.
@@ -124,6 +124,13 @@ impl IndexBase {
                 None if is_blank(dummy) => return None,
                 _ => {}
             }
+        }
+        // Some implementations mark a heartbeat with an entry that no log can have at this index.
+        if let ([only], None, Some(term @ ..=0)) = (new, misplaced, first_term)
+            && new.len() == entries.len()
+            && (term < 0 || own_index(only).is_some_and(|own| own < 0 || own == 0 && prev > Index::ZERO))
+        {
+            return Some((&[], None));
         }
         let Some((first, own)) = new.first().and_then(|first| Some((first, own_index(first)?))) else {
             return Some((new, misplaced));

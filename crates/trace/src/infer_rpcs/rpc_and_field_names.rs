@@ -112,6 +112,10 @@ pub(crate) fn kind_by_name(name: &str) -> Option<RpcKind> {
 pub(crate) fn kind_by_keyword(name: &str) -> Option<RpcKind> {
     let name = name.to_ascii_lowercase();
     Some(if name.contains("vote") || name.contains("elect") {
+        if contains_any(&name, &["append", "heart"]) {
+            // The name has the keywords of two RPCs, so only the arguments can decide.
+            return None;
+        }
         if name.contains("pre") { RpcKind::Stateless } else { RpcKind::Vote }
     } else if name.contains("snapshot") {
         RpcKind::Snapshot

@@ -85,6 +85,8 @@ pub enum SkipReason {
     OtherFault,
     /// The trace has more servers than can be checked.
     TooManyServers,
+    /// A restarted server skips commands, which its state machine may have kept.
+    Restart,
 }
 
 impl SkipReason {
@@ -110,6 +112,7 @@ impl SkipReason {
             SkipReason::PossibleNoOp => "possibleNoOp",
             SkipReason::OtherFault => "otherFault",
             SkipReason::TooManyServers => "tooManyServers",
+            SkipReason::Restart => "restart",
         }
     }
 }

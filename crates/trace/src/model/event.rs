@@ -287,6 +287,14 @@ impl Call {
         if let Outcome::Handled { end, reply } = self.outcome { Some((end, reply)) } else { None }
     }
 
+    /// Returns whether the request is an InstallSnapshot that was handled, and whose reply has no later term. Such a
+    /// reply says nothing else (Figure 13), so its [`Reply::agreed`] is always `false`.
+    #[must_use]
+    pub fn is_delivered_snapshot(&self) -> bool {
+        let Request::Snapshot { term, .. } = self.request else { return false };
+        self.handled().is_some_and(|(_, reply)| reply.term <= term)
+    }
+
     /// Returns whether the reply grants the vote or accepts the entries.
     pub(crate) fn is_accepted(&self) -> bool {
         self.handled().is_some_and(|(_, reply)| reply.agreed)

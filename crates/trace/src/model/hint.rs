@@ -60,6 +60,49 @@ pub enum Hint {
         /// Line number of one of the votes, if it may have been ignored because of an outdated term.
         stale_line: Option<usize>,
     },
+    /// A server restarts after a save without its snapshot. The trace does not show whether that save kept it.
+    SaveWithoutSnapshot {
+        /// The server.
+        server: ServerId,
+        /// Line numbers of the last save with a snapshot, the next save, and the restart.
+        lines: [usize; 3],
+    },
+    /// Shortly before the tester rejects an apply, a process applies although its server has been restarted.
+    CrashedProcessApplies {
+        /// The server.
+        server: ServerId,
+        /// Line number of the apply.
+        line: usize,
+    },
+    /// The tester rejects an apply, and the last one is of an index that the server's snapshot already covers.
+    AppliesBeforeSnapshot {
+        /// The server.
+        server: ServerId,
+        /// The applied index, as written in the trace.
+        index: u64,
+        /// The last index of the snapshot, in the same numbering.
+        snapshot: u64,
+        /// Line numbers of the restart with that snapshot, and of the apply.
+        lines: (usize, usize),
+    },
+    /// The tester misses a leader or an agreement, and no server has sent an AppendEntries in the last seconds.
+    NoLeader {
+        /// The time since the last AppendEntries or, without one, the start of the test, in microseconds.
+        duration: u64,
+        /// The number of terms in which votes were requested in that time.
+        elections: usize,
+    },
+    /// The tester misses an agreement, and a server that gets requests has stopped applying.
+    Behind {
+        /// The server.
+        server: ServerId,
+        /// The last index that it has applied since its start, as written in the trace; 0 if there is none.
+        applied: u64,
+        /// The highest index that another server has applied, in the same numbering.
+        highest: u64,
+        /// Line number of the last request that the server handled.
+        line: usize,
+    },
 }
 
 impl Hint {

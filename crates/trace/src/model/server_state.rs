@@ -70,4 +70,9 @@ impl SavedState {
     pub(crate) fn is_empty(&self) -> bool {
         self.numbers.is_empty() && self.lists.is_empty()
     }
+
+    /// Returns the total length of the lists, which is at least the number of saved entries.
+    pub(crate) fn max_entries(&self) -> u64 {
+        self.lists.iter().map(|list| list.len.unsigned_abs()).fold(0, u64::saturating_add)
+    }
 }

@@ -1,6 +1,9 @@
 //! A parsed trace and its tests.
 
+use super::coverage::SkipReason;
 use super::event::{Call, Event, EventKind, Hang, Outcome, Step};
+use super::event_details::EventDetails;
+use super::failure::FailureMessage;
 use super::fields::{GuessedField, UnclearField};
 use super::server_state::{SavedState, ServerState};
 use raftglass_raft::{Message, ServerId, ServerSet};
@@ -61,8 +64,7 @@ pub struct Test {
     /// Name of the test; empty if the trace gives none. Each Raft group is a test of its own, whose name ends
     /// as in `[group 2]`.
     pub name: String,
-    /// Whether the test harness reported a failure; `None` if it reported no result, for example after a
-    /// panic.
+    /// Whether the test failed; `None` if the trace has neither its result nor a failure message.
     pub failed: Option<bool>,
     /// Time at which the test harness began to stop the servers, in microseconds; `None` if it is not
     /// recorded.
@@ -112,6 +114,12 @@ pub struct Test {
     pub shares_commit_index: bool,
     /// Whether lines of this test may have been skipped because of [`Trace::has_too_many_servers`].
     pub has_too_many_servers: bool,
+    /// The instances and snapshots that lines name, with the event index, in ascending order.
+    pub details: Vec<(usize, EventDetails)>,
+    /// The tester's failure messages and the panics, in line order.
+    pub failure_messages: Vec<FailureMessage>,
+    /// Whether the test is about a service that runs on top of Raft, such as a key/value store.
+    pub has_service: bool,
 }
 
 /// The reason why a test cannot be checked against Figure 2.
@@ -128,7 +136,7 @@ pub enum Unread {
     },
     /// Servers are named differently as receivers and as senders, so the two cannot be matched.
     MixedNames,
-    /// A RequestVote has term 0, whereas by Figure 2 the first election is in term 1.
+    /// The first RequestVote has term 0, whereas by Figure 2 the first election is in term 1.
     TermZero,
     /// The trace appears to have several Raft groups, but its lines do not name their group.
     SeveralGroups,
@@ -144,10 +152,32 @@ impl Test {
         self.events.get(event_index)?.call()
     }
 
-    /// Returns the RequestVote and AppendEntries requests, each with its event index and its call.
+    pub(crate) fn details_of(&self, event_index: usize) -> EventDetails {
+        let position = self.details.binary_search_by_key(&event_index, |(event_index, _)| *event_index);
+        position.map(|position| self.details[position].1).unwrap_or_default()
+    }
+
+    /// Returns the values on the disk at a save or a start, or why they are unknown.
+    pub(crate) fn saved_state(&self, event_index: usize) -> Result<&SavedState, SkipReason> {
+        match self.saved.binary_search_by_key(&event_index, |(event_index, _)| *event_index) {
+            Ok(position) => self.saved[position].1.as_ref().ok_or(SkipReason::UnreadableState),
+            Err(_) => Err(SkipReason::NoSavedState),
+        }
+    }
+
+    /// Returns whether the test passed although its servers, which ran with the hook, sent no message.
+    #[must_use]
+    pub fn passed_without_messages(&self) -> bool {
+        self.failed == Some(false) && self.torn == 0 && self.calls().next().is_none() && self.has_starts()
+    }
+
+    /// Returns the RequestVote and AppendEntries requests, each with its event index and its call. Those that a
+    /// server sends to itself are omitted, because their fields need not mean anything.
     pub(crate) fn messages(&self) -> impl Iterator<Item = (usize, &Call, &Message)> {
         let events = self.events.iter().enumerate();
-        events.filter_map(|(index, event)| event.message().map(|(call, message)| (index, call, message)))
+        let all =
+            events.filter_map(|(index, event)| event.message().map(|(call, message)| (index, call, message)));
+        all.filter(|(.., message)| message.from != message.to)
     }
 
     /// Returns the servers that start, or that send or receive a RequestVote, AppendEntries or

@@ -2,6 +2,7 @@
 
 use super::coverage::Coverage;
 use super::event::Reply;
+use super::snapshot_fault::SnapshotFault;
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term, VoteRefusal};
 
 /// Result of checking one event against Figure 2.
@@ -27,7 +28,7 @@ pub enum FaultPlace {
     Reply,
     /// A request that must not have been sent.
     Request,
-    /// An applied command.
+    /// An applied command or snapshot, or a save that loses one.
     Apply,
     /// The absence of an election that a server should have started.
     Liveness,
@@ -253,6 +254,26 @@ pub enum Fault {
         /// The index of a command that it skipped, in the same numbering.
         skipped: u64,
     },
+    /// After a restart, a server sends a request in a lower term than it had before.
+    LostTerm {
+        /// The sender.
+        server: ServerId,
+        /// The term of the request.
+        term: Term,
+        /// The term that it had.
+        had: Term,
+        /// Line number of a reply with that term.
+        earlier_line: usize,
+        /// Line number of the restart.
+        restart_line: usize,
+    },
+    /// A server's use of a snapshot contradicts §7.
+    Snapshot {
+        /// The server.
+        server: ServerId,
+        /// The mistake.
+        mistake: SnapshotFault,
+    },
 }
 
 /// A step that depends on persistent state.
@@ -305,6 +326,8 @@ pub enum LossKind {
     AppendEntries,
     /// The server received a snapshot that ends before the entry.
     Snapshot,
+    /// The restarted server saved its initial state over the state that it should have restored.
+    Overwrite,
 }
 
 impl FaultPlace {
@@ -343,6 +366,8 @@ impl Fault {
             | Fault::UnsavedState { server, .. }
             | Fault::AppliedAgain { server, .. }
             | Fault::SkippedCommand { server, .. }
+            | Fault::LostTerm { server, .. }
+            | Fault::Snapshot { server, .. }
             | Fault::NobodyLeads { quiet: server, .. } => *server,
         }
     }
@@ -369,6 +394,7 @@ impl Fault {
             | Fault::NotCommitted { .. }
             | Fault::Misplaced { .. }
             | Fault::ChangedTerm { .. }
+            | Fault::LostTerm { .. }
             | Fault::ChangedEntry { .. } => FaultPlace::Request,
             Fault::OtherCommand { .. } | Fault::AppliedEarly { .. } | Fault::OldSnapshot { .. } => {
                 FaultPlace::Apply
@@ -380,6 +406,7 @@ impl Fault {
             Fault::UnsavedState { step: DependentStep::Apply(_), .. } => FaultPlace::Apply,
             Fault::UnsavedState { .. } => FaultPlace::Reply,
             Fault::NobodyLeads { .. } => FaultPlace::Liveness,
+            Fault::Snapshot { mistake, .. } => mistake.place(),
         }
     }
 

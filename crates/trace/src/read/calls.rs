@@ -18,7 +18,7 @@ use crate::infer_rpcs::rpc_and_field_names::{
 use crate::infer_rpcs::rpc_kinds::{Rpc, identify};
 use crate::infer_rpcs::survey::{Survey, counts_from_zero};
 use crate::model::{Call, GuessedField, Misplaced, Outcome, Reply, Request};
-use raftglass_raft::{Body, Command, Entry, Message, ServerId, Term};
+use raftglass_raft::{Body, Command, Entry, EntryId, Message, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -199,6 +199,12 @@ impl CallParser {
                     {
                         Reply { agreed: false, ..reply }
                     }
+                    // The only result of an InstallSnapshot is a later term.
+                    Some(Request::Snapshot { term, .. }) => {
+                        let field = reply_fields.iter().find(|field| name_matches(&field.name, "term"));
+                        let later = unsigned(field).map(Term).filter(|later| later > term);
+                        Reply { term: later.unwrap_or_default(), agreed: false }
+                    }
                     _ => reply,
                 });
                 // An unparsable reply makes the whole call unparsed.
@@ -341,6 +347,16 @@ impl CallParser {
         let names = self.field_names(rpc)?;
         let found = self.select_fields(args, roles(kind).0, names.as_deref().map(|names| &names.args));
         let ByRole { term, sender: from, index, log_term, entries, commit, .. } = found;
+        // A RequestVote without arguments says nothing about how servers and entries are numbered.
+        let is_empty = [term, from, index, log_term]
+            .into_iter()
+            .all(|field| field.is_some() && number(field) == Some(0));
+        if kind == RpcKind::Vote && is_empty {
+            let (from, body) =
+                (sender.or(ServerId::new(1))?, Body::RequestVote { last_log: EntryId::default() });
+            let request = Request::Message(Message { from, to, term: Term::ZERO, body });
+            return Some(ParsedRequest { request, misplaced: None, lacks_sender: false });
+        }
         let is_misnamed = self.misnames_sender[kind as usize];
         let from = match (sender, from) {
             (Some(_), from) => {
@@ -430,7 +446,7 @@ impl CallParser {
     }
 
     /// Parses a reply. Returns `None` if its term or result cannot be identified. Replies to snapshots are
-    /// not read and yield the default.
+    /// not read here and yield the default.
     fn parse_reply(&mut self, rpc: &str, kind: RpcKind, reply_fields: &[Field<'_>]) -> Option<Reply> {
         let names = self.field_names(rpc)?;
         let found =

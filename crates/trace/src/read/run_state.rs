@@ -1,10 +1,11 @@
 //! Keeps the reader's state for each run, so that runs whose lines are interleaved are read separately.
 
 use super::calls::TestNumbering;
+use super::failure_messages::assign_failures;
 use super::steps::StepLines;
 use crate::file_formats::json::Json;
 use crate::infer_rpcs::clock::Clock;
-use crate::model::Trace;
+use crate::model::{FailureMessage, Trace};
 use crate::split::test_boundaries::TestSplitter;
 use crate::split::test_endings::mark_missing_ends;
 
@@ -13,6 +14,7 @@ use crate::split::test_endings::mark_missing_ends;
 pub(crate) struct Run {
     pub(crate) splitter: TestSplitter,
     pub(crate) steps: StepLines,
+    pub(crate) failure_messages: Vec<FailureMessage>,
     pub(crate) clock: Clock,
     /// The parser's state, while lines of another run are read.
     pub(crate) numbering: TestNumbering,
@@ -68,6 +70,7 @@ impl Run {
         skipped.steps -= tests.iter().map(|test| test.steps.len()).sum::<usize>();
         // All groups of a test share its ending.
         mark_missing_ends(&mut tests, self.has_test_events, trace.truncated_at.is_some());
+        assign_failures(self.failure_messages, &mut tests);
         trace.tests.append(&mut tests);
     }
 }

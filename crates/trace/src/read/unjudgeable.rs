@@ -16,12 +16,20 @@ pub(crate) fn unjudgeable_reason(
     let (mut votes, mut appends, mut entries) = (0, 0, 0);
     let mut unparsed_calls: BTreeMap<&String, usize> = BTreeMap::new();
     let (mut is_answered, mut had_empty_log, mut log_grew) = (false, false, false);
+    let has_later_term = test.messages().any(|(.., message)| message.term > Term::ZERO);
     for (_, call) in test.calls().filter(|(_, call)| call.handled().is_some()) {
         is_answered = true;
         match &call.request {
-            Request::Message(Message { body: Body::RequestVote { .. }, term: Term(0), .. }) => {
+            Request::Message(Message { from, to, .. }) if from == to => {}
+            // Later on, such a request is merely out of date. Without a number, it may be a call to oneself whose
+            // arguments are empty, including the sender.
+            Request::Message(Message { body: Body::RequestVote { .. }, term: Term(0), .. })
+                if votes + appends == 0
+                    && (call.number.is_some() || call.is_accepted() || !has_later_term) =>
+            {
                 return Some(Unread::TermZero);
             }
+            Request::Message(Message { term: Term(0), .. }) => {}
             Request::Message(Message { body: Body::RequestVote { last_log }, .. }) => {
                 votes += 1;
                 had_empty_log |= *last_log == EntryId::default();

@@ -128,10 +128,13 @@ impl TestSplitter {
     }
 
     /// Adds the report of a hung server to the current test, unless `time`, in microseconds, is before its
-    /// start or the test has ended.
+    /// start or the test has ended. Only `Kill` can keep a test from finishing after its end.
     pub(crate) fn hang(&mut self, hang: Hang, time: u64) {
         self.lines += 1;
-        if self.len_at_end.is_none() && self.start_time.is_none_or(|start_time| time >= start_time) {
+        let is_in_kill = hang.held.iter().chain([&hang.waits]).any(|goroutine| goroutine.method == "Kill");
+        if (self.len_at_end.is_none() || is_in_kill)
+            && self.start_time.is_none_or(|start_time| time >= start_time)
+        {
             self.current.hangs.push(hang);
         }
     }

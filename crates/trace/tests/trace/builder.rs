@@ -7,6 +7,7 @@ use std::fmt::Write;
 pub type Id = (u64, u64);
 
 /// Builder of the trace of one test, which begins with three server starts.
+#[derive(Clone)]
 pub struct TraceBuilder {
     pub text: String,
     /// Time of the last line, in microseconds.
@@ -35,6 +36,12 @@ impl TraceBuilder {
         writeln!(self.text, r#"{{"t":{time},"event":"{event}","at":{server}}}"#).unwrap();
     }
 
+    /// Adds a line with the JSON `fields` beside its time.
+    pub fn line(&mut self, fields: &str) {
+        let time = self.tick();
+        writeln!(self.text, r#"{{"t":{time},{fields}}}"#).unwrap();
+    }
+
     /// Adds the `end` event.
     pub fn end(&mut self, failed: bool) {
         let time = self.tick();
@@ -58,7 +65,7 @@ impl TraceBuilder {
         .unwrap();
     }
 
-    fn handled(&mut self, at: u64, rpc: &str, args: &str, reply: &str) {
+    pub fn handled(&mut self, at: u64, rpc: &str, args: &str, reply: &str) {
         let (time, handler_micros) = (self.tick(), self.handler_micros);
         self.number += 1;
         let number = self.number;

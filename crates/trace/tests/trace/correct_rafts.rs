@@ -13,26 +13,29 @@ mod server;
 mod style;
 
 use crate::seeds;
+use encoding::Spare;
 use raftglass_trace::{Check, Fault, Judgement, Trace, Verdict};
 use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::ops::Range;
-use style::PreVote;
+use style::{PreVote, SelfCalls};
 
 /// Minimum number of seeds. With fewer, some styles may not occur.
 const MIN_SEEDS: u64 = 100;
 
 /// Cases that must occur in the servers of some seed.
-const CASES: [&str; 10] = [
+const CASES: [&str; 12] = [
     "acceptance before a snapshot",
     "batch",
+    "deleted entry in a saved list",
     "fast backtracking",
     "installed snapshot",
     "overwritten entry",
     "refusal before a snapshot",
     "request after a crash",
     "restart",
+    "save after a crash",
     "unsaved entry of a leader",
     "won pre-vote",
 ];
@@ -41,7 +44,7 @@ const CASES: [&str; 10] = [
 type Kind = (&'static str, fn(&Scenario) -> bool);
 
 /// Kinds of traces in each of which most replies must be judged.
-const KINDS: [Kind; 16] = [
+const KINDS: [Kind; 22] = [
     ("intact", |it| !it.starts_late && it.loss == Loss::None),
     ("snapshots", |it| it.style.snapshot_every.is_some()),
     ("pre-vote RPC", |it| it.style.pre_vote == PreVote::OwnRpc),
@@ -50,6 +53,12 @@ const KINDS: [Kind; 16] = [
     ("log from 0", |it| it.style.from_zero),
     ("dummy entry", |it| it.style.sends_dummy),
     ("requests after a crash", |it| it.style.sends_after_crash),
+    ("handlers after a crash", |it| it.style.handles_after_crash),
+    ("placeholders", |it| it.style.placeholder.is_some()),
+    ("pings", |it| it.style.self_calls == SelfCalls::Ping),
+    ("broadcasts to oneself", |it| it.style.self_calls == SelfCalls::Broadcasts),
+    ("spare elements", |it| it.style.encoding.spare != Spare::None),
+    ("instances and hashes", |it| it.has_details),
     ("service", |it| it.is_service),
     ("no persistence", |it| !it.style.persists),
     ("several groups", |it| it.groups > 1),
@@ -71,6 +80,9 @@ fn is_reply(line: &str) -> bool {
 }
 
 /// Returns the first fault, except those for which the trace has lost the evidence without a sign.
+///
+/// No checker could do without this exemption. The tester's lines have no numbers, so removing a whole `save` or `apply`
+/// line gives, byte for byte, the trace of a Raft that did not save or apply. The hook never loses such a line.
 fn accusation<'a>(scenario: &Scenario, judgement: &'a Judgement) -> Option<(usize, &'a Fault)> {
     judgement.verdicts.iter().enumerate().find_map(|(event, verdict)| {
         let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = verdict else { return None };
@@ -80,6 +92,7 @@ fn accusation<'a>(scenario: &Scenario, judgement: &'a Judgement) -> Option<(usiz
                 | Fault::UnsavedState { .. }
                 | Fault::AppliedAgain { .. }
                 | Fault::SkippedCommand { .. }
+                | Fault::Snapshot { .. }
         );
         let is_excused = needs_tester_lines && scenario.loses_tester_lines && scenario.loss != Loss::None;
         (!is_excused).then_some((event, &**fault))
@@ -96,7 +109,8 @@ fn the_judge_accuses_no_correct_raft() {
     seeds::for_each(usual_seeds(), |seed| {
         let Sample { scenario, text, covered: cases } = Sample::new(seed);
         covered.extend(cases);
-        // Without the first elections, only a server's name shows an unnamed group (docs/reference/trace-checks.md).
+        // Without group IDs, names and first elections, the lines of two correct groups are also those of one group with
+        // two leaders in a term. A checker that spared them could report no such fault. The hook names each group.
         let names_group =
             scenario.is_current_hook || text.contains("server-1-") || text.contains("server-2-");
         if scenario.groups > 1 && scenario.starts_late && !names_group {

@@ -228,6 +228,28 @@ fn changes_after_crash_may_be_lost() {
     assert_eq!(judged(&lines.text).0, None, "{}", lines.text);
 }
 
+/// Several delayed requests may reach a stopped server. Its successor is judged again.
+#[test]
+fn all_changes_between_crash_and_start_may_be_lost() {
+    let restarted = |requests_after_crash, requests_after_start| {
+        let mut lines = TraceBuilder::replicated("stopped", 1);
+        for (event, requests) in [("crash", requests_after_crash), ("start", requests_after_start)] {
+            lines.event(event, 1);
+            for _ in 0..requests {
+                lines.append((0, 1, 1), (1, 1), &[1], 0, (1, true));
+            }
+        }
+        lines.event("crash", 1);
+        lines.event("start", 1);
+        lines.vote(1, 2, 2, (1, 1), (2, true));
+        judged(&lines.text).0
+    };
+    for requests in 1..=3 {
+        assert_eq!(restarted(requests, 0), None, "{requests} requests");
+        assert!(restarted(requests, 1).is_some(), "{requests} requests");
+    }
+}
+
 /// A new leader may append an entry and be stopped before it has sent anything.
 #[test]
 fn election_winner_may_hold_unsent_entries() {

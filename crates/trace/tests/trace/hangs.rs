@@ -2,7 +2,7 @@
 
 use super::builder::{TraceBuilder, assert_correct, judged};
 use raftglass_raft::ServerId;
-use raftglass_trace::{Fault, Trace};
+use raftglass_trace::{Fault, TestOutcome, Trace};
 use std::fmt::Write;
 
 /// The hook's report for a goroutine that sends to `applyCh` while holding the lock.
@@ -27,6 +27,15 @@ fn hang_after_test_end_is_ignored() {
     lines.end(false);
     writeln!(lines.text, "{HANG}").unwrap();
     assert_eq!(Trace::read(lines.text.as_bytes()).expect("a trace").tests[0].hangs, []);
+}
+
+#[test]
+fn hang_in_kill_counts_after_the_test_end() {
+    let mut lines = TraceBuilder::replicated("Test (3B): basic agreement", 1);
+    lines.end(false);
+    writeln!(lines.text, "{}", HANG.replace("AppendEntries", "Kill")).unwrap();
+    let test = Trace::read(lines.text.as_bytes()).expect("a trace").tests.remove(0);
+    assert_eq!(test.outcome(&test.judge()), TestOutcome::Hangs);
 }
 
 /// Returns a trace in which server 2, whose log is behind, requests server 1's vote in seven terms, 100 ms

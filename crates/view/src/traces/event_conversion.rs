@@ -229,6 +229,8 @@ impl<'a> Converter<'a> {
             Step::RequestSent => (self.implied_by_request(call, is_vote, from, term), request),
             Step::ReplySent => {
                 let (_, Reply { term, agreed }) = call.handled()?;
+                let (term, agreed) =
+                    if call.is_delivered_snapshot() { (request.term, true) } else { (term, agreed) };
                 let kind = if is_vote { Kind::RequestVoteReply } else { Kind::AppendEntriesReply };
                 let gist = if agreed { Gist::Agrees } else { Gist::Refuses };
                 let decision = self.implied_by_reply(is_vote, from, to, term);

@@ -65,7 +65,7 @@ impl Playback {
     pub fn new(test: &Test, judgement: &Judgement) -> Playback {
         let members: Vec<ServerId> = test.members().iter().collect();
         let (start, end) = time_range(test);
-        let (mut cues, flights) = cues::collect(test, &members, end);
+        let (mut cues, flights) = cues::collect(test, &members, end, judgement.first);
         pacing::place(test, start, &mut cues, &flights);
         let mut event_positions = vec![None; test.events.len()];
         let mut step_positions = vec![0; test.steps.len()];

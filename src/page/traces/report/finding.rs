@@ -6,6 +6,7 @@ use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::why::comparison;
+use raftglass_text::learn::lessons::Lesson;
 use raftglass_text::{Label, learn, traces as text};
 use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, TestOutcome, Trace, old_vote};
 use raftglass_view::traces::{comparisons, lesson};
@@ -15,9 +16,10 @@ use yew::{Callback, Html, html};
 pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     let outcome = test.outcome(judgement);
     // The list of tests already shows the tester's result beside an error.
-    let ending = text::ending(test, judgement).filter(|_| outcome != TestOutcome::Wrong);
+    let ending = text::ending(trace, test, judgement)
+        .filter(|_| outcome != TestOutcome::Wrong || !test.failure_messages.is_empty());
     let hangs = test.judged_hangs().map(|(hang, is_lasting)| text::judged_hang(trace, hang, is_lasting));
-    let open = hangs.chain(ending).chain(text::not_judged(trace, test, judgement));
+    let open = ending.into_iter().chain(hangs).chain(text::not_judged(trace, test, judgement));
     html! {
         <>
             { for open.map(|sentence| html! { <p class="found is-open">{ sentence }</p> }) }
@@ -52,8 +54,16 @@ pub fn details(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on
                 <p class="hint">{ if test.is_harmless(judgement, fault.1) { text::HARMLESS } else { text::CORRECT_FIRST } }</p>
             }
             { for text::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
+            if test.may_fail_in_service(judgement) {
+                <p class="found-at">{ for text::SERVICE_LESSONS.into_iter().filter_map(Lesson::named).map(lesson_link) }</p>
+            }
         </>
     }
+}
+
+/// Renders a link that opens `lesson` in a new tab, so that the trace stays open.
+fn lesson_link(lesson: &Lesson) -> Html {
+    html! { <a href={format!("?lesson={}", lesson.name)} target="_blank">{ learn::lesson_title(&lesson.title) }</a> }
 }
 
 fn view_fault(
@@ -82,10 +92,7 @@ fn view_fault(
                 <strong>{ text::line_of(event.line, file) }</strong>
                 <span>{ text::place_in_code(event, fault) }</span>
                 { citation(section) }
-                if let Some(lesson) = lesson {
-                    // Opens in a new tab, so that the trace stays open.
-                    <a href={format!("?lesson={}", lesson.name)} target="_blank">{ learn::lesson_title(&lesson.title) }</a>
-                }
+                { for lesson.map(lesson_link) }
             </p>
             if !numbers.is_empty() {
                 <div class="found-numbers">{ for numbers.iter().map(|item| comparison(&item.sides, &item.lines)) }</div>

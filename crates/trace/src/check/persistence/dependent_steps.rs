@@ -73,7 +73,9 @@ impl Requirements {
 
     /// A leader may apply an entry and crash before it sends its commit index.
     fn add_applies(&mut self, facts: &Facts<'_>) {
-        for (event_index, event) in own_events(facts) {
+        for (event_index, event) in
+            own_events(facts).filter(|(index, _)| !facts.test.details_of(*index).is_replaced)
+        {
             let EventKind::Apply { server, index: index @ 1.., .. } = event.what else { continue };
             let (term, step, since) = (Term::ZERO, DependentStep::Apply(index), event.time);
             let (value, until) = (value(term, index), since);
@@ -87,7 +89,10 @@ impl Requirements {
         for (event_index, event) in facts.test.events.iter().enumerate() {
             // Among numbered calls, one without a number comes from a crashed process.
             let own = event.message().filter(|(call, _)| call.number.is_some() || !facts.is_numbered);
-            let Some((call, &Message { from: server, term, ref body, .. })) = own else { continue };
+            let Some((call, &Message { from: server, to, term, ref body, .. })) = own else { continue };
+            if to == server || term == Term::ZERO {
+                continue;
+            }
             let since = call.sent;
             let requirement =
                 |step, value, until| Requirement { event_index, server, term, step, value, since, until };

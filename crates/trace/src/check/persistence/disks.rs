@@ -57,10 +57,10 @@ impl<'a> Disks<'a> {
             let event = &test.events[event_index];
             let (EventKind::Save(server) | EventKind::Start(server)) = event.what else { continue };
             let Some(disk) = all.iter_mut().find(|disk| disk.server == server) else { continue };
-            let state = match test.saved.binary_search_by_key(&event_index, |(event_index, _)| *event_index) {
-                Ok(position) => test.saved[position].1.as_ref().ok_or(SkipReason::UnreadableState),
-                Err(_) => Err(SkipReason::NoSavedState),
-            };
+            if test.details_of(event_index).is_replaced {
+                continue;
+            }
+            let state = test.saved_state(event_index);
             if event.what == EventKind::Save(server) {
                 if disk.is_up(time, time) {
                     disk.saves.push(time);

@@ -39,6 +39,16 @@ impl Layout {
         }
     }
 
+    /// Returns whether the list in `state` may continue beyond the end of a log that has the `needed` entry. Its last
+    /// element is then unused, or another number can be the log's length. `terms` are the layouts of the term.
+    pub(crate) fn may_have_spare_elements(self, state: &SavedState, needed: Value, terms: &[Layout]) -> bool {
+        let (Layout::Log { .. }, Some((term, index))) = (self, self.read(state)) else { return false };
+        let may_be_length = |(position, number): (usize, &i64)| {
+            (needed.1 - 1..=index).contains(number) && terms != [Layout::Term(position)]
+        };
+        index > needed.1 && (term <= 0 || state.numbers.iter().enumerate().any(may_be_length))
+    }
+
     /// Returns whether `state` may have the `needed` value, or a later one that supersedes it.
     pub(crate) fn covers(self, state: &SavedState, needed: Value) -> bool {
         let number = |position: usize| state.numbers.get(position).copied();

@@ -1,7 +1,8 @@
 //! Checks that the saved values contain the term, the vote and the entries on which a step depends.
 //!
 //! The trace does not say which saved value is which, so every [`Layout`] is tried. A step is wrong only if no
-//! layout satisfies the whole test, and the step fails under those that fit the saves best.
+//! layout satisfies the whole test, and the step fails under those that fit the saves best. Those must have matched
+//! a value that a server demonstrably held.
 
 use super::dependent_steps::{Requirement, Requirements};
 use super::disks::{Disk, Disks, Version};
@@ -31,7 +32,8 @@ pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverag
         return Vec::new();
     }
     let required = Requirements::of(facts, disks);
-    let mut checker = Checker { facts, disks, coverage, has_other_lists: lists > 1, faults: Vec::new() };
+    let mut checker =
+        Checker { facts, disks, coverage, has_other_lists: lists > 1, terms: Vec::new(), faults: Vec::new() };
 
     let terms = checker.check_part(&required.terms, &Vec::from_iter((0..numbers).map(Layout::Term)), None);
     let mut layouts = Vec::new();
@@ -45,6 +47,7 @@ pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverag
     let has_names = ServerId::new(ServerId::MAX).is_some_and(|server| facts.members.contains(server));
     checker.check_part(&required.votes, if has_names { &[] } else { &layouts }, None);
 
+    checker.terms = terms;
     let skips_dummy = !counts_dummy_entry(facts);
     let mut layouts = Vec::from_iter((lists > 1).then_some(Layout::SplitLog));
     for list in 0..lists {
@@ -87,6 +90,8 @@ struct Checker<'a> {
     coverage: &'a mut Coverage,
     /// Whether the state has a list beside the log, which may hold any value.
     has_other_lists: bool,
+    /// The layouts of the term, once they are known.
+    terms: Vec<Layout>,
     faults: Vec<(usize, Fault)>,
 }
 
@@ -122,7 +127,9 @@ impl<'a> Checker<'a> {
         let may_lack_vote = best.iter().any(|layout| {
             matches!(layout, Layout::Vote { .. }) && !has_no_vote && (!fits_most || self.is_constant(*layout))
         });
-        let is_ambiguous = !holding.is_empty() || may_lack_vote || self.has_other_lists && !fits_most;
+        let is_confirmed = matches > 0 || best.iter().any(|layout| self.shows_empty_log(*layout));
+        let is_ambiguous =
+            !is_confirmed || !holding.is_empty() || may_lack_vote || self.has_other_lists && !fits_most;
         let excuse = excuse.or(is_ambiguous.then_some(SkipReason::UnknownLayout));
         holding.retain(|layout| best.contains(layout));
         let is_identified = !holding.is_empty() || excuse.is_none();
@@ -131,7 +138,9 @@ impl<'a> Checker<'a> {
             let lookups = best.iter().map(|layout| self.lookup(*layout, requirement));
             let reason = match (lookups.reduce(Lookup::and), excuse) {
                 (Some(Lookup::Saved), _) if matches > 0 => continue,
-                (Some(Lookup::Missing(version)), None) => {
+                (Some(Lookup::Missing(version)), None)
+                    if !best.iter().any(|layout| self.may_hide_entry(*layout, requirement, fits_most)) =>
+                {
                     self.faults.push((requirement.event_index, fault(requirement, version)));
                     continue;
                 }
@@ -158,6 +167,35 @@ impl<'a> Checker<'a> {
         }
         let matches = found.into_iter().filter(|found| *found).count();
         (has_no_vote && matches > 0, matches)
+    }
+
+    /// Returns whether `layout` is a log that is empty in some save, as every log is at first.
+    fn shows_empty_log(&self, layout: Layout) -> bool {
+        let mut states = self.facts.test.saved.iter().filter_map(|(_, state)| state.as_ref());
+        matches!(layout, Layout::Log { .. })
+            && states.any(|state| layout.read(state).is_some_and(|(_, index)| index == 0))
+    }
+
+    /// Returns whether a saved log is long enough for a required entry, and the term of its last element proves
+    /// nothing: that field does not match most entries (`fits_most`), or the element may be beyond the log's end.
+    fn may_hide_entry(&self, layout: Layout, requirement: &Requirement, fits_most: bool) -> bool {
+        let Requirement { server, value, since, until, step, .. } = *requirement;
+        // A commit may rely on the disks of other servers.
+        let is_commit = matches!(step, DependentStep::Commit(_) | DependentStep::Apply(_));
+        let disks = self.disks.all.iter().filter(|disk| is_commit || disk.server == server);
+        let versions = disks.flat_map(|disk| {
+            let until_then =
+                &disk.versions[..disk.versions.partition_point(|version| version.event.time <= until)];
+            let before = until_then.partition_point(|version| version.event.time < since);
+            until_then[before.saturating_sub(1)..].iter().rev().take(MAX_SAVES_SEARCHED)
+        });
+        matches!(layout, Layout::Log { .. })
+            && versions.filter_map(|version| version.state.ok()).any(|state| {
+                let is_long_enough = layout.read(state).is_some_and(|(_, index)| index >= value.1);
+                !layout.covers(state, value)
+                    && (is_long_enough && !fits_most
+                        || layout.may_have_spare_elements(state, value, &self.terms))
+            })
     }
 
     /// Returns whether `layout` finds the same vote in every state.

@@ -1,6 +1,7 @@
 //! Runs one group of servers on a network that delays, reorders and loses messages, with crashes and
 //! partitions. Times are in microseconds.
 
+use super::encoding::Spare;
 use super::hook::{Call, Line, Record};
 use super::random::Random;
 use super::safety::Safety;
@@ -22,7 +23,7 @@ enum Step {
     Fault,
     Restart(usize),
     /// A command reaches the service, whether or not its server has crashed since.
-    Apply(Record),
+    Apply(usize, u64, Record),
     /// A request leaves its sender, if the sender still has this incarnation.
     Send(Request, u64),
     /// A request reaches its handler, which then waits for the server's lock.
@@ -47,6 +48,8 @@ struct Host {
     /// `None` while the server is down.
     server: Option<Server>,
     disk: Disk,
+    /// The crashed servers that still handle requests, by incarnation.
+    crashed: BTreeMap<u64, Server>,
     /// Number of crashes so far.
     incarnation: u64,
     /// Side of the partition. Only hosts on the same side reach each other.
@@ -80,6 +83,7 @@ impl Cluster {
         let host = |_| Host {
             server: None,
             disk: Disk::default(),
+            crashed: BTreeMap::new(),
             incarnation: 0,
             is_cut_off: false,
             last_requests: BTreeMap::new(),
@@ -123,7 +127,26 @@ impl Cluster {
     }
 
     fn record(&mut self, record: Record) {
-        self.lines.push(Line { written: self.now, group: self.group, record });
+        self.lines.push(Line {
+            written: self.now,
+            group: self.group,
+            instance: None,
+            is_replaced: false,
+            record,
+        });
+    }
+
+    /// Records a line of this incarnation of server `id`.
+    fn record_by(&mut self, id: usize, incarnation: u64, record: Record) {
+        let host = &self.hosts[id];
+        let is_replaced = incarnation + u64::from(host.server.is_none()) < host.incarnation;
+        self.lines.push(Line {
+            written: self.now,
+            group: self.group,
+            instance: Some(incarnation + 1),
+            is_replaced,
+            record,
+        });
     }
 
     fn step(&mut self, step: Step) {
@@ -159,13 +182,13 @@ impl Cluster {
                 self.send(request, incarnation);
             }
             Step::Send(..) => {}
-            Step::Apply(record) => self.record(record),
+            Step::Apply(id, incarnation, record) => self.record_by(id, incarnation, record),
             Step::Arrive(flight) if self.random.percent(self.loss_percent) => self.lose(flight, "request"),
             Step::Arrive(flight) => {
                 let lock_wait = self.random.pick(&[50, 50, 3_000]);
                 self.schedule(lock_wait, Step::Handle(Flight { arrived: now, ..flight }));
             }
-            Step::Handle(flight) if !self.is_alive(&flight)[1] => self.lose(flight, "request"),
+            Step::Handle(flight) if !self.is_alive(&flight)[1] => self.handle_after_crash(flight),
             Step::Handle(flight) => {
                 let request = &flight.call.request;
                 let reply = self.with_server(request.to, |server| server.handle_request(request, now));
@@ -174,7 +197,7 @@ impl Cluster {
             // A process that is killed within a handler writes no line for it.
             Step::Return(flight, _) if !self.is_alive(&flight)[1] => self.lose(flight, "reply"),
             Step::Return(flight, reply) => {
-                self.record(Record::Handled { call: flight.call.clone(), arrived: flight.arrived, reply });
+                self.record_handler(&flight, reply);
                 let delay = self.latency();
                 self.schedule_after(delay, Step::Deliver(flight, reply, delay));
             }
@@ -182,14 +205,42 @@ impl Cluster {
         }
     }
 
+    fn record_handler(&mut self, flight: &Flight, reply: Reply) {
+        let record = Record::Handled { call: flight.call.clone(), arrived: flight.arrived, reply };
+        self.record_by(flight.call.request.to, flight.incarnations[1], record);
+    }
+
+    /// Lets a crashed server handle a request. What it saves is discarded, and its reply is lost.
+    fn handle_after_crash(&mut self, flight: Flight) {
+        let (id, incarnation) = (flight.call.request.to, flight.incarnations[1]);
+        let Some(server) = self.hosts[id].crashed.get_mut(&incarnation) else {
+            return self.lose(flight, "request");
+        };
+        let before = server.disk.clone();
+        let reply = server.handle_request(&flight.call.request, self.now);
+        let (disk, outputs) = (server.disk.clone(), mem::take(&mut server.outputs));
+        if disk != before {
+            self.covered.insert("save after a crash");
+            self.record_save(id, incarnation, &disk, before.log.snapshot.index);
+        }
+        self.process(id, incarnation, &disk, outputs);
+        self.record_handler(&flight, reply);
+        self.lose(flight, "reply");
+    }
+
     fn start(&mut self, id: usize) {
         let (size, disk) = (self.hosts.len(), self.hosts[id].disk.clone());
         self.hosts[id].server = Some(Server::start(id, size, self.style, disk, self.random.fork(), self.now));
-        self.record(Record::Start(id, self.style.encoding.state(id, &self.hosts[id].disk)));
+        let Host { disk, incarnation, .. } = &self.hosts[id];
+        let record = Record::Start(id, self.style.encoding.state(id, disk), disk.log.snapshot.index);
+        self.record_by(id, *incarnation, record);
+        self.with_server(id, |_| ());
     }
 
     fn crash(&mut self, id: usize) {
-        if self.hosts[id].server.take().is_some() {
+        if let Some(server) = self.hosts[id].server.take() {
+            let host = &mut self.hosts[id];
+            host.crashed.extend(self.style.handles_after_crash.then_some((host.incarnation, server)));
             for request in mem::take(&mut self.hosts[id].last_requests).into_values() {
                 self.schedule(600_000, Step::Send(request, self.hosts[id].incarnation));
             }
@@ -278,40 +329,60 @@ impl Cluster {
         let server = host.server.as_mut()?;
         let result = action(server);
         let outputs = mem::take(&mut server.outputs);
+        let (disk, incarnation) = (server.disk.clone(), host.incarnation);
         let only_sends = outputs.iter().all(|output| matches!(output, Output::Send(_)));
         if server.disk != host.disk && self.style.leader_saves_late && server.is_leader() && only_sends {
             self.covered.insert("unsaved entry of a leader");
         } else if server.disk != host.disk {
-            host.disk = server.disk.clone();
-            let has_snapshot = host.disk.log.snapshot.index > 0;
+            let before = mem::replace(&mut host.disk, disk.clone());
+            self.record_save(id, incarnation, &disk, before.log.snapshot.index);
+        }
+        self.process(id, incarnation, &disk, outputs);
+        Some(result)
+    }
+
+    /// Records the save of `disk`, whose snapshot ended at `old_snapshot` before.
+    fn record_save(&mut self, id: usize, incarnation: u64, disk: &Disk, old_snapshot: usize) {
+        let snapshot = disk.log.snapshot.index;
+        let first_step =
+            (self.style.saves_snapshot_second && snapshot != old_snapshot).then_some(old_snapshot);
+        for snapshot in first_step.into_iter().chain([snapshot]) {
             if self.style.persists {
-                let state = self.style.encoding.state(id, &host.disk);
-                self.record(Record::Save { at: id, has_snapshot, state });
+                let state = self.style.encoding.state(id, disk);
+                self.record_by(id, incarnation, Record::Save { at: id, snapshot, state });
             }
         }
+        let has_spare_entry = disk.log.deleted.index > disk.log.last().index;
+        if has_spare_entry && self.style.encoding.spare == Spare::Overwritten {
+            self.covered.insert("deleted entry in a saved list");
+        }
+    }
+
+    fn process(&mut self, id: usize, incarnation: u64, disk: &Disk, outputs: Vec<Output>) {
         for output in outputs {
-            let Host { disk, incarnation, .. } = &self.hosts[id];
             match output {
-                Output::Send(request) => self.schedule(300, Step::Send(request, *incarnation)),
+                Output::Send(request) => self.schedule(300, Step::Send(request, incarnation)),
                 Output::Apply(index, entry) => {
                     self.safety.applied(index, entry, disk.term);
                     if let Some(command) = entry.command {
                         let record = Record::Apply { at: id, index, command };
                         // Every other incarnation is slow, so that its successor overtakes it.
                         match self.style.applies_late && incarnation % 2 == 0 {
-                            true => self.schedule_after(500_000, Step::Apply(record)),
-                            false => self.record(record),
+                            true => self.schedule_after(500_000, Step::Apply(id, incarnation, record)),
+                            false => self.record_by(id, incarnation, record),
                         }
                     }
                 }
                 Output::ApplySnapshot(last) => {
                     self.safety.applied_snapshot(last);
-                    self.record(Record::ApplySnapshot { at: id, last });
+                    self.record_by(id, incarnation, Record::ApplySnapshot { at: id, last });
+                }
+                Output::TakeSnapshot(index) => {
+                    self.record_by(id, incarnation, Record::TakeSnapshot(id, index))
                 }
                 Output::Elected => self.safety.elected(id, disk.term, &disk.log),
                 Output::Covered(case) => _ = self.covered.insert(case),
             }
         }
-        Some(result)
     }
 }

@@ -1,5 +1,6 @@
 //! The ways in which correct implementations lay out their saved state.
 
+use super::log::EntryId;
 use super::random::Random;
 use super::server::Disk;
 
@@ -13,8 +14,19 @@ enum Vote {
     Flag,
 }
 
+/// The elements that a saved list has after the log's last entry.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Spare {
+    None,
+    /// Empty ones, up to a multiple of this length.
+    Preallocated(usize),
+    /// Deleted entries. Another number is the log's length.
+    Overwritten,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct Encoding {
+    pub spare: Spare,
     is_readable: bool,
     vote: Vote,
     has_dummy: bool,
@@ -26,7 +38,14 @@ pub struct Encoding {
 
 impl Encoding {
     pub fn random(random: &mut Random) -> Encoding {
+        let spare = random.pick(&[
+            Spare::Preallocated(4),
+            Spare::Preallocated(1024),
+            Spare::Overwritten,
+            Spare::Overwritten,
+        ]);
         Encoding {
+            spare: if random.percent(35) { spare } else { Spare::None },
             is_readable: random.percent(90),
             vote: random.pick(&[Vote::Number, Vote::Number, Vote::Number, Vote::FromOne, Vote::Flag]),
             has_dummy: random.percent(60),
@@ -36,7 +55,7 @@ impl Encoding {
     }
 
     pub fn is_common(self) -> bool {
-        self.is_readable && self.vote != Vote::Flag
+        self.is_readable && self.vote != Vote::Flag && self.spare == Spare::None
     }
 
     /// Returns the field `state` for the disk of server `id`.
@@ -55,7 +74,16 @@ impl Encoding {
         let (snapshot, last) = (disk.log.snapshot, disk.log.last());
         let log = match disk.log.id_at(snapshot.index + usize::from(!self.has_dummy)) {
             Some(first) => {
-                let len = last.index + 1 - first.index;
+                let used = last.index + 1 - first.index;
+                let (len, last) = match (self.spare, disk.log.deleted) {
+                    (Spare::Preallocated(step), _) if used % step != 0 => {
+                        (used.next_multiple_of(step), EntryId::default())
+                    }
+                    (Spare::Overwritten, deleted) if deleted.index > last.index => {
+                        (deleted.index + 1 - first.index, deleted)
+                    }
+                    _ => (used, last),
+                };
                 format!(
                     r#"{{"len":{len},"first":{:?},"last":{:?}}}"#,
                     [first.index as u64, first.term],
@@ -68,6 +96,7 @@ impl Encoding {
         let extras = numbers.into_iter().chain([r#"{"len":3,"first":[1],"last":[1]}"#.to_owned()]);
         let mut values = vec![disk.term.to_string(), vote.to_string(), log];
         values.extend(extras.take(self.extras));
+        values.extend((self.spare == Spare::Overwritten).then(|| last.index.to_string()));
         values.rotate_left(self.rotation);
         format!("[{}]", values.join(","))
     }

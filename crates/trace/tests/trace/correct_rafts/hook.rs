@@ -23,6 +23,10 @@ pub struct Line {
     /// Time at which the hook writes the line, in microseconds.
     pub written: u64,
     pub group: usize,
+    /// The process that causes the line, counted from 1 for each server.
+    pub instance: Option<u64>,
+    /// Whether that process has a successor. Only a hook that names instances records its saves and handlers.
+    pub is_replaced: bool,
     pub record: Record,
 }
 
@@ -31,13 +35,14 @@ pub enum Record {
     End {
         failed: bool,
     },
-    /// A start, with the state that it restores.
-    Start(usize, String),
+    /// A start, with the state and the last index of the snapshot that it restores.
+    Start(usize, String, usize),
     /// A `crash`, `connect` or `disconnect` of a server.
     Event(&'static str, usize),
     Save {
         at: usize,
-        has_snapshot: bool,
+        /// Last index of the snapshot; 0 if there is none.
+        snapshot: usize,
         state: String,
     },
     /// The tester's own save, just after a crash.
@@ -51,6 +56,8 @@ pub enum Record {
         at: usize,
         last: EntryId,
     },
+    /// The service takes a snapshot at this index.
+    TakeSnapshot(usize, usize),
     /// A call takes its number. Nothing is written.
     Sent(Call),
     Handled {
@@ -69,6 +76,10 @@ pub struct Hook {
     pub run: Option<&'static str>,
     /// Whether the network's names of servers include their group.
     pub has_groups: bool,
+    /// Whether lines name their instance and the hash of their snapshot.
+    pub has_details: bool,
+    /// Whether the servers run a service, whose taking of snapshots is not recorded.
+    pub has_service: bool,
 }
 
 impl Hook {
@@ -84,6 +95,11 @@ impl Hook {
             let Some(fields) = self.fields(line, number).filter(|_| is_written(line)) else { continue };
             let time = if let Record::Handled { arrived, .. } = line.record { arrived } else { line.written };
             let marks = self.run.map(|run| format!(r#","run":"{run}","group":{}"#, line.group));
+            let instance = line
+                .instance
+                .filter(|_| self.has_details)
+                .map(|instance| format!(r#","instance":{instance}"#));
+            let fields = fields + &instance.unwrap_or_default();
             texts.push((
                 line.written,
                 format!(r#"{{"t":{},{fields}{}}}"#, EPOCH + time, marks.unwrap_or_default()),
@@ -96,20 +112,39 @@ impl Hook {
     fn fields(&self, line: &Line, mut number: impl FnMut(&Call) -> usize) -> Option<String> {
         let if_current = |text| if self.run.is_some() { text } else { "" };
         let state = |state: &str| self.run.map(|_| format!(r#","state":{state}"#)).unwrap_or_default();
+        let hash = |index: usize| match index {
+            _ if !self.has_details => String::new(),
+            0 => r#","hash":"""#.to_owned(),
+            _ => format!(r#","hash":"{index:x}""#),
+        };
         Some(match &line.record {
+            Record::Save { .. } | Record::Handled { .. } | Record::ApplySnapshot { .. }
+                if line.is_replaced && !self.has_details =>
+            {
+                return None;
+            }
+            Record::TakeSnapshot(..) if !self.has_details || self.has_service => return None,
+            Record::TakeSnapshot(at, index) => {
+                format!(r#""event":"snapshot","at":{at},"index":{}{}"#, self.index(*index), hash(*index))
+            }
             Record::Test(name) => format!(r#""event":"test","name":"{name}""#),
             Record::End { failed } => format!(r#""event":"end","failed":{failed}"#),
-            Record::Start(at, disk) => {
+            Record::Start(at, disk, snapshot) => {
+                let records = match self.has_service {
+                    true => r#","records":["snapshots","groups","service"]"#,
+                    false => r#","records":["snapshots","groups"]"#,
+                };
                 format!(
-                    r#""event":"start","at":{at}{}{}"#,
-                    if_current(r#","records":["snapshots","groups"]"#),
-                    state(disk)
+                    r#""event":"start","at":{at}{}{}{}"#,
+                    if_current(records),
+                    state(disk),
+                    hash(*snapshot)
                 )
             }
             Record::Event(event, at) => format!(r#""event":"{event}","at":{at}"#),
-            Record::Save { at, has_snapshot, state: disk } => {
-                let snapshot = if *has_snapshot { if_current(r#","snapshot":40"#) } else { "" };
-                format!(r#""event":"save","at":{at},"bytes":100{snapshot}{}"#, state(disk))
+            Record::Save { at, snapshot, state: disk } => {
+                let size = if *snapshot > 0 { if_current(r#","snapshot":40"#) } else { "" };
+                format!(r#""event":"save","at":{at},"bytes":100{size}{}{}"#, state(disk), hash(*snapshot))
             }
             Record::EmptySave(at) => format!(r#""event":"save","at":{at},"bytes":0{}"#, state("[]")),
             Record::Apply { at, index, command } => {
@@ -118,7 +153,10 @@ impl Hook {
             Record::ApplySnapshot { at, last } => {
                 self.run?;
                 let (index, term) = (self.index(last.index), last.term);
-                format!(r#""event":"apply-snapshot","at":{at},"index":{index},"term":{term}"#)
+                format!(
+                    r#""event":"apply-snapshot","at":{at},"index":{index},"term":{term}{}"#,
+                    hash(last.index)
+                )
             }
             Record::Sent(call) | Record::Lost(call, _) | Record::Late(call, _) if call.is_after_crash => {
                 return None;
@@ -135,7 +173,8 @@ impl Hook {
                     true => String::new(),
                     false => format!(r#""n":{},"way":{way},"from":{from},"#, number(call)),
                 };
-                format!(r#"{sender}"us":{us},"at":{to},{request},"reply":{{{reply}}}"#)
+                let hash = if let Body::Snapshot { last } = body { hash(last.index) } else { String::new() };
+                format!(r#"{sender}"us":{us},"at":{to},{request},"reply":{{{reply}}}{hash}"#)
             }
             Record::Lost(call, what) => {
                 let (n, sent, request) = (number(call), EPOCH + call.sent, self.request(&call.request));
@@ -158,6 +197,10 @@ impl Hook {
             format!(r#""{name}Index":{},"{name}Term":{}"#, self.index(id.index), id.term)
         };
         let (rpc, args) = match body {
+            Body::Vote { .. } if *term == 0 => {
+                let flag = if self.style.pre_vote == PreVote::Flag { r#","PreVote":false"# } else { "" };
+                ("RequestVote", format!(r#""CandidateId":0,"LastLogIndex":0,"LastLogTerm":0{flag}"#))
+            }
             Body::PreVote { last } | Body::Vote { last } => {
                 let is_pre_vote = matches!(body, Body::PreVote { .. });
                 let args = format!(r#""CandidateId":{from},{}"#, id("LastLog", last));
@@ -202,6 +245,10 @@ impl Hook {
         };
         let dummy = (self.style.sends_dummy && prev == 0).then_some((0, &Entry { term: 0, command: None }));
         let entries: Vec<String> = dummy.into_iter().chain((prev + 1..).zip(entries)).map(entry).collect();
-        if entries.is_empty() { "null".to_owned() } else { format!("[{}]", entries.join(",")) }
+        match self.style.placeholder {
+            _ if !entries.is_empty() => format!("[{}]", entries.join(",")),
+            Some(placeholder) => format!("[{placeholder}]"),
+            None => "null".to_owned(),
+        }
     }
 }

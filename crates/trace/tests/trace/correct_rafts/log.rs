@@ -19,6 +19,8 @@ pub struct Log {
     /// The last entry that the snapshot replaces; index 0 if there is no snapshot.
     pub snapshot: EntryId,
     entries: Vec<Entry>,
+    /// The deleted entry with the highest index, which stays in a list that is overwritten in place.
+    pub deleted: EntryId,
 }
 
 impl Log {
@@ -47,6 +49,9 @@ impl Log {
     /// Stores `entry` at `index`, and deletes the entries from there on. Returns whether there were any.
     pub fn overwrite(&mut self, index: usize, entry: Entry) -> bool {
         let deletes = index <= self.last().index;
+        if deletes && self.last().index >= self.deleted.index {
+            self.deleted = self.last();
+        }
         self.entries.truncate(index - self.snapshot.index - 1);
         self.entries.push(entry);
         deletes

@@ -24,6 +24,8 @@ pub struct Scenario {
     pub groups: usize,
     /// Whether the hook records runs, groups and snapshots.
     pub is_current_hook: bool,
+    /// Whether it also records instances and hashes.
+    pub has_details: bool,
     /// Whether the beginning of the trace is missing.
     pub starts_late: bool,
     pub loss: Loss,
@@ -71,6 +73,7 @@ impl Sample {
             style: Style::random(random),
             groups: random.pick(&[1, 1, 1, 1, 2, 3]),
             is_current_hook,
+            has_details: is_current_hook && random.percent(60),
             starts_late: random.percent(30),
             loss: random.pick(&[
                 Loss::None,
@@ -96,6 +99,8 @@ impl Sample {
             style: scenario.style,
             run: is_current_hook.then_some("current-run"),
             has_groups: scenario.groups > 1 && !scenario.is_service,
+            has_details: scenario.has_details,
+            has_service: scenario.has_details && random.percent(30),
         };
         let is_of_raft_tester = |line: &Line| {
             matches!(
@@ -125,8 +130,9 @@ fn run_test(scenario: &Scenario, random: &mut Random) -> (Vec<Line>, BTreeSet<&'
         lines.extend(cluster.lines);
         covered.extend(cluster.covered);
     }
-    lines.push(Line { written: 0, group: 0, record: Record::Test(random.pick(&NAMES)) });
-    lines.push(Line { written: DURATION, group: 0, record: Record::End { failed: random.percent(20) } });
+    let line = |written, record| Line { written, group: 0, instance: None, is_replaced: false, record };
+    lines.push(line(0, Record::Test(random.pick(&NAMES))));
+    lines.push(line(DURATION, Record::End { failed: random.percent(20) }));
     lines.sort_by_key(|line| line.written);
     (lines, covered)
 }
@@ -138,7 +144,8 @@ fn earlier_run(random: &mut Random) -> Vec<(u64, String)> {
     let is_written = |line: &Line| {
         line.written > DURATION / 3 && matches!(line.record, Record::Save { .. } | Record::Handled { .. })
     };
-    Hook { style, run: Some(EARLIER_RUN), has_groups: false }.write(&lines, is_written)
+    Hook { style, run: Some(EARLIER_RUN), has_groups: false, has_details: false, has_service: false }
+        .write(&lines, is_written)
 }
 
 /// Returns the text that remains of `lines`.

@@ -3,7 +3,7 @@
 
 use super::log::{Entry, EntryId, Log};
 use super::random::Random;
-use super::style::{PreVote, Style};
+use super::style::{PreVote, SelfCalls, Style};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -39,6 +39,7 @@ pub enum Output {
     Send(Request),
     Apply(usize, Entry),
     ApplySnapshot(EntryId),
+    TakeSnapshot(usize),
     Elected,
     /// A case occurred that the test has to cover.
     Covered(&'static str),
@@ -84,6 +85,7 @@ impl Server {
         mut random: Random,
         now: u64,
     ) -> Server {
+        let snapshot = Some(disk.log.snapshot).filter(|last| style.applies_own_snapshot && last.index > 0);
         Server {
             id,
             cluster_size,
@@ -94,7 +96,7 @@ impl Server {
             disk,
             role: Role::Follower,
             has_leader_until: 0,
-            outputs: Vec::new(),
+            outputs: Vec::from_iter(snapshot.map(Output::ApplySnapshot)),
         }
     }
 
@@ -106,8 +108,16 @@ impl Server {
         if now < self.deadline {
             return;
         }
+        if self.style.self_calls == SelfCalls::Ping && !self.is_leader() {
+            self.call_itself(0, Body::Vote { last: EntryId::default() });
+        }
         if self.is_leader() {
             self.deadline = now + HEARTBEAT_INTERVAL;
+            if self.style.self_calls == SelfCalls::Broadcasts {
+                let heartbeat =
+                    Body::Append { prev: self.disk.log.last(), entries: Vec::new(), commit: self.commit };
+                self.call_itself(self.disk.term, heartbeat);
+            }
             self.replicate_to_all();
         } else if self.style.pre_vote == PreVote::Off {
             self.start_election(now);
@@ -134,7 +144,8 @@ impl Server {
         }
         let mut retry_from = None;
         let agreed = match &request.body {
-            _ if request.term < self.disk.term => false,
+            _ if request.term < self.disk.term || request.term == 0 => false,
+            _ if request.from == self.id => true,
             Body::PreVote { last } => {
                 let has_leader = self.is_leader() || now < self.has_leader_until;
                 request.term > self.disk.term && *last >= self.disk.log.last() && !has_leader
@@ -170,7 +181,7 @@ impl Server {
     pub fn handle_reply(&mut self, request: &Request, reply: Reply, now: u64) {
         self.adopt_term(reply.term, now);
         let is_pre_vote = matches!(request.body, Body::PreVote { .. });
-        if request.term != self.disk.term + u64::from(is_pre_vote) {
+        if request.term != self.disk.term + u64::from(is_pre_vote) || request.to == self.id {
             return;
         }
         let (peer, majority) = (request.to, self.cluster_size / 2 + 1);
@@ -228,7 +239,11 @@ impl Server {
         (self.disk.term, self.disk.vote) = (self.disk.term + 1, Some(self.id));
         self.role = Role::Candidate { votes: BTreeSet::from([self.id]) };
         self.reset_election_timer(now);
-        self.broadcast(self.disk.term, &Body::Vote { last: self.disk.log.last() });
+        let request = Body::Vote { last: self.disk.log.last() };
+        self.broadcast(self.disk.term, &request);
+        if self.style.self_calls == SelfCalls::Broadcasts {
+            self.call_itself(self.disk.term, request);
+        }
     }
 
     fn become_leader(&mut self, now: u64) {
@@ -302,12 +317,17 @@ impl Server {
         }
         if self.style.snapshot_every.is_some_and(|every| self.commit >= log.snapshot.index + every) {
             log.compact(log.id_at(self.commit).unwrap());
+            self.outputs.push(Output::TakeSnapshot(self.commit));
         }
     }
 
     fn peers(&self) -> impl Iterator<Item = usize> + use<> {
         let id = self.id;
         (0..self.cluster_size).filter(move |peer| *peer != id)
+    }
+
+    fn call_itself(&mut self, term: u64, body: Body) {
+        self.outputs.push(Output::Send(Request { from: self.id, to: self.id, term, body }));
     }
 
     fn broadcast(&mut self, term: u64, body: &Body) {

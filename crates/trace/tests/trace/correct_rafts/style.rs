@@ -31,8 +31,34 @@ pub struct Style {
     pub leader_saves_late: bool,
     /// Whether commands are applied after a delay, which may last beyond a crash and a restart.
     pub applies_late: bool,
+    /// Whether a crashed server still handles the requests that were on their way, and saves to a discarded disk.
+    pub handles_after_crash: bool,
+    /// The entry that marks a heartbeat, as JSON.
+    pub placeholder: Option<&'static str>,
+    pub self_calls: SelfCalls,
+    /// Whether a server saves a trimmed log first, and its snapshot right after that.
+    pub saves_snapshot_second: bool,
+    /// Whether a restarted server applies the snapshot from its disk.
+    pub applies_own_snapshot: bool,
     pub encoding: Encoding,
 }
+
+/// The requests that a server sends to itself.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum SelfCalls {
+    None,
+    /// A RequestVote without arguments, at each election timeout.
+    Ping,
+    /// Its own RequestVotes and heartbeats.
+    Broadcasts,
+}
+
+/// Entries that followers recognize and never append.
+const PLACEHOLDERS: [&str; 3] = [
+    r#"{"Term":-1,"Index":-1,"Command":-1}"#,
+    r#"{"Term":-1,"Command":null}"#,
+    r#"{"Term":0,"Command":"beat"}"#,
+];
 
 /// The form of a pre-vote request.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -62,6 +88,17 @@ impl Style {
             persists: snapshot_every.is_some() || random.percent(60),
             leader_saves_late: random.percent(30),
             applies_late: snapshot_every.is_none() && random.percent(40),
+            handles_after_crash: random.percent(50),
+            placeholder: Some(random.pick(&PLACEHOLDERS)).filter(|_| random.percent(20)),
+            self_calls: random.pick(&[
+                SelfCalls::None,
+                SelfCalls::None,
+                SelfCalls::None,
+                SelfCalls::Ping,
+                SelfCalls::Broadcasts,
+            ]),
+            saves_snapshot_second: random.percent(30),
+            applies_own_snapshot: random.percent(30),
             encoding: Encoding::random(random),
         }
     }

@@ -132,8 +132,13 @@ pub(super) fn parties(call: &Call) -> (Option<ServerId>, Option<ServerId>) {
 }
 
 /// Returns the cues of a test that ends at the time `end`, and its flights, both in time order and without
-/// positions.
-pub(super) fn collect(test: &Test, members: &[ServerId], end: u64) -> (Vec<Cue>, Vec<Flight>) {
+/// positions. A save has a cue only if it is the event `first_wrong`.
+pub(super) fn collect(
+    test: &Test,
+    members: &[ServerId],
+    end: u64,
+    first_wrong: Option<usize>,
+) -> (Vec<Cue>, Vec<Flight>) {
     let mut collector = Collector::new(test, members);
     for (index, event) in test.events.iter().enumerate() {
         let (phase, server) = match &event.what {
@@ -141,6 +146,7 @@ pub(super) fn collect(test: &Test, members: &[ServerId], end: u64) -> (Vec<Cue>,
                 collector.add_call(index, event.time, call);
                 continue;
             }
+            EventKind::Save(server) if first_wrong == Some(index) => (Phase::Lifecycle, server),
             EventKind::Save(_) | EventKind::Late { .. } => continue,
             EventKind::Apply { server, .. } | EventKind::ApplySnapshot { server, .. } => {
                 (Phase::Applied, server)
