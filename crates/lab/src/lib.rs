@@ -7,72 +7,45 @@
 //! This crate must never start a process or print: its caller supplies the servers and reports the results.
 //! It is public API, re-exported as `raftglass::lab`.
 //!
-//! | topic | files |
+//! Each folder imports only from earlier ones:
+//!
+//! | folder | topic |
 //! |---|---|
-//! | the list of tests | `suite.rs` |
-//! | the scenarios | `elections.rs`, `agreement.rs`, `disconnection_scenarios.rs`, `rpc_count_scenarios.rs`, `persistence.rs`, `churn.rs` |
-//! | the API for scenarios | `harness.rs`, `tasks.rs` |
-//! | the interface that a Raft implements | `servers.rs` |
-//! | the cluster: links, crashes, messages in flight | `cluster.rs`, `network.rs`, `event_queue.rs`, `storm.rs` |
-//! | external programs as servers: the protocol of `docs/reference/lab-protocol.md` | `program.rs`, `answer.rs`, `command_origin.rs` |
-//! | Maelstrom programs, in real time | `maelstrom.rs` |
-//! | recording a run and exporting it as a trace | `event_log.rs`, `step_log.rs`, `trace.rs` |
-//! | safety checks at each applied entry and election | `safety.rs` |
-//! | the `safety` part: adversarial schedules | `schedules.rs` |
-//! | checking a run against Figure 2 | `review.rs`, `evidence.rs` |
-//! | a judged run of a scenario, with hints on its failure | `judged_run.rs`, `observer.rs`, `hints.rs` |
-//! | whether a run passes | `assessment.rs` |
-//! | test failures and run statistics | `verdict.rs` |
+//! | `model` | the interface that a Raft implements, and the reasons for a failure |
+//! | `programs` | external programs as servers: the protocol of `docs/reference/lab-protocol.md` |
+//! | `network` | the simulated network and cluster, and the record of a run |
+//! | `scenarios` | MIT's tests and their harness |
+//! | `verdicts` | the check against Figure 2, whether a run passes, and hints |
+//! | `schedules` | the `safety` part, whose search is steered by those verdicts |
+//! | `maelstrom` | Maelstrom programs, in real time |
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
-mod agreement;
-mod answer;
-mod assessment;
-mod churn;
-mod cluster;
-mod command_origin;
-mod disconnection_scenarios;
-mod elections;
-mod event_log;
-mod event_queue;
-mod evidence;
-mod harness;
-mod hints;
-mod judged_run;
 pub mod maelstrom;
+mod model;
 mod network;
-mod observer;
-mod persistence;
-mod program;
-mod review;
-mod rpc_count_scenarios;
-mod safety;
+mod programs;
+mod scenarios;
 pub mod schedules;
-mod servers;
-mod step_log;
-mod storm;
-mod suite;
-mod tasks;
-mod trace;
-mod verdict;
+mod verdicts;
 
-pub use answer::{AnswerError, MAX_MESSAGES, ValueKind};
-pub use assessment::{Assessment, Gap, Policy, Status};
-pub use cluster::Setup;
-pub use evidence::Severity;
-pub use harness::{ELECTION_TIMEOUT, Lab};
-pub use hints::{Hint, RequestKind};
-pub use judged_run::JudgedRun;
-pub use program::{Lines, NoAnswer, ProgramFailure, ProgramFault, Programs};
+pub use model::failure::{Counted, Failure, Figures, Verdict};
+pub use model::program_failure::{AnswerError, NoAnswer, ProgramFailure, ProgramFault, ValueKind};
+pub use model::servers::{Actions, Applied, Call, Event, Exchange, Servers};
+pub use network::cluster::Setup;
+pub use network::step_log::StepLog;
+pub use programs::answer::MAX_MESSAGES;
+pub use programs::{Lines, Programs};
 #[doc(inline)]
 pub use raftglass_sim::linearizability;
-pub use review::{Review, WrongStep};
-pub use servers::{Actions, Applied, Call, Event, Exchange, Servers};
-pub use step_log::StepLog;
-pub use suite::{ALL, Part, Report, Test};
-pub use tasks::Handle;
-pub use verdict::{Counted, Failure, Figures, Verdict};
+pub use scenarios::harness::{ELECTION_TIMEOUT, Lab};
+pub use scenarios::suite::{ALL, Part, Report, Test};
+pub use scenarios::tasks::Handle;
+pub use verdicts::assessment::{Assessment, Gap, Policy, Status};
+pub use verdicts::evidence::Severity;
+pub use verdicts::hints::{Hint, RequestKind};
+pub use verdicts::judged_run::JudgedRun;
+pub use verdicts::review::{Review, WrongStep};
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -12,8 +12,8 @@ mod tracer;
 
 pub use outcome::{MalformedReply, NodeFailure, Outcome};
 
-use super::event_queue::EventQueue;
 use super::linearizability::Operation;
+use crate::network::event_queue::EventQueue;
 use clients::Clients;
 use link_faults::Links;
 use raftglass_raft::{ServerId, ServerSet};

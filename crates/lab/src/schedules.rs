@@ -19,18 +19,18 @@ mod shrinking;
 mod stall;
 mod step;
 
+pub use crate::model::stall::{Stall, Wait};
 pub use file::InvalidLine;
 pub use pursuit::pursue;
 pub use search::{Recorded, Search};
 pub use shrinking::shrink;
-pub use stall::{Stall, Wait};
 pub use step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 
-use super::review::{Review, WrongStep};
-use super::servers::Servers;
-use super::step_log::StepLog;
-use super::trace::format_trace;
-use super::verdict::Failure;
+use crate::model::failure::Failure;
+use crate::model::servers::Servers;
+use crate::network::step_log::StepLog;
+use crate::network::trace::format_trace;
+use crate::verdicts::review::{Review, WrongStep};
 use cluster::SteppedCluster;
 use moves::{Adversary, Move};
 

@@ -8,10 +8,10 @@ pub(super) use message::Message;
 
 use super::step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 use super::{MAX_TRAFFIC, NewServers};
-use crate::event_log::{EventLog, TraceEvent};
-use crate::safety::SafetyChecker;
-use crate::servers::{Actions, Call, Event, PendingCall, Servers};
-use crate::verdict::Failure;
+use crate::model::failure::Failure;
+use crate::model::servers::{Actions, Call, Event, PendingCall, Servers};
+use crate::network::event_log::{EventLog, TraceEvent};
+use crate::network::safety::SafetyChecker;
 use copies::Copies;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;

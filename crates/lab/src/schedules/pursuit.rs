@@ -4,7 +4,7 @@ use super::cluster::SteppedCluster;
 use super::moves::Agreements::Deliver;
 use super::moves::{Adversary, Move};
 use super::{NewServers, Run};
-use crate::evidence::Severity;
+use crate::verdicts::evidence::Severity;
 use raftglass_raft::ServerId;
 
 /// Maximum number of terms that a rival may be behind the leader.

@@ -1,8 +1,8 @@
 //! Combines the schedules of one seed into the result of the `safety` part.
 
 use super::Run;
-use crate::assessment::{Assessment, Gap};
-use crate::evidence::Severity;
+use crate::verdicts::assessment::{Assessment, Gap};
+use crate::verdicts::evidence::Severity;
 use raftglass_trace::Fault;
 use std::cmp::Reverse;
 

@@ -5,8 +5,8 @@ use super::cluster::SteppedCluster;
 use super::moves::{Adversary, Move};
 use super::step::{Schedule, Step};
 use super::{NewServers, Run, replay};
-use crate::program::{NoAnswer, ProgramFault};
-use crate::verdict::Failure;
+use crate::model::failure::Failure;
+use crate::model::program_failure::{NoAnswer, ProgramFault};
 use raftglass_sim::Removal;
 
 /// Maximum number of runs for each of the two levels. Each run starts several processes.

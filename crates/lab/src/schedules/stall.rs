@@ -1,57 +1,13 @@
 //! Describes a connected majority that makes no progress: who waits for what.
 
 use super::cluster::{Message, SteppedCluster};
-use raftglass_raft::{ServerId, ServerSet, Term};
+use crate::model::stall::{Stall, Wait};
+use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::Micros;
 use std::collections::BTreeMap;
 
 /// Maximum number of kinds of requests that are reported for one link.
 const MAX_KINDS: usize = 2;
-
-/// A connected majority that did not apply a new command in time.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Stall {
-    /// The connected servers.
-    pub servers: ServerSet,
-    /// The virtual time for which they were connected.
-    pub duration: Micros,
-    /// Whether the wait was cut short, because the servers sent requests without end.
-    pub is_storm: bool,
-    /// The last of them that was leader, if any was.
-    pub leader: Option<ServerId>,
-    /// The servers that have applied no new command.
-    pub waiting: ServerSet,
-    /// Observations that may explain the stall.
-    pub waits: Vec<Wait>,
-}
-
-/// An observation about a [`Stall`].
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Wait {
-    /// This server's timer is not running.
-    NoTimer(ServerId),
-    /// This many leaders followed each other.
-    LeaderChanges(usize),
-    /// The first server never sent this command to the second.
-    NeverSent(ServerId, ServerId, String),
-    /// The first server, which is in this term, sends the second no requests.
-    Silent(ServerId, Term, ServerId),
-    /// A server keeps sending another the same kind of request.
-    Repeated {
-        /// The sender.
-        from: ServerId,
-        /// The recipient.
-        to: ServerId,
-        /// The name of the RPC.
-        rpc: String,
-        /// The arguments of the last request.
-        args: String,
-        /// The reply to it, if there was one.
-        reply: Option<String>,
-    },
-}
 
 impl Stall {
     /// Adds the observations. `messages` were sent while the servers were connected, and `commands` were proposed

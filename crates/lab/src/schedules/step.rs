@@ -1,6 +1,6 @@
 //! The steps of a schedule, and the record of their effects.
 
-use crate::servers::Applied;
+use crate::model::servers::Applied;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use std::collections::BTreeMap;

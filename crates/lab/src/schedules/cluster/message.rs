@@ -1,8 +1,8 @@
 //! A message of a schedule, and what can be read from it without knowing its format.
 
-use crate::program::contains_command;
+use crate::model::servers::Call;
+use crate::programs::contains_command;
 use crate::schedules::step::Address;
-use crate::servers::Call;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 

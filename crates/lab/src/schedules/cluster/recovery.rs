@@ -1,11 +1,11 @@
 //! The step that checks progress: a majority is connected, and must apply one more command.
 
 use super::SteppedCluster;
-use crate::schedules::stall::Stall;
+use crate::model::failure::Failure;
+use crate::model::servers::Event;
+use crate::model::stall::Stall;
+use crate::network::storm::StormDetector;
 use crate::schedules::step::StepRecord;
-use crate::servers::Event;
-use crate::storm::StormDetector;
-use crate::verdict::Failure;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 

@@ -2,7 +2,7 @@
 
 use super::agreement::expect_index_in;
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
 use raftglass_raft::ServerId;
 
 pub(super) async fn follower_failure(lab: Lab) -> Verdict {

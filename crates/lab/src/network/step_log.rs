@@ -1,8 +1,8 @@
 //! Records the events that the servers are given and their answers, and writes them as the `step` lines of a
 //! trace.
 
-use super::servers::Exchange;
 use super::trace::TRACE_EPOCH;
+use crate::model::servers::Exchange;
 use raftglass_raft::ServerId;
 use raftglass_trace::{MAX_TRACE_BYTES, MAX_TRACE_LINES, quoted};
 use std::fmt::Write as _;
@@ -31,7 +31,7 @@ pub struct StepLog {
 }
 
 impl StepLog {
-    pub(super) fn add(&mut self, time: u64, server: ServerId, mut exchange: Exchange) {
+    pub(crate) fn add(&mut self, time: u64, server: ServerId, mut exchange: Exchange) {
         if self.end.is_some() {
             return;
         }
@@ -47,12 +47,12 @@ impl StepLog {
     }
 
     /// Drops all further steps, of which the first has the timestamp `time`.
-    pub(super) fn end_at(&mut self, time: u64) {
+    pub(crate) fn end_at(&mut self, time: u64) {
         self.end.get_or_insert(time);
     }
 
     /// Removes the steps after the timestamp `end`, as if the run had ended then.
-    pub(super) fn truncate(&mut self, end: u64) {
+    pub(crate) fn truncate(&mut self, end: u64) {
         self.steps.truncate(self.steps.partition_point(|(time, ..)| *time <= end));
         self.end = self.end.filter(|time| *time <= end);
     }

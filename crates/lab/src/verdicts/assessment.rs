@@ -3,7 +3,7 @@
 use super::evidence::Severity;
 use super::judged_run::JudgedRun;
 use super::review::{Review, WrongStep};
-use super::verdict::Failure;
+use crate::model::failure::Failure;
 use raftglass_trace::Fault;
 
 /// The verdict on a run, ordered from best to worst.
@@ -63,7 +63,7 @@ pub struct Assessment<'a> {
 
 impl<'a> Assessment<'a> {
     /// Collects the findings of a run, without a gap.
-    pub(super) fn new(failure: Option<&'a Failure>, review: Option<&'a Review>) -> Assessment<'a> {
+    pub(crate) fn new(failure: Option<&'a Failure>, review: Option<&'a Review>) -> Assessment<'a> {
         let mut steps = review.map(Review::findings).unwrap_or_default();
         for (step, severity) in &mut steps {
             let is_confirmed = match step.fault {
@@ -106,7 +106,7 @@ impl<'a> Assessment<'a> {
 
 impl Gap {
     /// Returns what could not be checked in the run of `review`. A trace that is only too long is no gap.
-    pub(super) fn of(review: Option<&Review>, has_encoded_commands: bool) -> Option<Gap> {
+    pub(crate) fn of(review: Option<&Review>, has_encoded_commands: bool) -> Option<Gap> {
         match review {
             None => Some(Gap::NoMessages),
             Some(review) if !review.is_conclusive() && !review.is_only_truncated() => Some(Gap::Messages),

@@ -2,8 +2,8 @@
 
 use super::observer::{Delivery, Observations, ServerState};
 use super::review::Review;
-use super::suite::Report;
-use super::verdict::{Counted, Failure};
+use crate::model::failure::{Counted, Failure};
+use crate::scenarios::suite::Report;
 use raftglass_raft::{Body, Index, Message, ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use raftglass_trace::{Call, Fault, Request, Test};

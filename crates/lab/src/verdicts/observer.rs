@@ -1,7 +1,7 @@
 //! Records what the servers' answers show and a trace does not: roles, timers and unanswered requests.
 
-use super::servers::{Actions, Event, Exchange, Servers};
-use super::verdict::Verdict;
+use crate::model::failure::Verdict;
+use crate::model::servers::{Actions, Event, Exchange, Servers};
 use raftglass_raft::{Command, Index, ServerId, Term};
 use raftglass_sim::Micros;
 use std::cell::RefCell;

@@ -1,6 +1,6 @@
 //! The interface that a Raft implements to be tested by the lab.
 
-use super::verdict::Verdict;
+use super::failure::Verdict;
 use raftglass_raft::{Command, Index, ServerId, Term};
 use raftglass_sim::Micros;
 use std::fmt;
@@ -104,21 +104,21 @@ pub struct Applied {
 
 /// An RPC request from one server to another. Clones refer to the same request.
 #[derive(Clone)]
-pub struct Call(pub(super) Rc<PendingCall>);
+pub struct Call(pub(crate) Rc<PendingCall>);
 
-pub(super) struct PendingCall {
-    pub(super) from: ServerId,
-    pub(super) to: ServerId,
-    pub(super) message: Vec<u8>,
+pub(crate) struct PendingCall {
+    pub(crate) from: ServerId,
+    pub(crate) to: ServerId,
+    pub(crate) message: Vec<u8>,
     /// Sequence number in sending order, starting at 1.
-    pub(super) number: u64,
+    pub(crate) number: u64,
     /// Send time in microseconds, as a timestamp of the event log, or 0 if the run is not recorded.
-    pub(super) sent: u64,
+    pub(crate) sent: u64,
     /// The sender's count of starts and stops at send time. A reply is sent only if neither server has
     /// stopped since.
-    pub(super) from_incarnation: u32,
+    pub(crate) from_incarnation: u32,
     /// The recipient's count of starts and stops at send time.
-    pub(super) to_incarnation: u32,
+    pub(crate) to_incarnation: u32,
 }
 
 impl Call {
@@ -150,7 +150,7 @@ impl fmt::Debug for Call {
 
 impl Actions {
     /// Clears everything except `term` and `leads`.
-    pub(super) fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.wake.clear();
         self.requests.clear();
         self.replies.clear();

@@ -1,5 +1,7 @@
 //! Test results: failures and run statistics.
 
+use super::program_failure::ProgramFailure;
+use super::stall::Stall;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 
@@ -108,11 +110,11 @@ pub enum Failure {
     /// Completeness).
     LeaderLacks(ServerId, Term, u64),
     /// An external program gave no answer or an invalid one.
-    Program(Box<super::program::ProgramFailure>),
+    Program(Box<ProgramFailure>),
     /// The test took more than two minutes of virtual time, or waited while no event was scheduled.
     TooLong,
     /// A connected majority did not apply a new command, in the `safety` part.
-    Stall(Box<super::schedules::Stall>),
+    Stall(Box<Stall>),
 }
 
 impl Failure {

@@ -2,7 +2,7 @@
 
 use super::agreement::expect_index_in;
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::verdict::{Counted, Failure, Verdict};
+use crate::model::failure::{Counted, Failure, Verdict};
 use raftglass_raft::ServerId;
 
 /// Test scenario: checks by byte count that each command is sent to each follower only once.

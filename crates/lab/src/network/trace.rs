@@ -1,7 +1,7 @@
 //! Writes a run as a trace in the format of `docs/reference/trace-format.md`, for the checker in [`trace`](raftglass_trace).
 
 use super::event_log::{EventLog, TraceEvent};
-use super::servers::{Applied, Call};
+use crate::model::servers::{Applied, Call};
 use raftglass_trace::quoted;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -9,12 +9,12 @@ use std::fmt::{self, Write as _};
 
 /// Start time of a trace, in microseconds since the Unix epoch. With epoch times, the trace reader need not
 /// guess the unit.
-pub(super) const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
+pub(crate) const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
 /// Reply delay in microseconds above which a reply is marked as late in the trace.
 const LATE_THRESHOLD_MICROS: u64 = 500;
 
 /// Formats the event log of the test `name` as a trace. The messages must be JSON.
-pub(super) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> String {
+pub(crate) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> String {
     let mut writer = Writer::default();
     let events = event_log.events();
     let starts = events.iter().take_while(|(_, event)| matches!(event, TraceEvent::Started(_))).count();

@@ -2,56 +2,11 @@
 //! otherwise count as omitted. What JSON libraries print by default is accepted: names in any letter case,
 //! `null` for an unused field, and a byte order mark.
 
-use super::servers::Applied;
+use crate::model::program_failure::{AnswerError, ValueKind};
+use crate::model::servers::Applied;
 use raftglass_raft::{Command, Index, Term};
 use raftglass_sim::Micros;
 use raftglass_trace::{Field, Json};
-
-/// A protocol error in an answer: the line of JSON with which an external Raft program responds to an event.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum AnswerError {
-    /// The line does not start with a JSON object.
-    NoObject,
-    /// The JSON object is followed by more text.
-    More,
-    /// The answer contains a field that the protocol does not define.
-    UnknownField(String),
-    /// A required field is missing. Holds the name of the enclosing field, then that of the missing one.
-    Lacks(&'static str, &'static str),
-    /// A field has an invalid value. Holds the field's name and the expected kind of value.
-    Not(&'static str, ValueKind),
-    /// A message is addressed to this server number, which does not exist or is the sender's own.
-    NoServer(u64),
-    /// The answer contains this many messages, which exceeds [`MAX_MESSAGES`].
-    TooManyMessages(usize),
-    /// The answer to a request has no `reply` field.
-    NoReply,
-    /// The answer contains a reply although the event was not a request.
-    ReplyToNobody,
-    /// A leader's answer to a command has no `index` field.
-    NoIndex,
-    /// The answer applies this command, which did not reach the process through an event or its disk.
-    NotReceived(String),
-}
-
-/// The kind of JSON value that a field of an answer must have.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ValueKind {
-    /// A non-negative integer.
-    Number,
-    /// A log index: an integer of at least 1.
-    Index,
-    /// A duration in milliseconds.
-    Millis,
-    /// `true` or `false`.
-    YesOrNo,
-    /// A string.
-    Text,
-    /// A JSON object.
-    Object,
-    /// A JSON array.
-    List,
-}
 
 /// Maximum number of messages that an external Raft program may send in response to one event.
 pub const MAX_MESSAGES: usize = 1000;

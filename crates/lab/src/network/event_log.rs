@@ -1,8 +1,8 @@
 //! The event log of a run, from which its trace is written.
 
-use super::servers::{Actions, Applied, Call, Event, Servers};
 use super::step_log::StepLog;
-use super::verdict::Verdict;
+use crate::model::failure::Verdict;
+use crate::model::servers::{Actions, Applied, Call, Event, Servers};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 use std::collections::BTreeSet;
@@ -13,7 +13,7 @@ const MAX_EVENTS: usize = 900_000;
 
 /// The events of a run, in order.
 #[derive(Default)]
-pub(super) struct EventLog {
+pub(crate) struct EventLog {
     /// Events with strictly increasing timestamps in microseconds: the virtual time, or one more than the
     /// previous timestamp.
     events: Vec<(u64, TraceEvent)>,
@@ -23,7 +23,7 @@ pub(super) struct EventLog {
 
 /// An event that appears in a trace.
 #[derive(Clone)]
-pub(super) enum TraceEvent {
+pub(crate) enum TraceEvent {
     Started(ServerId),
     Stopped(ServerId),
     Connected(ServerId),
@@ -41,7 +41,7 @@ pub(super) enum TraceEvent {
 }
 
 impl EventLog {
-    pub(super) fn add(&mut self, now: Micros, event: TraceEvent) {
+    pub(crate) fn add(&mut self, now: Micros, event: TraceEvent) {
         let time = self.next_timestamp(now);
         if self.events.len() < MAX_EVENTS {
             self.events.push((time, event));
@@ -50,7 +50,7 @@ impl EventLog {
 
     /// Gives an event to a server, as [`Servers::handle`] does, and logs the step. The delivery of a request or a
     /// reply must be the latest event in the log.
-    pub(super) fn handle_and_log(
+    pub(crate) fn handle_and_log(
         &mut self,
         servers: &mut dyn Servers,
         server: ServerId,
@@ -70,25 +70,25 @@ impl EventLog {
         verdict
     }
 
-    pub(super) fn remove_saves(&mut self) {
+    pub(crate) fn remove_saves(&mut self) {
         self.events.retain(|(_, event)| !matches!(event, TraceEvent::Saved(_)));
     }
 
     /// Logs requests as lost at the time when they were sent.
-    pub(super) fn add_lost_requests(&mut self, calls: impl Iterator<Item = Call>) {
+    pub(crate) fn add_lost_requests(&mut self, calls: impl Iterator<Item = Call>) {
         self.events.extend(calls.map(|call| (call.0.sent, TraceEvent::LostRequest(call))));
         self.events.sort_by_key(|(time, _)| *time);
     }
 
     /// Returns a strictly increasing timestamp in microseconds, at least `now`.
-    pub(super) fn next_timestamp(&mut self, now: Micros) -> u64 {
+    pub(crate) fn next_timestamp(&mut self, now: Micros) -> u64 {
         self.last_time = now.0.max(self.last_time + 1);
         self.last_time
     }
 
     /// Returns the log as if the run had ended at the timestamp `end`, with the messages then in flight lost,
     /// and without steps. Returns `None` if no event is later than `end`.
-    pub(super) fn until(&self, end: u64) -> Option<EventLog> {
+    pub(crate) fn until(&self, end: u64) -> Option<EventLog> {
         let (before, after) = self.events.split_at(self.events.iter().position(|(time, _)| *time > end)?);
         let replied = before.iter().filter_map(|(_, event)| match event {
             TraceEvent::Replied(call, _) => Some(call.0.number),
@@ -112,11 +112,11 @@ impl EventLog {
         Some(log)
     }
 
-    pub(super) fn events(&self) -> &[(u64, TraceEvent)] {
+    pub(crate) fn events(&self) -> &[(u64, TraceEvent)] {
         &self.events
     }
 
-    pub(super) fn into_steps(self) -> StepLog {
+    pub(crate) fn into_steps(self) -> StepLog {
         self.steps
     }
 }

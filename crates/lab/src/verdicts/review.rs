@@ -1,7 +1,7 @@
 //! Checks the trace of a run against Figure 2, and weighs the steps that depart from it.
 
 use super::evidence::{Evidence, Severity};
-use super::trace::TRACE_EPOCH;
+use crate::network::trace::TRACE_EPOCH;
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 use raftglass_trace::{Fault, FaultPlace, Judgement, Test, Trace, Verdict};
@@ -76,12 +76,12 @@ impl Review {
     }
 
     /// Returns the first step of this severity.
-    pub(super) fn first(&self, severity: Severity) -> Option<WrongStep<'_>> {
+    pub(crate) fn first(&self, severity: Severity) -> Option<WrongStep<'_>> {
         self.departures().find(|(_, other)| *other == severity).map(|(step, _)| step)
     }
 
     /// Returns the step that departs from Figure 2 if the checker's guesses are right.
-    pub(super) fn doubt(&self) -> Option<WrongStep<'_>> {
+    pub(crate) fn doubt(&self) -> Option<WrongStep<'_>> {
         self.judgement.doubt.as_ref().and_then(|(event, fault)| self.step(*event, fault))
     }
 

@@ -1,16 +1,14 @@
 //! A deterministic single-threaded executor that runs a scenario and its spawned tasks on virtual time.
 
 use super::harness::Lab;
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
+use crate::network::cluster::TaskId;
 use std::cell::{Cell, RefCell};
 use std::future::{Future, poll_fn};
 use std::mem;
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
-
-/// The ID of an async task in a test run. Task 0 is the test scenario itself.
-pub(super) type TaskId = usize;
 
 type Task<T = ()> = Pin<Box<dyn Future<Output = T>>>;
 

@@ -1,12 +1,12 @@
 //! The list of tests in MIT's order, with the statistics of MIT's reference solution.
 
-use super::cluster::Setup;
 use super::harness::Lab;
-use super::servers::Servers;
-use super::trace;
-use super::verdict::Figures;
-use super::verdict::{Failure, Verdict};
 use super::{agreement, churn, disconnection_scenarios, elections, persistence, rpc_count_scenarios};
+use crate::model::failure::Figures;
+use crate::model::failure::{Failure, Verdict};
+use crate::model::servers::Servers;
+use crate::network::cluster::Setup;
+use crate::network::trace;
 use raftglass_sim::Micros;
 use std::future::Future;
 use std::pin::Pin;
@@ -95,7 +95,7 @@ impl Test {
         (report, event_log.map(|event_log| trace::format_trace(&event_log, self.name, failed)))
     }
 
-    pub(super) fn run_in(&self, lab: &Lab) -> Report {
+    pub(crate) fn run_in(&self, lab: &Lab) -> Report {
         let scenario = (self.scenario)(lab.clone());
         let verdict = lab.run(scenario).and_then(|()| lab.verdict());
         Report { verdict, warning: lab.warning(), figures: lab.figures() }
@@ -150,4 +150,42 @@ suite! {
     Persistence Figure8Unreliable, churn::figure_8_unreliable, 5, UNRELIABLE, NO_RESTARTS, lab(33_600, 10_700, 33_695_245, 308);
     Persistence ReliableChurn, churn::reliable_churn, 5, RELIABLE, RESTARTS, lab(16_100, 8_864, 44_771_259, 1_544);
     Persistence UnreliableChurn, churn::unreliable_churn, 5, UNRELIABLE, RESTARTS, lab(16_500, 4_220, 6_414_632, 906);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::failure::Counted;
+    use crate::model::program_failure::NoAnswer;
+    use crate::programs::{Lines, Programs};
+    use raftglass_raft::ServerId;
+
+    /// Programs that send a new request as soon as they receive a reply.
+    struct BusyLoop;
+
+    impl Lines for BusyLoop {
+        fn start(&mut self, _: ServerId) -> Result<(), NoAnswer> {
+            Ok(())
+        }
+
+        fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
+            let other = if server.number() == 2 { 3 } else { 2 };
+            Ok(match line.split('"').nth(3) {
+                Some("start") => r#"{"timer":1}"#.to_owned(),
+                Some("request") => r#"{"reply":{}}"#.to_owned(),
+                _ => format!(r#"{{"send":[{{"to":{other},"rpc":"Hello","args":{{}}}}]}}"#),
+            })
+        }
+
+        fn stop(&mut self, _: ServerId) {}
+    }
+
+    #[test]
+    fn busy_looping_servers_hit_the_request_limit() {
+        let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(BusyLoop, 1, 3)), false);
+        assert!(
+            matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, got: ..10_000, .. })),
+            "{report:?}"
+        );
+    }
 }

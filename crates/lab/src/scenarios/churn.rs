@@ -2,7 +2,7 @@
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
 use super::persistence::random_pause;
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
 use raftglass_raft::ServerId;
 use std::cell::Cell;
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 //!
 //! Programs may encode commands as they like, so a missing text alone proves nothing.
 
-use super::servers::Event;
+use crate::model::servers::Event;
 use raftglass_raft::ServerId;
 use raftglass_trace::Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -145,8 +145,8 @@ impl OriginChecker {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use super::super::servers::{Call, PendingCall};
     use super::*;
+    use crate::model::servers::{Call, PendingCall};
     use std::rc::Rc;
 
     fn server(number: u8) -> ServerId {

@@ -1,7 +1,7 @@
 //! Part 2B: scenarios for basic log replication.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
 
 pub(super) async fn basic_agree(lab: Lab) -> Verdict {
     for index in 1..=3 {

@@ -1,11 +1,11 @@
 //! The test harness: the equivalent of MIT's `config.go`, on virtual time.
 
-use super::cluster::{Cluster, Scheduled, Setup};
-use super::event_log::EventLog;
-use super::servers::Servers;
 use super::tasks::{self, Handle, Tasks};
-use super::verdict::Figures;
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::Figures;
+use crate::model::failure::{Failure, Verdict};
+use crate::model::servers::Servers;
+use crate::network::cluster::{Cluster, Scheduled, Setup};
+use crate::network::event_log::EventLog;
 use raftglass_raft::{EntryId, ServerId, Term};
 use raftglass_sim::{Generator, Micros};
 use std::cell::{Cell, Ref, RefCell, RefMut};
@@ -44,7 +44,7 @@ impl Lab {
         }))
     }
 
-    pub(super) fn cluster_mut(&self) -> RefMut<'_, Cluster> {
+    pub(crate) fn cluster_mut(&self) -> RefMut<'_, Cluster> {
         self.0.cluster.borrow_mut()
     }
 
@@ -103,7 +103,7 @@ impl Lab {
     }
 
     /// Ends the run and returns its event log, if it was recorded.
-    pub(super) fn finish(&self) -> Option<EventLog> {
+    pub(crate) fn finish(&self) -> Option<EventLog> {
         self.cluster_mut().finish()
     }
 
@@ -137,12 +137,12 @@ impl Lab {
     }
 
     /// Records a warning that does not fail the test. Only the first is kept.
-    pub(super) fn warn(&self, warning: Failure) {
+    pub(crate) fn warn(&self, warning: Failure) {
         self.0.warning.borrow_mut().get_or_insert(warning);
     }
 
     /// Returns the first warning, if any.
-    pub(super) fn warning(&self) -> Option<Failure> {
+    pub(crate) fn warning(&self) -> Option<Failure> {
         self.0.warning.borrow().clone()
     }
 

@@ -1,15 +1,15 @@
 //! Runs a test, checks its trace against Figure 2, and cuts the trace of a failure after the first wrong step.
 
-use super::cluster::Setup;
-use super::event_log::EventLog;
-use super::harness::Lab;
 use super::hints::{Evidence, Hint};
 use super::observer::Observer;
 use super::review::Review;
-use super::servers::Servers;
-use super::step_log::StepLog;
-use super::suite::{Part, Report, Test};
-use super::trace::{TRACE_EPOCH, format_trace};
+use crate::model::servers::Servers;
+use crate::network::cluster::Setup;
+use crate::network::event_log::EventLog;
+use crate::network::step_log::StepLog;
+use crate::network::trace::{TRACE_EPOCH, format_trace};
+use crate::scenarios::harness::Lab;
+use crate::scenarios::suite::{Part, Report, Test};
 use raftglass_trace::Fault;
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Part 2C: scenarios for persistence across crashes.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::verdict::Verdict;
+use crate::model::failure::Verdict;
 
 pub(super) async fn persist1(lab: Lab) -> Verdict {
     lab.one("11", 3, true).await?;

@@ -2,12 +2,11 @@
 
 use super::event_log::{EventLog, TraceEvent};
 use super::event_queue::EventQueue;
-use super::network::Network;
+use super::links::Network;
 use super::safety::SafetyChecker;
-use super::servers::{Actions, Call, Event, PendingCall, Servers};
 use super::storm::StormDetector;
-use super::tasks::TaskId;
-use super::verdict::{Counted, Failure};
+use crate::model::failure::{Counted, Failure};
+use crate::model::servers::{Actions, Call, Event, PendingCall, Servers};
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use std::mem;
@@ -30,8 +29,11 @@ pub struct Setup {
 /// servers that resend in a loop without waiting.
 const MAX_REQUESTS: u64 = 50_000;
 
+/// The ID of an async task in a test run. Task 0 is the test scenario itself.
+pub(crate) type TaskId = usize;
+
 /// An event in the cluster's queue.
-pub(super) enum Scheduled {
+pub(crate) enum Scheduled {
     /// Wakes a sleeping async task of the test scenario.
     Wake(TaskId),
     /// Delivers an RPC request to its recipient.
@@ -43,10 +45,10 @@ pub(super) enum Scheduled {
     Timer(ServerId, u32, u64),
 }
 
-pub(super) struct Cluster {
-    pub(super) queue: EventQueue<Scheduled>,
-    pub(super) network: Network,
-    pub(super) safety: SafetyChecker,
+pub(crate) struct Cluster {
+    pub(crate) queue: EventQueue<Scheduled>,
+    pub(crate) network: Network,
+    pub(crate) safety: SafetyChecker,
     /// The event log, if the run is recorded.
     event_log: Option<EventLog>,
     members: ServerSet,
@@ -70,7 +72,7 @@ struct ServerState {
 
 impl Cluster {
     /// Creates a cluster whose servers are all started and connected, with empty disks.
-    pub(super) fn new(setup: Setup, servers: Box<dyn Servers>) -> Cluster {
+    pub(crate) fn new(setup: Setup, servers: Box<dyn Servers>) -> Cluster {
         let state = || ServerState { connected: true, ..ServerState::default() };
         let mut cluster = Cluster {
             queue: EventQueue::new(),
@@ -102,7 +104,7 @@ impl Cluster {
 
     /// Ends the run and returns its event log, or `None` if the run is not recorded. Messages in flight are
     /// logged as lost.
-    pub(super) fn finish(&mut self) -> Option<EventLog> {
+    pub(crate) fn finish(&mut self) -> Option<EventLog> {
         let (now, mut event_log) = (self.queue.now(), self.event_log.take()?);
         while let Some(scheduled) = self.queue.pop() {
             match scheduled {
@@ -114,34 +116,34 @@ impl Cluster {
         Some(event_log)
     }
 
-    pub(super) fn members(&self) -> ServerSet {
+    pub(crate) fn members(&self) -> ServerSet {
         self.members
     }
 
-    pub(super) fn is_connected(&self, id: ServerId) -> bool {
+    pub(crate) fn is_connected(&self, id: ServerId) -> bool {
         self.states[id.position()].connected
     }
 
-    pub(super) fn is_running(&self, id: ServerId) -> bool {
+    pub(crate) fn is_running(&self, id: ServerId) -> bool {
         self.states[id.position()].running
     }
 
     /// Returns a server's term and whether it is leader (MIT's `GetState`), or `None` if it is stopped.
-    pub(super) fn state(&self, id: ServerId) -> Option<(Term, bool)> {
+    pub(crate) fn state(&self, id: ServerId) -> Option<(Term, bool)> {
         let state = &self.states[id.position()];
         state.running.then_some((state.actions.term, state.actions.leads))
     }
 
     /// Proposes a command to a server (MIT's `Start`). Returns the new entry's index and term, or `None`
     /// unless the server is a running leader.
-    pub(super) fn propose(&mut self, id: ServerId, command: &str) -> Option<EntryId> {
+    pub(crate) fn propose(&mut self, id: ServerId, command: &str) -> Option<EntryId> {
         let index = self.dispatch(id, Event::Command(command))?;
         self.commands += 1;
         Some(EntryId { index, term: self.states[id.position()].actions.term })
     }
 
     /// Connects a server to all connected servers, or disconnects it from all.
-    pub(super) fn set_connected(&mut self, id: ServerId, connected: bool) {
+    pub(crate) fn set_connected(&mut self, id: ServerId, connected: bool) {
         let state = &mut self.states[id.position()];
         if mem::replace(&mut state.connected, connected) != connected {
             self.log_event(
@@ -151,7 +153,7 @@ impl Cluster {
     }
 
     /// Stops a server if it is running.
-    pub(super) fn stop(&mut self, id: ServerId) {
+    pub(crate) fn stop(&mut self, id: ServerId) {
         let state = &mut self.states[id.position()];
         if mem::take(&mut state.running) {
             state.incarnation += 1;
@@ -161,7 +163,7 @@ impl Cluster {
     }
 
     /// Starts a stopped server from its disk.
-    pub(super) fn start(&mut self, id: ServerId) {
+    pub(crate) fn start(&mut self, id: ServerId) {
         self.log_event(|| TraceEvent::Started(id));
         self.start_instance(id);
     }
@@ -176,7 +178,7 @@ impl Cluster {
     }
 
     /// Delivers a message or fires a timer. Task wake-ups are left to `next_task`.
-    pub(super) fn process(&mut self, scheduled: Scheduled) {
+    pub(crate) fn process(&mut self, scheduled: Scheduled) {
         match scheduled {
             Scheduled::Wake(_) => {}
             Scheduled::Request(call) => {
@@ -294,7 +296,7 @@ impl Cluster {
 
     /// Processes events until one wakes a task of the test scenario, and returns that task. Returns `None` if
     /// the queue runs empty.
-    pub(super) fn next_task(&mut self) -> Option<TaskId> {
+    pub(crate) fn next_task(&mut self) -> Option<TaskId> {
         loop {
             match self.queue.pop()? {
                 Scheduled::Wake(task) => return Some(task),
@@ -304,7 +306,7 @@ impl Cluster {
     }
 
     /// Returns the current virtual time.
-    pub(super) fn now(&self) -> Micros {
+    pub(crate) fn now(&self) -> Micros {
         self.queue.now()
     }
 }

@@ -1,7 +1,7 @@
 //! Part 2A: scenarios for leader election.
 
 use super::harness::{ELECTION_TIMEOUT, Lab};
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
 use raftglass_raft::Term;
 
 pub(super) async fn initial_election(lab: Lab) -> Verdict {

@@ -1,12 +1,12 @@
 //! Safety checks that run at each applied entry and each election.
 
-use super::servers::Applied;
-use super::verdict::{Failure, Verdict};
+use crate::model::failure::{Failure, Verdict};
+use crate::model::servers::Applied;
 use raftglass_raft::{Command, Index, ServerId, Term};
 use std::collections::BTreeMap;
 
 /// Tracks applied commands and elected leaders, and keeps the first failure of the run.
-pub(super) struct SafetyChecker {
+pub(crate) struct SafetyChecker {
     /// The commands that each server has applied since its last start, beginning at index 1.
     logs: Vec<Vec<Command>>,
     /// For each log index from 1, the first command applied there and the term of the server that applied it.
@@ -18,7 +18,7 @@ pub(super) struct SafetyChecker {
 }
 
 impl SafetyChecker {
-    pub(super) fn new(servers: u8) -> SafetyChecker {
+    pub(crate) fn new(servers: u8) -> SafetyChecker {
         SafetyChecker {
             logs: vec![Vec::new(); usize::from(servers)],
             first_applied: Vec::new(),
@@ -29,20 +29,20 @@ impl SafetyChecker {
 
     /// Clears a server's applied log, because it applies again from index 1 after a start. This is stricter
     /// than MIT's harness, which keeps the entries of the previous instance.
-    pub(super) fn on_start(&mut self, server: ServerId) {
+    pub(crate) fn on_start(&mut self, server: ServerId) {
         self.logs[server.position()].clear();
     }
 
     /// Records an entry applied by a server in `term`, and checks that it is the next index and matches what
     /// other servers applied.
-    pub(super) fn apply(&mut self, server: ServerId, term: Term, applied: &Applied) {
+    pub(crate) fn apply(&mut self, server: ServerId, term: Term, applied: &Applied) {
         if let Err(failure) = self.check(server, term, applied) {
             self.fail(failure);
         }
     }
 
     /// Checks that a running server's term never decreases (Figure 2).
-    pub(super) fn on_term(&mut self, server: ServerId, before: Term, after: Term) {
+    pub(crate) fn on_term(&mut self, server: ServerId, before: Term, after: Term) {
         if after < before {
             self.fail(Failure::TermDecreased(server, before, after));
         }
@@ -52,7 +52,7 @@ impl SafetyChecker {
     /// (Figure 3). `log_contains` tests whether its log has a command at an index.
     ///
     /// MIT's harness only polls for leaders; this checks every election.
-    pub(super) fn on_elected(
+    pub(crate) fn on_elected(
         &mut self,
         id: ServerId,
         term: Term,
@@ -91,33 +91,33 @@ impl SafetyChecker {
     }
 
     /// Records a failure. Only the first is kept, because later ones may be its consequences.
-    pub(super) fn fail(&mut self, failure: Failure) {
+    pub(crate) fn fail(&mut self, failure: Failure) {
         self.failure.get_or_insert(failure);
     }
 
-    pub(super) fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         self.failure.is_some()
     }
 
     /// Returns the first failure so far as an error, or `Ok` if there is none.
-    pub(super) fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Verdict {
         self.failure.clone().map_or(Ok(()), Err)
     }
 
     /// Returns the number of servers that have applied the log index `index` since their last start (MIT's
     /// `nCommitted`).
-    pub(super) fn applied_count(&self, index: u64) -> usize {
+    pub(crate) fn applied_count(&self, index: u64) -> usize {
         self.logs.iter().filter(|log| log.len() as u64 >= index).count()
     }
 
     /// Returns the command that was first applied at the log index `index`, or `None` if no server has
     /// applied it.
-    pub(super) fn command_at(&self, index: u64) -> Option<&[u8]> {
+    pub(crate) fn command_at(&self, index: u64) -> Option<&[u8]> {
         self.first_applied.get(usize::try_from(index.checked_sub(1)?).ok()?).map(|(command, _)| &**command)
     }
 
     /// Returns the highest index that was ever applied.
-    pub(super) fn highest_index(&self) -> u64 {
+    pub(crate) fn highest_index(&self) -> u64 {
         self.first_applied.len() as u64
     }
 }

@@ -1,10 +1,14 @@
 //! Runs external programs as servers. Each event and each answer is one line of JSON; `docs/reference/lab-protocol.md` describes
 //! the protocol.
 
-use super::answer::{Answer, AnswerError};
-use super::command_origin::{Origin, OriginChecker};
-use super::servers::{Actions, Call, Event, Exchange, Servers};
-use super::verdict::{Failure, Verdict};
+pub(crate) mod answer;
+mod command_origin;
+
+use crate::model::failure::{Failure, Verdict};
+use crate::model::program_failure::{AnswerError, NoAnswer, ProgramFailure, ProgramFault};
+use crate::model::servers::{Actions, Call, Event, Exchange, Servers};
+use answer::Answer;
+use command_origin::{Origin, OriginChecker};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Generator, Micros};
 use raftglass_trace::quoted;
@@ -46,53 +50,6 @@ pub trait Lines {
     /// Called when a server applies a command that may or may not have reached it, because its messages or
     /// its disk could not be read. Default: ignored.
     fn on_unchecked_command(&mut self, _server: ServerId) {}
-}
-
-/// The reason why a program gave no usable answer to an event.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum NoAnswer {
-    /// The program could not be started. Holds the system's error message.
-    NotStarted(String),
-    /// The program printed nothing for this many seconds.
-    Slow(u64),
-    /// The program answered earlier events, but printed nothing for this many seconds after this one.
-    Stuck(u64),
-    /// The program printed this partial line and did not finish it within this many seconds.
-    HalfALine(String, u64),
-    /// The program printed this extra output after its answer.
-    Unasked(String),
-    /// The program exited. Holds a description of how, such as its exit status.
-    Ended(String),
-    /// The program used more than this many megabytes of memory.
-    Memory(u64),
-    /// The answer is longer than this many megabytes.
-    Length(u64),
-    /// All answers together took longer than this many seconds.
-    Patience(u64),
-}
-
-/// A failure of a server's program, with the context in which it occurred.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ProgramFailure {
-    /// The server whose program failed.
-    pub server: ServerId,
-    /// Virtual time of the failure.
-    pub time: Micros,
-    /// The event that was sent to the program, as a line of JSON.
-    pub given: String,
-    /// The cause of the failure.
-    pub fault: ProgramFault,
-    /// The program's latest output other than its protocol answers, such as an error message.
-    pub printed: String,
-}
-
-/// The cause of a program's failure: a missing or an invalid answer.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ProgramFault {
-    /// The program gave no usable answer.
-    Silence(NoAnswer),
-    /// The answer violates the protocol. Holds the answer and the error.
-    Mistake(String, AnswerError),
 }
 
 /// An implementation of `Servers` that exchanges JSON lines with one external program per server.
@@ -301,7 +258,7 @@ impl<L: Lines> Servers for Programs<L> {
 }
 
 /// Returns whether `text` has `command` as a whole word, however it is quoted.
-pub(super) fn contains_command(text: &str, command: &str) -> bool {
+pub(crate) fn contains_command(text: &str, command: &str) -> bool {
     // `contains` is much faster than `match_indices`, and most texts have no match.
     text.contains(command)
         && text.match_indices(command).any(|(at, _)| {
@@ -324,29 +281,7 @@ impl<L: Lines> Programs<L> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::suite::ALL;
-    use super::super::verdict::Counted;
     use super::*;
-
-    /// Programs that send a new request as soon as they receive a reply.
-    struct BusyLoop;
-
-    impl Lines for BusyLoop {
-        fn start(&mut self, _: ServerId) -> Result<(), NoAnswer> {
-            Ok(())
-        }
-
-        fn ask(&mut self, server: ServerId, line: &str) -> Result<String, NoAnswer> {
-            let other = if server.number() == 2 { 3 } else { 2 };
-            Ok(match line.split('"').nth(3) {
-                Some("start") => r#"{"timer":1}"#.to_owned(),
-                Some("request") => r#"{"reply":{}}"#.to_owned(),
-                _ => format!(r#"{{"send":[{{"to":{other},"rpc":"Hello","args":{{}}}}]}}"#),
-            })
-        }
-
-        fn stop(&mut self, _: ServerId) {}
-    }
 
     /// Programs that give the same answer to every event, and count the commands of unknown origin.
     struct Fixed(&'static str, usize);
@@ -404,20 +339,11 @@ mod tests {
         let apply = r#"{"index":1,"apply":[{"index":1,"command":"set x"}]}"#;
         assert_eq!((error_in(programs, 1, Event::Command("set x"), apply), programs.transport.1), (None, 0));
         assert_eq!((error_in(programs, 2, Event::Start, apply), programs.transport.1), (None, 1));
-        let call = super::super::command_origin::tests::call(r#"{"entries":["set x"]}"#);
+        let call = command_origin::tests::call(r#"{"entries":["set x"]}"#);
         assert_eq!(error_in(programs, 2, Event::Request(&call), r#"{"reply":{}}"#), None);
         assert_eq!(
             error_in(programs, 3, Event::Start, apply),
             Some(AnswerError::NotReceived("set x".to_owned()))
-        );
-    }
-
-    #[test]
-    fn busy_looping_servers_hit_the_request_limit() {
-        let (report, _) = ALL[0].run_with_trace(1, Box::new(Programs::new(BusyLoop, 1, 3)), false);
-        assert!(
-            matches!(report.verdict, Err(Failure::TooMuch { what: Counted::Requests, got: ..10_000, .. })),
-            "{report:?}"
         );
     }
 }

@@ -10,18 +10,18 @@ const MAX_REQUESTS: u64 = 3_000;
 /// Further requests for each command so far. A leader may search a follower's log entry by entry, several times over.
 const REQUESTS_PER_COMMAND: u64 = 20;
 
-pub(super) struct StormDetector {
+pub(crate) struct StormDetector {
     /// For each server, the start of its window, and the number of requests since.
     windows: Vec<(Micros, u64)>,
 }
 
 impl StormDetector {
-    pub(super) fn new(servers: u8) -> StormDetector {
+    pub(crate) fn new(servers: u8) -> StormDetector {
         StormDetector { windows: vec![(Micros::ZERO, 0); usize::from(servers)] }
     }
 
     /// Counts a request to `server` in a run with `commands` commands so far. Returns the limit if it is exceeded.
-    pub(super) fn count(&mut self, server: ServerId, now: Micros, commands: u64) -> Option<u64> {
+    pub(crate) fn count(&mut self, server: ServerId, now: Micros, commands: u64) -> Option<u64> {
         let (start, requests) = &mut self.windows[server.position()];
         if now.since(*start) > WINDOW {
             (*start, *requests) = (now, 0);
@@ -31,7 +31,7 @@ impl StormDetector {
     }
 
     /// Records that `server` has applied an entry.
-    pub(super) fn on_progress(&mut self, server: ServerId) {
+    pub(crate) fn on_progress(&mut self, server: ServerId) {
         self.windows[server.position()].1 = 0;
     }
 }

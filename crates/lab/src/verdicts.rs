@@ -1,0 +1,8 @@
+//! Checks a finished run against Figure 2, decides whether it passes, and explains a failure.
+
+pub(crate) mod assessment;
+pub(crate) mod evidence;
+pub(crate) mod hints;
+pub(crate) mod judged_run;
+mod observer;
+pub(crate) mod review;
