@@ -17,13 +17,16 @@ replace() {
 	rm "$1.raftglass"
 }
 
-# put FILE before|after PATTERN LINE [EXCEPT]: "@" in LINE is what stands between "ends, " and ", applyCh".
+# put FILE before|after PATTERN LINE [EXCEPT]: "@" in LINE is what stands between "ends, " and ", applyCh", the arguments of
+# log.Fatalf, or the receiver of Kill.
 put() {
 	[ -f "$1" ] || return 0
 	RE="$3" LINE="$4" EXCEPT="${5:-^$}" awk -v where="$2" '
-		function add(l) { gsub(/@/, arg, l); print "\t" l " // raftglass" }
+		function add(l) { if (i = index(l, "@")) l = substr(l, 1, i - 1) arg substr(l, i + 1); print "\t" l " // raftglass" }
 		{ hit = $0 ~ ENVIRON["RE"] && $0 !~ ENVIRON["EXCEPT"]; arg = ""
-		  if (match($0, /ends, .*, applyCh/)) arg = substr($0, RSTART + 6, RLENGTH - 15) }
+		  if (match($0, /ends, .*, applyCh/)) arg = substr($0, RSTART + 6, RLENGTH - 15)
+		  else if (match($0, /log\.Fatalf\(.*\)/)) arg = substr($0, RSTART + 11, RLENGTH - 12)
+		  else if (match($0, /[^ \t]+\.Kill\(\)/)) arg = substr($0, RSTART, RLENGTH - 7) }
 		hit && where == "before" { add(ENVIRON["LINE"]) }
 		{ print }
 		hit && where == "after" { add(ENVIRON["LINE"]) }
@@ -34,7 +37,7 @@ put() {
 # remove: deletes the hook's lines and files. gofmt moves the first statement of one line into three lines without a marker.
 remove() {
 	marker='// raftglass[[:space:]]*$'
-	for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft/config.go shard*/config.go; do
+	for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft*/*.go kvraft*/rsm/*.go shard*/*.go; do
 		grep -qs "$marker" "$f" || continue
 		awk '
 			!/\/\/ raftglass[ \t\r]*$/ { kept[++n] = $0; next }
@@ -43,7 +46,8 @@ remove() {
 		' "$f" >"$f.raftglass"
 		replace "$f"
 	done
-	rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go
+	rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go \
+		labrpc/raftglass_failures.go
 }
 
 # refuse REASON: ends an undo that would break the lab.
@@ -59,7 +63,7 @@ verify() {
 	find -L . -type f \( -name '*.go' -o -name go.mod -o -name go.sum \) | tar -chf - -T - | tar -xf - -C "$copy"
 	lab=$PWD compiled=
 	cd "$copy"
-	for d in labrpc raft* tester* kvraft* shard*; do
+	for d in labrpc raft* tester* kvraft* kvraft*/rsm shard*; do
 		if GOPROXY=off go build "./$d" >/dev/null 2>&1; then compiled="$compiled $d"; fi
 	done
 	remove
@@ -92,6 +96,7 @@ optional() {
 }
 optional raftglass_state.go "The contents of saves will not be recorded or checked."
 optional raftglass_lists.go "Traces will repeat log entries, and may be very large."
+optional raftglass_failures.go "Panics and most failure messages will not be recorded."
 put labrpc/labrpc.go after '= rn\.[rR]eadEndnameInfo\(' 'req = glassWatch(req, servername, server, enabled)'
 # The network may give up on a call before the goroutine that dispatches it runs. Such a request is not lost.
 put labrpc/labrpc.go before 'ech := make\(chan replyMsg|r := server\.dispatch\(' 'glassReach(req, false)'
@@ -128,20 +133,30 @@ for d in raft raft1 tester tester1 kvraft shardmaster shardctrler shardkv; do
 		put "$f" after "^func .*\\) disconnect$unlocked\\(i int, from " "labrpc.GlassAt(\"disconnect\", $gid, i, \"from\", from)"
 		put "$f" after '^func .*onfig\) [cC]leanup\(\)' 'labrpc.Glass("end", "failed", cfg.t.Failed())'
 		case $d in raft*) put "$f" after '^func (make_config|makeTest)\(' 'labrpc.GlassTypes(&Raft{})' ;; esac
-		if grep -qs ') [cC]heckLogs(i int, m ' "$f"; then
-			put "$f" after '^func .*\) [cC]heckLogs\(i int, m ' 'labrpc.GlassApply(i, m)'
-		elif grep -qs 'func make_config(' "$f"; then # until 2020
-			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApply(i, m)'
-		fi
-		# In tests with snapshots, the tester rejects such a command before it reaches checkLogs.
+		# An applier's channel identifies the instance of its server.
+		put "$f" before '[^.]Make\(ends, i, cfg\.saved\[i\], applyCh\)' 'labrpc.GlassChannel(applyCh, cfg.saved[i])'
+		put "$f" before '[^.]Make\(ends, srv, persister, applyCh\)' 'labrpc.GlassChannel(applyCh, persister)'
 		case $f in raft*/config.go) at=i ;; raft*/server.go) at=rs.me ;; *) at= ;; esac
-		[ -z "$at" ] || put "$f" before "err_msg = .*apply out of order, expected index.*, $at, " "labrpc.GlassApply($at, m)"
+		if grep -qsE '^func .*\) applier\(.*applyCh ' $d/config.go $d/server.go; then channel=applyCh; else channel=nil; fi
+		if [ $channel = applyCh ] && grep -qsE '= .*\.[cC]heckLogs\((i|rs\.me), m\)' $d/config.go $d/server.go; then
+			[ -z "$at" ] || put "$f" before "^[^/]*= .*\\.[cC]heckLogs\\($at, m\\)" "labrpc.GlassApply($at, applyCh, m)"
+		elif grep -qs ') [cC]heckLogs(i int, m ' "$f"; then
+			put "$f" after '^func .*\) [cC]heckLogs\(i int, m ' 'labrpc.GlassApply(i, nil, m)'
+		elif grep -qs 'func make_config(' "$f"; then # until 2020
+			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApply(i, applyCh, m)'
+		fi
+		if [ -n "$at" ]; then
+			# In tests with snapshots, the tester rejects such a command before it reaches checkLogs.
+			put "$f" before "err_msg = .*apply out of order, expected index.*, $at, " "labrpc.GlassApply($at, $channel, m)"
+			put "$f" before '^[^/{]*\.Snapshot\(m\.CommandIndex, w\.Bytes\(\)\)' \
+				"labrpc.GlassSnapshot($at, $channel, m.CommandIndex, w.Bytes())"
+		fi
 		if grep -qs '\.CondInstallSnapshot(' "$f"; then # in 2021 and 2022, Raft may still refuse a snapshot that it has sent on applyCh
-			put "$f" after 'm\.SnapshotIndex, m\.Snapshot\) \{' 'labrpc.GlassApplySnapshot(i, nil, m)'
+			put "$f" after 'm\.SnapshotIndex, m\.Snapshot\) \{' "labrpc.GlassApplySnapshot(i, $channel, m)"
 		elif grep -qs 'func make_config(' "$f"; then
-			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApplySnapshot(i, nil, m)'
-		elif grep -qs 'persister: *persister' "$f" && grep -qs '^func (rs \*rfsrv) applier(' "$f"; then
-			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApplySnapshot(rs.me, rs.persister, m)'
+			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApplySnapshot(i, applyCh, m)'
+		elif grep -qs '^func (rs \*rfsrv) applier(' "$f"; then
+			put "$f" after 'for m := range applyCh \{' 'labrpc.GlassApplySnapshot(rs.me, applyCh, m)'
 		fi
 		if grep -qs 'onfig) [bB]egin(description ' "$f"; then
 			put "$f" after '^func .*onfig\) [bB]egin\(description ' 'labrpc.Glass("test", "name", description)'
@@ -150,15 +165,21 @@ for d in raft raft1 tester tester1 kvraft shardmaster shardctrler shardkv; do
 		fi
 	done
 	for state in raftstate state; do
-		put $d/persister.go after "^func .*\\) Save.*\\($state( \\[\\]byte)?, snapshot \\[\\]byte\\)" "labrpc.GlassSave(ps, $state, snapshot)"
-		put $d/persister.go after "^func .*\\) Save.*\\($state \\[\\]byte" "labrpc.GlassSave(ps, $state, nil)" ', snapshot \[\]byte\)'
+		put $d/persister.go after "^func .*\\) Save.*\\($state( \\[\\]byte)?, snapshot \\[\\]byte\\)" "defer labrpc.GlassSave(ps, $state, snapshot)()"
+		put $d/persister.go after "^func .*\\) Save.*\\($state \\[\\]byte" "defer labrpc.GlassSave(ps, $state, nil)()" ', snapshot \[\]byte\)'
 	done
-	put $d/persister.go after '^func .*\) SaveRaftState\(data \[\]byte' 'labrpc.GlassSave(ps, data, nil)'
+	put $d/persister.go after '^func .*\) SaveRaftState\(data \[\]byte' 'defer labrpc.GlassSave(ps, data, nil)()'
 	for f in $d/persister.go $d/test.go; do
 		if [ -f "$f" ] && grep -q 'labrpc\.Glass' "$f" && ! grep -q '/labrpc"' "$f"; then
 			put "$f" after '^package ' "import $(sed -n 's/.*\("[^"]*labrpc"\).*/\1/p' $d/config.go $d/server.go 2>/dev/null | head -n 1)"
 		fi
 	done
+done
+for f in raft*/config.go raft*/server.go tester*/srv.go tester*/daemonclnt.go kvraft/config.go kvraft*/rsm/server.go shard*/config.go; do
+	grep -qs '/labrpc"' "$f" || continue
+	put "$f" before '^[ \t]*log\.Fatalf\(.*\)[ \t\r]*$' 'labrpc.GlassFatalf(@)' '\) *//'
+	put "$f" before '^[ \t]*[^ \t/(]+\.Kill\(\)[ \t\r]*$' 'labrpc.GlassKill(@)'
+	put "$f" after '^[ \t]*[^ \t/(]+\.Kill\(\)[ \t\r]*$' 'labrpc.GlassKilled(@)'
 done
 
 # The start lines claim a fact only if every line that records it has found its place.

@@ -25,6 +25,8 @@ const (
 	glassPatience = 2 * time.Second // a server may hang if a handler runs longer, or if none has run for so long
 	glassAgain    = time.Second     // it does if the same goroutines wait in the same lines so much later
 	glassLooks    = 5               // a busy machine may need several looks
+	// A correct Kill may wait for a lost RPC, which takes up to 7 seconds.
+	glassKillPatience = 10 * time.Second
 )
 
 var (
@@ -32,6 +34,7 @@ var (
 	glassIdle   sync.Map // Raft -> *time.Timer since its last handler has returned
 	glassEpochs sync.Map // glassID -> *int64, how often the tester has stopped, started or cut it off
 	glassPlaces sync.Map // "file:line" -> glassCode
+	glassKills  sync.Map // *glassServer -> chan struct{} that is closed when its Kill returns
 )
 
 // The line in which a goroutine waits, what it does for the Raft, and the line in which it took a lock that it still holds.
@@ -47,9 +50,10 @@ type glassWait struct {
 
 // What holds up a Raft.
 type glassHang struct {
-	waits map[string]glassWait // goroutines that wait for its lock, and its handlers that wait
-	held  map[string]glassWait // goroutines that hold a lock and wait
-	moves bool                 // another one goes on, and may have the lock
+	waits  map[string]glassWait // goroutines that wait for its lock, and its handlers that wait
+	held   map[string]glassWait // goroutines that hold a lock and wait
+	moves  bool                 // another one goes on, and may have the lock
+	killer string               // ID of the goroutine that calls its Kill, if any
 }
 
 func glassEpoch(id glassID) *int64 {
@@ -63,7 +67,68 @@ func glassWatchStart(rcvr reflect.Value) {
 		return
 	}
 	if server := glassServerOf(rcvr); server != nil {
+		server.raft.Store(rcvr)
+		glassDisks.Store(rcvr.Pointer(), server)
+		server.announce(strconv.FormatUint(uint64(rcvr.Pointer()), 16))
 		go glassWatchUntilHandled(rcvr, server)
+	}
+}
+
+// Returns the server of a Raft, or of a service that has the Raft in a field, or nil.
+func glassServerOfService(service interface{}) *glassServer {
+	server, fields := glassOwner(reflect.ValueOf(service)), reflect.Indirect(reflect.ValueOf(service))
+	for i := 0; server == nil && fields.Kind() == reflect.Struct && i < fields.NumField(); i++ {
+		if fields.Type().Field(i).Type.String() == "*raft.Raft" {
+			server = glassOwner(fields.Field(i))
+		}
+	}
+	return server
+}
+
+// Called before the tester calls Kill of a Raft or a service. The server is watched until GlassKilled.
+func GlassKill(service interface{}) {
+	server := glassServerOfService(service)
+	if server == nil || server.raft.Load() == nil {
+		return
+	}
+	returned := make(chan struct{})
+	glassKills.Store(server, returned)
+	go glassWatchKill(server, glassGoroutineID(), returned)
+}
+
+// Returns the number of the current goroutine in stack traces.
+func glassGoroutineID() string {
+	stack := make([]byte, 64)
+	return strings.Fields(string(stack[:runtime.Stack(stack, false)]))[1]
+}
+
+// Called when Kill has returned.
+func GlassKilled(service interface{}) {
+	if returned, ok := glassKills.LoadAndDelete(glassServerOfService(service)); ok {
+		close(returned.(chan struct{}))
+	}
+}
+
+// Writes a line if the goroutine killer stays in one line of Kill: soon if it waits for a lock that it holds, otherwise after
+// glassKillPatience.
+func glassWatchKill(server *glassServer, killer string, returned chan struct{}) {
+	var before glassHang
+	began := time.Now()
+	for pause := glassPatience; ; pause = glassAgain {
+		select {
+		case <-returned:
+			return
+		case <-time.After(pause):
+		}
+		now := glassHangWithKiller(server.raft.Load().(reflect.Value), killer)
+		if wait, waits := now.waits[killer]; waits && wait == before.waits[killer] {
+			lock := glassTakes.FindStringSubmatch(wait.Code)
+			if lock != nil && lock[1] == wait.holds || time.Since(began) > glassKillPatience {
+				server.event("hang", "waits", wait, "held", glassHolders(wait, glassStill(before.held, now.held)))
+				return
+			}
+		}
+		before = now
 	}
 }
 
@@ -178,14 +243,16 @@ var (
 	glassPlace   = regexp.MustCompile(`^\t(.*\.go):(\d+)`)
 )
 
-func glassHangOf(rcvr reflect.Value) glassHang {
+func glassHangOf(rcvr reflect.Value) glassHang { return glassHangWithKiller(rcvr, "") }
+
+func glassHangWithKiller(rcvr reflect.Value, killer string) glassHang {
 	stacks := make([]byte, 1<<20)
 	length := runtime.Stack(stacks, true)
 	for length == len(stacks) && length < 1<<26 {
 		stacks = make([]byte, 2*length)
 		length = runtime.Stack(stacks, true)
 	}
-	hang := glassHang{waits: map[string]glassWait{}, held: map[string]glassWait{}}
+	hang := glassHang{waits: map[string]glassWait{}, held: map[string]glassWait{}, killer: killer}
 	for _, stack := range strings.Split(string(stacks[:length]), "\n\n") {
 		hang.add(rcvr, strings.Split(stack, "\n"))
 	}
@@ -205,6 +272,7 @@ func (hang *glassHang) add(rcvr reflect.Value, stack []string) {
 	}
 	pkg := raft.PkgPath() + "."
 	var wait glassWait
+	kills := false
 	own, others, released := false, false, false // others: it is in a method of another Raft
 	for i := 1; i+1 < len(stack) && !strings.HasPrefix(stack[i], "created by "); i += 2 {
 		for _, address := range glassAddress.FindAllStringSubmatch(stack[i], -1) {
@@ -228,6 +296,10 @@ func (hang *glassHang) add(rcvr reflect.Value, stack []string) {
 		if wait.Since == "" && code.since > 0 && !released {
 			wait.Since, wait.holds = file+strconv.Itoa(code.since), code.lock
 		}
+		if header[1] == hang.killer && strings.HasPrefix(stack[i], pkg+"(*"+raft.Name()+").Kill(") {
+			wait.In, kills, others = "Kill", true, false
+			break // its callers belong to the tester
+		}
 	}
 	// A function without arguments does not show whose it is.
 	if wait.At == "" || others {
@@ -237,7 +309,7 @@ func (hang *glassHang) add(rcvr reflect.Value, stack []string) {
 	case !glassBlocked.MatchString(state):
 		hang.moves = true
 		return
-	case own && (wait.Lock || wait.rpc):
+	case kills || own && (wait.Lock || wait.rpc):
 		hang.waits[header[1]] = wait
 	}
 	if wait.Since != "" {

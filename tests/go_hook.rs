@@ -47,7 +47,7 @@ fn hook_records_an_apply_that_the_tester_rejects() {
         let lab = write_lab("order", &[LAB[0], (file, &rejection)]);
         run_installer(&lab, &[]);
         let installed = fs::read_to_string(lab.join(file)).expect("a file");
-        assert_eq!(installed, format!("\tlabrpc.GlassApply({server}, m) // raftglass\n{rejection}"));
+        assert_eq!(installed, format!("\tlabrpc.GlassApply({server}, nil, m) // raftglass\n{rejection}"));
         fs::remove_dir_all(lab).expect("a folder");
     }
 }

@@ -81,8 +81,8 @@ func TestGroupsAreSeparate(t *testing.T) {
 	first, firstEnd := startServer(0, 0)
 	second, secondEnd := startServer(2, 0)
 	GlassAt("crash", 0, 0)
-	GlassSave(first.persister, nil, nil)
-	GlassSave(second.persister, nil, nil)
+	GlassSave(first.persister, nil, nil)()
+	GlassSave(second.persister, nil, nil)()
 	handle(second, reqMsg{svcMeth: "Raft.RequestVote"})
 	glassWatch(reqMsg{endname: firstEnd, svcMeth: "Raft.RequestVote"}, "server-0-1", nil, false)
 	glassWatch(reqMsg{endname: secondEnd, svcMeth: "Raft.RequestVote"}, "server-2-1", nil, false)
@@ -127,8 +127,8 @@ func TestSnapshots(t *testing.T) {
 	old, _ := startServer(0, 1)
 	lines := beginTest(t)
 	rf, _ := startServer(0, 1)
-	GlassSave(rf.persister, []byte("state"), []byte{})
-	GlassSave(rf.persister, []byte("state"), []byte("snapshot"))
+	GlassSave(rf.persister, []byte("state"), []byte{})()
+	GlassSave(rf.persister, []byte("state"), []byte("snapshot"))()
 	GlassApplySnapshot(1, rf.persister, applyMsg{})
 	GlassApplySnapshot(1, old.persister, applyMsg{true, 5, 1})
 	GlassApplySnapshot(1, rf.persister, applyMsg{true, 9, 2})
@@ -146,9 +146,9 @@ func TestStartsAndSavesDescribeTheirBytes(t *testing.T) {
 	glassDescribeState = func(state, snapshot []byte) string { return glassJSON(string(state) + string(snapshot)) }
 	lines, disk := beginTest(t), &restoredDisk{"a", "b"}
 	GlassStart(nil, 0, 0, disk)
-	GlassSave(disk, []byte("c"), []byte("d"))
+	GlassSave(disk, []byte("c"), []byte("d"))()
 	glassDescribeState = nil
-	GlassSave(disk, []byte("e"), nil)
+	GlassSave(disk, []byte("e"), nil)()
 	expectFields(t, lines(), "event state", `[["start","ab"],["save","cd"],["save",null]]`)
 }
 
