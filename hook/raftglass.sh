@@ -2,8 +2,9 @@
 # Makes the tests of an MIT lab (6.824, 6.5840) write what your Raft does: sh raftglass.sh path/to/src
 # Takes it out again: sh raftglass.sh path/to/src undo
 #
-# It adds the files labrpc/raftglass*.go, and a few lines to the tester, each of which ends with "// raftglass". Your own code
-# stays as it is. With "rpc" instead of "undo" it adds only the line that tells of handled RPCs.
+# It adds the files labrpc/raftglass*.go, and a few lines to the tester, each of which ends with "// raftglass". Your Raft
+# stays as it is. A service of lab 4 or 5 gets a few such lines too, where it creates and reads applyCh.
+# With "rpc" instead of "undo" it adds only the line that tells of handled RPCs.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 if ! cd "${1:-}" 2>/dev/null || [ ! -f labrpc/labrpc.go ]; then
@@ -34,10 +35,10 @@ put() {
 	replace "$1"
 }
 
-# remove: deletes the hook's lines and files. gofmt moves the first statement of one line into three lines without a marker.
-remove() {
+# unmark FILE...: deletes the hook's lines. gofmt moves the first statement of one line into three lines without a marker.
+unmark() {
 	marker='// raftglass[[:space:]]*$'
-	for f in labrpc/labrpc.go raft*/*.go tester*/*.go kvraft*/*.go kvraft*/rsm/*.go shard*/*.go; do
+	for f in "$@"; do
 		grep -qs "$marker" "$f" || continue
 		awk '
 			!/\/\/ raftglass[ \t\r]*$/ { kept[++n] = $0; next }
@@ -46,8 +47,13 @@ remove() {
 		' "$f" >"$f.raftglass"
 		replace "$f"
 	done
+}
+
+# remove: deletes the hook's lines and files.
+remove() {
+	unmark labrpc/labrpc.go raft*/*.go tester*/*.go kvraft*/*.go kvraft*/rsm/*.go shard*/*.go
 	rm -f labrpc/raftglass.go labrpc/raftglass_hang.go labrpc/raftglass_state.go labrpc/raftglass_lists.go \
-		labrpc/raftglass_failures.go
+		labrpc/raftglass_failures.go labrpc/raftglass_service.go
 }
 
 # refuse REASON: ends an undo that would break the lab.
@@ -97,6 +103,7 @@ optional() {
 optional raftglass_state.go "The contents of saves will not be recorded or checked."
 optional raftglass_lists.go "Traces will repeat log entries, and may be very large."
 optional raftglass_failures.go "Panics and most failure messages will not be recorded."
+optional raftglass_service.go "Applies will not be recorded in labs 4 and 5."
 put labrpc/labrpc.go after '= rn\.[rR]eadEndnameInfo\(' 'req = glassWatch(req, servername, server, enabled)'
 # The network may give up on a call before the goroutine that dispatches it runs. Such a request is not lost.
 put labrpc/labrpc.go before 'ech := make\(chan replyMsg|r := server\.dispatch\(' 'glassReach(req, false)'
@@ -181,6 +188,77 @@ for f in raft*/config.go raft*/server.go tester*/srv.go tester*/daemonclnt.go kv
 	put "$f" before '^[ \t]*[^ \t/(]+\.Kill\(\)[ \t\r]*$' 'labrpc.GlassKill(@)'
 	put "$f" after '^[ \t]*[^ \t/(]+\.Kill\(\)[ \t\r]*$' 'labrpc.GlassKilled(@)'
 done
+
+# search PATTERN: prints FILE:NUMBER:CODE for each line of the service in $d whose code, without comment and indentation, matches.
+search() {
+	RE="$1" awk '{ sub(/^[ \t]+/, ""); sub(/[ \t\r]*(\/\/.*)?$/, "") }
+		FILENAME !~ /(\/config|test)\.go$/ && $0 ~ ENVIRON["RE"] { print FILENAME ":" FNR ":" $0 }' "$d"/*.go
+}
+
+# extract TEXT PATTERN: prints the first group of PATTERN in TEXT, which is a result of search. Fails unless that is one matching line.
+extract() { [ "$(printf '%s\n' "$1" | wc -l)" -eq 1 ] && printf '%s\n' "${1#*:*:}" | sed -nE "s/$2/\\1/p" | grep .; }
+
+# append FILE:NUMBER: LINE: inserts LINE after that line.
+append() {
+	file=${1%%:*} number=${1#*:}
+	awk -v number="${number%%:*}" -v line="$2" '{ print } NR == number { print "\t" line " // raftglass" }' "$file" >"$file.raftglass"
+	replace "$file"
+}
+
+# mark_service: records the applies of the service in $d. Fails unless it receives from applyCh in exactly one known form, because
+# a missing apply would look like a fault of the Raft.
+mark_service() {
+	name='[A-Za-z_][A-Za-z0-9_]*' path='[A-Za-z_][A-Za-z0-9_.]*'
+	make=$(search 'raft\.Make\(')
+	channel=$(extract "$make" ".*raft\\.Make\\($path, $path, $path, ($path)\\),?\$") || return 1
+	disk=$(extract "$make" ".*, ($path), $path\\),?\$")
+	receives="(<- *|range +)($path\\.)?${channel##*.}([^A-Za-z0-9_]|\$)"
+	receive=$(search "$receives")
+	source=$(extract "$receive" ".*[- ]($path)( \\{|:)?\$") || return 1
+	message=$(extract "$receive" "^for ($name) := range $path \\{\$" || extract "$receive" "^case ($name)(, $name)? :?= <- *$path:\$" ||
+		extract "$receive" "^($name)(, $name)? :?= <- *$path\$") || return 1
+	[ "$message" != _ ] || return 1
+	# In 2021 and 2022, Raft may still refuse a snapshot that it has sent on applyCh.
+	accept=$(search '\.CondInstallSnapshot\(')
+	if [ -z "$accept" ]; then
+		append "$receive" "labrpc.GlassReceive($source, $message)"
+	else
+		snapshot=$(extract "$accept" "^if $path\\.CondInstallSnapshot\\([^()]*, ($name)\\.Snapshot\\) \\{\$") || return 1
+		append "$accept" "labrpc.GlassAcceptSnapshot($source, $snapshot)"
+		append "$(search "$receives")" "labrpc.GlassReceiveCommand($source, $message)"
+	fi
+	# Make may be called in a struct literal, in which no statement can stand.
+	make=$(search 'raft\.Make\(')
+	case $make in *,) statement="= &?$name\\{\$" ;; *) statement='raft\.Make\(' ;; esac
+	before=$(search "$statement" | MAKE="$make" awk -F: 'BEGIN { split(ENVIRON["MAKE"], make) }
+		$1 == make[1] && $2 <= make[2] + 0 { last = $1 ":" ($2 - 1) ":" } END { print last }')
+	[ -n "$before" ] || return 1
+	append "$before" "labrpc.GlassChannel($channel, $disk)"
+	package=$(sed -n 's/.*\("[^"]*labrpc"\).*/\1/p' "$d"/*.go | head -n 1)
+	for f in "$d"/*.go; do
+		if grep -q 'labrpc\.Glass' "$f" && ! grep -qE '^(import)?[[:space:]]*"[^"]*labrpc"' "$f"; then
+			put "$f" after '^package ' "import $package"
+		fi
+	done
+}
+
+marked= unmarked=
+for d in kvraft kvraft1/rsm shardmaster shardctrler shardkv; do
+	if [ ! -f labrpc/raftglass_service.go ] || ! grep -qs 'raft\.Make(' "$d"/*.go; then continue; fi
+	# A service that did not compile before is not a reason to take the lines out again.
+	if GOPROXY=off go build "./$d" >/dev/null 2>&1; then build="go build ./$d"; else build=true; fi
+	if mark_service && GOPROXY=off $build >/dev/null 2>&1; then
+		marked="$marked $d"
+	else
+		for own in "$d"/*.go; do
+			case $own in */config.go) ;; *) unmark "$own" ;; esac
+		done
+		unmarked="$unmarked $d"
+	fi
+done
+[ -z "$marked" ] || echo "Added lines that record applies to your service in:$marked. \"undo\" removes them."
+[ -z "$unmarked" ] ||
+	echo "Applies will not be recorded in:$unmarked. That needs exactly one plain receive from applyCh. Raft's own tests are not affected."
 
 # The start lines claim a fact only if every line that records it has found its place.
 # count PATTERN FILE...: the number of lines that match.

@@ -52,6 +52,66 @@ fn hook_records_an_apply_that_the_tester_rejects() {
     }
 }
 
+/// Installs the hook in a lab with one more file, checks that `undo` restores that file, and returns the
+/// lines that it had gained and the installer's output.
+fn added_lines(name: &str, (file, text): (&str, &str)) -> (Vec<String>, String) {
+    let lab = write_lab(name, &[LAB[0], LAB[3], (file, text)]);
+    let read = || fs::read_to_string(lab.join(file)).expect("a file");
+    let output = run_installer(&lab, &[]);
+    let installed = read();
+    let added = installed.lines().filter_map(|line| line.trim().strip_suffix(" // raftglass"));
+    run_installer(&lab, &["undo"]);
+    assert_eq!(read(), text);
+    fs::remove_dir_all(&lab).expect("a folder");
+    (added.map(str::to_owned).collect(), output)
+}
+
+#[test]
+fn hook_records_instances_snapshots_failures_and_kills_in_the_tester() {
+    let tester = r#"import "lab/labrpc"
+func (cfg *config) applier(i int, applyCh chan ApplyMsg) {
+    err_msg, prevok := cfg.checkLogs(i, m)
+    rf.Snapshot(m.CommandIndex, w.Bytes())
+    log.Fatalf("apply error: %v & more\n", err_msg)
+    rf := Make(ends, i, cfg.saved[i], applyCh)
+    cfg.rafts[i].Kill()
+"#;
+    let expected = [
+        "labrpc.GlassApply(i, applyCh, m)",
+        "labrpc.GlassSnapshot(i, applyCh, m.CommandIndex, w.Bytes())",
+        r#"labrpc.GlassFatalf("apply error: %v & more\n", err_msg)"#,
+        "labrpc.GlassStart(ends, 0, i, cfg.saved[i])",
+        "labrpc.GlassChannel(applyCh, cfg.saved[i])",
+        "labrpc.GlassKill(cfg.rafts[i])",
+        "labrpc.GlassKilled(cfg.rafts[i])",
+    ];
+    assert_eq!(added_lines("tester", ("raft/config.go", tester)).0, expected);
+}
+
+#[test]
+fn hook_records_the_applies_of_a_service_only_at_a_single_receive() {
+    let start = "import \"lab/labrpc\"\nkv.rf = raft.Make(servers, me, persister, kv.applyCh)\n";
+    let channel = "labrpc.GlassChannel(kv.applyCh, persister)";
+    let plain = vec![channel, "labrpc.GlassReceive(kv.applyCh, m)"];
+    let conditional = vec![
+        channel,
+        "labrpc.GlassReceiveCommand(kv.applyCh, m)",
+        "labrpc.GlassAcceptSnapshot(kv.applyCh, m)",
+    ];
+    for (receive, expected) in [
+        ("for m := range kv.applyCh {\n", plain.clone()),
+        ("case m, ok := <-kv.applyCh: // comment\r\n", plain),
+        ("m := <-kv.applyCh\nif kv.rf.CondInstallSnapshot(term, index, m.Snapshot) {\n", conditional),
+        ("m := <-kv.applyCh\nok := kv.rf.CondInstallSnapshot(term, index, m.Snapshot)\n", vec![]),
+        ("m := <-kv.applyCh\nnext := <-kv.applyCh\n", vec![]),
+        ("kv.apply(<-kv.applyCh)\n", vec![]),
+    ] {
+        let (added, output) = added_lines("service", ("kvraft/server.go", &format!("{start}{receive}")));
+        assert_eq!(added, expected, "{receive}");
+        assert_eq!(output.contains("will not be recorded in: kvraft."), expected.is_empty(), "{output}");
+    }
+}
+
 #[test]
 fn hook_claims_only_what_it_records() {
     let applier = ("raft/config.go", "func make_config(t *testing.T) {\n\tfor m := range applyCh {\n");
@@ -102,7 +162,9 @@ fn the_three_files_of_older_download_commands_suffice() {
     let output = Command::new("sh").arg(lab.join("raftglass.sh")).arg(&lab).output().expect("a shell");
     let notes = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{output:?}");
-    assert!(notes.contains("raftglass_state.go") && notes.contains("raftglass_lists.go"), "{notes}");
+    for part in ["failures", "lists", "service", "state"] {
+        assert!(notes.contains(&format!("raftglass_{part}.go")), "{notes}");
+    }
     fs::remove_dir_all(lab).expect("a removable folder");
 }
 
@@ -124,7 +186,8 @@ fn hook_installs_and_uninstalls() {
     assert!(read("labrpc/labrpc.go").contains("= glassWatch(req, servername, server, enabled) // raftglass"));
     assert!(read("raft/config.go").contains("labrpc.GlassStart(ends, 0, i, cfg.saved[i]) // raftglass"));
     assert!(read("raft/persister.go").contains("import \"6.5840/labrpc\" // raftglass"));
-    let added = ["", "_hang", "_lists", "_state"].map(|part| format!("labrpc/raftglass{part}.go"));
+    let parts = ["", "_failures", "_hang", "_lists", "_service", "_state"];
+    let added = parts.map(|part| format!("labrpc/raftglass{part}.go"));
     assert!(added.iter().all(|file| lab.join(file).exists()));
     // Other universities name their tests differently, and since 2026 the lab builds its servers with make.
     fs::write(

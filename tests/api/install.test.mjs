@@ -38,7 +38,8 @@ test("the tarball holds what the package needs and nothing else", async () => {
   const files = packed.files.map(({ path }) => path).sort();
   const [page, own] = [true, false].map((wanted) => files.filter((path) => path.startsWith("page/") === wanted));
   assert.deepEqual(own, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
-    "hook/raftglass.sh", "hook/raftglass_hang.go", "hook/raftglass_lists.go", "hook/raftglass_state.go",
+    "hook/raftglass.sh", "hook/raftglass_failures.go", "hook/raftglass_hang.go", "hook/raftglass_lists.go",
+    "hook/raftglass_service.go", "hook/raftglass_state.go",
     "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm.br", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
   // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })

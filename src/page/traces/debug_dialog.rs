@@ -39,7 +39,7 @@ fn commands() -> String {
     let page = url::page_url();
     let folder = page.rfind('/').map_or("", |end| &page[..=end]);
     format!(
-        "curl -fO \"{folder}hook/raftglass{{.sh,.go,_hang.go,_lists.go,_state.go}}\"\n\
+        "curl -fO \"{folder}hook/raftglass{{.sh,.go,_failures.go,_hang.go,_lists.go,_service.go,_state.go}}\"\n\
      sh raftglass.sh 6.5840/src\n\
      (cd 6.5840/src && RAFTGLASS=/tmp/trace make RUN=\"-run 3B\" raft1)"
     )
