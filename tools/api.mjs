@@ -6,9 +6,9 @@
 
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
-import { join } from "node:path";
+import { join, relative, sep } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import { optimize } from "./wasm-opt.mjs";
 
 const run = promisify(execFile);
@@ -65,24 +65,37 @@ async function optimizeStill(program, folder) {
   if (!(await isCurrent(program, folder, "still.wasm"))) await optimize(program, join(folder, "still.wasm"));
 }
 
-/** The files of the built page, without what is beside it: this package, the example hosts, and what only a hosted site needs. */
-async function takePage(site, folder) {
-  await fs.rm(folder, { recursive: true, force: true });
+/**
+ * Writes the files of the built page to `archive`, without this package, the example hosts, and what only a hosted site
+ * needs. They form one Brotli stream, because the page's modules repeat much of each other: first a line of JSON with
+ * each file's name and length, then their bytes.
+ * @param {string} site
+ * @param {string} archive
+ */
+async function packPage(site, archive) {
+  await fs.rm(archive, { force: true });
   if (!(await made(join(site, "index.html")))) return;
-  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm", "raftglass.html"].map((name) => join(site, name));
-  await fs.cp(site, folder, { recursive: true, filter: (file) => !beside.includes(file) });
+  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm", "raftglass.html"];
+  const names = (await fs.readdir(site, { recursive: true, withFileTypes: true }))
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(site, join(entry.parentPath ?? entry.path, entry.name)).replaceAll(sep, "/"))
+    .filter((name) => !beside.includes(name.split("/")[0]))
+    .sort();
   // The copy has no learn/ to link to.
-  const [page, link] = await Promise.all([join(site, "index.html"), "www/learn/noscript-link.html"].map((file) => fs.readFile(file, "utf8")));
-  await fs.writeFile(join(folder, "index.html"), page.replace(link, ""));
-  const files = await fs.readdir(folder, { recursive: true });
-  const large = files.filter((name) => /(\.wasm|editor\.js)$/.test(name));
-  for (const name of large) await compress(join(folder, name));
+  const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
+  const contents = await Promise.all(names.map(async (name) => {
+    const bytes = await fs.readFile(join(site, name));
+    return name === "index.html" ? Buffer.from(bytes.toString().replace(link, "")) : bytes;
+  }));
+  const index = Buffer.from(`${JSON.stringify(names.map((name, file) => [name, contents[file].length]))}\n`);
+  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  await fs.writeFile(archive, brotliCompressSync(Buffer.concat([index, ...contents]), { params }));
 }
 
 async function make(program, folder) {
   if (!(await isCurrent(program, folder, "raftglass_bg.wasm"))) await fs.rm(folder, { recursive: true, force: true });
   await bind(program, folder, "raftglass");
-  await takePage("dist", join(folder, "page"));
+  await packPage("dist", join(folder, "page.br"));
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
   await fs.cp("hook", join(folder, "hook"), { recursive: true });

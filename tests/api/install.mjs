@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after } from "node:test";
 import { promisify } from "node:util";
+import { brotliDecompressSync } from "node:zlib";
 import { PACKAGE } from "./package.mjs";
 
 const run = promisify(execFile);
@@ -20,4 +21,10 @@ export async function installed() {
   await fs.writeFile(join(folder, "package.json"), '{ "private": true, "type": "module" }');
   await run("npm", ["install", "--offline", "--no-audit", "--no-fund", `./${packed.filename}`], { cwd: folder });
   return { folder, packed };
+}
+
+/** Returns the names of the page's files in the package at `folder`. */
+export async function packedPageFiles(folder) {
+  const archive = brotliDecompressSync(await fs.readFile(join(folder, "page.br")));
+  return JSON.parse(archive.toString("utf8", 0, archive.indexOf("\n"))).map(([name]) => name);
 }

@@ -10,7 +10,7 @@ import { brotliDecompressSync } from "node:zlib";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { openPage } from "../page/harness/open.mjs";
-import { installed } from "./install.mjs";
+import { installed, packedPageFiles } from "./install.mjs";
 import { Cluster, PACKAGE } from "./package.mjs";
 
 const run = promisify(execFile);
@@ -36,18 +36,18 @@ function expected() {
 
 test("the tarball holds what the package needs and nothing else", async () => {
   const files = packed.files.map(({ path }) => path).sort();
-  const [page, own] = [true, false].map((wanted) => files.filter((path) => path.startsWith("page/") === wanted));
-  assert.deepEqual(own, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
+  const page = await packedPageFiles(PACKAGE);
+  assert.deepEqual(files, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
     "hook/raftglass.sh", "hook/raftglass_failures.go", "hook/raftglass_hang.go", "hook/raftglass_lists.go",
     "hook/raftglass_service.go", "hook/raftglass_state.go",
-    "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm.br", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
+    "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm.br", "package.json", "page.br", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
   // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
-    .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join("page", relative("dist", path), name)));
+    .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join(relative("dist", path), name)));
   const parts = ["", "lessons", "challenges", "hook", "questions", "single_file", "traces", "write"];
-  const site = (await Promise.all(parts.map(inside))).flat().filter((file) => !["page/still.wasm", "page/raftglass.html"].includes(file));
-  assert.deepEqual(page, site.map((file) => file.replace(/(\.wasm|editor\.js)$/, "$&.br")).sort());
-  for (const file of ["page/index.html", "page/LICENSES.txt"]) assert.ok(page.includes(file), file);
+  const site = (await Promise.all(parts.map(inside))).flat().filter((file) => !["still.wasm", "raftglass.html"].includes(file));
+  assert.deepEqual(page, site.sort());
+  for (const file of ["index.html", "LICENSES.txt"]) assert.ok(page.includes(file), file);
   const manifest = JSON.parse(await fs.readFile(join(PACKAGE, "package.json"), "utf8"));
   const [, version] = (await fs.readFile("Cargo.toml", "utf8")).match(/^version = "(.*)"$/m);
   assert.equal(manifest.version, version);
@@ -125,7 +125,7 @@ test("from the repository, npm installs what `./dev build` makes", async (t) => 
   await fs.writeFile(join(folder, "lesson.raft"), "raftglass servers=3\nelect S1\nexpect S1 leader\n");
   const { stdout: verdict } = await run("npx", ["--offline", "raftglass", "run", "lesson.raft"], { cwd: folder });
   assert.match(verdict, /^lesson\.raft: ok/m);
-  const page = join(folder, "node_modules/raftglass/dist/api/page/index.html");
+  const page = join(folder, "node_modules/raftglass/dist/api/page.br");
   assert.ok((await fs.stat(page)).isFile(), "which `npx raftglass serve` shows");
 });
 

@@ -13,7 +13,7 @@ import { soon } from "../page/harness/soon.mjs";
 import { card, command, shows } from "../page/harness/tasks.mjs";
 import { voteForgotten } from "../page/harness/traces.mjs";
 import { starter } from "./command.mjs";
-import { installed } from "./install.mjs";
+import { installed, packedPageFiles } from "./install.mjs";
 
 const WITH_PAGE = ["--quiet", "--locked", "--features", "serve"];
 
@@ -94,8 +94,8 @@ for (const [origin, start] of [
 
     test("nothing but the page can be asked for", async (t) => {
       const { address } = await serve(t, start, "0");
-      const files = await fs.readdir(join(folder, "node_modules", "raftglass", "page"));
-      const wasm = files.find((file) => file.endsWith(".wasm.br")).replace(/\.br$/, "");
+      const files = await packedPageFiles(join(folder, "node_modules", "raftglass"));
+      const wasm = files.find((file) => file.endsWith(".wasm"));
       assert.deepEqual(await ask(address, `/${wasm}?again`), [200, "application/wasm"]);
       assert.deepEqual(await ask(address, "/boot.js", "HEAD"), [200, "text/javascript; charset=utf-8"]);
       for (const path of ["/../package.json", "/%2e%2e/package.json", "/..%5cpackage.json", "//etc/passwd", "/.", "/nothing.html"]) {

@@ -4,9 +4,8 @@
 
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { closeSync, existsSync, openSync, readFileSync, readSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
 import { STATUS_CODES, createServer } from "node:http";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliDecompressSync } from "node:zlib";
 import {
@@ -15,7 +14,7 @@ import {
 
 initSync({ module: brotliDecompressSync(readFileSync(new URL("./npm_cli_bg.wasm.br", import.meta.url))) });
 
-const PAGE = fileURLToPath(new URL("./page/", import.meta.url));
+const PAGE = fileURLToPath(new URL("./page.br", import.meta.url));
 
 const [, , ...words] = process.argv;
 /** Standard input, if it is asked for: it cannot be read while the program waits for it. */
@@ -69,20 +68,16 @@ process.stdout.on("error", ({ code, message }) => {
   complain(outputLost(message));
 });
 
-/** The name and the bytes of each file of the page; nothing else can be asked for. */
-function site() {
-  const names = readdirSync(PAGE, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
-  return new Map(names.filter((name) => statSync(join(PAGE, name)).isFile()).map(readPageFile));
-}
-
 /**
- * Returns the name and the bytes with which a file of the page is served.
- * @param {string} name
- * @returns {[string, Buffer]}
+ * The name and the bytes of each file of the page; nothing else can be asked for. tools/api.mjs describes the archive.
+ * @returns {Map<string, Buffer>}
  */
-function readPageFile(name) {
-  const bytes = readFileSync(join(PAGE, name));
-  return name.endsWith(".br") ? [name.slice(0, -".br".length), brotliDecompressSync(bytes)] : [name, bytes];
+function site() {
+  const archive = brotliDecompressSync(readFileSync(PAGE));
+  let offset = archive.indexOf("\n") + 1;
+  /** @type {[string, number][]} */
+  const index = JSON.parse(archive.toString("utf8", 0, offset));
+  return new Map(index.map(([name, length]) => [name, archive.subarray(offset, offset += length)]));
 }
 
 /** Writes a file; why it was not, if it was not. */
