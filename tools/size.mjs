@@ -20,7 +20,7 @@ const FINAL_SHARE = 0.876;
 const ESTIMATE_ERROR = 0.01;
 const FETCHED = /\.(html|css|js|wasm)$/;
 /** The parts that tools/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
-const LATER = /^((split|chunk)_.*\.wasm|(later|trace)\.css|search\.js|write\/.*)$/;
+const LATER = /^((split|chunk)_.*\.wasm|(later|dialogs|trace)\.css|search\.js|write\/.*)$/;
 /** What only other pages fetch: hosts of a frame, and of the JavaScript API, those without scripts; and what is fetched long after. */
 const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|raftglass\.html|(api|embedding|examples|learn|single_file)\/.*)$/;
 

@@ -132,7 +132,7 @@ pub fn loaded() -> Loaded {
     LOADED.get()
 }
 
-/// Loads the tools up to `level`, and their style sheet, which `tools/site.sh` joins.
+/// Loads the tools up to `level`, and their style sheets, which `tools/site.sh` joins.
 /// Returns `false` if the code cannot be fetched.
 pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     if loaded().level >= level {
@@ -141,7 +141,8 @@ pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     // Start all downloads before awaiting any.
     preload(level);
     // A missing style sheet is not an error: the tools still work, unstyled.
-    style_sheet::fetch(&["later.css"]).await;
+    style_sheet::fetch(if level < Level::Panels { &["later.css"] } else { &["later.css", "dialogs.css"] })
+        .await;
     match fetch(level).await {
         Some(fetched) if level > loaded().level => LOADED.set(fetched),
         Some(_) => {}
