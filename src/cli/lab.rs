@@ -5,6 +5,10 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod debugging;
 #[cfg(not(target_arch = "wasm32"))]
+mod determinism;
+#[cfg(not(target_arch = "wasm32"))]
+mod interrupt;
+#[cfg(not(target_arch = "wasm32"))]
 mod json_output;
 #[cfg(not(target_arch = "wasm32"))]
 mod maelstrom;
@@ -24,6 +28,8 @@ mod program_errors;
 mod program_lookup;
 #[cfg(unix)]
 mod reaper;
+#[cfg(not(target_arch = "wasm32"))]
+mod reporter;
 #[cfg(not(target_arch = "wasm32"))]
 mod results;
 #[cfg(not(target_arch = "wasm32"))]

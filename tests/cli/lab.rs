@@ -10,8 +10,10 @@ mod misbehaving_programs;
 mod open_files;
 mod released;
 mod released_runs;
+mod reports;
 mod safety;
 mod steps;
+mod usual_mistakes;
 mod wrappers;
 
 use super::harness::{CliOutput, TestDir};

@@ -96,8 +96,23 @@ test("no handler is blamed for a state that another one may have caused", async 
   await tests.click(/^Safety/, "Run part");
   await tests.shows(/Lesson: The forgotten vote/);
   await tests.click("Step to the next event");
-  await soon(caption, /^The mistake shows here\./);
+  await soon(caption, /^Step \d+: The mistake shows here\./);
   assert.equal(await handler(), null);
+});
+
+test("a test with a hint is amber and selected, with its handler and lesson", async (t) => {
+  const { page } = await openCluster(t, { query: "?paused&seed=7" });
+  const tests = await TestsPanel.open(page);
+  await tests.setProgram(RAFT.replace("this.resetElectionTimer();\n      const known", "const known"));
+  await tests.click("Run part");
+  await tests.shows(/InitialElection\s+passed with a warning[^]*without “timer”[^]*Lesson: /);
+  await soon(() => page.locator("code-editor").getAttribute("handler"), "request");
+});
+
+test("a vote that is not cleared is named, with its handler", async (t) => {
+  const { page, tests } = await run(t, RAFT.replace("this.setTerm(term, null)", "this.setTerm(term, this.votedFor)"), [/^ReElection/]);
+  await tests.shows(/a higher term must clear votedFor[^]*Lesson: A split vote/);
+  await soon(() => page.locator("code-editor").getAttribute("handler"), "request");
 });
 
 test("a handler is found only if the source text leaves no doubt", () => {

@@ -30,10 +30,13 @@ pub mod schedules;
 mod verdicts;
 
 pub use model::failure::{Counted, Failure, Figures, Verdict};
+pub use model::milestone::{Milestone, MilestoneKind};
 pub use model::program_failure::{AnswerError, NoAnswer, ProgramFailure, ProgramFault, ValueKind};
 pub use model::servers::{Actions, Applied, Call, Event, Exchange, Servers};
 pub use network::cluster::Setup;
 pub use network::step_log::StepLog;
+#[doc(hidden)]
+pub use network::trace::TRACE_EPOCH;
 pub use programs::answer::MAX_MESSAGES;
 pub use programs::{Lines, Programs};
 #[doc(inline)]
@@ -43,6 +46,7 @@ pub use scenarios::suite::{ALL, Part, Report, Test};
 pub use scenarios::tasks::Handle;
 pub use verdicts::assessment::{Assessment, Gap, Policy, Status};
 pub use verdicts::evidence::Severity;
+pub use verdicts::harm::{Harm, TurningPoint};
 pub use verdicts::hints::{Hint, RequestKind};
 pub use verdicts::judged_run::JudgedRun;
 pub use verdicts::review::{Review, WrongStep};

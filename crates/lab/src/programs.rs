@@ -3,12 +3,15 @@
 
 pub(crate) mod answer;
 mod command_origin;
+mod journal;
 
 use crate::model::failure::{Failure, Verdict};
+use crate::model::milestone::Milestone;
 use crate::model::program_failure::{AnswerError, NoAnswer, ProgramFailure, ProgramFault};
 use crate::model::servers::{Actions, Call, Event, Exchange, Servers};
 use answer::Answer;
 use command_origin::{Origin, OriginChecker};
+use journal::{Change, Entry, Journal};
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Generator, Micros};
 use raftglass_trace::quoted;
@@ -60,6 +63,7 @@ pub struct Programs<L> {
     servers: Vec<Server>,
     has_disk: bool,
     origins: OriginChecker,
+    journal: Journal,
     /// The latest event that a program was given, until it is taken.
     exchange: Option<Exchange>,
 }
@@ -84,6 +88,7 @@ impl<L: Lines> Programs<L> {
             servers: (0..servers).map(|_| Server::default()).collect(),
             has_disk: true,
             origins: OriginChecker::new(servers),
+            journal: Journal::default(),
             exchange: None,
         }
     }
@@ -137,7 +142,7 @@ impl<L: Lines> Programs<L> {
     /// disk and timer, and to the other fields of `exchange`. Fails if the answer violates the protocol.
     fn apply_answer(
         &mut self,
-        id: ServerId,
+        (id, now): (ServerId, Micros),
         event: &Event<'_>,
         exchange: &mut Exchange,
         actions: &mut Actions,
@@ -160,7 +165,9 @@ impl<L: Lines> Programs<L> {
         self.has_disk = answer.disk.unwrap_or(self.has_disk);
         let server = &mut self.servers[id.position()];
         actions.saved = !answer.save.is_empty();
+        let mut change = Change::default();
         for (name, value) in answer.save {
+            change.add(server.disk.get(&name).map_or("", String::as_str), value);
             if value == "null" {
                 server.disk.remove(&name);
             } else {
@@ -172,11 +179,26 @@ impl<L: Lines> Programs<L> {
             server.timer = timer.map(|_| server.last_timer_id);
             actions.wake.extend(timer.map(|after| (after, server.last_timer_id)));
         }
+        let led_term = actions.leads.then_some(actions.term);
         actions.applied = answer.apply;
         actions.term = answer.term.unwrap_or(actions.term);
         actions.leads = answer.leader.unwrap_or(actions.leads);
         if matches!(event, Event::Command(_)) && actions.leads {
             actions.taken = Some(answer.index.ok_or(AnswerError::NoIndex)??);
+        }
+        let input = match event {
+            Event::Command(command) => Some(Entry::Proposed((*command).to_owned())),
+            Event::Request(call) => Some(Entry::Received(as_str(call.message()).to_owned())),
+            _ => None,
+        };
+        let elected = (actions.leads && led_term != Some(actions.term)).then_some(Entry::Elected);
+        let saved = actions.saved.then_some(Entry::Saved(change));
+        for entry in [input, saved, elected]
+            .into_iter()
+            .flatten()
+            .chain(actions.applied.iter().cloned().map(Entry::Applied))
+        {
+            self.journal.add(now, id, actions.term, entry);
         }
         self.check_origins(id, event, &exchange.given, actions)?;
         (exchange.term, exchange.leader) = (answer.term, answer.leader);
@@ -230,7 +252,7 @@ impl<L: Lines> Servers for Programs<L> {
             Err(reason) => Some(ProgramFault::Silence(reason)),
             Ok(answer) => {
                 exchange.answer = answer;
-                let error = self.apply_answer(id, &event, &mut exchange, actions).err();
+                let error = self.apply_answer((id, now), &event, &mut exchange, actions).err();
                 error.map(|error| ProgramFault::Mistake(exchange.answer.clone(), error))
             }
         };
@@ -248,6 +270,10 @@ impl<L: Lines> Servers for Programs<L> {
         self.servers[id.position()].disk.values().any(|value| contains_command(value, command))
     }
 
+    fn history(&self, command: &str) -> Vec<Milestone> {
+        self.journal.history(command)
+    }
+
     fn take_exchange(&mut self) -> Option<Exchange> {
         self.exchange.take()
     }
@@ -260,11 +286,15 @@ impl<L: Lines> Servers for Programs<L> {
 /// Returns whether `text` has `command` as a whole word, however it is quoted.
 pub(crate) fn contains_command(text: &str, command: &str) -> bool {
     // `contains` is much faster than `match_indices`, and most texts have no match.
-    text.contains(command)
-        && text.match_indices(command).any(|(at, _)| {
-            !text[..at].ends_with(char::is_alphanumeric)
-                && !text[at + command.len()..].starts_with(char::is_alphanumeric)
-        })
+    text.contains(command) && occurrences(text, command).next().is_some()
+}
+
+/// Returns the positions at which `text` has `command` as a whole word.
+fn occurrences<'a>(text: &'a str, command: &'a str) -> impl Iterator<Item = usize> + 'a {
+    text.match_indices(command).map(|(at, _)| at).filter(move |at| {
+        !text[..*at].ends_with(char::is_alphanumeric)
+            && !text[at + command.len()..].starts_with(char::is_alphanumeric)
+    })
 }
 
 fn as_str(bytes: &[u8]) -> &str {

@@ -19,7 +19,7 @@ mod shrinking;
 mod stall;
 mod step;
 
-pub use crate::model::stall::{Stall, Wait};
+pub use crate::model::stall::{Stall, Straggler, Wait};
 pub use file::InvalidLine;
 pub use pursuit::pursue;
 pub use search::{Recorded, Search};
@@ -30,9 +30,11 @@ use crate::model::failure::Failure;
 use crate::model::servers::Servers;
 use crate::network::step_log::StepLog;
 use crate::network::trace::format_trace;
+use crate::verdicts::harm::Harm;
 use crate::verdicts::review::{Review, WrongStep};
 use cluster::SteppedCluster;
 use moves::{Adversary, Move};
+use raftglass_trace::Fault;
 
 /// The name of the part, which is also the name of the test in its traces.
 pub const NAME: &str = "safety";
@@ -63,6 +65,10 @@ pub struct Run {
     pub review: Option<Review>,
     /// Whether the run exceeded [`MAX_TRAFFIC`], so that any further steps were skipped.
     pub has_reached_limit: bool,
+    /// The history of the commands that the failure concerns.
+    pub harm: Option<Harm>,
+    /// The first follower that caught up only after a new command, if at all.
+    pub straggler: Option<Straggler>,
     /// The adversary's moves, each with the number of steps before it. Empty after a replay.
     moves: Vec<(usize, Move)>,
     /// The number of steps after which the servers' answers first looked suspicious.
@@ -106,8 +112,10 @@ impl Run {
     fn new(cluster: SteppedCluster, moves: Vec<(usize, Move)>) -> Run {
         let (steps_to_lead, is_progress_unchecked) = (cluster.steps_to_lead, cluster.is_progress_unchecked);
         let has_reached_limit = cluster.has_reached_limit();
+        let (harm, straggler) = (cluster.harm(), cluster.straggler);
         let (schedule, records, failure, event_log) = cluster.finish();
-        let trace = format_trace(&event_log, NAME, failure.is_some());
+        let trace =
+            format_trace(&event_log, NAME, failure.as_ref().is_some_and(|it| it.time_limit().is_none()));
         Run {
             schedule,
             records,
@@ -116,6 +124,8 @@ impl Run {
             trace,
             steps: event_log.into_steps(),
             has_reached_limit,
+            harm,
+            straggler,
             moves,
             steps_to_lead,
             is_progress_unchecked,
@@ -131,7 +141,8 @@ impl Run {
     /// Returns whether the run has a failure or a step that can break safety.
     #[must_use]
     pub fn has_failed(&self) -> bool {
-        self.failure.is_some() || self.unsafe_step().is_some()
+        self.failure.as_ref().is_some_and(|failure| failure.time_limit().is_none())
+            || self.unsafe_step().is_some()
     }
 
     /// Returns the first step that can break safety.
@@ -153,6 +164,23 @@ impl Run {
             .iter()
             .flat_map(|record| record.parts.iter().chain([record]))
             .any(|record| record.became_leader)
+    }
+
+    /// Returns the index in `records` of the step in which a server took the decision that `step` shows. A leader's
+    /// election or commit shows only in its next request.
+    #[must_use]
+    pub fn deciding_record(&self, step: WrongStep<'_>) -> Option<usize> {
+        let time = self.review.as_ref()?.deciding_time(step)?;
+        let shown = self.records.iter().rposition(|record| record.timestamp <= time.0)?;
+        let decides = |record: &StepRecord| match step.fault {
+            Fault::NotCommitted { .. } => !record.applied.is_empty(),
+            Fault::NotElected { .. } => record.became_leader,
+            _ => false,
+        };
+        let (record, earlier) = self.records[..=shown].split_last()?;
+        let previous = earlier.iter().rposition(|other| other.server == record.server);
+        let is_late = matches!(self.schedule.steps[shown].action, Action::Timer(_) | Action::Command(_));
+        Some(previous.filter(|index| is_late && decides(&earlier[*index])).unwrap_or(shown))
     }
 
     /// Returns whether the run fails for a stall, and for nothing else.

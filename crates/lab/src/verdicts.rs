@@ -2,6 +2,7 @@
 
 pub(crate) mod assessment;
 pub(crate) mod evidence;
+pub(crate) mod harm;
 pub(crate) mod hints;
 pub(crate) mod judged_run;
 mod observer;

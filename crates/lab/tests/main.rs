@@ -7,3 +7,4 @@ mod linearizability;
 mod maelstrom;
 mod schedules;
 mod steps;
+mod time_limit;

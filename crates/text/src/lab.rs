@@ -1,6 +1,8 @@
 //! The lab's tests: their descriptions, why one failed, and the output of `raftglass lab`.
 
+mod advice;
 mod departures;
+mod evidence;
 mod findings;
 mod hints;
 mod maelstrom;
@@ -9,6 +11,8 @@ mod results;
 mod schedules;
 mod skeleton;
 mod stalls;
+mod story;
+mod trace_report;
 
 pub use findings::*;
 pub use hints::*;
@@ -17,6 +21,7 @@ pub use program::*;
 pub use results::*;
 pub use schedules::*;
 pub use skeleton::*;
+pub use story::{story, story_heading};
 
 use super::Label;
 use super::common::units::{decimals, grouped, truncated};
@@ -27,7 +32,9 @@ use raftglass_sim::Micros;
 /// Describes why one of the lab's tests failed or gave a warning.
 pub fn failure(failure: &Failure) -> String {
     match failure {
-        Failure::NoLeader => t!("no connected server became leader within 5 seconds").to_owned(),
+        Failure::NoLeader => {
+            t!("no connected server became leader within MIT's limit of 5 seconds").to_owned()
+        }
         Failure::TwoLeaders(one, other, term) => {
             t!("{one} and {other} are both leaders in term {term}", one, other, term)
         }
@@ -54,10 +61,18 @@ pub fn failure(failure: &Failure) -> String {
         }
         Failure::TermChangesTooOften => t!("the term changed too often to complete the test").to_owned(),
         Failure::NoAgreement(command) => {
-            t!("the servers did not agree on command “{command}” in time", command = shorten(command))
+            t!(
+                "the servers did not agree on command “{command}” within MIT's time limit",
+                command = shorten(command)
+            )
         }
         Failure::TooFewApplied { index, servers, wanted } => {
-            t!("expected {wanted} servers to apply index {index}, but {servers} did", wanted, index, servers)
+            t!(
+                "expected {wanted} servers to apply index {index} within MIT's time limit, but {servers} did",
+                wanted,
+                index,
+                servers
+            )
         }
         Failure::AppliedBeforeCommands => {
             t!("an entry was applied before a client sent a command").to_owned()
@@ -132,7 +147,7 @@ pub fn failure(failure: &Failure) -> String {
         }
         Failure::Program(failure) => program_failure(failure),
         Failure::Stall(stall) => stalls::stall(stall),
-        Failure::TooLong => t!("the test timed out after 120 seconds of virtual time").to_owned(),
+        Failure::TooLong => t!("the test exceeded MIT's limit of 120 seconds, in virtual time").to_owned(),
     }
 }
 
@@ -140,14 +155,14 @@ fn limit_exceeded(counted: Counted, got: u64, limit: u64) -> String {
     let (got, limit) = (grouped(got), grouped(limit));
     match counted {
         Counted::Bytes => {
-            t!("the messages for ten commands total {got} bytes; the limit is {limit}", got, limit)
+            t!("the messages for ten commands total {got} bytes; MIT's limit is {limit}", got, limit)
         }
         Counted::FirstElection => {
-            t!("the first election took {got} requests; the limit is {limit}", got, limit)
+            t!("the first election took {got} requests; MIT's limit is {limit}", got, limit)
         }
-        Counted::TenCommands => t!("ten commands took {got} requests; the limit is {limit}", got, limit),
+        Counted::TenCommands => t!("ten commands took {got} requests; MIT's limit is {limit}", got, limit),
         Counted::IdleSecond => {
-            t!("{got} requests were sent in one idle second; the limit is {limit}", got, limit)
+            t!("{got} requests were sent in one idle second; MIT's limit is {limit}", got, limit)
         }
         Counted::Requests => {
             t!("the servers sent {got} requests: check for a retry loop without a delay", got)
@@ -174,6 +189,11 @@ pub const NO_MESSAGES: Label = label!("the servers sent no messages");
 /// Note for a failed lab test whose messages all follow Figure 2.
 pub const NOTHING_WRONG: Label = label!(
     "no message breaks Figure 2 in this run: check the timers, and which entries are applied and when"
+);
+/// Note for a program that answers the same events differently.
+pub const NOT_DETERMINISTIC: Label = label!(
+    "the program answers the same events differently each time, so a seed repeats nothing. Take time and randomness only \
+     from the events, and iterate over maps in a fixed order"
 );
 pub const PRINTED: Label = label!("last lines of standard error:");
 
@@ -208,6 +228,26 @@ pub fn not_positive(option: &str) -> String {
 
 pub fn progress(done: u64, all: u64, failed: u64) -> String {
     t!("{done} of {all} runs, {failed} failed", done, all, failed)
+}
+
+/// Returns the last line of a run that was interrupted.
+pub fn interrupted(finished: usize, all: usize) -> String {
+    t!("interrupted after {finished} of {all} tests", finished, all)
+}
+
+/// Names the test whose run is in `file`.
+pub fn trace_is_of(file: &str, test: &str) -> String {
+    t!("{file} has the run of {test}", file, test)
+}
+
+/// Returns the note on a `check`, with its reason, that did not cover some tests.
+pub fn not_checked_in(check: &str, tests: usize, all: usize) -> String {
+    t!("not checked in {tests} of {all} tests: {check}", tests, all, check)
+}
+
+/// Returns the note on the `checks` that did not cover one test.
+pub fn not_checked(checks: &str) -> String {
+    t!("Not checked: {checks}.", checks)
 }
 
 pub fn passed(passed: usize, all: usize) -> String {

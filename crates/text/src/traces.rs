@@ -17,6 +17,7 @@ mod unsaved_state;
 
 pub use code_hints::place_in_code;
 pub use contradictions::{cause, loss};
+pub(crate) use coverage::check_with_reason;
 pub use coverage::{ok_verdict, skip_reason, unchecked};
 pub use failure_hints::{OTHER_REASONS, SERVICE_LESSONS, hints, service_lessons, why_failed};
 pub use findings::fault;
@@ -28,7 +29,7 @@ pub use outcomes::{
     overview, read_up_to,
 };
 pub use rule_violations::fault_here;
-use rule_violations::short_command;
+pub(crate) use rule_violations::short_command;
 
 use super::common::servers::server_list;
 use super::common::units::grouped;
@@ -275,7 +276,9 @@ fn outcome(call: &Call) -> Label {
         Outcome::Handled { reply, .. } => match (is_vote, reply.agreed) {
             (true, true) => label!("granted"),
             (true, false) => label!("refused"),
-            (false, true) if call.is_partly_acknowledged() => label!("not fully acknowledged"),
+            (false, true) if call.is_partly_acknowledged() => {
+                label!("accepted, with a lower index in the reply")
+            }
             (false, true) => label!("accepted"),
             (false, false) => label!("rejected"),
         },

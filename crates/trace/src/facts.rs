@@ -1,6 +1,7 @@
 //! Inferences from a whole test that all checks share: membership, elections, leaders' logs and completeness
 //! of the trace.
 
+mod bootstrap;
 mod leader_stickiness;
 mod log_reconstruction;
 mod missing_calls;
@@ -10,6 +11,7 @@ use crate::infer_rpcs::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
 use crate::model::{
     Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test, earliest_times,
 };
+use bootstrap::bootstrap_log;
 use leader_stickiness::may_ignore_candidates;
 use log_reconstruction::{MAX_LEADERS_SEARCHED, leader_logs, reconstruct_log};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
@@ -39,6 +41,8 @@ pub(crate) struct Facts<'a> {
     first_requests: BTreeMap<(ServerId, Term), u64>,
     /// Whether all servers begin with empty state, as opposed to a trace that starts mid-run.
     pub(crate) starts_fresh: bool,
+    /// The entries with which a server may begin although its disk is empty. See `bootstrap_log`.
+    pub(crate) bootstrap: Option<Log>,
     /// Send time, in microseconds, of the first delivered call that is not understood. Always `None` under
     /// `assuming_complete`.
     pub(crate) first_unparsed: Option<u64>,
@@ -92,7 +96,8 @@ impl<'a> Facts<'a> {
         let calls = || test.calls().map(|(_, call)| call);
         let handled = |call: &&Call| call.handled().is_some();
         let members = test.members();
-        let starts_fresh = starts_fresh(test, members);
+        let bootstrap = bootstrap_log(test, members);
+        let starts_fresh = bootstrap.is_some() || starts_fresh(test, members);
         let unparsed = test.calls().filter(|(event, _)| !assume_complete && is_unparsed_call(event));
         let first_unparsed = unparsed.map(|(_, call)| call.sent).min();
         let unparsed_times = test.events.iter().filter(|event| assume_complete && is_unparsed_call(event));
@@ -127,6 +132,7 @@ impl<'a> Facts<'a> {
             recorded_starts: recorded_starts.collect(),
             first_requests,
             starts_fresh,
+            bootstrap,
             first_unparsed,
             handled_numbers: calls().filter(handled).filter_map(|call| call.number).collect(),
             last_replies: last_replies(test),

@@ -356,6 +356,7 @@ impl Reader {
                 return Some(());
             }
             "end" => {
+                self.run.steps.add_report(object, line);
                 self.run.splitter.end(time, object.get("failed").and_then(Json::as_bool));
                 return Some(());
             }

@@ -25,6 +25,7 @@ mod html_report_times;
 mod inconclusive;
 mod last_seconds;
 mod leader_requests;
+mod library_habits;
 mod missing_senders;
 mod outcomes;
 mod packed_lists;

@@ -118,9 +118,12 @@ pub fn lesson(fault: &Fault) -> Option<&'static Lesson> {
 }
 
 /// Returns the lesson on the rule that a test's first fault violates. Unlike [`lesson`], it considers the events
-/// before the fault.
+/// before the fault, and the lab's report.
 #[must_use]
 pub fn rule_lesson(test: &Test, judgement: &Judgement) -> Option<&'static Lesson> {
+    if let Some(name) = test.report.as_ref().and_then(|report| report.lesson.as_ref()) {
+        return Lesson::named(name);
+    }
     let (event, fault) = judgement.fault()?;
     Lesson::named(match (fault, fault.loss().map(|loss| loss.kind)) {
         (_, Some(LossKind::Restart | LossKind::Overwrite)) => "saved-too-late",

@@ -1,5 +1,6 @@
 //! Runs each server as a child process, and exchanges lines over its standard input and output.
 
+use super::determinism::Conversation;
 use super::pipes::WatchedPipe;
 use super::spares::Spares;
 use super::stderr_tail::StderrTail;
@@ -48,6 +49,7 @@ struct Process {
     stderr: StderrTail,
     /// The standard error of the latest event, until it is taken.
     printed: Vec<u8>,
+    conversation: Conversation,
 }
 
 impl Processes {
@@ -88,6 +90,18 @@ pub(super) fn stop_spares() {
     SPARES.clear();
 }
 
+/// Repeats the beginning of an earlier process, and returns whether the program now answers differently.
+pub(super) fn answers_differently(command: &[OsString]) -> bool {
+    let process = SPARES.take(command).map_or_else(|| Process::start(command), Ok);
+    process.is_ok_and(|mut process| {
+        Conversation::take_largest().differs(|event| {
+            let answer = process.request(event).ok();
+            process.stderr.take_new();
+            answer
+        })
+    })
+}
+
 impl Drop for Processes {
     fn drop(&mut self) {
         ACTIVE_TESTS.fetch_sub(1, Ordering::Relaxed);
@@ -116,6 +130,7 @@ impl Lines for Processes {
         let process = self.process(server).ok_or(NoAnswer::Ended(String::new()))?;
         let is_first = !process.child.has_responded();
         let response = process.request(line);
+        response.iter().for_each(|answer| process.conversation.add(line, answer));
         process.printed = process.stderr.take_new();
         let printed = process.printed.clone();
         self.transcript.record_event(server, self.now, line, &printed);
@@ -165,6 +180,7 @@ impl Process {
             output,
             stderr: StderrTail::capture(stderr),
             printed: Vec::new(),
+            conversation: Conversation::default(),
         })
     }
 
@@ -235,6 +251,7 @@ impl Drop for Process {
         // Most programs exit when their input closes, but do not wait for that.
         self.input = None;
         self.child.kill();
+        std::mem::take(&mut self.conversation).submit();
     }
 }
 

@@ -1,9 +1,11 @@
 //! The results of the lab's tests, independent of how the tests ran and of the output format.
 
 use super::debugging::Debugging;
+use super::selection;
 use raftglass_lab::{Part, Status, StepLog};
 use raftglass_sim::Micros;
 use raftglass_text::lab::Findings;
+use std::collections::BTreeSet;
 
 /// Name of the file to which `raftglass lab` writes the trace of the first run with the worst result, or of
 /// the only run.
@@ -16,8 +18,8 @@ pub(super) struct Results {
     pub(super) tests: Vec<TestResult>,
     /// Names of the tests that were skipped because the program has no disk.
     pub(super) skipped: Vec<&'static str>,
-    /// The line that names the files with the prints and inputs of the traced run.
-    pub(super) files: Option<String>,
+    /// Remarks on the whole run, which never change the exit status.
+    pub(super) notes: Vec<String>,
 }
 
 /// The aggregated result of all runs of one test.
@@ -34,6 +36,12 @@ pub(super) struct TestResult {
     pub(super) warned: u64,
     /// Number of runs that passed, but could not be judged.
     pub(super) unjudged: u64,
+    /// Number of those that reached the limit of real time.
+    pub(super) timed_out: u64,
+    /// The checks that did not cover some run, each with the reason.
+    pub(super) unchecked: BTreeSet<String>,
+    /// Whether all runs are counted.
+    pub(super) is_finished: bool,
     /// The run to report: the one with the lowest seed among those with the worst status. `None` for a
     /// skipped test.
     pub(super) reported: Option<RunResult>,
@@ -48,6 +56,8 @@ pub(super) struct RunResult {
     /// Number of requests sent.
     pub(super) requests: u64,
     pub(super) findings: Findings,
+    /// Whether the run reached the limit of real time.
+    pub(super) is_timed_out: bool,
     /// Indented lines to print below the failure, such as the program's last input and its standard error.
     pub(super) details: Vec<String>,
     /// The trace and the steps to append to it, or `None` if it is not kept.
@@ -56,6 +66,8 @@ pub(super) struct RunResult {
     pub(super) debugging: Option<Debugging>,
     /// A summary of a passed run, printed in place of `time` and `requests`.
     pub(super) extent: Option<String>,
+    /// One line for each step of a failed schedule, for `--json`.
+    pub(super) all_steps: Vec<String>,
     /// The file that replays the story.
     pub(super) schedule: Option<String>,
     /// The shell command that reproduces the run.
@@ -68,9 +80,9 @@ impl Results {
         self.tests.iter().filter(|test| test.reported.is_some()).count() + self.skipped.len()
     }
 
-    /// Returns the tests that ran and did not fail.
+    /// Returns the tests that ran to their end and did not fail.
     pub(super) fn passed(&self) -> impl Iterator<Item = &TestResult> {
-        self.tests.iter().filter(|test| test.failed == 0)
+        self.tests.iter().filter(|test| test.failed + test.timed_out == 0)
     }
 
     /// Returns whether a test failed.
@@ -81,10 +93,18 @@ impl Results {
     /// Returns the run whose trace is written: the first one with the worst status, or one with a story. Other runs can be
     /// reproduced with their seed.
     pub(super) fn traced(&self) -> Option<&RunResult> {
-        let runs = self.tests.iter().filter_map(|test| test.reported.as_ref());
+        let runs =
+            self.tests.iter().filter(|test| test.is_finished).filter_map(|test| test.reported.as_ref());
         runs.filter(|run| run.trace.is_some())
             .rev()
             .max_by_key(|run| (run.findings.status, !run.findings.story.is_empty()))
+    }
+
+    /// Returns whether no unfinished test can change [`traced`](Self::traced), provided that all tests before that run's
+    /// have finished.
+    pub(super) fn is_traced_final(&self) -> bool {
+        let has_failed = self.traced().is_some_and(|run| run.findings.status == Status::Failed);
+        self.tests.iter().all(|test| test.is_finished || has_failed && test.part.is_some())
     }
 
     /// Returns whether the trace of `run` is the one that is written.
@@ -99,16 +119,24 @@ impl TestResult {
         TestResult { part, name, ..TestResult::default() }
     }
 
+    /// Returns the name for people, with MIT's label of the part.
+    pub(super) fn title(&self) -> String {
+        self.part
+            .map_or_else(|| self.name.to_owned(), |part| format!("{} {}", selection::label(part), self.name))
+    }
+
     /// Counts a run, and keeps it if it is the one to report. The order of the calls has no effect.
     pub(super) fn add(&mut self, run: RunResult) {
         self.runs += 1;
+        self.unchecked.extend(run.findings.unchecked.iter().cloned());
         if run.findings.status == Status::Failed {
             self.failed += 1;
         } else {
             self.warned += u64::from(!run.findings.steps.is_empty());
             self.unjudged += u64::from(run.findings.not_judged.is_some());
+            self.timed_out += u64::from(run.is_timed_out);
         }
-        let rank = |run: &RunResult| (run.findings.status, std::cmp::Reverse(run.seed));
+        let rank = |run: &RunResult| (run.findings.status, run.is_timed_out, std::cmp::Reverse(run.seed));
         if self.reported.as_ref().is_none_or(|reported| rank(&run) > rank(reported)) {
             self.reported = Some(run);
         }

@@ -1,16 +1,16 @@
-//! Runs the selected tests, prints their results and writes the trace of one run.
+//! Runs the selected tests against the program.
 
-use super::processes::{Processes, stop_spares};
+use super::determinism::Conversation;
+use super::processes::{Processes, answers_differently, stop_spares};
 use super::program_errors::program_failure_details;
-use super::results::TRACE_FILE;
-use super::{
-    TestArgs, json_output, report_error, report_error_at, safety, scenarios, shell, start_error, text_output,
-};
+use super::reporter::Reporter;
+use super::results::{TRACE_FILE, TestResult};
+use super::{TestArgs, interrupt, report_error, report_error_at, safety, scenarios, start_error};
 use crate::cli::error_formatting::fail;
 use crate::cli::host::Host;
 use crate::cli::outcome::Outcome;
-use raftglass_lab::{Failure, ProgramFault, Programs};
-use raftglass_text::cli::{NO_PAGE, not_written};
+use raftglass_lab::{Failure, ProgramFault, Programs, schedules};
+use raftglass_text::cli::NO_PAGE;
 use raftglass_text::lab as text;
 
 /// Runs the selected tests and prints the results.
@@ -19,45 +19,42 @@ pub(super) fn run(args: &TestArgs, host: &mut dyn Host) -> Outcome {
         Ok(schedule) => schedule,
         Err((location, error)) => return report_error_at(&location, &error, args.json, host),
     };
-    // Discard the error of an earlier command in this process.
+    // Discard what an earlier command in this process has left.
     start_error::take();
+    Conversation::take_largest();
     let has_disk = match handshake(args) {
         Ok(has_disk) => has_disk,
         Err(lines) => return report_error(&lines, args.json, host),
     };
-    let mut results = scenarios::run(args, has_disk, host);
-    match &schedule {
-        Some(schedule) => results.tests.push(safety::replay(args, schedule, has_disk)),
-        None if args.safety => results.tests.push(safety::run(args, has_disk, host)),
-        None => {}
+    let mut results = scenarios::plan(args, has_disk);
+    results.tests.extend(args.safety.then(|| TestResult::new(None, schedules::NAME)));
+    let mut reporter = Reporter::new(args, results, host);
+    interrupt::defer_exit(true);
+    scenarios::run(args, &mut reporter);
+    if args.safety {
+        let test = match &schedule {
+            Some(schedule) => safety::replay(args, schedule, has_disk),
+            None => safety::run(args, has_disk, reporter.host),
+        };
+        if let Some(last) = reporter.results.tests.last_mut().filter(|_| !interrupt::is_stopping()) {
+            *last = TestResult { is_finished: true, ..test };
+        }
+    }
+    let is_too_slow = reporter.results.tests.iter().any(|test| test.timed_out > 0);
+    if !is_too_slow && answers_differently(&args.command()) {
+        reporter.results.notes.push(text::NOT_DETERMINISTIC.to_string());
     }
     stop_spares();
+    interrupt::defer_exit(false);
+    if interrupt::has_occurred() {
+        reporter.finish();
+        std::process::exit(interrupt::EXIT_STATUS);
+    }
     if let Some(error) = start_error::take() {
         return report_error(&[text::not_started(&error)], args.json, host);
     }
-    let debugging = results.traced().and_then(|run| run.debugging.as_ref());
-    match debugging
-        .map(|debugging| debugging.write(&shell::direct_command(&args.command()), host))
-        .transpose()
-    {
-        Ok(files) => results.files = files,
-        Err(message) => {
-            fail(&message, host);
-        }
-    }
-    let trace = results.traced().and_then(|run| run.trace.as_ref());
-    let trace = trace.map(|(trace, steps)| steps.appended_to(trace));
-    if let Some(Err(message)) = trace.as_ref().map(|text| host.write(TRACE_FILE, text.as_bytes())) {
-        fail(&not_written(TRACE_FILE, &message), host);
-    }
-    if args.json {
-        host.print(&json_output::format(&results));
-    } else {
-        text_output::print(&results, host);
-    }
-    let Some(trace) = trace.filter(|_| args.open) else {
-        return if results.has_failed() { Outcome::Failed } else { Outcome::Passed };
-    };
+    let outcome = reporter.finish();
+    let Some(trace) = reporter.trace.filter(|_| args.open) else { return outcome };
     host.show(TRACE_FILE, trace.into_bytes(), false).unwrap_or_else(|| fail(&NO_PAGE, host))
 }
 

@@ -5,13 +5,13 @@ use super::processes::Processes;
 use super::program_errors::program_failure_details;
 use super::results::{RunResult, TestResult};
 use super::transcript::Transcript;
-use super::{TestArgs, parallel, start_error};
+use super::{TestArgs, interrupt, parallel};
 use crate::cli::error_formatting::{fail, read_error_message};
 use crate::cli::host::{Host, MAX_SCRIPT_BYTES};
 use raftglass_lab::schedules::{
-    self, InvalidLine, NAME, NewServers, Recorded, Run, SCHEDULES, Schedule, Search,
+    self, Action, InvalidLine, NAME, NewServers, Recorded, Run, SCHEDULES, Schedule, Search,
 };
-use raftglass_lab::{Assessment, Programs};
+use raftglass_lab::{Assessment, Gap, Programs};
 use raftglass_text::cli::{not_written, too_long};
 use raftglass_text::lab::{self as text, Findings};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -29,7 +29,7 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         let progress =
             |done| text::progress(position * SCHEDULES + done, seeds.saturating_mul(SCHEDULES), test.failed);
         let mut search = search(args, seed, has_disk, |done| host.progress(&progress(done)));
-        if start_error::has_occurred() {
+        if interrupt::is_stopping() {
             break;
         }
         let mut note = (!has_disk && search.failed().is_none()).then(|| text::NO_RESTARTS.to_string());
@@ -45,6 +45,7 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         let assessment = search.assess();
         let mut result = describe(args, reported, &assessment);
         result.findings.add_note(note);
+        result.findings.add_note(text::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
         result.findings.hints.extend(assessment.needs_duplicate.then(|| text::NEEDS_DUPLICATE.to_string()));
         result.schedule = search.finding().map(|run| run.schedule.to_string());
         if search.failed().is_none() {
@@ -61,7 +62,8 @@ pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> TestR
         test.add(result);
     }
     host.progress("");
-    let schedule = test.reported.as_ref().and_then(|run| run.schedule.as_ref());
+    let schedule =
+        test.reported.as_ref().and_then(|run| run.schedule.as_ref()).filter(|_| !interrupt::is_stopping());
     if let Some(Err(message)) = schedule.map(|text| host.write(SCHEDULE_FILE, text.as_bytes())) {
         fail(&not_written(SCHEDULE_FILE, &message), host);
     }
@@ -80,6 +82,10 @@ pub(super) fn read_schedule(file: &str, host: &mut dyn Host) -> Result<Schedule,
 /// Runs one schedule, and continues it after a suspicious step.
 pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> TestResult {
     let mut test = TestResult::new(None, NAME);
+    let mut possible = schedule.clone();
+    possible.steps.retain(|step| has_disk || !matches!(step.action, Action::Restart(_)));
+    let omits_restarts = possible.steps.len() < schedule.steps.len();
+    let schedule = &possible;
     let Some(recorded) = record(args, |new_servers| Some(schedules::replay(schedule, new_servers))) else {
         return test;
     };
@@ -90,6 +96,8 @@ pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> Te
     let (steps, skipped) = (schedule.steps.len(), schedule.steps.len().saturating_sub(run.records.len()));
     let note = if run.has_reached_limit { text::steps_beyond_limit } else { text::steps_skipped };
     result.findings.add_note((skipped > 0 && !run.has_failed()).then(|| note(skipped, steps)));
+    result.findings.add_note(omits_restarts.then(|| text::NO_RESTARTS.to_string()));
+    result.findings.add_note(text::straggler_note(run.straggler));
     result.extent = Some(text::steps_run(run.records.len()));
     result.repeat = args.command_with(&["--replay", args.replay.as_deref().unwrap_or_default()]);
     test.add(result);
@@ -119,7 +127,7 @@ fn search(
     let size = args.nodes.and_then(|nodes| u8::try_from(nodes).ok());
     let first_failed = AtomicU64::new(SCHEDULES);
     let work = |index| {
-        if index > first_failed.load(Ordering::Relaxed) || start_error::has_occurred() {
+        if index > first_failed.load(Ordering::Relaxed) || interrupt::is_stopping() {
             return None;
         }
         let recorded = record(args, |new_servers| {
@@ -147,7 +155,9 @@ fn describe(args: &TestArgs, recorded: &Recorded<Transcript>, assessment: &Asses
         time,
         findings: Findings::of_schedule(run, assessment, args.policy()),
         debugging: Some(Debugging::new(recording.clone(), run.review.as_ref(), run.failure.as_ref(), time)),
-        details: run.failure.as_ref().map(program_failure_details).unwrap_or_default(),
+        all_steps: if args.json && run.has_failed() { text::story(run) } else { Vec::new() },
+        is_timed_out: matches!(assessment.gap, Some(Gap::TimeLimit(_))),
+        details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         trace: Some((run.trace.clone(), run.steps.clone())),
         ..RunResult::default()
     }

@@ -4,32 +4,54 @@ use super::TestArgs;
 use super::debugging::Debugging;
 use super::processes::Processes;
 use super::program_errors::program_failure_details;
+use super::reporter::Reporter;
 use super::results::{Results, RunResult, TestResult};
 use super::seeds;
-use crate::cli::host::Host;
-use raftglass_lab::{ALL, Failure, Programs, Test};
+use raftglass_lab::{ALL, Failure, Gap, Programs, Test};
 use raftglass_text::lab::{self as text, Findings, Status};
 
-/// Runs the selected scenarios. Those with restarts are skipped unless `has_disk` is set.
-pub(super) fn run(args: &TestArgs, has_disk: bool, host: &mut dyn Host) -> Results {
-    let selected = || args.tests.iter().filter_map(|index| ALL.get(*index));
-    let (tests, skipped): (Vec<&Test>, Vec<&Test>) = selected().partition(|test| has_disk || !test.restarts);
-    let empty_result = |test: &&Test| TestResult::new(Some(test.part), test.name);
-    let mut results: Vec<TestResult> = tests.iter().map(empty_result).collect();
+/// Returns the selected scenarios, without runs. Those with restarts are skipped unless `has_disk` is set.
+pub(super) fn plan(args: &TestArgs, has_disk: bool) -> Results {
+    let mut results = Results::default();
+    for test in args.tests.iter().filter_map(|index| ALL.get(*index)) {
+        let result = TestResult::new(Some(test.part), test.name);
+        if has_disk || !test.restarts {
+            results.tests.push(result);
+        } else {
+            results.skipped.push(test.name);
+            results.tests.extend((args.strict || args.is_selection).then_some(TestResult {
+                failed: 1,
+                is_finished: true,
+                ..result
+            }));
+        }
+    }
+    results
+}
+
+/// Runs the unfinished scenarios of `reporter`.
+pub(super) fn run(args: &TestArgs, reporter: &mut Reporter<'_>) {
+    let planned = reporter.results.tests.iter().enumerate().filter(|(_, result)| !result.is_finished);
+    let tests: Vec<(usize, &Test)> = planned
+        .filter_map(|(position, result)| Some((position, ALL.iter().find(|test| test.name == result.name)?)))
+        .collect();
     let total = args.seeds.1.saturating_mul(tests.len() as u64);
     let keeps_trace = |index, seed| total == 1 || (args.open && (index, seed) == (0, args.seeds.0));
+    let (mut done, mut failed) = (0, 0);
     seeds::run(
         args,
-        &mut results,
-        |index, seed| run_once(args, tests[index], seed, keeps_trace(index, seed)),
-        |done, failed| host.progress(&text::progress(done, total, failed)),
+        tests.len(),
+        |index, seed| run_once(args, tests[index].1, seed, keeps_trace(index, seed)),
+        |index, run| {
+            (done, failed) = (done + 1, failed + u64::from(run.findings.status == Status::Failed));
+            let result = &mut reporter.results.tests[tests[index].0];
+            result.add(run);
+            result.is_finished = result.runs == args.seeds.1;
+            reporter.print_finished();
+            reporter.host.progress(&text::progress(done, total, failed));
+        },
     );
-    host.progress("");
-    if args.strict || args.is_selection {
-        results.extend(skipped.iter().map(|test| TestResult { failed: 1, ..empty_result(test) }));
-        results.sort_by_key(|result| selected().position(|test| test.name == result.name));
-    }
-    Results { tests: results, skipped: skipped.iter().map(|test| test.name).collect(), files: None }
+    reporter.host.progress("");
 }
 
 /// Runs and judges one scenario. The trace of a run without findings is kept only if `keeps_trace` is set.
@@ -39,16 +61,14 @@ fn run_once(args: &TestArgs, test: &Test, seed: u64, keeps_trace: bool) -> RunRe
     let programs = Programs::new(processes, seed, test.servers);
     let judged = test.run_and_judge(seed, Box::new(programs));
     let (figures, failure) = (judged.report.figures, judged.report.verdict.as_ref().err());
+    let assessment = judged.assess(transcript.has_unchecked_command());
     let mut run = RunResult {
         seed,
         time: if let Some(Failure::Program(failure)) = failure { failure.time } else { figures.time },
         requests: figures.sent,
-        findings: Findings::of_scenario(
-            &judged,
-            &judged.assess(transcript.has_unchecked_command()),
-            args.policy(),
-        ),
-        details: failure.map(program_failure_details).unwrap_or_default(),
+        findings: Findings::of_scenario(&judged, &assessment, args.policy()),
+        is_timed_out: matches!(assessment.gap, Some(Gap::TimeLimit(_))),
+        details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         repeat: args.repeat_command(test.name, seed),
         ..RunResult::default()
     };

@@ -1,34 +1,32 @@
 //! Runs the lab's tests with many seeds, in parallel.
 
-use super::results::{RunResult, TestResult};
-use super::{TestArgs, parallel, start_error};
-use raftglass_lab::Status;
+use super::parallel::{self, lock};
+use super::results::RunResult;
+use super::{TestArgs, interrupt};
+use std::sync::{Mutex, OnceLock};
+use std::thread;
 
-/// Runs each of `tests` with each seed of `args`, and adds the runs to it. `run_once` gets the index in
-/// `tests` and the seed. Calls `on_progress` after each run with the numbers of finished and failed runs.
+/// Runs each of `tests` tests with each seed of `args`. `run_once` gets the test's index and the seed, and `on_result`
+/// the index and the result.
+///
+/// One thread begins with the first test, so that results can be printed in order. The others begin with the last ones,
+/// which take the longest.
 pub(super) fn run(
     args: &TestArgs,
-    tests: &mut [TestResult],
+    tests: usize,
     run_once: impl Fn(usize, u64) -> RunResult + Sync,
-    mut on_progress: impl FnMut(u64, u64),
+    mut on_result: impl FnMut(usize, RunResult),
 ) {
     let (first_seed, seeds) = args.seeds;
-    let test_count = tests.len() as u64;
-    let total = seeds.saturating_mul(test_count);
-    let work = |job| {
-        if start_error::has_occurred() {
-            return None;
-        }
-        // Start with the last tests, which take the longest.
-        let index = (test_count - 1 - job % test_count) as usize;
-        Some((index, run_once(index, first_seed.wrapping_add(job / test_count))))
+    let total = seeds.saturating_mul(tests as u64);
+    let (jobs, first_thread) = (Mutex::new(0..total), OnceLock::new());
+    let work = |_| {
+        let thread = thread::current().id();
+        let is_first = *first_thread.get_or_init(|| thread) == thread;
+        let job = if is_first { lock(&jobs).next() } else { lock(&jobs).next_back() }?;
+        let index = (job / seeds) as usize;
+        let run = (!interrupt::is_stopping()).then(|| run_once(index, first_seed.wrapping_add(job % seeds)));
+        Some((index, run.filter(|_| !interrupt::is_stopping())?))
     };
-    let mut failed = 0;
-    parallel::for_each(total, args.threads(), work, |done, (index, run)| {
-        failed += u64::from(run.findings.status == Status::Failed);
-        if let Some(test) = tests.get_mut(index) {
-            test.add(run);
-        }
-        on_progress(done, failed);
-    });
+    parallel::for_each(total, args.threads(), work, |_, (index, run)| on_result(index, run));
 }

@@ -1,45 +1,13 @@
 //! Prints the results of the lab's tests as text.
 
+use super::debugging::Debugging;
 use super::results::{Results, RunResult, TRACE_FILE, TestResult};
-use super::selection;
 use crate::cli::error_formatting::escape_control;
 use crate::cli::host::Host;
 use crate::cli::verdict::print_verdict;
 use raftglass_text::lab::{self as text, Status};
 use raftglass_text::seconds;
 use std::collections::BTreeSet;
-
-/// Prints each test, and a summary.
-pub(super) fn print(results: &Results, host: &mut dyn Host) {
-    let mut printer = Printer { host, printed: BTreeSet::new() };
-    for test in &results.tests {
-        let name = match test.part {
-            Some(part) => format!("{} {}", selection::label(part), test.name),
-            None => test.name.to_owned(),
-        };
-        match &test.reported {
-            None => print_verdict(None, "failed", &format!("{name}: {}", text::NEEDS_DISK), printer.host),
-            Some(run) => {
-                let verdict = if run.findings.status == Status::Failed { "failed" } else { "ok" };
-                print_verdict(None, verdict, &headline(&name, test, run), printer.host);
-                printer.print_run(test, run, results.is_traced(run));
-                if let Some(files) = results.files.as_ref().filter(|_| results.is_traced(run)) {
-                    printer.print_indented(files);
-                }
-            }
-        }
-    }
-    let count = |has: fn(&TestResult) -> bool| results.passed().filter(|test| has(test)).count();
-    printer.print(&text::summary(
-        (results.passed().count(), results.total()),
-        count(|test| test.warned > 0),
-        count(|test| test.unjudged > 0),
-        results.skipped.len(),
-    ));
-    if !results.skipped.is_empty() {
-        printer.print(&text::left_out(results.skipped.len()));
-    }
-}
 
 fn headline(name: &str, test: &TestResult, run: &RunResult) -> String {
     let when = text::seed_and_time(run.seed, &seconds(run.time.0));
@@ -55,11 +23,11 @@ fn headline(name: &str, test: &TestResult, run: &RunResult) -> String {
     }
 }
 
-struct Printer<'a> {
-    host: &'a mut dyn Host,
+pub(super) struct Printer<'a> {
+    pub(super) host: &'a mut dyn Host,
     /// The explanations printed so far. A broken program usually fails every test in the same way, so each is
     /// printed only once.
-    printed: BTreeSet<String>,
+    pub(super) explanations: &'a mut BTreeSet<String>,
 }
 
 impl Printer<'_> {
@@ -67,12 +35,56 @@ impl Printer<'_> {
         self.host.print(&escape_control(line));
     }
 
-    fn print_indented(&mut self, line: &str) {
+    pub(super) fn print_indented(&mut self, line: &str) {
         self.print(&format!("  {line}"));
     }
 
     fn is_new(&mut self, explanation: &str) -> bool {
-        self.printed.insert(explanation.to_owned())
+        self.explanations.insert(explanation.to_owned())
+    }
+
+    /// Prints a finished test. `is_traced` is whether its run is known to be the one in [`TRACE_FILE`].
+    pub(super) fn print_test(&mut self, test: &TestResult, is_traced: bool) {
+        let name = test.title();
+        let Some(run) = &test.reported else {
+            return print_verdict(None, "failed", &format!("{name}: {}", text::NEEDS_DISK), self.host);
+        };
+        match (run.findings.status, &run.findings.not_judged) {
+            (Status::Failed, _) => print_verdict(None, "failed", &headline(&name, test, run), self.host),
+            (_, Some(reason)) if run.is_timed_out => {
+                print_verdict(None, "not judged", &format!("{name}: {reason}"), self.host);
+            }
+            _ => print_verdict(None, "ok", &headline(&name, test, run), self.host),
+        }
+        self.print_run(test, run, is_traced);
+    }
+
+    /// Names the traced run, if that was not known when its test was printed. `files` is the line about its prints.
+    pub(super) fn print_traced(&mut self, results: &Results, files: Option<&str>) {
+        let is_traced = |test: &&TestResult| test.reported.as_ref().is_some_and(|run| results.is_traced(run));
+        let Some((test, run)) = results.tests.iter().find(is_traced).zip(results.traced()) else { return };
+        let line = run.findings.main_step().map(|step| format!(":{}", step.line)).unwrap_or_default();
+        self.print(&text::trace_is_of(&format!("{TRACE_FILE}{line}"), &test.title()));
+        let printed = run.debugging.iter().flat_map(Debugging::last_lines);
+        printed.chain(files.map(str::to_owned)).for_each(|line| self.print_indented(&line));
+    }
+
+    /// Prints the notes on the whole run, and the number of passed tests.
+    pub(super) fn print_summary(&mut self, results: &Results, interruption: Option<&str>) {
+        results.notes.iter().for_each(|note| self.print(&text::note(note)));
+        let count = |has: fn(&TestResult) -> bool| {
+            results.tests.iter().filter(|test| test.failed == 0 && has(test)).count()
+        };
+        self.print(&text::summary(
+            (results.passed().count(), results.total()),
+            count(|test| test.warned > 0),
+            count(|test| test.unjudged > 0),
+            results.skipped.len(),
+        ));
+        if !results.skipped.is_empty() {
+            self.print(&text::left_out(results.skipped.len()));
+        }
+        interruption.into_iter().for_each(|line| self.print(line));
     }
 
     /// Prints the lines below the headline of a test.
@@ -90,7 +102,10 @@ impl Printer<'_> {
         if let Some((line, cause)) = &run.findings.cause {
             self.print_indented(&text::cause(&format!("{}{cause}", location(*line))));
         }
-        if let Some(reason) = &run.findings.not_judged {
+        if self.is_new(&run.findings.evidence.concat()) {
+            run.findings.evidence.iter().for_each(|line| self.print_indented(line));
+        }
+        if let Some(reason) = run.findings.not_judged.as_ref().filter(|_| !run.is_timed_out) {
             if self.is_new(reason) {
                 self.print_indented(&text::not_judged(reason));
             } else if status != Status::Failed {
@@ -110,6 +125,7 @@ impl Printer<'_> {
             self.print_indented(&text::note(note));
         }
         if status == Status::Failed
+            || run.is_timed_out
             || !run.findings.steps.is_empty()
             || status != Status::Passed && test.runs > 1
         {

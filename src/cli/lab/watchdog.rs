@@ -2,7 +2,7 @@
 
 use super::parallel::lock;
 use super::process_tree::{ProcessTable, ProcessTree};
-use super::{open_files, start_error};
+use super::{interrupt, open_files, start_error};
 use std::ffi::OsString;
 use std::io;
 use std::process::{ChildStderr, ChildStdin, ChildStdout, Command, Stdio};
@@ -63,6 +63,9 @@ pub(super) fn spawn_watched_with_env(words: &[OsString], variables: &[(&str, &st
     let watchdog = global_watchdog();
     // Hold the lock while spawning, so that no process starts while the Ctrl-C handler kills the others.
     let mut running = lock(&watchdog.running);
+    if interrupt::has_occurred() {
+        return Err(io::ErrorKind::Interrupted.into());
+    }
     // Start the reaper first, so that it does not depend on open files being left.
     if running.is_empty() {
         update_reaper(&running);
@@ -124,8 +127,11 @@ fn global_watchdog() -> &'static Watchdog {
         // input closes.
         let _ = ctrlc::set_handler(|| {
             let running = lock(&watchdog.running);
+            let exits = interrupt::record();
             running.iter().for_each(|watched| watched.kill_tree());
-            std::process::exit(130);
+            if exits {
+                std::process::exit(interrupt::EXIT_STATUS);
+            }
         });
     }
     watchdog

@@ -305,7 +305,7 @@ impl RunPlayer {
         if let Some(run) = &mut self.run {
             run.refresh();
             props.on_server.emit(None);
-            if let Some(handler) = run.playback.mistake.as_ref().and_then(|mistake| mistake.handler) {
+            if let Some(handler) = run.playback.faulty_handler(run.frame(props).test) {
                 props.on_handler.emit(handler);
             }
             if props.event.is_none() {

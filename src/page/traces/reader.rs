@@ -94,7 +94,9 @@ pub async fn parse_and_judge(bytes: &[u8], done: &Cell<usize>) -> Result<(File, 
             done.set(PROGRESS_MAX / 2 + PROGRESS_MAX / 2 * judged / events.max(1));
             yield_if_due().await;
         };
-        judgements.push(test.judge_in_pieces(&mut judging).await);
+        let mut judgement = test.judge_in_pieces(&mut judging).await;
+        judgement.follow_report(test);
+        judgements.push(judgement);
         events_done += test.events.len();
     }
     Ok((file, judgements))

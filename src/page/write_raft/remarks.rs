@@ -25,8 +25,8 @@ pub fn describe(
         (_, Some(Failure::Program(_))) => Outcome::ProgramError,
         (Status::Failed, _) => Outcome::Failed,
         (Status::NotJudged, _) => Outcome::NotJudged,
-        (Status::Warning, _) => Outcome::Warning,
-        (Status::Passed, _) => Outcome::Passed,
+        (Status::Passed, _) if findings.hints.is_empty() => Outcome::Passed,
+        (Status::Passed | Status::Warning, _) => Outcome::Warning,
     };
     let has_failed = result.outcome.is_failure();
     let mut add = |kind, text| result.remarks.push((kind, text));
@@ -61,14 +61,17 @@ pub fn describe(
     if let Some((_, cause)) = &findings.cause {
         add(RemarkKind::Sentence, sentence(&lab::cause(&with_times(cause))));
     }
-    for (position, line) in findings.story.iter().enumerate() {
-        match position {
-            0 => add(RemarkKind::Sentence, capitalized(line)),
-            _ => add(RemarkKind::StoryStep, line.clone()),
+    for line in findings.story_and_evidence() {
+        match line.starts_with(' ') {
+            true => add(RemarkKind::StoryStep, line),
+            false => add(RemarkKind::Sentence, capitalized(&line)),
         }
     }
     if review.is_some_and(Review::is_only_truncated) {
         findings.note = Some(text::PARTLY_CHECKED.to_string());
+    }
+    if !findings.unchecked.is_empty() {
+        findings.add_note(Some(lab::not_checked(&findings.unchecked.join(", "))));
     }
     let not_judged = findings.not_judged.map(|reason| {
         let reason = review.and_then(text::not_judged).unwrap_or(reason);

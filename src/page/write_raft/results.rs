@@ -178,7 +178,10 @@ fn requirement(panel: &TestsPanel) -> Option<Html> {
     let applies = match (panel.results.outcome(test), &panel.recording) {
         (Some(Outcome::ProgramError), _) => false,
         (Some(Outcome::Failed), _) if test == SAFETY => false,
-        (_, Recording::Ready(_, judgement)) => judgement.first.is_none(),
+        (_, Recording::Ready(trace, judgement)) => {
+            judgement.first.is_none()
+                && trace.tests.first().and_then(|test| rule_lesson(test, judgement)).is_none()
+        }
         (Some(Outcome::Failed | Outcome::Warning), Recording::Loading | Recording::Missing) => false,
         _ => true,
     };

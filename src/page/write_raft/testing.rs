@@ -7,7 +7,7 @@ use crate::page::common::languages;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array, global};
 use raftglass_lab::schedules::{self, NewServers, Recorded, Run, SCHEDULES, Search};
-use raftglass_lab::{ALL, Policy, Test};
+use raftglass_lab::{ALL, Policy, StepLog, Test};
 use raftglass_text::lab::{self, Findings};
 use raftglass_text::{Language, write_raft::results as text};
 use raftglass_view::write_raft::test_result::{Outcome, RemarkKind, TestResult, fingerprint};
@@ -124,18 +124,15 @@ impl Job {
         TestResult { outcome, seed: self.seed, program, line: None, remarks: Vec::new() }
     }
 
-    fn done(&self, result: TestResult, trace: &dyn Fn() -> String) -> Report {
-        Report::Done(result, if self.wants_trace { trace().into_bytes() } else { Vec::new() })
-    }
-
     async fn run_scenario(&self, test: &Test) -> Option<Report> {
         let interpreter = self.interpreter().await?;
         let run = test.run_and_judge(self.seed, Box::new(interpreter.servers(self.seed, test.servers)));
         let assessment = run.assess(false);
         let findings = Findings::of_scenario(&run, &assessment, POLICY);
-        let mut result = self.result(Outcome::Passed);
+        let (mut result, trace) =
+            (self.result(Outcome::Passed), self.wants_trace.then(|| findings.added_to(&run.trace)));
         remarks::describe(&mut result, findings, &assessment, &interpreter);
-        Some(self.done(result, &|| run.trace_with_steps()))
+        Some(done(result, trace, &run.steps))
     }
 
     /// Runs the `safety` part. Its trace is that of the finding, or else of the first schedule.
@@ -161,15 +158,21 @@ impl Job {
         let (Recorded { run, recording, .. }, assessment) = (search.reported.as_ref()?, search.assess());
         let mut findings = Findings::of_schedule(run, &assessment, POLICY);
         findings.add_note(note.map(|note| note.to_string()));
-        let mut result = self.result(Outcome::Passed);
+        findings.add_note(lab::straggler_note(search.straggler.map(|(_, straggler)| straggler)));
+        let (mut result, trace) =
+            (self.result(Outcome::Passed), self.wants_trace.then(|| findings.added_to(&run.trace)));
         remarks::describe(&mut result, findings, &assessment, recording);
         if assessment.needs_duplicate {
             result.remarks.push((RemarkKind::Sentence, text::NEEDS_DUPLICATE.to_string()));
         } else if assessment.failure.is_none() && assessment.steps.is_empty() {
             result.remarks.push((RemarkKind::Sentence, text::first_schedule(SCHEDULES)));
         }
-        Some(self.done(result, &|| run.trace_with_steps()))
+        Some(done(result, trace, &run.steps))
     }
+}
+
+fn done(result: TestResult, trace: Option<String>, steps: &StepLog) -> Report {
+    Report::Done(result, trace.map(|trace| steps.appended_to(&trace).into_bytes()).unwrap_or_default())
 }
 
 /// Calls `work` with a function that starts new servers in `interpreter`, and returns its run.

@@ -9,9 +9,8 @@ use crate::page::common::dom::style_sheet;
 use crate::page::learn::progress_storage;
 use crate::page::traces::reader::parse_and_judge;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use raftglass_lab::Review;
 use raftglass_text::{Label, Language, write_raft::results as text};
-use raftglass_trace::{File, Judgement, Trace, Verdict};
+use raftglass_trace::{File, Judgement, Trace};
 use raftglass_view::learn::progress::LabPart;
 use raftglass_view::write_raft::test_result::{Outcome, TestResult, fingerprint};
 use raftglass_view::write_raft::test_results::{SAFETY, TestResults, take_longest};
@@ -233,7 +232,7 @@ impl TestsPanel {
             self.set_recording(if job.wants_trace { Recording::Loading } else { Recording::Missing });
             if job.wants_trace {
                 let serial = self.serial;
-                ctx.link().send_future(async move { TestsMsg::Parsed(serial, parse(&trace, test).await) });
+                ctx.link().send_future(async move { TestsMsg::Parsed(serial, parse(&trace).await) });
             }
         }
         let Some(batch) = &mut self.batch else { return };
@@ -306,25 +305,13 @@ impl TestsPanel {
 }
 
 /// Parses and checks a trace without blocking the page, and loads the player's style sheet.
-async fn parse(trace: &[u8], test: usize) -> Recording {
+async fn parse(trace: &[u8]) -> Recording {
     style_sheet::fetch(&["trace.css"]).await;
     let Ok((File::Trace(trace), judgements)) = parse_and_judge(trace, &Cell::new(0)).await else {
         return Recording::Empty;
     };
     let Some(judgement) = judgements.into_iter().next() else { return Recording::Empty };
-    let mut review = Review { trace, judgement };
-    if test == SAFETY {
-        // The result of a schedule leaves out slow steps, so the player must not stop at one.
-        let step = review
-            .first_lead()
-            .or(review.unsafe_step())
-            .map(|step| (step.event, Box::new(step.fault.clone())));
-        review.judgement.first = step.as_ref().map(|(event, _)| *event);
-        if let Some((event, fault)) = step {
-            review.judgement.verdicts[event] = Verdict::Wrong(fault);
-        }
-    }
-    Recording::Ready(Rc::new(review.trace), Rc::new(review.judgement))
+    Recording::Ready(Rc::new(trace), Rc::new(judgement))
 }
 
 /// Calls `run` on Control or Command with Enter, while the page with the panel `root` is shown.

@@ -50,11 +50,7 @@ fn failure_is_a_short_story_with_files_that_replay() {
 #[ignore = "needs Python"]
 fn program_that_elects_nobody_stalls() {
     let printed = lab(&["safety"], include_str!("../../../src/cli/lab/skeleton/my_raft.py"));
-    for expected in [
-        ": a connected majority elected no leader in ",
-        "\n   1. new messages and timers are on time for S",
-        "\n  hint: S",
-    ] {
+    for expected in [": a connected majority elected no leader in ", "\n   1. S", "\n  hint: S"] {
         assert!(printed.output.contains(expected), "{expected}: {printed:?}");
     }
     assert_eq!(printed.status, Some(1));

@@ -1,6 +1,6 @@
 //! Test results: failures and run statistics.
 
-use super::program_failure::ProgramFailure;
+use super::program_failure::{NoAnswer, ProgramFailure, ProgramFault};
 use super::stall::Stall;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
@@ -128,6 +128,32 @@ impl Failure {
                 | Failure::LeaderLacks(..)
                 | Failure::Lost { .. }
         )
+    }
+
+    /// Returns whether the servers made too little progress, so that a slow step can be the cause.
+    pub(crate) fn is_lack_of_progress(&self) -> bool {
+        matches!(
+            self,
+            Failure::NoLeader
+                | Failure::TermsDiffer(_)
+                | Failure::TermChangesTooOften
+                | Failure::NoAgreement(_)
+                | Failure::TooFewApplied { .. }
+                | Failure::TooMuch { .. }
+                | Failure::TooLong
+                | Failure::Stall(_)
+        )
+    }
+
+    /// Returns the limit of real time in seconds, if a program that kept answering has reached it. That says
+    /// nothing about its Raft.
+    pub(crate) fn time_limit(&self) -> Option<u64> {
+        let Failure::Program(failure) = self else { return None };
+        if let ProgramFault::Silence(NoAnswer::Patience(seconds)) = failure.fault {
+            Some(seconds)
+        } else {
+            None
+        }
     }
 
     /// Returns the server whose answer failed the test, if one did.

@@ -1,6 +1,7 @@
 //! The interface that a Raft implements to be tested by the lab.
 
 use super::failure::Verdict;
+use super::milestone::Milestone;
 use raftglass_raft::{Command, Index, ServerId, Term};
 use raftglass_sim::Micros;
 use std::fmt;
@@ -28,6 +29,11 @@ pub trait Servers {
     /// Default: `false`, so that it aims by [`Actions::saved`] alone.
     fn has_saved(&self, _server: ServerId, _command: &str) -> bool {
         false
+    }
+
+    /// Returns the events so far that decide who holds `command`, in order. They explain harm. Default: none.
+    fn history(&self, _command: &str) -> Vec<Milestone> {
+        Vec::new()
     }
 
     /// Returns the texts of the latest call to `handle`, even if it failed, for the steps of a trace. Returns

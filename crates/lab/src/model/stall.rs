@@ -47,3 +47,15 @@ pub enum Wait {
         reply: Option<String>,
     },
 }
+
+/// A connected follower that did not apply what its leader had applied, as long as no new command came.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Straggler {
+    /// The follower.
+    pub server: ServerId,
+    /// Its leader.
+    pub leader: ServerId,
+    /// The virtual time for which both were connected.
+    pub duration: Micros,
+}

@@ -116,6 +116,10 @@ impl Cluster {
         Some(event_log)
     }
 
+    pub(crate) fn servers(&self) -> &dyn Servers {
+        &*self.servers
+    }
+
     pub(crate) fn members(&self) -> ServerSet {
         self.members
     }

@@ -110,6 +110,11 @@ impl SafetyChecker {
         self.logs.iter().filter(|log| log.len() as u64 >= index).count()
     }
 
+    /// Returns the last index that `server` has applied since its start.
+    pub(crate) fn last_applied(&self, server: ServerId) -> usize {
+        self.logs[server.position()].len()
+    }
+
     /// Returns the command that was first applied at the log index `index`, or `None` if no server has
     /// applied it.
     pub(crate) fn command_at(&self, index: u64) -> Option<&[u8]> {

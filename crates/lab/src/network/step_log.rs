@@ -57,6 +57,14 @@ impl StepLog {
         self.end = self.end.filter(|time| *time <= end);
     }
 
+    /// Returns the kind of the last event after which `server` had no timer, such as `timer`.
+    #[must_use]
+    pub fn last_event_without_timer(&self, server: ServerId) -> Option<&str> {
+        let (.., exchange) =
+            self.steps.iter().rfind(|(_, at, exchange)| *at == server && exchange.timer.is_some())?;
+        exchange.given.split('"').nth(3).filter(|_| exchange.timer == Some(None) && self.end.is_none())
+    }
+
     /// Returns `trace`, the trace of the same run, followed by a line for each step. The steps end early if the
     /// result would exceed [`MAX_TRACE_BYTES`] or [`MAX_TRACE_LINES`].
     #[must_use]

@@ -9,7 +9,7 @@ use std::fmt::{self, Write as _};
 
 /// Start time of a trace, in microseconds since the Unix epoch. With epoch times, the trace reader need not
 /// guess the unit.
-pub(crate) const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
+pub const TRACE_EPOCH: u64 = 1_600_000_000_000_000;
 /// Reply delay in microseconds above which a reply is marked as late in the trace.
 const LATE_THRESHOLD_MICROS: u64 = 500;
 
@@ -22,7 +22,16 @@ pub(crate) fn format_trace(event_log: &EventLog, name: &str, failed: bool) -> St
         if index == starts {
             writer.write_line(*time, format_args!("\"event\":\"test\",\"name\":{}", quoted(name)));
         }
-        writer.write_event(*time, trace_event);
+        match trace_event {
+            // With empty disks, the checker can tell a bootstrap entry from one of an earlier run.
+            TraceEvent::Started(server) if index < starts => {
+                writer.write_line(
+                    *time,
+                    format_args!("\"event\":\"start\",\"at\":{},\"state\":[]", server.number()),
+                );
+            }
+            _ => writer.write_event(*time, trace_event),
+        }
     }
     // Requests without a reply are written as lost replies, with the time until their delivery.
     for call in std::mem::take(&mut writer.unanswered).into_values() {

@@ -1,7 +1,7 @@
 //! Plans a schedule, and gives its attacks random choices and sequences of moves.
 
 use super::attacks::ATTACKS;
-use super::disruptions::DISRUPTIONS;
+use super::disruptions::{DISRUPTIONS, long_tail, missed_commit};
 use super::moves::Agreements::{self, Deliver, Hold};
 use super::moves::{Adversary, Move};
 use super::{MAX_SERVERS, SCHEDULES};
@@ -75,6 +75,12 @@ impl Plan {
             attacker.assign_roles();
             disruption(&mut attacker);
         }
+        // The period is coprime to that of the sizes, so that each size gets both.
+        if let Some(last) = [long_tail, missed_commit].get((self.index % 3) as usize) {
+            attacker.connect(&attacker.servers.clone(), 100);
+            attacker.assign_roles();
+            last(&mut attacker);
+        }
     }
 }
 
@@ -131,6 +137,13 @@ impl Attacker<'_> {
     pub(super) fn connect(&mut self, servers: &[ServerId], percent: u64) {
         let count = if self.chance(percent) { servers.len() } else { self.needed + 1 };
         self.adversary.make(Move::Connect(servers.iter().copied().take(count).collect()));
+    }
+
+    /// Lets the first of `servers` that make a majority catch up, and then checks that they make progress.
+    pub(super) fn catch_up_and_connect(&mut self, servers: &[ServerId]) {
+        let majority = servers.iter().copied().take(self.needed + 1).collect();
+        self.adversary.make(Move::CatchUp(majority));
+        self.adversary.make(Move::Connect(majority));
     }
 
     /// Connects a random majority.

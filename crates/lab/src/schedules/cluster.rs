@@ -10,8 +10,10 @@ use super::step::{Action, Address, Delivery, Schedule, Step, StepRecord};
 use super::{MAX_TRAFFIC, NewServers};
 use crate::model::failure::Failure;
 use crate::model::servers::{Actions, Call, Event, PendingCall, Servers};
+use crate::model::stall::Straggler;
 use crate::network::event_log::{EventLog, TraceEvent};
 use crate::network::safety::SafetyChecker;
+use crate::verdicts::harm::Harm;
 use copies::Copies;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
@@ -58,6 +60,8 @@ pub(super) struct SteppedCluster {
     pub(super) is_progress_unchecked: bool,
     /// Whether a stall is declared early. Another run must then confirm it.
     pub(super) is_trial: bool,
+    /// The first follower that did not catch up without a new command.
+    pub(super) straggler: Option<Straggler>,
 }
 
 #[derive(Default)]
@@ -101,6 +105,7 @@ impl SteppedCluster {
             steps_to_lead: None,
             is_progress_unchecked: false,
             is_trial: false,
+            straggler: None,
         }
     }
 
@@ -174,9 +179,12 @@ impl SteppedCluster {
                 self.start(&mut record);
             }
             Action::Deliver(address) => self.deliver(self.addresses[&address], step.number, &mut record),
-            Action::Connect(servers) => {
+            Action::Connect(servers) | Action::CatchUp(servers) => {
                 let counted = self.traffic() - self.free_traffic;
-                record.parts = self.recover(servers, step.number);
+                record.parts = match checks_progress {
+                    true => self.recover(servers, step.number),
+                    false => self.catch_up(servers, step.number),
+                };
                 self.free_traffic = self.traffic() - counted;
             }
         }
@@ -226,7 +234,7 @@ impl SteppedCluster {
                 let message = self.messages.get(*self.addresses.get(&address)?)?;
                 (!message.is_reply() || self.awaits(message)).then_some(message.to)
             }
-            Action::Connect(servers) => {
+            Action::Connect(servers) | Action::CatchUp(servers) => {
                 let exist = servers.iter().all(|server| state(server).is_some());
                 servers.iter().next().filter(|_| exist && servers.len() >= self.members().majority())
             }
@@ -267,7 +275,7 @@ impl SteppedCluster {
         if message.term == state.actions.term {
             state.heard.insert(message.from);
         }
-        let rpc = message.rpc().to_owned();
+        let (rpc, args) = (message.rpc().to_owned(), message.excerpt());
         let is_duplicate = mem::replace(&mut message.is_delivered, true);
         let mut call = message.call.clone();
         if let Some(reply) = message.reply.clone() {
@@ -284,9 +292,12 @@ impl SteppedCluster {
             }));
         }
         self.delivering_steps.insert(call.0.number, step);
-        record.request = Some(Delivery { from: call.from(), rpc, call: call.0.number, is_duplicate });
         self.event_log.add(self.now, TraceEvent::RequestDelivered(call.clone()));
+        let sent = self.messages.len();
         self.dispatch(Event::Request(&call), record);
+        let reply = self.messages[sent..].iter().find(|message| message.is_reply()).map(Message::excerpt);
+        record.request =
+            Some(Delivery { from: call.from(), rpc, call: call.0.number, is_duplicate, args, reply });
     }
 
     /// Gives an event to the server of `record`. A timer without a delay continues the work on the same event, such
@@ -388,6 +399,11 @@ impl SteppedCluster {
     fn keep(&mut self, message: Message) {
         self.addresses.insert(message.address, self.messages.len());
         self.messages.push(message);
+    }
+
+    /// Returns the history of the commands that the run's failure concerns.
+    pub(super) fn harm(&self) -> Option<Harm> {
+        Harm::of(&self.safety.verdict().err()?, &*self.servers, self.members())
     }
 
     /// Ends the run. Messages that were not delivered are logged as lost.

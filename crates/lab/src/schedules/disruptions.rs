@@ -113,3 +113,36 @@ fn unfinished_attack(attacker: &mut Attacker<'_>) {
     attacker.moves_left = usize::MAX;
     attacker.connect_any();
 }
+
+/// A follower stores an entry, and misses the requests that announce its commit. It must learn of it from later ones.
+pub(super) fn missed_commit(attacker: &mut Attacker<'_>) {
+    let (leader, others) = attacker.leader_and_others();
+    attacker.make(Move::Propose(leader));
+    attacker.replicate(leader, &others, Hold);
+    attacker.make(Move::Release(leader));
+    attacker.make(Move::Timer(leader));
+    attacker.catch_up_and_connect(&[&[leader], &others[..]].concat());
+}
+
+/// A leader appends many entries that reach nobody, and others may go on without it. A bare majority that needs this
+/// server must then commit or replace them all.
+pub(super) fn long_tail(attacker: &mut Attacker<'_>) {
+    let (leader, others) = attacker.leader_and_others();
+    for _ in 0..attacker.between(20, 80) {
+        attacker.make(Move::Propose(leader));
+    }
+    if others.len() > attacker.needed && attacker.chance(70) {
+        attacker.elect(others[0], &others);
+        let commands = if attacker.chance(50) { 1 } else { attacker.between(20, 80) };
+        (0..commands).for_each(|_| attacker.make(Move::Propose(others[0])));
+        attacker.connect(&others, 100);
+        // A new leader begins its search at the end of its own log.
+        if attacker.chance(50) {
+            attacker.elect(others[1], &others);
+        }
+    } else {
+        attacker.restart(40, leader);
+    }
+    let start = attacker.between(0, 1).min(others.len() - attacker.needed);
+    attacker.catch_up_and_connect(&[&[leader], &others[start..]].concat());
+}

@@ -29,8 +29,8 @@ impl fmt::Display for Schedule {
                     writeln!(f, "request {step} {to} {position}")
                 }
                 Action::Deliver(Address::Reply(step)) => writeln!(f, "reply {step}"),
-                Action::Connect(servers) => {
-                    write!(f, "connect")?;
+                Action::Connect(servers) | Action::CatchUp(servers) => {
+                    f.write_str(if let Action::Connect(_) = action { "connect" } else { "catch-up" })?;
                     servers.iter().try_for_each(|server| write!(f, " {server}"))?;
                     writeln!(f)
                 }
@@ -78,9 +78,10 @@ fn parse_step(words: &[&str], servers: u8) -> Option<Step> {
         ["request", step, to] => Action::Deliver(request(step, to, "0")?),
         ["request", step, to, position] => Action::Deliver(request(step, to, position)?),
         ["reply", step] => Action::Deliver(Address::Reply(step.parse().ok()?)),
-        ["connect", ref names @ ..] => {
+        [verb @ ("connect" | "catch-up"), ref names @ ..] => {
             let connected: ServerSet = names.iter().map(|name| server(name)).collect::<Option<_>>()?;
-            (2 * connected.len() > usize::from(servers)).then_some(Action::Connect(connected))?
+            let action = if verb == "connect" { Action::Connect } else { Action::CatchUp };
+            (2 * connected.len() > usize::from(servers)).then_some(action(connected))?
         }
         _ => return None,
     };

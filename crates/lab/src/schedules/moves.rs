@@ -47,6 +47,7 @@ pub(super) enum Move {
     /// Restarts a leader as soon as a message makes it apply an entry, unless servers are connected before.
     RestartAtCommit(ServerId),
     Connect(ServerSet),
+    CatchUp(ServerSet),
     /// Ends the next move after so many steps.
     Limit(usize),
     /// Repeats a step of a schedule.
@@ -117,6 +118,7 @@ impl Adversary {
                 self.restart_at_commit = None;
                 self.step(Action::Connect(servers));
             }
+            Move::CatchUp(servers) => self.step(Action::CatchUp(servers)),
             Move::Timer(server) => self.step(Action::Timer(server)),
             Move::Propose(server) => self.step(Action::Command(server)),
             Move::Restart(server) => self.step(Action::Restart(server)),

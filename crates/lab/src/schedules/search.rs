@@ -1,6 +1,6 @@
 //! Combines the schedules of one seed into the result of the `safety` part.
 
-use super::Run;
+use super::{Run, Straggler};
 use crate::verdicts::assessment::{Assessment, Gap};
 use crate::verdicts::evidence::Severity;
 use raftglass_trace::Fault;
@@ -27,6 +27,8 @@ impl<T> Recorded<T> {
         assessment.steps.retain(|(step, severity)| *severity != Severity::Slow || may_stall(step.fault));
         if run.has_failed() {
             assessment.needs_duplicate = run.has_duplicates();
+        } else if assessment.gap.is_some() {
+            return assessment;
         } else if run.is_progress_unchecked {
             assessment.gap = Some(Gap::Progress);
         } else if run.schedule.servers > 1 {
@@ -43,18 +45,31 @@ pub struct Search<T> {
     pub reported: Option<Recorded<T>>,
     /// Total number of steps.
     pub steps: u64,
+    /// The first straggler, with the number of its schedule.
+    pub straggler: Option<(u64, Straggler)>,
     /// Whether the reported run has failed, whether it has a step to report, and its number.
     rank: (bool, bool, Reverse<u64>),
     schedules: u64,
     /// Number of schedules with a gap.
     gaps: u64,
     is_progress_unchecked: bool,
+    /// The gap of a schedule that has reached the limit of real time.
+    time_limit: Option<Gap>,
 }
 
 impl<T> Default for Search<T> {
     fn default() -> Search<T> {
         let rank = (false, false, Reverse(u64::MAX));
-        Search { reported: None, steps: 0, rank, schedules: 0, gaps: 0, is_progress_unchecked: false }
+        Search {
+            reported: None,
+            steps: 0,
+            rank,
+            schedules: 0,
+            gaps: 0,
+            is_progress_unchecked: false,
+            straggler: None,
+            time_limit: None,
+        }
     }
 }
 
@@ -66,6 +81,9 @@ impl<T> Search<T> {
         self.steps += recorded.run.records.len() as u64;
         self.gaps += u64::from(assessment.gap.is_some());
         self.is_progress_unchecked |= recorded.run.is_progress_unchecked;
+        self.time_limit = self.time_limit.or(assessment.gap.filter(|gap| matches!(gap, Gap::TimeLimit(_))));
+        let stragglers = self.straggler.into_iter().chain(recorded.run.straggler.map(|it| (index, it)));
+        self.straggler = stragglers.min_by_key(|(index, _)| *index);
         let has_failed = recorded.run.has_failed();
         let rank = (has_failed, !has_failed && !assessment.steps.is_empty(), Reverse(index));
         if rank > self.rank {
@@ -89,8 +107,8 @@ impl<T> Search<T> {
     #[must_use]
     pub fn assess(&self) -> Assessment<'_> {
         let mut assessment = self.reported.as_ref().map(Recorded::assess).unwrap_or_default();
-        if self.failed().is_none() && self.is_progress_unchecked {
-            (assessment.gap, assessment.is_gap_covered) = (Some(Gap::Progress), false);
+        if self.failed().is_none() && (self.is_progress_unchecked || self.time_limit.is_some()) {
+            (assessment.gap, assessment.is_gap_covered) = (self.time_limit.or(Some(Gap::Progress)), false);
         } else if self.failed().is_none() && (1..self.schedules).contains(&self.gaps) {
             assessment.gap = Some(Gap::Schedules(self.gaps));
         }

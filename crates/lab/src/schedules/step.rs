@@ -1,6 +1,7 @@
 //! The steps of a schedule, and the record of their effects.
 
 use crate::model::servers::Applied;
+use crate::network::trace::TRACE_EPOCH;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use std::collections::BTreeMap;
@@ -39,6 +40,9 @@ pub enum Action {
     /// Connects a majority, cuts off the other servers, and fires timers on time. Each leader gets a command, and
     /// all connected servers must apply one. Earlier messages stay in flight.
     Connect(ServerSet),
+    /// Like [`Action::Connect`], but gives no command. It ends once the connected servers have applied what their leader
+    /// has, and never fails for a stall.
+    CatchUp(ServerSet),
 }
 
 /// Identifies a message by the step that caused it, so that other steps can be removed.
@@ -76,7 +80,7 @@ pub struct StepRecord {
     pub saved: bool,
     /// The entries that the server applied.
     pub applied: Vec<Applied>,
-    /// For [`Action::Connect`], the events in which a server became leader, got a command or applied entries.
+    /// For [`Action::Connect`] and [`Action::CatchUp`], the events in which a server became leader, got a command or applied entries.
     pub parts: Vec<StepRecord>,
     /// A lower bound of the step's timestamps in the event log.
     pub(super) timestamp: u64,
@@ -93,6 +97,18 @@ pub struct Delivery {
     pub call: u64,
     /// Whether the request had been delivered before.
     pub is_duplicate: bool,
+    /// The beginning of the arguments, as JSON.
+    pub args: String,
+    /// The beginning of the reply, if the step sent one.
+    pub reply: Option<String>,
+}
+
+impl StepRecord {
+    /// Returns the time at which the step begins in the run's trace, in microseconds.
+    #[must_use]
+    pub fn trace_time(&self) -> u64 {
+        TRACE_EPOCH + self.timestamp
+    }
 }
 
 impl Schedule {

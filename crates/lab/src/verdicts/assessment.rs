@@ -42,6 +42,8 @@ pub enum Gap {
     EncodedCommands,
     /// The servers used up their events before the time in which they must make progress.
     Progress,
+    /// The programs kept answering, but reached this limit of real time, in seconds.
+    TimeLimit(u64),
 }
 
 /// The findings of a run, from which [`Assessment::status`] decides its verdict.
@@ -62,21 +64,28 @@ pub struct Assessment<'a> {
 }
 
 impl<'a> Assessment<'a> {
-    /// Collects the findings of a run, without a gap.
+    /// Collects the findings of a run, whose only gap can be the limit of real time.
     pub(crate) fn new(failure: Option<&'a Failure>, review: Option<&'a Review>) -> Assessment<'a> {
+        let gap = failure.and_then(Failure::time_limit).map(Gap::TimeLimit);
+        let failure = failure.filter(|_| gap.is_none());
         let mut steps = review.map(Review::findings).unwrap_or_default();
         for (step, severity) in &mut steps {
             let is_confirmed = match step.fault {
                 Fault::NotElected { term, .. } | Fault::SecondLeader { term, .. } => {
                     matches!(failure, Some(Failure::TwoLeaders(_, _, shared)) if shared == term)
                 }
-                _ => *severity == Severity::Suspicious && failure.is_some_and(Failure::is_harm),
+                _ if *severity != Severity::Suspicious => false,
+                // Only votes make two leaders.
+                fault if matches!(failure, Some(Failure::TwoLeaders(..))) => {
+                    matches!(fault, Fault::Answer { vote: true, .. } | Fault::SecondVote { .. })
+                }
+                _ => failure.is_some_and(Failure::is_harm),
             };
             if is_confirmed {
                 *severity = Severity::Unsafe;
             }
         }
-        Assessment { failure, review, steps, ..Assessment::default() }
+        Assessment { failure, review, steps, gap, ..Assessment::default() }
     }
 
     /// Returns whether a step can break safety.
@@ -85,13 +94,31 @@ impl<'a> Assessment<'a> {
         self.steps.iter().any(|(_, severity)| *severity == Severity::Unsafe)
     }
 
+    /// Returns the first unsafe step that is more than the harm itself.
+    #[must_use]
+    pub fn unsafe_cause(&self) -> Option<WrongStep<'a>> {
+        let steps = self.steps.iter().filter(|(_, severity)| *severity == Severity::Unsafe);
+        steps.map(|(step, _)| *step).find(|step| !matches!(step.fault, Fault::OtherCommand { .. }))
+    }
+
+    /// Returns whether one of the steps only costs time, and cannot explain why the run has failed.
+    #[must_use]
+    pub fn is_incidental(&self, step: WrongStep<'_>, severity: Severity) -> bool {
+        severity == Severity::Slow
+            && (self.has_unsafe_step()
+                || self
+                    .failure
+                    .zip(self.review)
+                    .is_some_and(|(failure, review)| !review.can_explain(step, failure)))
+    }
+
     /// Returns the verdict.
     #[must_use]
     pub fn status(&self, policy: Policy) -> Status {
         let has_failed = self.failure.is_some() || self.has_unsafe_step();
         let has_warning = has_failed || !self.steps.is_empty();
         if has_failed && (policy.counts_duplicates || !self.needs_duplicate)
-            || policy.strict && (has_warning || self.gap.is_some())
+            || policy.strict && (has_warning || self.gap.is_some_and(|gap| !matches!(gap, Gap::TimeLimit(_))))
         {
             Status::Failed
         } else if self.gap.is_some() && !self.is_gap_covered {
@@ -124,6 +151,7 @@ impl JudgedRun {
         // A program's own failure explains why there is little to judge.
         let gap =
             Gap::of(review, has_encoded_commands).filter(|_| !matches!(failure, Some(Failure::Program(_))));
-        Assessment { gap, ..Assessment::new(failure, review) }
+        let assessment = Assessment::new(failure, review);
+        Assessment { gap: assessment.gap.or(gap), ..assessment }
     }
 }

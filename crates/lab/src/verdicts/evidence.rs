@@ -122,6 +122,12 @@ impl<'a> Evidence<'a> {
             Fault::AppliedEarly { index, .. } => {
                 unsafe_unless(*index <= bound_at(&self.committed, event.time).0, Severity::Extension)
             }
+            // A server that prefers a longer log to a newer one would also vote for it.
+            Fault::Answer { said, right, why: Some(Decision::GrantVote { mine, theirs, .. }), .. }
+                if said.term == right.term && theirs.term > mine.term && theirs.index < mine.index =>
+            {
+                Severity::Suspicious
+            }
             // A server may refuse for reasons of its own.
             Fault::Answer { said, right, vote, earlier, .. } if !said.agreed || right.agreed => {
                 match fault.loss() {

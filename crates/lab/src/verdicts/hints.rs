@@ -4,7 +4,7 @@ use super::observer::{Delivery, Observations, ServerState};
 use super::review::Review;
 use crate::model::failure::{Counted, Failure};
 use crate::scenarios::suite::Report;
-use raftglass_raft::{Body, Index, Message, ServerId, ServerSet, Term};
+use raftglass_raft::{Body, Decision, Index, Message, ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
 use raftglass_trace::{Call, Fault, Request, Test};
 use std::collections::BTreeMap;
@@ -13,6 +13,8 @@ use std::collections::BTreeMap;
 const MAX_COMMIT_DELAY: u64 = 1_000_000;
 /// Timer delay above which no election can succeed in time.
 const MAX_TIMER: Micros = Micros::from_millis(5_000);
+/// Number of steps back by one entry from which a leader counts as slow.
+const MIN_SINGLE_STEPS: usize = 15;
 
 /// An observation that may explain a failure or a warning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,6 +60,13 @@ pub enum Hint {
     Excess(RequestKind, u64),
     /// Entries are acknowledged without a save, which does not count before the part on persistence.
     LogNotSaved,
+    /// The server that refuses its vote in the first wrong step has voted for another in this earlier term, and no
+    /// server ever grants its vote to a different one than before.
+    VoteKept(ServerId, Term),
+    /// In the first wrong step, this server accepts a request of this higher term, and stays in its own.
+    TermNotAdopted(ServerId, Term),
+    /// In the last term, this leader has lowered `prevLogIndex` for this follower by one this many times.
+    SlowBackup(ServerId, ServerId, usize),
 }
 
 /// A kind of request that carries no new entry.
@@ -88,7 +97,9 @@ impl Evidence<'_> {
     /// Returns the hints for the run. A failure that explains itself, or that follows an unsafe step, gets
     /// none of its own.
     pub(super) fn hints(&self) -> Vec<Hint> {
-        let mut hints = Vec::from_iter(self.refusal_without_timer());
+        let mut hints = Vec::from_iter(
+            self.refusal_without_timer().or_else(|| self.vote_kept()).or_else(|| self.term_not_adopted()),
+        );
         let failure = self.report.verdict.as_ref().err().or(self.report.warning.as_ref());
         let Observations { had_term, kept_leader, deliveries, .. } = self.observations;
         match (failure, kept_leader) {
@@ -138,7 +149,8 @@ impl Evidence<'_> {
             | Failure::TooLong => None,
             _ => return Vec::new(),
         };
-        let cause = self.not_committed().or_else(|| self.timer()).or_else(|| self.timer_not_reset());
+        let cause = self.not_committed().or_else(|| self.timer()).or_else(|| self.slow_backup());
+        let cause = cause.or_else(|| self.timer_not_reset());
         progress.into_iter().chain(cause).collect()
     }
 
@@ -212,6 +224,80 @@ impl Evidence<'_> {
         let number = refusals.nth(elections.checked_sub(1)?)?.number?;
         let delivery = self.observations.deliveries.iter().find(|delivery| delivery.number == number)?;
         Some(Hint::RefusedWithoutTimer(lab_id(*quiet)?, delivery.no_timer_since?))
+    }
+
+    /// Checks whether the first wrong step is a refused vote that the vote of an earlier term explains.
+    fn vote_kept(&self) -> Option<Hint> {
+        let (
+            event,
+            &Fault::Answer { server, asked_by, term, said, why: Some(Decision::GrantVote { .. }), .. },
+        ) = self.review?.judgement.fault()?
+        else {
+            return None;
+        };
+        // Each server's latest vote, with its term.
+        let (mut votes, mut earlier) = (BTreeMap::new(), None);
+        for (index, call) in
+            self.test()?.events.iter().enumerate().filter_map(|(index, it)| Some((index, it.call()?)))
+        {
+            let Some(&Message { from, to, term, body: Body::RequestVote { .. } }) = message(call) else {
+                continue;
+            };
+            if index == event {
+                earlier = votes.get(&server).copied();
+            }
+            if votes.get(&from).is_none_or(|(_, latest)| *latest < term) {
+                votes.insert(from, (from, term));
+            }
+            if call.handled().is_some_and(|(_, reply)| reply.agreed)
+                && votes.insert(to, (from, term)).is_some_and(|(before, _)| before != from)
+            {
+                return None;
+            }
+        }
+        let (candidate, vote_term) = earlier?;
+        (said.term == term && candidate != asked_by && vote_term < term)
+            .then_some(Hint::VoteKept(lab_id(server)?, vote_term))
+    }
+
+    /// Checks whether the outdated term of the first wrong reply is the server's real one.
+    fn term_not_adopted(&self) -> Option<Hint> {
+        let (event, &Fault::OldTerm { server, term, .. }) = self.review?.judgement.fault()? else {
+            return None;
+        };
+        let call = self.test()?.events.get(event)?.call()?;
+        let delivery =
+            self.observations.deliveries.iter().find(|delivery| Some(delivery.number) == call.number)?;
+        let is_accepted = call.handled().is_some_and(|(_, reply)| reply.agreed);
+        (is_accepted && self.observations.had_term && delivery.term < term)
+            .then_some(Hint::TermNotAdopted(lab_id(server)?, term))
+    }
+
+    /// Finds a follower for which the last leader goes back by one entry per rejection.
+    fn slow_backup(&self) -> Option<Hint> {
+        // For each leader and follower: the last rejected `prevLogIndex`, and the numbers of short and long steps.
+        let mut searches: BTreeMap<(Term, ServerId, ServerId), (Index, usize, usize)> = BTreeMap::new();
+        let mut last_term = Term::ZERO;
+        for call in self.calls().into_values() {
+            let Some(&Message { from, to, term, body: Body::AppendEntries { prev_log, .. } }) = message(call)
+            else {
+                continue;
+            };
+            last_term = last_term.max(term);
+            if call.handled().is_some_and(|(_, reply)| !reply.agreed && reply.term == term) {
+                let (index, short, long) = searches.entry((term, from, to)).or_insert((prev_log.index, 0, 0));
+                *short += usize::from(prev_log.index.next() == *index);
+                *long += usize::from(prev_log.index.next() < *index);
+                *index = prev_log.index;
+            }
+        }
+        let last = searches.into_iter().filter(|((term, ..), _)| *term == last_term);
+        let ((_, from, to), (_, short, long)) = last.max_by_key(|(_, (_, short, _))| *short)?;
+        (short >= MIN_SINGLE_STEPS.max(4 * long)).then_some(Hint::SlowBackup(
+            lab_id(from)?,
+            lab_id(to)?,
+            short,
+        ))
     }
 
     /// Returns the first candidate that received the votes of a majority.

@@ -1,8 +1,11 @@
 //! Runs a test, checks its trace against Figure 2, and cuts the trace of a failure after the first wrong step.
 
+use super::evidence::Severity;
+use super::harm::Harm;
 use super::hints::{Evidence, Hint};
 use super::observer::Observer;
 use super::review::Review;
+use crate::model::failure::Failure;
 use crate::model::servers::Servers;
 use crate::network::cluster::Setup;
 use crate::network::event_log::EventLog;
@@ -30,6 +33,8 @@ pub struct JudgedRun {
     pub review: Option<Review>,
     /// Observations that may explain a failure, a warning or an inconclusive check.
     pub hints: Vec<Hint>,
+    /// The history of the commands that the failure concerns.
+    pub harm: Option<Harm>,
 }
 
 impl JudgedRun {
@@ -51,41 +56,48 @@ impl Test {
         let report = self.run_in(&lab);
         let members = lab.servers().into_iter().collect();
         let connected = lab.servers().into_iter().filter(|server| lab.is_connected(*server)).collect();
+        let failure = report.verdict.as_ref().err().filter(|failure| failure.time_limit().is_none());
+        let harm = failure.and_then(|failure| Harm::of(failure, lab.cluster_mut().servers(), members));
         let mut event_log = lab.finish().unwrap_or_default();
         // End the servers before the check, which can take a while.
         drop(lab);
-        let mut trace = format_trace(&event_log, self.name, report.verdict.is_err());
+        let mut trace = format_trace(&event_log, self.name, failure.is_some());
         let mut review = Review::of(&trace);
         let unsaved = review.as_ref().filter(|_| self.part != Part::Persistence).and_then(unsaved_entry);
         if unsaved.is_some() {
             // Before the part on persistence, saving only the term and the vote is no worse than saving nothing.
             event_log.remove_saves();
-            trace = format_trace(&event_log, self.name, report.verdict.is_err());
+            trace = format_trace(&event_log, self.name, failure.is_some());
             review = Review::of(&trace);
         }
         let observations = &observations.borrow();
         let mut hints =
             Evidence { report: &report, observations, review: review.as_ref(), members, connected }.hints();
         hints.extend(unsaved);
-        let failed =
-            review.as_ref().filter(|review| report.verdict.is_err() || review.unsafe_step().is_some());
-        let cut = failed.and_then(|review| self.cut(&event_log, review));
+        let failed = review.as_ref().filter(|review| failure.is_some() || review.unsafe_step().is_some());
+        let cut = failed.and_then(|review| self.cut(&event_log, review, failure));
         let mut steps = event_log.into_steps();
         let Some((end, trace, review)) = cut else {
-            return JudgedRun { report, trace, steps, review, hints };
+            return JudgedRun { report, trace, steps, review, hints, harm };
         };
         steps.truncate(end);
-        JudgedRun { report, trace, steps, review: Some(review), hints }
+        JudgedRun { report, trace, steps, review: Some(review), hints, harm }
     }
 
     /// Returns a timestamp shortly after the first wrong step of `whole`, with the trace up to it, which has the
     /// same verdict, and its review. Returns `None` if there is no such step, or it is harmless.
-    fn cut(&self, event_log: &EventLog, whole: &Review) -> Option<(u64, String, Review)> {
+    fn cut(
+        &self,
+        event_log: &EventLog,
+        whole: &Review,
+        failure: Option<&Failure>,
+    ) -> Option<(u64, String, Review)> {
         let (event, fault) = whole.judgement.fault().filter(|(_, fault)| !fault.is_harmless())?;
         // A step that may be harmless does not explain a failure, so the trace must go on.
         let last = match whole.unsafe_step() {
             Some(step) => step.event,
             None if whole.first_lead().is_some() => return None,
+            None if !whole.can_explain(whole.first(Severity::Slow)?, failure?) => return None,
             None => event,
         };
         let time = whole.test()?.events.get(last)?.time.checked_sub(TRACE_EPOCH)?;
@@ -94,7 +106,9 @@ impl Test {
             let review = Review::of(&trace)?;
             let is_same = review.judgement.fault() == Some((event, fault))
                 && review.trace.index_offset == whole.trace.index_offset
-                && review.unsafe_step().is_some() == whole.unsafe_step().is_some();
+                && review.unsafe_step().is_some() == whole.unsafe_step().is_some()
+                && (review.unsafe_step().is_some()
+                    || review.can_explain(review.first(Severity::Slow)?, failure?));
             is_same.then_some((time + margin, trace, review))
         })
     }

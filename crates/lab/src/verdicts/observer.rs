@@ -1,6 +1,7 @@
 //! Records what the servers' answers show and a trace does not: roles, timers and unanswered requests.
 
 use crate::model::failure::Verdict;
+use crate::model::milestone::Milestone;
 use crate::model::servers::{Actions, Event, Exchange, Servers};
 use raftglass_raft::{Command, Index, ServerId, Term};
 use raftglass_sim::Micros;
@@ -40,6 +41,8 @@ pub(super) struct Delivery {
     /// The request's sequence number, as in the trace.
     pub(super) number: u64,
     pub(super) time: Micros,
+    /// The term that the recipient reported afterwards.
+    pub(super) term: Term,
     /// Whether the recipient gave no reply, but sent a request back.
     pub(super) is_answered_by_request: bool,
     /// The time since which the recipient had no timer, if it had none after this request.
@@ -73,6 +76,10 @@ impl Servers for Observer {
 
     fn has_saved(&self, id: ServerId, command: &str) -> bool {
         self.servers.has_saved(id, command)
+    }
+
+    fn history(&self, command: &str) -> Vec<Milestone> {
+        self.servers.history(command)
     }
 
     fn take_exchange(&mut self) -> Option<Exchange> {
@@ -115,6 +122,7 @@ impl Observations {
             self.deliveries.push(Delivery {
                 number: call.0.number,
                 time: now,
+                term: actions.term,
                 is_answered_by_request: sends_back && actions.replies.is_empty(),
                 no_timer_since: server.no_timer_since(now),
                 election: None,

@@ -1,11 +1,17 @@
 //! Checks the trace of a run against Figure 2, and weighs the steps that depart from it.
 
 use super::evidence::{Evidence, Severity};
+use crate::model::failure::Failure;
 use crate::network::trace::TRACE_EPOCH;
-use raftglass_raft::ServerId;
+use raftglass_raft::{Body, Message, ServerId, Term};
 use raftglass_sim::Micros;
-use raftglass_trace::{Fault, FaultPlace, Judgement, Test, Trace, Verdict};
+use raftglass_trace::{Fault, FaultPlace, Judgement, Request, Test, Trace, Verdict};
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::mem::discriminant;
+
+/// The longest time for which one of MIT's tests waits for an agreement, in microseconds.
+const MAX_WAIT: u64 = 12_000_000;
 
 /// The trace of one run, with the verdicts on its steps.
 pub struct Review {
@@ -75,6 +81,28 @@ impl Review {
         self.findings().into_iter().find(|(_, severity)| severity.is_lead()).map(|(step, _)| step)
     }
 
+    /// Returns whether a step that only costs time can explain `failure`: the run lacks progress, and steps of this
+    /// kind continue in its last seconds.
+    pub(crate) fn can_explain(&self, step: WrongStep<'_>, failure: &Failure) -> bool {
+        let Some(test) = self.test().filter(|_| failure.is_lack_of_progress()) else { return false };
+        let end = test.events.iter().map(|event| event.time).max().unwrap_or(0);
+        let with_leader = terms_with_leader(test);
+        test.events.iter().zip(&self.judgement.verdicts).any(|(event, verdict)| {
+            let (Verdict::Wrong(fault) | Verdict::Follows(fault)) = verdict else { return false };
+            let is_alike = match (&**fault, step.fault) {
+                (Fault::Answer { vote, .. }, Fault::Answer { vote: other, .. }) => vote == other,
+                (fault, other) => discriminant(fault) == discriminant(other),
+            };
+            is_alike && end - event.time <= MAX_WAIT && !is_sticky(fault, &with_leader)
+        })
+    }
+
+    /// Returns whether `fault` is a refused vote that leader stickiness (§6) may explain.
+    #[must_use]
+    pub fn may_be_sticky(&self, fault: &Fault) -> bool {
+        self.test().is_some_and(|test| is_sticky(fault, &terms_with_leader(test)))
+    }
+
     /// Returns the first step of this severity.
     pub(crate) fn first(&self, severity: Severity) -> Option<WrongStep<'_>> {
         self.departures().find(|(_, other)| *other == severity).map(|(step, _)| step)
@@ -115,6 +143,19 @@ impl Review {
         Some((ServerId::new(number)?, Micros(time.checked_sub(TRACE_EPOCH)?)))
     }
 
+    /// Returns the virtual time at which a wrong step was decided: that of the loss that it reveals, or else its own.
+    #[must_use]
+    pub fn deciding_time(&self, step: WrongStep<'_>) -> Option<Micros> {
+        let loss = step
+            .fault
+            .loss()
+            .and_then(|loss| self.test()?.events.iter().find(|event| event.line == loss.line));
+        match loss {
+            Some(event) => event.time.checked_sub(TRACE_EPOCH).map(Micros),
+            None => self.server_and_time(step).map(|(_, time)| time),
+        }
+    }
+
     /// Returns every step that departs from Figure 2, including possible consequences of earlier ones.
     fn departures(&self) -> impl Iterator<Item = (WrongStep<'_>, Severity)> {
         let evidence = OnceCell::new();
@@ -133,4 +174,22 @@ impl Review {
     fn step<'a>(&self, event: usize, fault: &'a Fault) -> Option<WrongStep<'a>> {
         Some(WrongStep { event, line: self.test()?.events.get(event)?.line, fault })
     }
+}
+
+/// Returns each server with the terms in which it leads, or hears from a leader.
+fn terms_with_leader(test: &Test) -> BTreeSet<(ServerId, Term)> {
+    let mut terms = BTreeSet::new();
+    for (_, call) in test.calls() {
+        if let Request::Message(Message { from, to, term, body: Body::AppendEntries { .. } }) = call.request {
+            terms.insert((from, term));
+            terms.extend(call.handled().map(|_| (to, term)));
+        }
+    }
+    terms
+}
+
+/// Returns whether `fault` is a vote refusal that keeps an earlier term, in which the server has had a leader.
+fn is_sticky(fault: &Fault, with_leader: &BTreeSet<(ServerId, Term)>) -> bool {
+    matches!(fault, Fault::Answer { server, vote: true, term, said, .. }
+        if !said.agreed && said.term < *term && with_leader.contains(&(*server, said.term)))
 }

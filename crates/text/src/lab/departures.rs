@@ -1,10 +1,11 @@
 //! Describes a step that departs from Figure 2, and claims no more than the evidence shows.
 
 use crate::{Numbering, Sentence, traces};
-use raftglass_lab::Severity;
-use raftglass_trace::{Fault, Trace};
+use raftglass_lab::{Review, Severity};
+use raftglass_trace::Fault;
 
-pub(super) fn departure(trace: &Trace, fault: &Fault, severity: Severity) -> Sentence {
+pub(super) fn departure(review: &Review, fault: &Fault, severity: Severity) -> Sentence {
+    let trace = &review.trace;
     let mut fault = fault.clone();
     if let Fault::Answer { earlier: Some(earlier), .. } | Fault::LostLog { earlier: Some(earlier), .. } =
         &mut fault
@@ -22,6 +23,13 @@ pub(super) fn departure(trace: &Trace, fault: &Fault, severity: Severity) -> Sen
         )
     };
     let sentence = match fault {
+        Fault::Answer { term, said, .. } if review.may_be_sticky(&fault) => t!(
+            "{server} refuses a vote in term {term}, and stays in term {own}. Figure 2 adopts every higher term, unless you \
+             ignore candidates on purpose while there is a leader (§6).",
+            server,
+            term,
+            own = said.term
+        ),
         _ if !severity.is_lead() => sentence,
         Fault::NotElected { term, .. } | Fault::SecondLeader { term, .. } => t!(
             "{server} receives and sends AppendEntries in term {term}. This departs from Figure 2, where only the leader sends them.",

@@ -1,19 +1,21 @@
 //! The findings of one run of the lab as sentences, for both the CLI and the page.
 
+use super::advice::{self, Advice};
 use super::departures::departure;
+use super::story::short_story;
 use super::{
     COMMANDS_ENCODED, JUDGED_BY_ANSWERS, NO_MESSAGES, PROGRESS_NOT_CHECKED, STRICT_NOT_JUDGED,
-    STRICT_WARNING, UNSAFE_SCHEDULE, UNSAFE_STEP, describe_hint, failure, schedules_not_judged, stalls,
-    story_ending, story_heading,
+    STRICT_WARNING, UNSAFE_SCHEDULE, UNSAFE_STEP, describe_hint, evidence, failure, schedules_not_judged,
+    stalls, story_heading,
 };
+use crate::common::units::seconds;
 use crate::{Sentence, traces};
 use raftglass_lab::schedules::Run;
-use raftglass_lab::{Assessment, Failure, Gap, Hint, JudgedRun, Policy, Review};
+use raftglass_lab::{Assessment, Failure, Gap, Harm, Hint, JudgedRun, Policy, Review, TRACE_EPOCH};
+use raftglass_sim::Micros;
+use raftglass_trace::{Fault, SkipReason};
 
 pub use raftglass_lab::Status;
-
-/// Maximum number of steps in a story. Of a longer run, only the last ones are shown.
-const MAX_STORY_STEPS: usize = 50;
 
 /// The findings of one run, as translated text.
 #[derive(Default)]
@@ -33,6 +35,16 @@ pub struct Findings {
     pub note: Option<String>,
     /// The steps that lead to the wrong one: a heading, and one numbered line for each.
     pub story: Vec<String>,
+    /// The logs at the deciding step and the history of competing commands: headings, and indented items.
+    pub evidence: Vec<String>,
+    /// The checks that did not cover a judged run, each with the reason.
+    pub unchecked: Vec<String>,
+    /// The number of each step of the story, with its time in the trace.
+    pub step_times: Vec<(u32, u64)>,
+    /// The time of the deciding step in the trace.
+    pub deciding: Option<u64>,
+    /// The handler and the lesson for a hint.
+    pub advice: Option<Advice>,
 }
 
 /// A step of a run that violates Figure 2.
@@ -46,6 +58,8 @@ pub struct FaultyStep {
     pub is_main: bool,
     /// Whether the step may be harmless, so that it remains a warning in a failed run.
     pub is_lead: bool,
+    /// Whether this is the harm itself, and not a step that leads to it.
+    pub is_failure: bool,
 }
 
 impl FaultyStep {
@@ -62,11 +76,37 @@ impl Findings {
         findings.note = findings.note.or_else(|| run.report.warning.as_ref().map(failure));
         for hint in &run.hints {
             match (hint, findings.steps.iter_mut().find(|step| step.is_main)) {
-                // The trace suggests a timer that is reset too often, but the answers show that there is none.
+                // The whole run shows a more specific reason than the step itself.
                 (Hint::RefusedWithoutTimer(..), Some(step)) => step.text = describe_hint(hint),
+                (Hint::VoteKept(..), Some(step)) => {
+                    (step.text, step.section) = (describe_hint(hint), Some("§5.2"))
+                }
+                (Hint::TermNotAdopted(..), Some(step)) => {
+                    (step.text, step.section) = (describe_hint(hint), Some("§5.1"))
+                }
+                (Hint::VoteKept(..) | Hint::TermNotAdopted(..), None) => {}
+                (Hint::LogNotSaved, _) => findings.add_note(Some(describe_hint(hint))),
                 _ => findings.hints.push(describe_hint(hint)),
             }
         }
+        findings.advice = advice::of_hints(run).or(findings.advice);
+        let when = |time: Micros| seconds(time.0);
+        let cause = assessment.unsafe_cause();
+        let deciding = match cause {
+            // The logs do not bear on the order of applies.
+            Some(step) if matches!(step.fault, Fault::AppliedAgain { .. } | Fault::SkippedCommand { .. }) => {
+                None
+            }
+            Some(step) => run.review.as_ref().and_then(|review| review.deciding_time(step)),
+            None => run.harm.as_ref().and_then(Harm::turning_time),
+        };
+        if let Some((time, review)) = deciding.zip(run.review.as_ref()) {
+            findings.deciding = Some(TRACE_EPOCH + time.0);
+            findings.evidence = evidence::logs(review, TRACE_EPOCH + time.0, &when(time));
+        }
+        findings
+            .evidence
+            .extend(run.harm.iter().flat_map(|harm| evidence::history(harm, cause.is_none(), &when)));
         findings
     }
 
@@ -86,15 +126,41 @@ impl Findings {
             // No message explains the failure, so the end of the run is its wrong step.
             if section.is_some() || findings.status == Status::Warning {
                 let line = run.trace.lines().count();
+                let text = failure(error);
                 findings.steps =
-                    vec![FaultyStep { line, section, text: failure(error), is_main: true, is_lead: false }];
+                    vec![FaultyStep { line, section, text, is_main: true, is_lead: false, is_failure: true }];
             }
         }
         if run.has_failed() {
-            findings.story = story_ending(run, MAX_STORY_STEPS);
-            findings.story.insert(0, story_heading(run));
+            findings.tell(run, assessment);
         }
         findings
+    }
+
+    /// Adds the story and the evidence of a failed schedule.
+    fn tell(&mut self, run: &Run, assessment: &Assessment<'_>) {
+        let record_at = |time: Micros| run.records.iter().position(|record| record.time >= time);
+        let name = |index: usize| t!("step {number}", number = run.schedule.steps[index].number);
+        let cause = assessment.unsafe_cause();
+        let turning_time = run.harm.as_ref().and_then(Harm::turning_time);
+        let deciding = match cause {
+            Some(step) => run.deciding_record(step),
+            None => turning_time.and_then(record_at),
+        };
+        self.story = [story_heading(run)].into_iter().chain(short_story(run, deciding)).collect();
+        let steps = run.schedule.steps.iter().zip(&run.records);
+        self.step_times = steps.map(|(step, record)| (step.number, record.trace_time())).collect();
+        if let Some(index) = deciding.or(run.records.len().checked_sub(1)) {
+            let time = run.records[index].trace_time();
+            self.deciding = Some(
+                turning_time.filter(|_| cause.is_none()).map_or(time, |it| time.max(TRACE_EPOCH + it.0)),
+            );
+            self.evidence =
+                run.review.iter().flat_map(|review| evidence::logs(review, time, &name(index))).collect();
+        }
+        let when = |time| record_at(time).map(name).unwrap_or_default();
+        self.evidence
+            .extend(run.harm.iter().flat_map(|harm| evidence::history(harm, cause.is_none(), &when)));
     }
 
     /// Returns the report line for `steps[position]`, which is described as `text`.
@@ -134,23 +200,29 @@ impl Findings {
             failure: (status == Status::Failed).then(reason),
             not_judged: assessment.gap.and_then(|gap| describe_gap(gap, review)),
             note: describe_gap(Gap::Messages, review.filter(|review| review.is_only_truncated())),
+            advice: assessment.failure.and_then(advice::of_failure),
             ..Findings::default()
         };
         if assessment.is_gap_covered && status != Status::Failed && findings.not_judged.take().is_some() {
             findings.note = Some(JUDGED_BY_ANSWERS.to_string());
         }
         let Some(review) = review else { return findings };
-        let first = assessment.steps.iter().find(|(step, _)| review.judgement.first == Some(step.event));
-        let main = first.or(assessment.steps.last()).map(|(step, _)| step.event);
+        if assessment.gap.is_none() && review.is_conclusive() {
+            findings.unchecked = unchecked(review);
+        }
+        let causes =
+            || assessment.steps.iter().filter(|(step, severity)| !assessment.is_incidental(*step, *severity));
+        let first = causes().find(|(step, _)| review.judgement.first == Some(step.event));
+        let main = first.or(causes().next_back()).map(|(step, _)| step.event);
         for (step, severity) in &assessment.steps {
-            let Sentence { sentence: text, section } = departure(&review.trace, step.fault, *severity);
-            let (is_main, is_lead) = (main == Some(step.event), severity.is_lead());
+            let Sentence { sentence: text, section } = departure(review, step.fault, *severity);
             findings.steps.push(FaultyStep {
                 line: step.line,
                 section: Some(section),
                 text,
-                is_main,
-                is_lead,
+                is_main: main == Some(step.event),
+                is_lead: severity.is_lead() || assessment.is_incidental(*step, *severity),
+                is_failure: matches!(step.fault, Fault::OtherCommand { .. }),
             });
         }
         if let Some(test) = review.test().filter(|_| first.is_some_and(|(_, severity)| !severity.is_lead())) {
@@ -160,12 +232,29 @@ impl Findings {
     }
 }
 
+/// Names the checks that did not run, or that a property of the whole trace has switched off.
+fn unchecked(review: &Review) -> Vec<String> {
+    let coverage = &review.judgement.coverage;
+    let gaps = coverage.unchecked().iter().filter(|item| match item.reason {
+        SkipReason::OtherFault => false,
+        SkipReason::NoStart | SkipReason::NotUnderstood | SkipReason::MissingCall | SkipReason::NoEntries => {
+            true
+        }
+        _ => !coverage.ran(item.check),
+    });
+    gaps.map(traces::check_with_reason).collect()
+}
+
 fn describe_gap(gap: Gap, review: Option<&Review>) -> Option<String> {
     Some(match gap {
         Gap::NoMessages => NO_MESSAGES.to_string(),
         Gap::Messages => traces::not_judged(&review?.trace, review?.test()?, &review?.judgement)?,
         Gap::Schedules(schedules) => schedules_not_judged(schedules),
         Gap::EncodedCommands => COMMANDS_ENCODED.to_string(),
+        Gap::TimeLimit(seconds) => t!(
+            "the program kept answering, but the run reached the limit of {seconds} seconds of real time. Try --jobs 1, or a faster machine",
+            seconds
+        ),
         Gap::Progress => PROGRESS_NOT_CHECKED.to_string(),
     })
 }

@@ -65,6 +65,23 @@ pub fn describe_hint(hint: &Hint) -> String {
         Hint::LogNotSaved => {
             t!("entries are acknowledged without “save”. The persistence tests will require it").to_owned()
         }
+        Hint::VoteKept(server, term) => t!(
+            "{server} refuses a vote that it must grant. It last voted in term {term}, and a higher term must clear votedFor.",
+            server,
+            term
+        ),
+        Hint::TermNotAdopted(server, term) => t!(
+            "{server} accepts a request of term {term}, but stays in its own term. It must first adopt every higher term.",
+            server,
+            term
+        ),
+        Hint::SlowBackup(leader, follower, steps) => t!(
+            "{leader} lowered nextIndex for {follower} by only one entry {steps} times. Figure 2 allows that, but it is too slow \
+             for MIT's limits: skip a whole term per rejection",
+            leader,
+            follower,
+            steps
+        ),
         Hint::Excess(kind, count) => excess(kind, count),
     }
 }

@@ -1,12 +1,7 @@
-//! The output of the lab's `safety` part, with the story of a failed schedule.
+//! The output of the lab's `safety` part.
 
-use super::shorten;
-use crate::common::servers::server_list;
-use crate::{Label, traces};
-use raftglass_lab::schedules::{Action, Address, Delivery, InvalidLine, MAX_TRAFFIC, Run, Step, StepRecord};
-use raftglass_raft::ServerId;
-use raftglass_trace::EventKind;
-use std::collections::BTreeSet;
+use crate::Label;
+use raftglass_lab::schedules::{InvalidLine, MAX_TRAFFIC, Straggler};
 
 /// The description of the part in the list of tests.
 pub const ABOUT_SAFETY: Label =
@@ -75,102 +70,9 @@ pub fn steps_beyond_limit(skipped: usize, steps: usize) -> String {
     )
 }
 
-pub fn story_heading(run: &Run) -> String {
-    t!("on {servers} new servers, where all other messages are lost or late:", servers = run.schedule.servers)
-}
-
-/// Describes each step of a run in one numbered line.
-pub fn story(run: &Run) -> Vec<String> {
-    story_ending(run, usize::MAX)
-}
-
-/// Describes the last `count` steps of a run. Each description searches the whole trace.
-pub(super) fn story_ending(run: &Run, count: usize) -> Vec<String> {
-    let line = |(step, record): (&Step, &StepRecord)| {
-        let effects = if let Action::Connect(_) = step.action { recovery(record) } else { effects(record) };
-        let sentences = [describe_step(run, step, record)].into_iter().chain(effects);
-        format!("{:2}. {}", step.number, sentences.collect::<Vec<_>>().join("; "))
-    };
-    run.schedule
-        .steps
-        .iter()
-        .zip(&run.records)
-        .skip(run.records.len().saturating_sub(count))
-        .map(line)
-        .collect()
-}
-
-fn describe_step(run: &Run, step: &Step, record: &StepRecord) -> String {
-    let server = record.server;
-    match (step.action, &record.request) {
-        (Action::Timer(_), _) => t!("{server}'s timer fires", server),
-        (Action::Command(_), _) => gets_command(record).unwrap_or_default(),
-        (Action::Connect(servers), _) => {
-            t!("new messages and timers are on time for {servers}", servers = server_list(servers))
-        }
-        (Action::Restart(_), _) => t!("{server} crashes and restarts", server),
-        (Action::Deliver(Address::Request { step: sent, .. }), Some(delivery)) => {
-            let request = describe_request(run, delivery, server);
-            match delivery.is_duplicate {
-                true => t!("{request} (a duplicate, sent in step {sent})", request, sent),
-                false if sent.saturating_add(1) == step.number => request,
-                false => t!("{request} (sent in step {sent})", request, sent),
-            }
-        }
-        (Action::Deliver(Address::Request { step, .. } | Address::Reply(step)), _) => {
-            t!("{server} gets the reply from step {step}", server, step)
-        }
-    }
-}
-
-/// Describes a request with its terms, entries and reply if the trace understands it, and otherwise by its name.
-fn describe_request(run: &Run, delivery: &Delivery, to: ServerId) -> String {
-    let understood = run.review.as_ref().and_then(|review| {
-        let is_delivery = |kind: &EventKind| {
-            matches!(kind, EventKind::Call(call) if call.number == Some(delivery.call) && call.parties().is_some())
-        };
-        let event = review.test()?.events.iter().find(|event| is_delivery(&event.what))?;
-        let (request, outcome) = traces::event(&review.trace, event);
-        Some(format!("{request}: {}", outcome?))
-    });
-    understood.unwrap_or_else(|| {
-        t!("{from} sends {to} {rpc}", from = delivery.from, to, rpc = shorten(&delivery.rpc))
-    })
-}
-
-fn gets_command(record: &StepRecord) -> Option<String> {
-    Some(t!(
-        "{server} gets the command {command}",
-        server = record.server,
-        command = record.command.as_ref()?
-    ))
-}
-
-/// Describes what connected servers do: the last election and command, and each server's last apply.
-fn recovery(record: &StepRecord) -> Vec<String> {
-    let mut kinds = BTreeSet::new();
-    let is_last_of_kind = |part: &&StepRecord| {
-        kinds.insert((part.became_leader, part.command.is_some(), part.applied.first().map(|_| part.server)))
-    };
-    let parts: Vec<&StepRecord> = record.parts.iter().rev().filter(is_last_of_kind).collect();
-    parts.into_iter().rev().flat_map(|part| gets_command(part).into_iter().chain(effects(part))).collect()
-}
-
-fn effects(record: &StepRecord) -> Vec<String> {
-    let server = record.server;
-    let role = match (record.became_leader, record.new_term) {
-        (true, _) => Some(t!("{server} becomes leader", server)),
-        // A request's own description has the term.
-        (false, Some(term)) if record.request.is_none() => {
-            Some(t!("{server} moves to term {term}", server, term))
-        }
-        (false, _) => None,
-    };
-    let applied = record
-        .applied
-        .last()
-        .map(|last| t!("{server} applies up to index {index}", server, index = last.index));
-    role.into_iter().chain(applied).collect()
+/// Returns the note on a follower that did not catch up in one of the schedules, if any.
+pub fn straggler_note(straggler: Option<Straggler>) -> Option<String> {
+    straggler.map(super::stalls::straggler)
 }
 
 // Names from earlier releases.

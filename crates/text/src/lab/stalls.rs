@@ -3,7 +3,7 @@
 use super::shorten;
 use crate::common::servers::server_list;
 use crate::common::units::{seconds, truncated};
-use raftglass_lab::schedules::{Stall, Wait};
+use raftglass_lab::schedules::{Stall, Straggler, Wait};
 
 /// Maximum number of characters shown of a request or a reply.
 const MAX_JSON_CHARS: usize = 240;
@@ -20,6 +20,17 @@ pub(super) fn stall(stall: &Stall) -> String {
             t!("a majority was connected for {time}, but {waiting} applied no new command", time, waiting)
         }
     }
+}
+
+/// Describes a follower that learns of a commit only from a new command.
+pub(super) fn straggler(Straggler { server, leader, duration, .. }: Straggler) -> String {
+    t!(
+        "without a new command, {server} did not apply in {time} what its leader {leader} had applied. Every heartbeat should \
+         carry the commit index",
+        server,
+        time = seconds(duration.0),
+        leader
+    )
 }
 
 /// Describes an observation about a stall.

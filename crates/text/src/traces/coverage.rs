@@ -38,6 +38,11 @@ pub fn unchecked(judgement: &Judgement) -> Option<String> {
     skipped.into_iter().chain(partial).reduce(|skipped, partial| [skipped, partial].join(" "))
 }
 
+/// Names a check with the reason why it left something unchecked, but without a line.
+pub(crate) fn check_with_reason(item: &Unchecked) -> String {
+    t!("{check} ({reasons})", check = check_name(item.check), reasons = reason(item.reason))
+}
+
 fn check_name(check: Check) -> Label {
     match check {
         Check::Replies => label!("replies"),
@@ -52,12 +57,17 @@ fn check_name(check: Check) -> Label {
 
 /// Explains why something was not checked, and from which line on.
 pub fn skip_reason(item: &Unchecked) -> String {
-    let reason = match item.reason {
+    let reason = reason(item.reason);
+    item.line.map_or_else(|| reason.to_owned(), |line| t!("from line {line}, {reason}", line, reason))
+}
+
+fn reason(reason: SkipReason) -> &'static str {
+    match reason {
         SkipReason::NotUnderstood => t!("calls are absent or not understood"),
         SkipReason::GuessedField => t!("a field's meaning is guessed from its values"),
         SkipReason::MissingCall => t!("a call is missing"),
         SkipReason::Unnumbered => t!("calls have no numbers"),
-        SkipReason::NoStart => t!("the first start is not recorded"),
+        SkipReason::NoStart => t!("the initial state is unknown"),
         SkipReason::TornLine => t!("a line is unreadable"),
         SkipReason::Truncated | SkipReason::TooManyServers => t!("the trace exceeds a limit"),
         SkipReason::UncertainState => t!("a server's state is uncertain"),
@@ -71,6 +81,5 @@ pub fn skip_reason(item: &Unchecked) -> String {
         SkipReason::NoApplies => t!("no apply is recorded"),
         SkipReason::PossibleNoOp => t!("a skipped entry may be a no-op"),
         SkipReason::OtherFault => t!("another error was found"),
-    };
-    item.line.map_or_else(|| reason.to_owned(), |line| t!("from line {line}, {reason}", line, reason))
+    }
 }

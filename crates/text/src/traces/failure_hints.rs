@@ -32,6 +32,12 @@ pub fn service_lessons() -> String {
 /// Describes the hints for a test. One that did not pass gets [`OTHER_REASONS`] if nothing bears on that, and what was
 /// not examined.
 pub fn hints(trace: &Trace, test: &Test, judgement: &Judgement) -> Vec<String> {
+    // The lab has also seen the servers' answers.
+    if let Some(report) =
+        test.report.as_ref().filter(|report| report.first.is_none() && !report.remarks.is_empty())
+    {
+        return report.remarks.clone();
+    }
     let hints = test.hints(judgement);
     let is_unexplained = matches!(test.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished)
         && hints.is_empty()
@@ -130,6 +136,21 @@ fn hint(trace: &Trace, hint: &Hint) -> String {
             "{server} still got requests in line {line}, but its applies had stopped at index {applied}, while another \
              server had reached index {highest}.",
             server = trace.name_of(server), line, applied, highest
+        ),
+        Hint::SnapshotOvertaken { server, lines: (request, line) } => t!(
+            "{server} applied a command in line {line} before the snapshot that it received in line {request}. Send snapshots \
+             and commands on applyCh from one goroutine, in order.",
+            server = trace.name_of(server), line, request
+        ),
+        Hint::UnknownSnapshot { server, line } => t!(
+            "The bytes that {server} applied in line {line} are not those of any snapshot that a service took. Check what \
+             InstallSnapshot carries, and what is sent on applyCh.",
+            server = trace.name_of(server), line
+        ),
+        Hint::RepeatedSnapshot { leader, follower, count, line } => t!(
+            "From line {line} on, {leader} sends {follower} the same snapshot {count} times, and nothing else. Check that the \
+             reply advances nextIndex.",
+            line, leader = trace.name_of(leader), follower = trace.name_of(follower), count
         ),
         Hint::Paced(pace) => hangs::pace(trace, &pace),
     }

@@ -94,6 +94,9 @@ pub fn ending(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<Strin
     };
     let mut sentences = vec![ending.to_owned()];
     sentences.extend(test.failure_messages.iter().map(|message| failure_message(trace, message)));
+    if let Some(failure) = test.report.as_ref().and_then(|report| report.failure.as_ref()) {
+        sentences.push(t!("The lab says “{failure}”.", failure = truncated(failure, MAX_MESSAGE_CHARS)));
+    }
     let is_unexplained = matches!(test.outcome(judgement), TestOutcome::Failed | TestOutcome::Unfinished);
     if is_unexplained && let Some(reply) = test.suspect_reply(judgement) {
         sentences.push(t!(

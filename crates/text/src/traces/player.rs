@@ -25,6 +25,11 @@ pub fn ended(failed: Option<bool>) -> Label {
     }
 }
 
+/// Adds the number of a schedule's step to a caption.
+pub fn in_step(number: u64, caption: &str) -> String {
+    t!("Step {number}: {caption}", number, caption)
+}
+
 /// Announces the `step` at which the first fault shows.
 pub fn next_is_wrong(step: &str, place: FaultPlace) -> String {
     match place {

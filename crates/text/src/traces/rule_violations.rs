@@ -392,6 +392,6 @@ fn by_figure_2(behaviour: &str, rule: &str) -> String {
     t!("{did} According to Figure 2, {rule}", did = behaviour, rule)
 }
 
-pub(super) fn short_command(command: &Command) -> String {
+pub(crate) fn short_command(command: &Command) -> String {
     truncated(&String::from_utf8_lossy(command), 40)
 }

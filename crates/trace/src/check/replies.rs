@@ -138,6 +138,12 @@ impl<'a> ReplyChecker<'a> {
         if facts.starts_fresh {
             checker.reset_to(PossibleState::new(facts, server, Term::ZERO, None, Log::default()));
         }
+        // Some or all servers begin with these entries, and may take them for committed.
+        if let Some(log) = &facts.bootstrap {
+            let state = PossibleState::new(facts, server, log.last().term, None, log.clone());
+            checker.hypotheses.insert(0, Hypothesis { state, applied_early: Vec::new() });
+            checker.known_commit.add(0, log.last_index());
+        }
         checker
     }
 
@@ -169,7 +175,8 @@ impl<'a> ReplyChecker<'a> {
             ServerEvent::Crash => self.on_crash(),
             ServerEvent::Start => {
                 // The first start may precede the trace.
-                if self.has_started || self.possible_states().any(|state| state.server.term() > Term::ZERO) {
+                let has_run = |state: &PossibleState| state.server.term() > Term::ZERO;
+                if self.has_started || self.facts.bootstrap.is_none() && self.possible_states().any(has_run) {
                     self.on_crash();
                     self.on_restart();
                 }

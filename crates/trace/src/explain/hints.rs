@@ -9,6 +9,7 @@ mod prompt_replies;
 mod repeated_rejections;
 mod repeated_requests;
 mod saves_without_snapshot;
+mod snapshot_facts;
 mod unapplied_commits;
 mod unused_majorities;
 

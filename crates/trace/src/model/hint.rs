@@ -103,6 +103,31 @@ pub enum Hint {
         /// Line number of the last request that the server handled.
         line: usize,
     },
+    /// The tester rejects an apply, and a server has applied a command before the snapshot that precedes it.
+    SnapshotOvertaken {
+        /// The server.
+        server: ServerId,
+        /// Line numbers of the InstallSnapshot and of the apply.
+        lines: (usize, usize),
+    },
+    /// The tester rejects a snapshot, and no service has taken the bytes that a server applied last.
+    UnknownSnapshot {
+        /// The server.
+        server: ServerId,
+        /// Line number of the apply.
+        line: usize,
+    },
+    /// The tester misses an agreement, and a follower gets nothing but the same snapshot.
+    RepeatedSnapshot {
+        /// The leader.
+        leader: ServerId,
+        /// The follower.
+        follower: ServerId,
+        /// The number of deliveries.
+        count: usize,
+        /// Line number of the first.
+        line: usize,
+    },
 }
 
 impl Hint {

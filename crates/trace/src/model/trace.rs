@@ -5,6 +5,7 @@ use super::event::{Call, Event, EventKind, Hang, Outcome, Step};
 use super::event_details::EventDetails;
 use super::failure::FailureMessage;
 use super::fields::{GuessedField, UnclearField};
+use super::lab_report::LabReport;
 use super::server_state::{SavedState, ServerState};
 use raftglass_raft::{Message, ServerId, ServerSet};
 use std::collections::{BTreeMap, BTreeSet};
@@ -120,6 +121,8 @@ pub struct Test {
     pub failure_messages: Vec<FailureMessage>,
     /// Whether the test is about a service that runs on top of Raft, such as a key/value store.
     pub has_service: bool,
+    /// The lab's own verdict, which has no effect on [`Test::judge`].
+    pub report: Option<LabReport>,
 }
 
 /// The reason why a test cannot be checked against Figure 2.

@@ -1,16 +1,18 @@
-//! Reads the optional `step` lines, which record the events that servers were given and their answers.
+//! Reads the lab's `step` lines, which record the events that servers were given and their answers, and its `report`.
 //!
-//! Steps are only for display. They are kept apart from all other state of the reader, so that they cannot
+//! Both are only for display. They are kept apart from all other state of the reader, so that they cannot
 //! change a verdict.
 
 use crate::file_formats::json::Json;
-use crate::model::{Step, Test};
+use crate::model::{LabReport, Step, Test};
 use raftglass_raft::{ServerId, Term};
 
 /// The lines about steps in one run, in line order.
 #[derive(Default)]
 pub(crate) struct StepLines {
     lines: Vec<StepLine>,
+    /// The reports, each with its line number.
+    reports: Vec<(usize, LabReport)>,
     /// Number of `step` lines, including unreadable ones.
     pub(crate) count: usize,
 }
@@ -41,6 +43,11 @@ impl StepLines {
         true
     }
 
+    /// Keeps the `report` of the `end` event `object`, if it has one.
+    pub(crate) fn add_report(&mut self, object: &Json<'_>, line: usize) {
+        self.reports.extend(object.get("report").map(|report| (line, parse_report(report))));
+    }
+
     /// Adds the torn line `text` if it is an incomplete step and nothing else, and returns whether it is.
     pub(crate) fn add_torn(&mut self, text: &str, line: usize) -> bool {
         let is_step = text.contains("\"event\":\"step") && text.matches("\"t\":").count() == 1;
@@ -54,6 +61,13 @@ impl StepLines {
     /// Moves each step to the last test that begins before its line. The steps of a test end at the first one
     /// that is unreadable, out of order or of an unknown server, because later states would be guesses.
     pub(crate) fn distribute(self, tests: &mut [Test]) {
+        for (line, report) in self.reports {
+            let begun =
+                tests.partition_point(|test| test.events.first().is_none_or(|first| first.line < line));
+            if let Some(test) = begun.checked_sub(1).map(|index| &mut tests[index]) {
+                test.report = Some(report);
+            }
+        }
         let mut lines = self.lines.into_iter().peekable();
         for index in 0..tests.len() {
             let next_test = tests.get(index + 1).and_then(|test| test.events.first());
@@ -99,4 +113,21 @@ fn parse_step(object: &Json<'_>, line: usize, time: u64, server: ServerId) -> Op
         }
     }
     Some(step)
+}
+
+/// Omits the fields that have the wrong type.
+fn parse_report(object: &Json<'_>) -> LabReport {
+    let text = |value: &Json<'_>| value.as_str().map(str::to_owned);
+    let items = |name| object.get(name).map(Json::items).unwrap_or_default().iter();
+    let step = |pair: &Json<'_>| pair.items().first()?.as_u64().zip(pair.items().get(1)?.as_u64());
+    LabReport {
+        failure: object.get("failure").and_then(text),
+        remarks: items("remarks").filter_map(text).collect(),
+        story: items("story").filter_map(text).collect(),
+        steps: items("steps").filter_map(step).collect(),
+        first: object.get("first").and_then(Json::as_u64).and_then(|line| line.try_into().ok()),
+        deciding: object.get("deciding").and_then(Json::as_u64),
+        handler: object.get("handler").and_then(text),
+        lesson: object.get("lesson").and_then(text),
+    }
 }

@@ -1,7 +1,7 @@
 //! Tests of the checks of snapshots, and of lines that name their instance.
 
 use super::builder::{TraceBuilder, assert_correct, fault_in_last_line, judged, unchecked};
-use raftglass_trace::{Check, Fault, SkipReason, SnapshotFault};
+use raftglass_trace::{Check, Fault, Hint, SkipReason, SnapshotFault, Trace};
 
 const RECORDS: &str = r#""records":["snapshots"]"#;
 
@@ -183,4 +183,54 @@ fn a_snapshot_must_also_replace_the_log() {
     assert_eq!(found, Some((apply_line + 1, expected)));
     // A service may take a moment to confirm the snapshot.
     assert_eq!(rejected(10_000).1, None);
+}
+
+/// Returns the first hint after the tester has failed with `message`.
+fn hint_for(mut lines: TraceBuilder, message: &str) -> Option<Hint> {
+    lines.line(&format!(r#""event":"fail","message":"{message}""#));
+    let test = Trace::read(lines.text.as_bytes()).expect("a trace").tests.remove(0);
+    test.hints(&test.judge()).first().copied()
+}
+
+#[test]
+fn a_command_that_overtakes_its_snapshot_bears_on_an_apply_error() {
+    for is_overtaken in [false, true] {
+        let mut lines = committed();
+        lines.line(r#""event":"apply-snapshot","at":2,"instance":1,"index":2,"term":1"#);
+        install(&mut lines, 4, 4);
+        let request = lines.count() - 1;
+        if is_overtaken {
+            lines.change_last(r#""apply-snapshot""#, r#""connect""#);
+        }
+        lines.line(r#""event":"apply","at":2,"instance":1,"index":5,"command":5"#);
+        let expected = (request, lines.count());
+        let hint = hint_for(lines, "apply out of order");
+        assert_eq!(
+            matches!(hint, Some(Hint::SnapshotOvertaken { lines, .. }) if lines == expected),
+            is_overtaken
+        );
+    }
+}
+
+#[test]
+fn unknown_bytes_bear_on_a_message_about_snapshots() {
+    for taken_at in [3, 4] {
+        let mut lines = committed();
+        install(&mut lines, 2, 2);
+        install(&mut lines, 4, taken_at);
+        let hint = hint_for(lines, "snapshot decode error");
+        assert_eq!(matches!(hint, Some(Hint::UnknownSnapshot { .. })), taken_at == 3);
+    }
+}
+
+#[test]
+fn a_repeated_snapshot_bears_on_a_missed_agreement() {
+    let mut lines = committed();
+    (0..10).for_each(|_| install(&mut lines, 4, 4));
+    assert!(matches!(
+        hint_for(lines.clone(), "no agreement"),
+        Some(Hint::RepeatedSnapshot { count: 10, .. })
+    ));
+    lines.append((0, 2, 1), (4, 1), &[], 5, (1, true));
+    assert!(!matches!(hint_for(lines, "no agreement"), Some(Hint::RepeatedSnapshot { .. })));
 }

@@ -129,12 +129,18 @@ impl Playback {
         self.cues.iter().take_while(is_setup).last().map_or(0, |cue| cue.position)
     }
 
-    /// Returns the position at which a player opens: at the evidence of the mistake, at the last step of a
-    /// test that failed without one, or else at the beginning.
+    /// Returns the position at which a player opens: at the evidence of the mistake, at the lab's deciding step, at
+    /// the last step of a test that failed without either, or else at the beginning.
     #[must_use]
     pub fn opening(&self, test: &Test) -> Position {
         if let Some(mistake) = &self.mistake {
             return mistake.shown_at;
+        }
+        let deciding = test.report.as_ref().and_then(|report| report.deciding);
+        if let Some(cue) =
+            deciding.and_then(|time| self.cues.iter().find(|cue| cue.is_stop && cue.time >= time))
+        {
+            return cue.position;
         }
         if test.failed != Some(true) && !test.unfinished {
             return self.beginning(test);

@@ -162,12 +162,14 @@ impl TestResults {
         (0..=goal).filter(|test| *test == goal || self.is_outdated(*test, program)).collect()
     }
 
-    /// Returns the test to show after a run of `tests`: the first that failed, or else the last that ran.
+    /// Returns the test to show after a run of `tests`: the first that failed, or has a warning, or else the last that
+    /// ran.
     #[must_use]
     pub fn test_to_show(&self, tests: &[usize]) -> usize {
         let failed = tests.iter().find(|test| self.outcome(**test).is_some_and(Outcome::is_failure));
         let last = tests.iter().rfind(|test| self.outcome(**test) != Some(Outcome::Skipped));
-        failed.or(last).or(tests.first()).copied().unwrap_or(self.shown)
+        let warned = tests.iter().find(|test| self.outcome(**test) == Some(Outcome::Warning));
+        failed.or(warned).or(last).or(tests.first()).copied().unwrap_or(self.shown)
     }
 
     /// Returns whether this text of the program has passed all tests of a part.
@@ -248,11 +250,13 @@ mod tests {
     }
 
     #[test]
-    fn shows_the_first_failure_or_the_last_run() {
+    fn shows_the_first_failure_or_warning_or_the_last_run() {
         let results = &mut TestResults::read("");
         set(results, 0..3, Outcome::Passed, OLD);
         set(results, 3..4, Outcome::Skipped, OLD);
         assert_eq!(results.test_to_show(&[0, 1, 2, 3]), 2);
+        set(results, 0..1, Outcome::Warning, OLD);
+        assert_eq!(results.test_to_show(&[0, 1, 2, 3]), 0);
         set(results, 1..3, Outcome::Failed, OLD);
         assert_eq!(results.test_to_show(&[0, 1, 2, 3]), 1);
     }

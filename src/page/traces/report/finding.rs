@@ -7,13 +7,24 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::why::comparison;
 use raftglass_text::learn::lessons::Lesson;
+use raftglass_text::write_raft::results::{capitalized, sentence};
 use raftglass_text::{Label, learn, traces as text};
-use raftglass_trace::{Event, Fault, FaultPlace, Judgement, OldVote, Test, TestOutcome, Trace, old_vote};
+use raftglass_trace::{
+    Event, Fault, FaultPlace, Judgement, LabReport, OldVote, Test, TestOutcome, Trace, old_vote,
+};
 use raftglass_view::traces::{comparisons, lesson};
 use yew::{Callback, Html, html};
 
-/// Renders the verdict on a test: how it ended, any hangs, and its first fault if it has one.
+/// Renders the verdict on a test: the lab's if it failed there, or else how it ended, any hangs, and its first fault if it has one.
 pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
+    if let Some(LabReport { failure: Some(failure), remarks, .. }) = &test.report {
+        return html! {
+            <>
+                <p class="found at-fault">{ sentence(failure) }</p>
+                { for remarks.iter().map(|remark| html! { <p class="found-remark">{ sentence(remark) }</p> }) }
+            </>
+        };
+    }
     let outcome = test.outcome(judgement);
     // The list of tests already shows the tester's result beside an error.
     let ending = text::ending(trace, test, judgement)
@@ -22,7 +33,7 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     let open = ending.into_iter().chain(hangs).chain(text::not_judged(trace, test, judgement));
     html! {
         <>
-            { for open.map(|sentence| html! { <p class="found is-open">{ sentence }</p> }) }
+            { for open.map(|text| html! { <p class="found is-open">{ text }</p> }) }
             if let Some((_, fault)) = judgement.fault() {
                 <p class="hint">{ heading(fault, test.is_harmless(judgement, fault)) }</p>
                 <p class="found at-fault">{ text::fault(trace, fault).sentence }</p>
@@ -53,11 +64,22 @@ pub fn details(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on
                 { view_fault(trace, file, fault, old_vote(test, judgement), on) }
                 <p class="hint">{ if test.is_harmless(judgement, fault.1) { text::HARMLESS } else { text::CORRECT_FIRST } }</p>
             }
-            { for text::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
+            if let Some(report) = test.report.as_ref().filter(|report| report.failure.is_some()) {
+                <div class="found-story">{ for report.story.iter().map(|line| story_line(line)) }</div>
+            } else {
+                { for text::hints(trace, test, judgement).into_iter().map(|hint| html! { <p>{ hint }</p> }) }
+            }
             if test.may_fail_in_service(judgement) {
                 <p class="found-at">{ for text::SERVICE_LESSONS.into_iter().filter_map(Lesson::named).map(lesson_link) }</p>
             }
         </>
+    }
+}
+
+fn story_line(line: &str) -> Html {
+    match line.starts_with(' ') {
+        true => html! { <p class="found-step">{ line.trim_start() }</p> },
+        false => html! { <p>{ capitalized(line) }</p> },
     }
 }
 

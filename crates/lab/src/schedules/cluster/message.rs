@@ -6,6 +6,8 @@ use crate::schedules::step::Address;
 use raftglass_raft::{ServerId, Term};
 use raftglass_sim::Micros;
 
+const MAX_EXCERPT_CHARS: usize = 256;
+
 /// A request or a reply.
 pub(crate) struct Message {
     pub(crate) address: Address,
@@ -42,8 +44,17 @@ impl Message {
 
     /// Returns the arguments or the reply. Empty if the message is not JSON.
     pub(crate) fn json(&self) -> String {
+        self.json_text().to_owned()
+    }
+
+    /// Returns the beginning of [`Message::json`].
+    pub(crate) fn excerpt(&self) -> String {
+        self.json_text().chars().take(MAX_EXCERPT_CHARS).collect()
+    }
+
+    fn json_text(&self) -> &str {
         let key = if self.is_reply() { "\"reply\":" } else { ",\"args\":" };
-        self.text().split_once(key).unwrap_or_default().1.to_owned()
+        self.text().split_once(key).unwrap_or_default().1
     }
 
     /// Returns whether the message has `command` as a plain string.

@@ -1,9 +1,9 @@
-//! The step that checks progress: a majority is connected, and must apply one more command.
+//! The steps that check progress: a majority is connected, and must catch up with its leader or apply one more command.
 
 use super::SteppedCluster;
 use crate::model::failure::Failure;
 use crate::model::servers::Event;
-use crate::model::stall::Stall;
+use crate::model::stall::{Stall, Straggler};
 use crate::network::storm::StormDetector;
 use crate::schedules::step::StepRecord;
 use raftglass_raft::{ServerId, ServerSet, Term};
@@ -17,6 +17,8 @@ const TIMEOUTS: (Micros, Micros) = (Micros::from_millis(600), Micros::from_milli
 const DEADLINE: u64 = 100;
 /// Further timeouts for each earlier command, for leaders that repair a log entry by entry.
 const DEADLINE_PER_COMMAND: u64 = 2;
+/// The deadline for catching up without a command, in timeouts.
+const CATCH_UP_DEADLINE: u64 = 20;
 /// The deadline of servers that exceed [`MAX_TRAFFIC`], in timeouts.
 const BUSY_DEADLINE: u64 = 30;
 /// Maximum number of events and requests in one step.
@@ -47,17 +49,7 @@ impl SteppedCluster {
     pub(super) fn recover(&mut self, servers: ServerSet, step: u32) -> Vec<StepRecord> {
         let (first_message, traffic, earlier_commands) =
             (self.messages.len(), self.traffic(), self.copies.commands());
-        let mut recovery = Recovery {
-            servers,
-            waiting: servers,
-            leaders: Vec::new(),
-            commands: Vec::new(),
-            next_message: first_message,
-            storms: StormDetector::new(self.schedule.servers),
-            is_storm: false,
-            records: Vec::new(),
-        };
-        self.resume_timers(&mut recovery);
+        let mut recovery = self.begin_recovery(servers);
         let start = self.now;
         let is_stalled = loop {
             let timeout = self.longest_timeout.clamp(TIMEOUTS.0, TIMEOUTS.1).0;
@@ -72,7 +64,10 @@ impl SteppedCluster {
                 self.is_progress_unchecked |= self.now < after(BUSY_DEADLINE);
                 break self.now >= after(BUSY_DEADLINE);
             }
-            let Some(record) = self.next_event(&mut recovery, deadline, step) else {
+            let next = self
+                .propose_to_new_leader(&mut recovery)
+                .or_else(|| self.next_event(&mut recovery, deadline, step));
+            let Some(record) = next else {
                 self.now = self.now.max(deadline);
                 break true;
             };
@@ -86,6 +81,45 @@ impl SteppedCluster {
             self.safety.fail(Failure::Stall(Box::new(stall)));
         }
         records
+    }
+
+    /// Like [`recover`](Self::recover), but without a command, and only until `servers` have applied what their leader
+    /// has. A follower may be ahead of a new leader, which needs a command to commit the entries of earlier terms.
+    pub(super) fn catch_up(&mut self, servers: ServerSet, step: u32) -> Vec<StepRecord> {
+        let (mut recovery, start, traffic) = (self.begin_recovery(servers), self.now, self.traffic());
+        let timeout = self.longest_timeout.clamp(TIMEOUTS.0, TIMEOUTS.1).0;
+        let deadline = start.plus(Micros(timeout * (CATCH_UP_DEADLINE + self.copies.commands())));
+        let leader = |cluster: &Self| servers.iter().find(|server| cluster.leads(*server));
+        let first = leader(self).map(|leader| (leader, self.term(leader), self.safety.last_applied(leader)));
+        while let Some((leader, term, applied)) = first
+            && let Some(server) = servers.iter().find(|server| self.safety.last_applied(*server) < applied)
+            && self.leads(leader)
+            && self.term(leader) == term
+            && !(self.safety.has_failed() || recovery.is_storm || self.is_exhausted())
+            && self.traffic() - traffic <= MAX_TRAFFIC
+        {
+            let Some(record) = self.next_event(&mut recovery, deadline, step) else {
+                self.straggler.get_or_insert(Straggler { server, leader, duration: deadline.since(start) });
+                break;
+            };
+            recovery.add(record);
+        }
+        recovery.records
+    }
+
+    fn begin_recovery(&mut self, servers: ServerSet) -> Recovery {
+        let mut recovery = Recovery {
+            servers,
+            waiting: servers,
+            leaders: Vec::new(),
+            commands: Vec::new(),
+            next_message: self.messages.len(),
+            storms: StormDetector::new(self.schedule.servers),
+            is_storm: false,
+            records: Vec::new(),
+        };
+        self.resume_timers(&mut recovery);
+        recovery
     }
 
     /// Lets the leaders send first, and sets the overdue timers anew. Otherwise each step would begin with an
@@ -106,19 +140,21 @@ impl SteppedCluster {
         }
     }
 
-    /// Gives a command to a new leader, or else processes the next message or timer. Returns `None` if there is none
-    /// until `deadline`.
-    fn next_event(&mut self, recovery: &mut Recovery, deadline: Micros, step: u32) -> Option<StepRecord> {
-        let servers = recovery.servers;
+    /// Gives a command to a leader that has had none, if there is one.
+    fn propose_to_new_leader(&mut self, recovery: &mut Recovery) -> Option<StepRecord> {
         let is_new = |server: &ServerId| {
             self.leads(*server) && !recovery.leaders.contains(&(*server, self.term(*server)))
         };
-        if let Some(leader) = servers.iter().find(is_new) {
-            recovery.leaders.push((leader, self.term(leader)));
-            let mut record = self.new_record(leader);
-            self.propose(&mut record);
-            return Some(record);
-        }
+        let leader = recovery.servers.iter().find(is_new)?;
+        recovery.leaders.push((leader, self.term(leader)));
+        let mut record = self.new_record(leader);
+        self.propose(&mut record);
+        Some(record)
+    }
+
+    /// Processes the next message or timer. Returns `None` if there is none until `deadline`.
+    fn next_event(&mut self, recovery: &mut Recovery, deadline: Micros, step: u32) -> Option<StepRecord> {
+        let servers = recovery.servers;
         let is_lost = |message: &super::Message| {
             !servers.contains(message.to) || message.is_reply() && !self.awaits(message)
         };

@@ -24,7 +24,12 @@ pub(crate) fn check(facts: &Facts<'_>, disks: &Disks<'_>, coverage: &mut Coverag
     let (numbers, lists) = (most(&|state| state.numbers.len()), most(&|state| state.lists.len()));
     if numbers == 0 {
         let reason = match states().count() {
-            _ if saved.is_empty() => SkipReason::NoSavedState,
+            _ if saved.iter().all(|(event, state)| {
+                state.is_some() && matches!(facts.test.events[*event].what, EventKind::Start(_))
+            }) =>
+            {
+                SkipReason::NoSavedState
+            }
             readable if readable < saved.len() => SkipReason::UnreadableState,
             _ => SkipReason::UnknownLayout,
         };

@@ -1,5 +1,6 @@
 //! Finds the facts in a test's last seconds that bear on the tester's failure message.
 
+use super::snapshot_facts;
 use crate::model::{EventKind, Hint, Test};
 use raftglass_raft::ServerId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,9 +13,12 @@ pub(crate) fn find(test: &Test) -> Option<Hint> {
     let message = test.failure_messages.first().filter(|message| !message.is_panic)?;
     let end = message.time.min(test.last_time());
     if message.text.contains("apply") {
-        crashed_process_applies(test, end).or_else(|| applies_before_snapshot(test, end))
+        let restart = crashed_process_applies(test, end).or_else(|| applies_before_snapshot(test, end));
+        restart.or_else(|| snapshot_facts::overtaken(test))
+    } else if message.text.contains("snapshot") {
+        snapshot_facts::unknown_bytes(test)
     } else if message.text.contains("agreement") {
-        no_leader(test, end).or_else(|| behind(test, end))
+        snapshot_facts::repeated(test).or_else(|| no_leader(test, end)).or_else(|| behind(test, end))
     } else {
         no_leader(test, end).filter(|_| message.text.contains("leader"))
     }

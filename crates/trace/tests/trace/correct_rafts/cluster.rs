@@ -367,7 +367,7 @@ impl Cluster {
                     if let Some(command) = entry.command {
                         let record = Record::Apply { at: id, index, command };
                         // Every other incarnation is slow, so that its successor overtakes it.
-                        match self.style.applies_late && incarnation % 2 == 0 {
+                        match self.style.applies_late && incarnation.is_multiple_of(2) {
                             true => self.schedule_after(500_000, Step::Apply(id, incarnation, record)),
                             false => self.record_by(id, incarnation, record),
                         }

@@ -35,8 +35,21 @@ pub struct ServerActivity<'a> {
 
 impl<'a> Frame<'a> {
     /// Describes the latest step. While `playing`, steps follow too quickly, so it is the latest notable one.
+    /// Otherwise it has its number in the lab's story, if there is one.
     #[must_use]
     pub fn caption(&self, judgement: &Judgement, playing: bool) -> Caption {
+        let caption = self.unnumbered_caption(judgement, playing);
+        // Just before the wrong step, the caption is about that step.
+        let position = self.playback.first_wrong().filter(|_| caption.is_wrong).unwrap_or(self.position);
+        let time = self.playback.split_cues(position).0.iter().rfind(|cue| cue.is_stop).map(|cue| cue.time);
+        let steps = self.test.report.iter().flat_map(|report| &report.steps);
+        match steps.take_while(|(_, start)| Some(*start) <= time).last().filter(|_| !playing) {
+            Some((number, _)) => Caption { text: text::in_step(*number, &caption.text), ..caption },
+            None => caption,
+        }
+    }
+
+    fn unnumbered_caption(&self, judgement: &Judgement, playing: bool) -> Caption {
         let Frame { playback, trace, test, position } = *self;
         let passed = playback.cues_until(position);
         let fault = judgement.fault().zip(playback.first_wrong());

@@ -1,7 +1,8 @@
 //! The states that the messages of a trace imply for each server, stored compactly.
 
-use raftglass_raft::{EntryId, Index, Log, ServerId, Term};
-use raftglass_trace::{Condition, StateCause, StateChange, Test};
+use raftglass_raft::{Body, Entry, EntryId, Index, Log, Message, Payload, ServerId, Term};
+use raftglass_trace::{Condition, Request, StateCause, StateChange, Test};
+use std::collections::BTreeSet;
 
 /// A [`ServerState`](raftglass_trace::ServerState) whose log is stored in [`InferredStates::logs`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,6 +32,8 @@ impl InferredStates {
                 states.add(member, change);
             }
         });
+        let sent = sent_no_ops(test);
+        states.logs.iter_mut().for_each(|log| mark_unknown_entries(log, &sent));
         states
     }
 
@@ -56,5 +59,33 @@ impl InferredStates {
         if previous != Some(inferred) {
             self.changes[member].push((time, cause, inferred));
         }
+    }
+}
+
+fn sent_no_ops(test: &Test) -> BTreeSet<EntryId> {
+    let mut sent = BTreeSet::new();
+    for (_, call) in test.calls() {
+        if let Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) =
+            &call.request
+        {
+            for (entry, offset) in entries.iter().zip(1..).filter(|(entry, _)| entry.payload == Payload::Noop)
+            {
+                sent.insert(EntryId { index: prev_log.index.plus(offset), term: entry.term });
+            }
+        }
+    }
+    sent
+}
+
+/// Replaces with `?` the no-ops that only stand for entries which no message shows.
+fn mark_unknown_entries(log: &mut Log, sent: &BTreeSet<EntryId>) {
+    let is_unknown = |(index, entry): &(Index, &Entry)| {
+        entry.payload == Payload::Noop && !sent.contains(&EntryId { index: *index, term: entry.term })
+    };
+    let Some((first, _)) = log.iter_from(Index(1)).find(is_unknown) else { return };
+    let inferred = log.clone();
+    log.truncate_from(first);
+    for item in inferred.iter_from(first) {
+        log.append(if is_unknown(&item) { Entry::command(item.1.term, &b"?"[..]) } else { item.1.clone() });
     }
 }

@@ -6,7 +6,7 @@ use super::{Playback, Position};
 use crate::common::views::RoleView;
 use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Index, ServerId, Term, VoteRefusal};
-use raftglass_trace::{DependentStep, EventKind, Fault, Judgement, Test};
+use raftglass_trace::{DependentStep, EventKind, Fault, Judgement, LossKind, Test};
 
 /// The place of a test's first fault in its playback.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,12 +50,29 @@ impl Playback {
                 Fault::NotElected { server, term, .. } => playback.start_of_leadership(server, term),
                 _ => None,
             };
+            let deletion =
+                fault.loss().filter(|loss| loss.kind == LossKind::AppendEntries).and_then(|loss| {
+                    playback.event_positions[test.events.iter().position(|event| event.line == loss.line)?]
+                });
+            let earlier = earlier.or(deletion);
             let position = earlier.map_or(observed.position, |earlier| earlier.min(observed.position));
-            let shown_at = position - u64::from(matches!(fault, Fault::Answer { .. }));
+            let shown_at = position - u64::from(deletion.is_some() || matches!(fault, Fault::Answer { .. }));
             let handler = playback.trigger_at(test, position).and_then(|at| handler(test, event, fault, at));
-            playback.mistake = Some(Mistake { position, shown_at, handler, ..observed });
+            let handler = deletion.map(|_| "request").or(handler);
+            let reason = observed.reason.filter(|_| deletion.is_none());
+            playback.mistake = Some(Mistake { position, shown_at, handler, reason, ..observed });
         }
         playback
+    }
+
+    /// Returns the name of the event whose handler is at fault, by the lab's report or else by the mistake.
+    #[must_use]
+    pub fn faulty_handler(&self, test: &Test) -> Option<&'static str> {
+        let reported = test.report.as_ref().and_then(|report| report.handler.as_deref());
+        let known = ["start", "timer", "request", "reply", "command"]
+            .into_iter()
+            .find(|name| Some(*name) == reported);
+        known.or(self.mistake.as_ref().and_then(|mistake| mistake.handler))
     }
 
     /// Returns the mistake of a program if `position` is its step or just before it. In other traces, applied
@@ -109,7 +126,12 @@ fn handler(test: &Test, event: usize, fault: &Fault, trigger: Trigger) -> Option
     match (fault, trigger) {
         (Fault::Answer { server, term, said, right, why, .. }, Trigger::Request(_)) => {
             // A correct handler refuses if an earlier one has left a wrong vote or log.
-            let is_own_decision = said.term < *term || said.term == right.term && said.agreed;
+            let prefers_longer_log = matches!(
+                why,
+                Some(Decision::GrantVote { mine, theirs, .. }) if theirs.term > mine.term && theirs.index < mine.index
+            );
+            let is_own_decision =
+                said.term < *term || said.term == right.term && (said.agreed || prefers_longer_log);
             // A candidate records its own vote in `timer`.
             let voted_for_itself = matches!(
                 why,

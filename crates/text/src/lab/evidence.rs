@@ -1,0 +1,115 @@
+//! Describes the evidence for a failure: the logs at the deciding step, and the history of competing commands. Each
+//! block is a heading, followed by indented items.
+
+use super::shorten;
+use super::story::command_name;
+use crate::Numbering;
+use crate::common::servers::server_list;
+use raftglass_lab::{Harm, Milestone, MilestoneKind, Review, TurningPoint};
+use raftglass_raft::Index;
+use raftglass_sim::Micros;
+use raftglass_trace::{Condition, ServerState};
+
+/// Maximum number of entries that are shown of a log.
+const MAX_ENTRIES: u64 = 8;
+/// Maximum number of servers that are listed for one kind of milestone.
+const MAX_MILESTONES: usize = 7;
+
+/// Lists the logs just before the trace's `time`, which is described as `when`. Empty if they are unknown or empty.
+pub(super) fn logs(review: &Review, time: u64, when: &str) -> Vec<String> {
+    let test = review.test().filter(|test| test.unread.is_none());
+    let states = test.and_then(|test| test.states_at(&[time]).pop()).unwrap_or_default();
+    if states.iter().all(|state| state.log.last_index() == Index::ZERO) {
+        return Vec::new();
+    }
+    let numbering = Numbering::of(&review.trace);
+    let item = |ServerState { server, condition, term, log, may_have_more, .. }: &ServerState| {
+        let server = review.trace.name_of(*server);
+        if *condition == Condition::Unknown {
+            return t!("  {server}: unknown", server);
+        }
+        let omitted = log.last_index().0.saturating_sub(MAX_ENTRIES);
+        let entries = log.iter_from(Index(omitted + 1)).map(|(index, entry)| {
+            format!("{}:{}@{}", numbering.index(index), command_name(entry).unwrap_or_default(), entry.term)
+        });
+        let mut words = Vec::from_iter((omitted > 0).then(|| "…".to_owned()).into_iter().chain(entries));
+        words.extend(words.is_empty().then(|| t!("empty").to_owned()));
+        words.extend(may_have_more.then(|| t!("(and perhaps unsent entries)").to_owned()));
+        t!("  {server} in term {term}: {entries}", server, term, entries = words.join(" "))
+    };
+    let heading = t!("the logs before {when}, as the messages show them (index:command@term):", when);
+    [heading].into_iter().chain(states.iter().map(item)).collect()
+}
+
+/// Tells who got, saved, applied and lost each command, and what decided if `names_turning_point` is set. `when`
+/// describes a time.
+pub(super) fn history(
+    harm: &Harm,
+    names_turning_point: bool,
+    when: &dyn Fn(Micros) -> String,
+) -> Vec<String> {
+    let mut lines = Vec::new();
+    for (command, milestones) in &harm.commands {
+        lines.push(t!("the history of “{command}”:", command = shorten(command)));
+        let list = |is_kind: fn(MilestoneKind) -> bool| {
+            let mut matching = milestones.iter().filter(|milestone| is_kind(milestone.kind));
+            let item = |&Milestone { time, server, term, .. }: &Milestone| {
+                t!("{server} ({when}, term {term})", server, when = when(time), term)
+            };
+            let mut items = Vec::from_iter(matching.by_ref().take(MAX_MILESTONES).map(item));
+            items.extend(matching.next().map(|_| "…".to_owned()));
+            (!items.is_empty()).then(|| items.join(", "))
+        };
+        let items = [
+            list(|kind| kind == MilestoneKind::Proposed).map(|list| t!("  given to {list}", list)),
+            list(|kind| kind == MilestoneKind::Received).map(|list| t!("  received by {list}", list)),
+            list(|kind| kind == MilestoneKind::Saved).map(|list| t!("  saved by {list}", list)),
+            list(|kind| matches!(kind, MilestoneKind::Applied(_)))
+                .map(|list| t!("  applied by {list}", list)),
+            list(|kind| kind == MilestoneKind::Removed)
+                .map(|list| t!("  removed from the disk of {list}", list)),
+        ];
+        lines.extend(items.into_iter().flatten());
+    }
+    lines.extend(
+        harm.turning_point
+            .iter()
+            .filter(|_| names_turning_point)
+            .map(|point| turning_point(point, &when(point.milestone.time))),
+    );
+    lines
+}
+
+fn turning_point(point: &TurningPoint, when: &str) -> String {
+    let (server, command, holders) =
+        (point.milestone.server, shorten(&point.command), server_list(point.holders));
+    let holders = match point.is_saved {
+        _ if point.holders.is_empty() => t!("no server has saved it").to_owned(),
+        true => t!("only {holders} saved it", holders),
+        false => t!("only {holders} received it", holders),
+    };
+    match point.milestone.kind {
+        MilestoneKind::Applied(_) => {
+            t!(
+                "decided at {when}: {server} applies “{command}”, but {holders}",
+                when,
+                server,
+                command,
+                holders
+            )
+        }
+        MilestoneKind::Removed => t!(
+            "decided at {when}: {server} removes “{command}” from its disk, although it was applied",
+            when,
+            server,
+            command
+        ),
+        _ => t!(
+            "decided at {when}: {server} becomes leader without “{command}”, which was applied. Either the commit was too early, \
+             or a vote was wrong",
+            when,
+            server,
+            command
+        ),
+    }
+}
