@@ -60,7 +60,7 @@ pub const LAB_NODES: Label =
 pub const LAB_STATUSES: Label = label!(
     "0  All tests passed
 1  A test failed
-2  The arguments are invalid, or the program does not start, does not answer or is too slow to be judged"
+2  The arguments are invalid, or the program does not start, does not answer or is too slow"
 );
 
 pub const SEARCH: Label =
