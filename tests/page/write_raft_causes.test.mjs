@@ -106,13 +106,13 @@ test("a test with a hint is amber and selected, with its handler and lesson", as
   await tests.setProgram(RAFT.replace("this.resetElectionTimer();\n      const known", "const known"));
   await tests.click("Run part");
   await tests.shows(/InitialElection\s+passed with a warning[^]*without “timer”[^]*Lesson: /);
-  await soon(() => page.locator("code-editor").getAttribute("handler"), "request");
+  await soon(() => page.locator("code-editor").getAttribute("handler"), /^request /);
 });
 
 test("a vote that is not cleared is named, with its handler", async (t) => {
   const { page, tests } = await run(t, RAFT.replace("this.setTerm(term, null)", "this.setTerm(term, this.votedFor)"), [/^ReElection/]);
   await tests.shows(/a higher term must clear votedFor[^]*Lesson: A split vote/);
-  await soon(() => page.locator("code-editor").getAttribute("handler"), "request");
+  await soon(() => page.locator("code-editor").getAttribute("handler"), /^request /);
 });
 
 test("a handler is found only if the source text leaves no doubt", () => {

@@ -152,6 +152,8 @@ struct Literal {
 fn literals(source: &str) -> Vec<Literal> {
     let code: String =
         source.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
+    // A quotation mark in a character literal does not begin a string.
+    let code = code.replace("'\"'", "");
     let mut literals = Vec::new();
     let mut rest = &*code;
     let mut before = String::new();

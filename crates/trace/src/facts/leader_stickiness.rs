@@ -7,9 +7,6 @@ use crate::model::{EventKind, Reply, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
-/// Assumed maximum ratio of a server's longest to its shortest election timeout.
-const MAX_TIMEOUT_RATIO: u64 = 4;
-
 /// A server's latest observed term and contact with a leader.
 #[derive(Clone, Copy)]
 struct LastContact {
@@ -24,8 +21,8 @@ struct LastContact {
 /// Returns whether the rule of §6 explains every RequestVote of a later term whose receiver kept its old
 /// term. Considers receivers that are leaders if `leaders` is set, and all others if not.
 ///
-/// The timeout is unknown and may be random, so any consistent range is accepted: each ignored request must come
-/// sooner after contact with a leader than [`MAX_TIMEOUT_RATIO`] times the soonest one whose term was adopted. Returns `true` if no request was ignored,
+/// The timeout is unknown, so any consistent one is accepted: each ignored request must come sooner after
+/// contact with a leader than every request whose term was adopted. Returns `true` if no request was ignored,
 /// and `false` if one was ignored without such contact.
 pub(crate) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
     // An AppendEntries without a reply may or may not have been a contact.
@@ -82,7 +79,7 @@ pub(crate) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
             servers.remove(&message.from);
         }
     }
-    longest_ignored.is_none_or(|longest_ignored| longest_ignored / MAX_TIMEOUT_RATIO < shortest_adopted)
+    longest_ignored.is_none_or(|longest_ignored| longest_ignored < shortest_adopted)
 }
 
 /// An event that affects a server's known term or the time of its last contact with a leader.

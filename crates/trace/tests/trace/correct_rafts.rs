@@ -14,7 +14,7 @@ mod style;
 
 use crate::seeds;
 use encoding::Spare;
-use raftglass_trace::{Check, Fault, Judgement, Trace, Verdict};
+use raftglass_trace::{Check, Event, EventKind, Fault, Judgement, Request, Trace, Verdict};
 use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -79,6 +79,12 @@ fn is_reply(line: &str) -> bool {
     line.contains(r#""reply":"#) && !others.iter().any(|other| line.contains(other))
 }
 
+/// Returns whether a server sends a request to itself. Figure 2 defines no reply to that, so none is judged.
+fn is_call_to_oneself(event: &Event) -> bool {
+    let EventKind::Call(call) = &event.what else { return false };
+    matches!(&call.request, Request::Message(message) if message.from == message.to)
+}
+
 /// Returns the first fault, except those for which the trace has lost the evidence without a sign.
 ///
 /// No checker could do without this exemption. The tester's lines have no numbers, so removing a whole `save` or `apply`
@@ -118,7 +124,7 @@ fn the_judge_accuses_no_correct_raft() {
         }
         let trace = Trace::read(text.as_bytes()).unwrap_or_else(|error| panic!("seed {seed}: {error:?}"));
         let lines: Vec<&str> = text.lines().collect();
-        let all = lines.iter().filter(|line| is_reply(line)).count();
+        let mut all = lines.iter().filter(|line| is_reply(line)).count();
         let mut judged = 0;
         for test in &trace.tests {
             let judgement = test.judge();
@@ -128,8 +134,13 @@ fn the_judge_accuses_no_correct_raft() {
                     *count += usize::from(judgement.coverage.unchecked_by(*check).next().is_none());
                 }
             }
-            let right = test.events.iter().zip(&judgement.verdicts).filter(|(_, it)| **it == Verdict::Right);
-            judged += right.filter(|(event, _)| is_reply(lines[event.line - 1])).count();
+            for (event, verdict) in test.events.iter().zip(&judgement.verdicts) {
+                match (is_reply(lines[event.line - 1]), is_call_to_oneself(event)) {
+                    (true, true) => all -= 1,
+                    (true, false) => judged += usize::from(*verdict == Verdict::Right),
+                    (false, _) => {}
+                }
+            }
             if let Some((event, fault)) = accusation(&scenario, &judgement) {
                 let path = format!("{}/correct-raft-{seed}.jsonl", env!("CARGO_TARGET_TMPDIR"));
                 fs::write(&path, &text).unwrap();

@@ -1,4 +1,4 @@
-//! Tests of habits of libraries that go beyond Figure 2: bootstrap entries and leader stickiness.
+//! Tests of logs that begin with a bootstrap entry, as those of many libraries do.
 
 use super::builder::{TraceBuilder, assert_correct, fault_in_last_line, judged, unchecked};
 use raftglass_trace::{Check, Fault, SkipReason};
@@ -28,21 +28,5 @@ fn commits_after_a_bootstrap_entry_are_checked_if_the_disks_were_empty() {
     assert!(matches!(fault_in_last_line(&lines), Fault::NotCommitted { .. }));
     let text = lines.text.replace(r#","state":[]"#, "");
     assert_eq!(judged(&text).0, None);
-    assert_eq!(unchecked(&text, Check::Commits), [(SkipReason::NoStart, Some(lines.count()))]);
-}
-
-#[test]
-fn stickiness_may_last_for_a_random_timeout() {
-    let fault = |ignored_after: u64| {
-        let mut lines = TraceBuilder::replicated("sticky", 1);
-        lines.time += 300_000;
-        lines.vote(2, 1, 2, (1, 1), (2, true));
-        lines.vote(1, 0, 3, (1, 1), (3, true));
-        lines.append((1, 2, 3), (1, 1), &[], 0, (3, true));
-        lines.time += ignored_after;
-        lines.vote(0, 2, 4, (1, 1), (3, false));
-        judged(&lines.text).0
-    };
-    assert_eq!(fault(550_000), None);
-    assert!(fault(5_000_000).is_some());
+    assert_eq!(unchecked(&text, Check::Commits), [(SkipReason::NoStart, Some(lines.count() - 1))]);
 }

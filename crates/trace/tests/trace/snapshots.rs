@@ -196,6 +196,8 @@ fn hint_for(mut lines: TraceBuilder, message: &str) -> Option<Hint> {
 fn a_command_that_overtakes_its_snapshot_bears_on_an_apply_error() {
     for is_overtaken in [false, true] {
         let mut lines = committed();
+        // If every snapshot is known to be recorded, the skipped commands are a fault instead.
+        lines.text = lines.text.replace(&format!("{RECORDS},"), "");
         lines.line(r#""event":"apply-snapshot","at":2,"instance":1,"index":2,"term":1"#);
         install(&mut lines, 4, 4);
         let request = lines.count() - 1;
@@ -207,7 +209,8 @@ fn a_command_that_overtakes_its_snapshot_bears_on_an_apply_error() {
         let hint = hint_for(lines, "apply out of order");
         assert_eq!(
             matches!(hint, Some(Hint::SnapshotOvertaken { lines, .. }) if lines == expected),
-            is_overtaken
+            is_overtaken,
+            "{hint:?}"
         );
     }
 }
