@@ -196,15 +196,15 @@ fn hint_for(mut lines: TraceBuilder, message: &str) -> Option<Hint> {
 fn a_command_that_overtakes_its_snapshot_bears_on_an_apply_error() {
     for is_overtaken in [false, true] {
         let mut lines = committed();
-        // If every snapshot is known to be recorded, the skipped commands are a fault instead.
-        lines.text = lines.text.replace(&format!("{RECORDS},"), "");
-        lines.line(r#""event":"apply-snapshot","at":2,"instance":1,"index":2,"term":1"#);
-        install(&mut lines, 4, 4);
+        // The trace does not show entries 7 and 8. Skipping known commands would be a fault instead.
+        lines.line(r#""event":"apply-snapshot","at":2,"instance":1,"index":6,"term":1"#);
+        lines.line(&format!(r#""event":"snapshot","at":0,"index":8,{}"#, hash(8)));
+        install(&mut lines, 8, 8);
         let request = lines.count() - 1;
         if is_overtaken {
             lines.change_last(r#""apply-snapshot""#, r#""connect""#);
         }
-        lines.line(r#""event":"apply","at":2,"instance":1,"index":5,"command":5"#);
+        lines.line(r#""event":"apply","at":2,"instance":1,"index":9,"command":9"#);
         let expected = (request, lines.count());
         let hint = hint_for(lines, "apply out of order");
         assert_eq!(
