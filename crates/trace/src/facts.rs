@@ -6,10 +6,11 @@ mod leader_stickiness;
 mod log_reconstruction;
 mod missing_calls;
 mod stale_reply_terms;
+mod unrecorded_crashes;
 
 use crate::infer_rpcs::rpc_kinds::{is_stateless_rpc, is_unparsed_call};
 use crate::model::{
-    Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Reply, Request, ServerState, Test, earliest_times,
+    Call, Event, EventKind, MAX_FIRST_REQUEST_DELAY, Request, ServerState, Test, earliest_times,
 };
 use bootstrap::bootstrap_log;
 use leader_stickiness::may_ignore_candidates;
@@ -17,6 +18,7 @@ use log_reconstruction::{MAX_LEADERS_SEARCHED, leader_logs, reconstruct_log};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
 use stale_reply_terms::adopts_term_after_reply;
 use std::collections::{BTreeMap, BTreeSet};
+use unrecorded_crashes::unrecorded_crashes;
 
 /// Properties of a test, computed from all of its events before any server is replayed.
 pub(crate) struct Facts<'a> {
@@ -70,13 +72,15 @@ pub(crate) struct Facts<'a> {
     pub(crate) blur: u64,
     /// Whether a vote refusal carries the term from before the server adopted the request's term. See
     /// `adopts_term_after_reply`.
-    stale_term_in_vote_refusals: bool,
+    stale_term_in_vote_refusals: Option<bool>,
     /// Whether an AppendEntries rejection carries the term from before the server adopted the request's term.
-    stale_term_in_append_refusals: bool,
+    stale_term_in_append_refusals: Option<bool>,
     /// Whether the traced implementation's followers may ignore a RequestVote while they have a leader (§6).
     followers_ignore_candidates: bool,
     /// Whether the traced implementation's leaders may ignore a RequestVote of a later term (§6).
     leaders_ignore_candidates: bool,
+    /// See `unrecorded_crashes`.
+    unrecorded_crashes: BTreeMap<(ServerId, u64), u64>,
 }
 
 impl<'a> Facts<'a> {
@@ -148,6 +152,7 @@ impl<'a> Facts<'a> {
             stale_term_in_append_refusals: adopts_term_after_reply(test, false),
             followers_ignore_candidates: may_ignore_candidates(test, false),
             leaders_ignore_candidates: may_ignore_candidates(test, true),
+            unrecorded_crashes: unrecorded_crashes(test),
         }
     }
 
@@ -189,19 +194,6 @@ impl<'a> Facts<'a> {
     pub(crate) fn may_have_later_term(&self, term: Term, call: &Call) -> bool {
         let end = call.end().saturating_add(MAX_FIRST_REQUEST_DELAY);
         self.last_gap(call).is_some() || self.highest_term_at(end) > Some(term)
-    }
-
-    /// Returns whether the reply's term is below the request's although the server is inferred to have
-    /// adopted the request's term.
-    ///
-    /// This always holds for a positive reply with a lower term. For a refusal it holds only if the
-    /// implementation is known to set a refusal's term before it adopts the request's.
-    pub(crate) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
-        let refuses_early = match message.body {
-            Body::RequestVote { .. } => self.stale_term_in_vote_refusals,
-            _ => self.stale_term_in_append_refusals,
-        };
-        observed.term < message.term && (observed.agreed || refuses_early)
     }
 
     /// Returns whether `server`, in `term`, may refuse a RequestVote of a later term without adopting that
@@ -370,7 +362,9 @@ fn election(call: &Call) -> Option<(ServerId, Term)> {
 fn elected(test: &Test, members: ServerSet) -> BTreeSet<(ServerId, Term)> {
     let mut votes: BTreeMap<(ServerId, Term), ServerSet> = BTreeMap::new();
     for (_, call) in test.calls().filter(|(_, call)| call.is_accepted()) {
-        if let (Some(election), Some((_, voter, _))) = (election(call), call.parties()) {
+        if let (Some(election), Some((candidate, voter, _))) = (election(call), call.parties())
+            && voter != candidate
+        {
             votes.entry(election).or_insert(ServerSet::EMPTY).insert(voter);
         }
     }

@@ -150,6 +150,7 @@ impl<'a> ReplyChecker<'a> {
     /// Advances the checker by one event at `time`, in microseconds. Events must come in the order of
     /// `server_events`.
     pub(crate) fn step(&mut self, time: u64, server_event: ServerEvent) {
+        self.lost_track |= self.facts.may_have_crashed(self.server, time);
         match server_event {
             ServerEvent::HandlerStart(event) => match self.call(event) {
                 Some(call) if call.delivered_after.is_some() => self.on_unanswered(call),

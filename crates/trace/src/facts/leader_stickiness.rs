@@ -7,6 +7,11 @@ use crate::model::{EventKind, Reply, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
 
+/// Assumed minimum of a random election timeout, in microseconds.
+const MIN_RANDOM_TIMEOUT: u64 = 50_000;
+/// Assumed maximum ratio of a server's longest to its shortest election timeout.
+const MAX_TIMEOUT_RATIO: u64 = 3;
+
 /// A server's latest observed term and contact with a leader.
 #[derive(Clone, Copy)]
 struct LastContact {
@@ -22,8 +27,9 @@ struct LastContact {
 /// term. Considers receivers that are leaders if `leaders` is set, and all others if not.
 ///
 /// The timeout is unknown, so any consistent one is accepted: each ignored request must come sooner after
-/// contact with a leader than every request whose term was adopted. Returns `true` if no request was ignored,
-/// and `false` if one was ignored without such contact.
+/// contact with a leader than every request whose term was adopted. The timeout may be random, so this bound is
+/// [`MAX_TIMEOUT_RATIO`] times as high if it is long enough for an election timeout. Returns `true` if no request
+/// was ignored, and `false` if one was ignored without such contact.
 pub(crate) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
     // An AppendEntries without a reply may or may not have been a contact.
     if test.calls().any(|(_, call)| call.delivered_after.is_some() && call.prev_log().is_some()) {
@@ -79,7 +85,8 @@ pub(crate) fn may_ignore_candidates(test: &Test, leaders: bool) -> bool {
             servers.remove(&message.from);
         }
     }
-    longest_ignored.is_none_or(|longest_ignored| longest_ignored < shortest_adopted)
+    let ratio = if shortest_adopted >= MIN_RANDOM_TIMEOUT { MAX_TIMEOUT_RATIO } else { 1 };
+    longest_ignored.is_none_or(|longest_ignored| longest_ignored / ratio < shortest_adopted)
 }
 
 /// An event that affects a server's known term or the time of its last contact with a leader.

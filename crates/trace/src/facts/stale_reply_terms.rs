@@ -3,9 +3,34 @@
 //! Either the server kept its old term, or it filled in the reply before adopting the new one. Its later
 //! messages show which.
 
+use super::Facts;
 use crate::model::{EventKind, Reply, Request, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
+
+impl Facts<'_> {
+    /// Returns whether the reply's term is below the request's although the server has adopted the request's
+    /// term; `None` if the test does not show that.
+    ///
+    /// This always holds for a positive reply with a lower term. For a refusal it holds if the implementation
+    /// sets a refusal's term before it adopts the request's.
+    pub(crate) fn is_term_filled_in_early(&self, message: &Message, observed: Reply) -> Option<bool> {
+        match message.body {
+            _ if observed.term >= message.term => Some(false),
+            _ if observed.agreed => Some(true),
+            Body::RequestVote { .. } => self.stale_term_in_vote_refusals,
+            _ => self.stale_term_in_append_refusals,
+        }
+    }
+
+    /// Returns whether the reply's term counts as filled in early. Without evidence, the mildest explanation is
+    /// assumed: leader stickiness if it fits, and otherwise this one.
+    pub(crate) fn term_filled_in_early(&self, message: &Message, observed: Reply) -> bool {
+        let is_sticky = matches!(message.body, Body::RequestVote { .. })
+            && self.may_ignore_candidate(message.to, observed.term);
+        self.is_term_filled_in_early(message, observed).unwrap_or(!is_sticky && observed.term > Term::ZERO)
+    }
+}
 
 /// An observation that may reveal whether a server adopted a request's term after refusing the request with
 /// an older term.
@@ -23,8 +48,8 @@ enum TermEvidence {
 /// non-zero term. Considers RequestVote if `votes` is set, and AppendEntries if not.
 ///
 /// All servers run the same code, so one confirmed case suffices, provided that no case contradicts it. A
-/// positive reply with an older, non-zero term is such a case.
-pub(crate) fn adopts_term_after_reply(test: &Test, votes: bool) -> bool {
+/// positive reply with an older, non-zero term is such a case. Returns `None` if there is no evidence either way.
+pub(crate) fn adopts_term_after_reply(test: &Test, votes: bool) -> Option<bool> {
     let mut refusals: Vec<(ServerId, u64, Term, Term)> = Vec::new();
     let mut observations: BTreeMap<ServerId, Vec<(u64, TermEvidence)>> = BTreeMap::new();
     let mut agrees_in_old_term = false;
@@ -64,7 +89,7 @@ pub(crate) fn adopts_term_after_reply(test: &Test, votes: bool) -> bool {
         after.iter().find_map(|(_, evidence)| adopted_term(*evidence, term, reply_term))?
     });
     let adopted: Vec<bool> = adopted.collect();
-    (agrees_in_old_term || !adopted.is_empty()) && adopted.iter().all(|adopted| *adopted)
+    (agrees_in_old_term || !adopted.is_empty()).then(|| adopted.iter().all(|adopted| *adopted))
 }
 
 /// Interprets evidence that follows a refusal, with `reply_term`, of a request of `term`.

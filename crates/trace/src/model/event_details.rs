@@ -1,5 +1,8 @@
 //! Optional facts about an event: the process that caused it, and the snapshot that it involves.
 
+use super::{Event, EventKind};
+use raftglass_raft::ServerId;
+
 /// The instance and the snapshot that the line of an event names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct EventDetails {
@@ -24,5 +27,19 @@ impl EventDetails {
     /// Returns the last index that the snapshot covers, if it is known.
     pub(crate) fn snapshot_index(self) -> Option<u64> {
         if let Snapshot::UpTo(index) = self.snapshot? { Some(index) } else { None }
+    }
+}
+
+impl Event {
+    /// Returns the server whose process causes the event, and to which [`EventDetails::instance`] refers.
+    pub(crate) fn process(&self) -> Option<ServerId> {
+        match &self.what {
+            EventKind::Call(call) => call.handled().and(call.parties()).map(|(_, to, _)| to),
+            EventKind::Start(server)
+            | EventKind::Save(server)
+            | EventKind::Apply { server, .. }
+            | EventKind::ApplySnapshot { server, .. } => Some(*server),
+            _ => None,
+        }
     }
 }

@@ -106,13 +106,7 @@ fn mark_replaced_instances(test: &mut Test) {
     }
     for (event_index, details) in test.details.iter_mut().filter(|(_, details)| details.instance.is_some()) {
         let event = &mut test.events[*event_index];
-        let server = match &event.what {
-            EventKind::Call(call) => call.handled().and(call.parties()).map(|(_, to, _)| to),
-            EventKind::Save(server)
-            | EventKind::Apply { server, .. }
-            | EventKind::ApplySnapshot { server, .. } => Some(*server),
-            _ => None,
-        };
+        let server = event.process().filter(|_| !matches!(event.what, EventKind::Start(_)));
         let latest =
             server.and_then(|server| *starts.range((server, 0)..=(server, event.time)).next_back()?.1);
         // A later instance is not replaced: the line of its start is missing.

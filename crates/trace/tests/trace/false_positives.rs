@@ -307,6 +307,35 @@ fn servers_with_a_leader_may_ignore_candidates() {
 }
 
 #[test]
+fn the_timeout_for_ignoring_candidates_may_be_random() {
+    let fault = |ignored_after: u64| {
+        let mut lines = TraceBuilder::replicated("a random timeout", 1);
+        lines.time += ignored_after;
+        lines.vote(2, 1, 2, (1, 1), (1, false));
+        lines.append((0, 1, 1), (1, 1), &[], 1, (1, true));
+        lines.time += 300_000;
+        lines.vote(2, 1, 3, (1, 1), (3, true));
+        judged(&lines.text).0
+    };
+    assert_eq!(fault(550_000), None);
+    assert!(matches!(fault(1_000_000), Some((_, Fault::Answer { .. }))));
+}
+
+#[test]
+fn a_stale_term_in_a_rejection_is_harmless_unless_the_server_keeps_it() {
+    let fault = |next_reply: (u64, bool)| {
+        let mut lines = TraceBuilder::replicated("a stale term in a rejection", 1);
+        lines.append((0, 2, 1), (1, 1), &[1], 0, (1, true));
+        lines.vote(2, 0, 2, (2, 1), (2, true));
+        lines.append((2, 1, 2), (2, 1), &[], 0, (1, false));
+        lines.append((2, 1, 2), (if next_reply.1 { 1 } else { 2 }, 1), &[], 0, next_reply);
+        judged(&lines.text).0.map(|(_, fault)| fault)
+    };
+    assert!(matches!(fault((2, true)), Some(Fault::OldTerm { .. })), "{:?}", fault((2, true)));
+    assert!(matches!(fault((1, false)), Some(Fault::Answer { .. })));
+}
+
+#[test]
 fn null_may_denote_empty_zero_based_log() {
     let mut lines = TraceBuilder::replicated("counted from 0", 2);
     lines.append((0, 1, 1), (2, 1), &[1], 1, (1, true));

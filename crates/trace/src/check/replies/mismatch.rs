@@ -16,7 +16,7 @@ impl ReplyChecker<'_> {
         let Request::Message(message) = &call.request else { return Verdict::Unsure };
         // Correct a term that was filled in early, so that the fault is about the decision itself.
         let is_empty = observed == Reply::default();
-        let is_early = !is_empty && self.facts.term_filled_in_early(message, observed);
+        let is_early = !is_empty && self.facts.is_term_filled_in_early(message, observed) == Some(true);
         let observed = if is_early { Reply { term: message.term, ..observed } } else { observed };
         let expected_reply = hypothesis.state.expected_reply(self.facts, message);
         match expected_reply.as_ref().filter(|_| is_empty) {

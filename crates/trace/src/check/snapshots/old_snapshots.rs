@@ -1,7 +1,7 @@
 //! Checks that no snapshot moves a state machine backwards.
 
 use crate::check::apply_order::names_instances;
-use crate::model::{Check, Coverage, EventKind, Fault, Request, SkipReason, Test};
+use crate::model::{Check, Coverage, EventDetails, EventKind, Fault, Request, SkipReason, Test};
 use raftglass_raft::ServerId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,6 +16,8 @@ struct Applied {
     /// Time of the latest restart, in microseconds.
     restart_time: u64,
     is_running: bool,
+    /// The instance that the latest start names.
+    instance: Option<u64>,
 }
 
 /// Finds snapshots that end before an index that the same server has applied since its latest start. Returns
@@ -32,14 +34,20 @@ pub(crate) fn check(test: &Test, coverage: &mut Coverage) -> Vec<(usize, Fault)>
     let mut faults = Vec::new();
     let names_instances = names_instances(test);
     for (event_index, event) in test.events.iter().enumerate() {
+        let EventDetails { instance, is_replaced, .. } = test.details_of(event_index);
         let (server, index) = match event.what {
-            _ if test.details_of(event_index).is_replaced => continue,
+            _ if is_replaced => continue,
             EventKind::Start(server) => {
                 let old = servers.get(&server).filter(|_| !names_instances);
                 let next_of_old_instance = old.map(|old| old.highest.0.saturating_add(1));
                 let restart_time = event.time;
-                let applied =
-                    Applied { highest: (0, 0), next_of_old_instance, restart_time, is_running: true };
+                let applied = Applied {
+                    highest: (0, 0),
+                    next_of_old_instance,
+                    restart_time,
+                    is_running: true,
+                    instance,
+                };
                 servers.insert(server, applied);
                 continue;
             }
@@ -53,7 +61,9 @@ pub(crate) fn check(test: &Test, coverage: &mut Coverage) -> Vec<(usize, Fault)>
             _ => continue,
         };
         // Without a start event, an unrecorded restart may explain any snapshot.
-        let Some(state) = servers.get_mut(&server) else { continue };
+        let is_same_instance =
+            |state: &&mut Applied| state.instance.zip(instance).is_none_or(|(a, b)| a == b);
+        let Some(state) = servers.get_mut(&server).filter(is_same_instance) else { continue };
         let (applied, earlier_line) = state.highest;
         let is_snapshot = matches!(event.what, EventKind::ApplySnapshot { .. });
         let continues_new_instance = applied > 0 && applied.checked_add(1) == Some(index);
