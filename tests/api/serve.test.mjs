@@ -125,8 +125,10 @@ for (const [origin, start] of [
       const { page, troubles } = await visit(t, address);
       await page.getByRole("dialog", { name: `${origin}_trace` }).getByRole("heading", { name: "The servers just before line 19" }).waitFor();
       assert.deepEqual(troubles, []);
+      const response = await fetch(new URL("trace", address));
+      assert.equal(await response.text(), voteForgotten());
       // Other pages of this browser are not to read it.
-      const { headers } = await fetch(new URL("trace", address));
+      const { headers } = response;
       assert.deepEqual([headers.get("content-type"), headers.get("access-control-allow-origin")], ["text/plain; charset=utf-8", null]);
     });
 

@@ -164,7 +164,8 @@ function serve(asked, shown) {
   return true;
 }
 
-const show = (file, trace, grows, fragment) => serve(undefined, { file, trace, grows, fragment });
+// `trace` is a view of WebAssembly memory that is freed after this call, so it is copied.
+const show = (file, trace, grows, fragment) => serve(undefined, { file, trace: Buffer.from(trace), grows, fragment });
 
 const { CLICOLOR, CLICOLOR_FORCE, LANG, LC_ALL, LC_MESSAGES, NO_COLOR, TERM } = process.env;
 // Windows and macOS often set none of the variables.
