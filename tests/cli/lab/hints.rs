@@ -52,6 +52,13 @@ fn hint_names_what_the_answers_show() {
 
 #[test]
 #[ignore = "needs Python"]
+fn slow_backtracking_by_one_entry_is_named() {
+    let printed = lab(&["Figure8Unreliable"], &with_bug("while next_index > 1 and", "while False and"));
+    assert!(printed.output.contains("by only one entry"), "{printed:?}");
+}
+
+#[test]
+#[ignore = "needs Python"]
 fn failure_that_explains_itself_has_no_hint() {
     let printed = lab(&["BasicAgree"], &with_bug("range(self.last_applied + 1,", "range(1,"));
     let output = &printed.output;

@@ -68,3 +68,6 @@ fn chapter_quizzes(question: &raftglass::practice::Question, applied: &raftglass
     let _ = (Quiz::LENGTH, Quiz::of_chapter, Quiz::chapter, Quiz::at, Quiz::suits, Quiz::allows, Quiz::is_begun_in);
     let _ = (QuestionFilter::default().quiz, Seed::newest(0), question.retry(), question.is_vote_without_logs(), applied.is_repeated());
 }
+
+mod failure_details { use raftglass::trace::{EventDetails, FailureMessage, LabReport, SnapshotFault}; }
+mod lab_harm { use raftglass::lab::{Harm, Milestone, MilestoneKind, TurningPoint}; }

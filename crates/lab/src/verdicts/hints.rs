@@ -275,7 +275,8 @@ impl Evidence<'_> {
 
     /// Finds a follower for which the last leader goes back by one entry per rejection.
     fn slow_backup(&self) -> Option<Hint> {
-        // For each leader and follower: the last rejected `prevLogIndex`, and the numbers of short and long steps.
+        // For each leader and follower: the lowest rejected `prevLogIndex`, and the numbers of short and long steps
+        // that lowered it. Other steps do not count, because a leader that pipelines requests also repeats indexes.
         let mut searches: BTreeMap<(Term, ServerId, ServerId), (Index, usize, usize)> = BTreeMap::new();
         let mut last_term = Term::ZERO;
         for call in self.calls().into_values() {
@@ -288,7 +289,7 @@ impl Evidence<'_> {
                 let (index, short, long) = searches.entry((term, from, to)).or_insert((prev_log.index, 0, 0));
                 *short += usize::from(prev_log.index.next() == *index);
                 *long += usize::from(prev_log.index.next() < *index);
-                *index = prev_log.index;
+                *index = prev_log.index.min(*index);
             }
         }
         let last = searches.into_iter().filter(|((term, ..), _)| *term == last_term);
