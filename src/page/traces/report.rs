@@ -15,7 +15,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::on_close;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use event_view::EventView;
-use raftglass_text::{Numbering, traces as text};
+use raftglass_text::{Label, Numbering, traces as text};
 use raftglass_trace::{Judgement, Note, Notes, Source, Test, TestOutcome, Trace};
 use raftglass_view::traces::{ReplayScript, first_renamed, names_on_page};
 use std::rc::Rc;
@@ -243,7 +243,7 @@ impl TraceView {
         let verdict = text::outcome_label(outcome);
         let is_result = matches!(outcome, TestOutcome::Failed | TestOutcome::Unfinished);
         let result = test.filter(|test| !is_result && (test.failed.is_some() || test.unfinished));
-        let result = result.map(|test| text::result(test.failed));
+        let result = result.map(result_label);
         html! {
             <li>
                 <button type="button" class={class} aria-current={(index == self.test).then_some("true")}
@@ -271,7 +271,7 @@ impl TraceView {
                             { self.test_name(self.test) }
                             // Otherwise the list of tests shows the result.
                             if self.trace.tests.len() == 1 && (test.failed.is_some() || test.unfinished) {
-                                { " · " }{ text::result(test.failed) }
+                                { " · " }{ result_label(test) }
                             }
                         </h3>
                         { finding::verdict(&self.trace, test, judgement) }
@@ -328,4 +328,10 @@ fn arrow_keys(on: &Callback<Msg>) -> Callback<KeyboardEvent> {
         event.prevent_default();
         Some(TraceMsg::Step { forward })
     })
+}
+
+/// Returns the tester's result. The lab also fails a run for a wrong step, even if its scenario passed.
+fn result_label(test: &Test) -> Label {
+    let has_lab_failure = test.report.as_ref().is_some_and(|report| report.failure.is_some());
+    text::result(if has_lab_failure { Some(true) } else { test.failed })
 }
