@@ -11,6 +11,9 @@ use raftglass_sim::Removal;
 
 /// Maximum number of runs for each of the two levels. Each run starts several processes.
 const MAX_RUNS: usize = 120;
+/// Maximum total size of the traces of those runs. It limits the time for long runs, with the same result on
+/// every machine.
+const MAX_TRACE_BYTES: usize = 32 << 20;
 
 /// Returns a short run that also fails, with its steps numbered from 1. It is the last run for which
 /// `new_servers` is called. A run that has only a warning is cut after that step.
@@ -91,21 +94,23 @@ fn confirm(
     })
 }
 
-/// Removes `items` of a failed run until none can be removed, or the runs are used up. Returns the last run that
+/// Removes `items` of a failed run until none can be removed, or a limit is reached. Returns the last run that
 /// failed, if any did.
 fn minimize<T: Clone>(
     original: &Run,
     items: impl Fn(&Run) -> Vec<T>,
     mut execute: impl FnMut(Vec<T>) -> Run,
 ) -> Option<Run> {
-    let (mut smallest, mut current, mut runs) = (None, items(original), 0);
+    let (mut smallest, mut current, mut runs, mut bytes) = (None, items(original), 0, 0);
     loop {
         let (before, mut next) = (current.len(), Some(Removal::first(current.len())));
-        while let Some(removal) = next.filter(|_| runs < MAX_RUNS) {
+        while let Some(removal) = next.filter(|_| runs < MAX_RUNS && bytes < MAX_TRACE_BYTES) {
             let mut left = None;
             next = removal.advance(&current, 0, |rest| {
                 runs += 1;
-                let candidate = Some(execute(rest)).filter(|candidate| fails_like(candidate, original))?;
+                let candidate = execute(rest);
+                bytes += candidate.trace.len();
+                let candidate = fails_like(&candidate, original).then_some(candidate)?;
                 Some(left.insert(items(smallest.insert(candidate))).len())
             });
             current = left.unwrap_or(current);
