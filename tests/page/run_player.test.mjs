@@ -90,9 +90,10 @@ test("the wrong step is drawn with the comparison that Figure 2 requires", async
 });
 
 test("a run that the lab fails has its verdict and story, even if the scenario passed", async (t) => {
-  const report = { failure: "a step can break safety", story: ["on 3 new servers:", "  1. S1's timer fires"] };
+  const report = { failure: "a step can break safety", remarks: ["S1 votes twice. (§5.2)"], story: ["on 3 new servers:", "  1. S1's timer fires"] };
   const { page } = await openPlayer(t, labElection().replace('"failed":false', `$&,"report":${JSON.stringify(report)}`));
   await page.getByRole("heading", { name: /· test failed$/ }).waitFor();
   await page.getByText("A step can break safety.").waitFor();
+  await page.getByText("S1 votes twice. (§5.2)", { exact: true }).waitFor();
   await page.getByText("1. S1's timer fires").waitFor();
 });

@@ -84,8 +84,8 @@ fn turning_point(point: &TurningPoint, when: &str) -> String {
     let (server, command, holders) =
         (point.milestone.server, shorten(&point.command), server_list(point.holders));
     let holders = match point.is_saved {
-        _ if point.holders.is_empty() => t!("no server has saved it").to_owned(),
-        true => t!("only {holders} saved it", holders),
+        _ if point.holders.is_empty() => t!("no server has it on disk").to_owned(),
+        true => t!("it is only on the disk of {holders}", holders),
         false => t!("only {holders} received it", holders),
     };
     match point.milestone.kind {

@@ -137,8 +137,7 @@ fn commands(request: &Request) -> Option<String> {
     let Request::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) = request else {
         return None;
     };
-    let mut names = entries.iter().filter_map(command_name);
-    Some(range_of(names.next()?, names.next_back()))
+    range_of(entries.iter().filter_map(command_name))
 }
 
 /// Returns the command of an entry in a trace, without the quotes of its JSON.
@@ -147,8 +146,14 @@ pub(super) fn command_name(entry: &Entry) -> Option<String> {
     Some(traces::short_command(command).trim_matches('"').to_owned()).filter(|name| !name.is_empty())
 }
 
-fn range_of(first: String, last: Option<String>) -> String {
-    last.map_or_else(|| first.clone(), |last| format!("{first} … {last}"))
+/// Lists up to two `names`, or the first and the last of more.
+fn range_of(mut names: impl DoubleEndedIterator<Item = String>) -> Option<String> {
+    let first = names.next()?;
+    Some(match (names.next_back(), names.next()) {
+        (None, _) => first,
+        (Some(last), None) => format!("{first}, {last}"),
+        (Some(last), Some(_)) => format!("{first} … {last}"),
+    })
 }
 
 fn gets_command(record: &StepRecord) -> Option<String> {
@@ -179,8 +184,8 @@ fn effects(record: &StepRecord) -> Vec<String> {
         }
         (false, _) => None,
     };
-    let mut names = record.applied.iter().filter_map(|it| it.command.as_ref().map(traces::short_command));
-    let applied = names.next().map(|first| range_of(first, names.next_back()));
+    let applied =
+        range_of(record.applied.iter().filter_map(|it| it.command.as_ref().map(traces::short_command)));
     role.into_iter()
         .chain(applied.map(|commands| t!("{server} applies {commands}", server, commands)))
         .collect()

@@ -93,10 +93,13 @@ pub fn capitalized(text: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
-/// Turns a message of the CLI into a sentence, with a capital letter and one full stop.
+/// Turns a message of the CLI into a sentence, with a capital letter and one full stop. A reference in
+/// parentheses may follow the full stop.
 pub fn sentence(message: &str) -> String {
     let text = capitalized(message);
-    if text.ends_with(['.', '?', ':', '。', '？', '：']) { text } else { t!("{text}.", text) }
+    let before_reference = text.strip_suffix(')').and_then(|rest| rest.rsplit_once(" ("));
+    let body = before_reference.map_or(text.as_str(), |(body, _)| body);
+    if body.ends_with(['.', '?', ':', '。', '？', '：']) { text } else { t!("{text}.", text) }
 }
 
 /// Explains why a run was not judged, if the usual explanation speaks of the trace's file or format. Returns
