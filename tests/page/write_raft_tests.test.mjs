@@ -93,8 +93,8 @@ test("as in a terminal, an unsafe step fails a scenario that passes, and a slow 
   await tests.shows(/The scenario passed, but a step can break safety\.\s+First wrong step: S4 acts as the leader of term 3 with 3 of the 4 votes/);
   await tests.setProgram(changed(RAFT, "term: this.currentTerm, voteGranted", "term: 0, voteGranted"));
   await tests.click("Run up to ManyElections");
-  await soon(() => tests.summary.textContent(), "ManyElections: passed with a warning. 3 of 21 tests passed, 3 with warnings");
-  await tests.shows(/Warning: S6 replies to S7's request of term 1 with term 0/);
+  await soon(() => tests.summary.textContent(), "InitialElection: passed with a warning. 3 of 21 tests passed, 3 with warnings");
+  await tests.shows(/Warning: S2 replies to S3's request of term 1 with term 0/);
 });
 
 test("the safety part tells its story, and a wrong vote is named and shown", async (t) => {
