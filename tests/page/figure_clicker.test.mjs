@@ -17,6 +17,8 @@ const DECK = `<style>section { width: 900px; height: 560px } aside { width: 280p
   <script>
     const [slides, held] = [document.querySelectorAll("section"), new Set()];
     globalThis.current = 0;
+    globalThis.ready = [];
+    addEventListener("raft-ready", ({ target }) => ready.push(target.id), true);
     addEventListener("keyup", ({ code }) => held.delete(code));
     addEventListener("keydown", ({ code }) => {
       if (held.has(code)) return;
@@ -34,7 +36,10 @@ for (const clicked of [false, true]) {
       await page.keyboard.press("PageDown");
       await soon(current, slide);
     };
+    // A figure takes keys only after its frame has reported the run, which can be later than the frame shows it.
+    const takesKeys = (id) => soon(() => page.evaluate((id) => globalThis.ready.includes(id), id), true);
     const lesson = await visit("deck.html");
+    await takesKeys("lesson");
     await shows(lesson, FIRST_NOTE);
     await shows(await frameOf("#preview"), FIRST_NOTE);
     if (clicked) await card(lesson).getByText(FIRST_NOTE).click();
@@ -47,6 +52,7 @@ for (const clicked of [false, true]) {
     await turnTo(2);
     const exam = await frameOf("#exam");
     await shows(exam, /^Answer$/);
+    await takesKeys("exam");
     if (clicked) await card(exam).locator(".question").click();
     for (const [key, state] of [["PageDown", "attached"], ["PageUp", "detached"], ["PageDown", "attached"]]) {
       await page.keyboard.press(key);
