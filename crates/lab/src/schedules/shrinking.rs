@@ -132,3 +132,43 @@ fn fails_like(candidate: &Run, run: &Run) -> bool {
         _ => true,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::network::step_log::StepLog;
+
+    fn passed_run(trace_bytes: usize) -> Run {
+        Run {
+            schedule: Schedule { seed: 1, servers: 3, steps: Vec::new() },
+            records: Vec::new(),
+            failure: None,
+            trace: " ".repeat(trace_bytes),
+            steps: StepLog::default(),
+            review: None,
+            has_reached_limit: false,
+            harm: None,
+            straggler: None,
+            moves: Vec::new(),
+            steps_to_lead: None,
+            is_progress_unchecked: false,
+        }
+    }
+
+    /// Returns the number of attempts to remove any of 1,000 items that are all needed.
+    fn attempts(trace_bytes: usize) -> usize {
+        let mut count = 0;
+        let execute = |_| {
+            count += 1;
+            passed_run(trace_bytes)
+        };
+        assert!(minimize(&passed_run(0), |_| vec![(); 1000], execute).is_none());
+        count
+    }
+
+    #[test]
+    fn long_runs_get_fewer_attempts() {
+        assert_eq!(attempts(100), MAX_RUNS);
+        assert_eq!(attempts(MAX_TRACE_BYTES / 4), 4);
+    }
+}
