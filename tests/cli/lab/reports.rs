@@ -41,13 +41,17 @@ fn story_marks_the_deciding_step_and_the_trace_carries_it() {
     assert!(output.contains(&format!("first wrong step: lab.trace:{}: ", report.first.unwrap())), "{output}");
 }
 
+/// Hides the messages of `program` from the lab.
+fn opaque(program: &str) -> String {
+    program
+        .replace("self.answer[\"send\"] = self.send", r#"self.answer["send"] = [{"to": m["to"], "rpc": "X", "args": {"m": repr(m)}} for m in self.send]"#)
+        .replace("        self.event, self.answer,", "        event.update({k: v for k, v in eval(event.get(\"args\", {}).get(\"m\", \"{}\")).items()})\n        self.event, self.answer,")
+}
+
 #[test]
 #[ignore = "needs Python"]
 fn harm_is_explained_without_reading_the_messages() {
-    let opaque = votes_for_any_log()
-        .replace("self.answer[\"send\"] = self.send", r#"self.answer["send"] = [{"to": m["to"], "rpc": "X", "args": {"m": repr(m)}} for m in self.send]"#)
-        .replace("        self.event, self.answer,", "        event.update({k: v for k, v in eval(event.get(\"args\", {}).get(\"m\", \"{}\")).items()})\n        self.event, self.answer,");
-    let (_, output) = replay(&opaque, LOST_COMMIT);
+    let (_, output) = replay(&opaque(&votes_for_any_log()), LOST_COMMIT);
     let history = "  the history of “c1”:\n    given to S1 (step 4, term 1)\n    received by S2 (step 5, term 1)\n    \
         saved by S1 (step 4, term 1), S2 (step 5, term 1)\n    applied by S1 (step 6, term 1)\n    \
         removed from the disk of S2 (step 12, term 3)\n";
@@ -59,6 +63,38 @@ fn harm_is_explained_without_reading_the_messages() {
     ] {
         assert!(output.contains(line), "{line}\n{output}");
     }
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn an_early_commit_names_the_disks_that_hold_the_command() {
+    let commits_alone = with_bug("copies[len(copies) // 2]", "copies[0]");
+    let schedule = "schedule servers 3 seed 1\n1 timer S1\n2 request 1 S2\n3 reply 2\n4 command S1\n5 command S1\n\
+        6 request 3 S2\n7 reply 6\n8 connect S2 S3\n";
+    let (_, output) = replay(&opaque(&commits_alone), schedule);
+    for line in [
+        "S1 applies c1, c2  ← the deciding step\n",
+        "decided at step 7: S1 applies “c1”, but it is only on the disk of S1\n",
+    ] {
+        assert!(output.contains(line), "{line}\n{output}");
+    }
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn an_applied_index_is_related_to_a_log_with_no_ops() {
+    let no_op = "self.log.append([self.current_term, None])\n        self.save[str(len(self.log) - 1)] = self.log[-1]";
+    let count = "sum(entry[1] is not None for entry in self.log";
+    let with_no_ops = votes_for_any_log()
+        .replace("self.match_index = {peer", &format!("{no_op}\n        self.match_index = {{peer"))
+        .replace(r#"["index"] = len(self.log) - 1"#, &format!(r#"["index"] = {count})"#))
+        .replace(r#""index": index"#, &format!(r#""index": {count}[:index + 1])"#))
+        .replace("for index in applied", "for index in applied if self.log[index][1]");
+    let schedule = "schedule servers 3 seed 1\n1 timer S1\n2 request 1 S2\n3 reply 2\n4 connect S1 S2\n\
+        5 timer S3\n6 timer S3\n7 request 6 S2\n8 reply 7\n9 connect S2 S3\n";
+    let (_, output) = replay(&with_no_ops, schedule);
+    assert!(output.contains("    applied with index 1, which is entry 2 of the log\n"), "{output}");
+    assert!(!replay(&votes_for_any_log(), LOST_COMMIT).1.contains("applied with index"));
 }
 
 #[test]
@@ -136,14 +172,32 @@ fn a_commit_index_that_is_sent_only_once_gets_a_note() {
     assert!(!replay(RAFT, schedule).1.contains("note: "));
 }
 
+/// Returns a Raft whose followers refuse to replace more than `limit` entries. Their leader retries at its next heartbeat.
+fn keeps_tail(limit: usize) -> String {
+    let refusal = format!(
+        "elif len(self.log) - 1 - previous > {limit}:\n                agreed, next_index = False, 0"
+    );
+    with_bug(
+        "else:\n                self.store(",
+        &format!("{refusal}\n            else:\n                self.store("),
+    )
+    .replace("elif self.leader and args[", "elif self.leader and reply[\"nextIndex\"] and args[")
+}
+
+#[test]
+#[ignore = "needs Python"]
+fn a_stall_is_explained_from_the_leader_with_the_highest_term() {
+    let schedule = "schedule servers 3 seed 1\n1 timer S3\n2 request 1 S1\n3 reply 2\n4 command S3\n5 command S3\n\
+        6 connect S1 S2\n7 connect S1 S3\n";
+    let (_, output) = replay(&keeps_tail(1), schedule);
+    assert!(output.contains("hint: S1 keeps sending S3 AppendEntries"), "{output}");
+    assert!(!output.contains("sends S1 no more requests"), "{output}");
+}
+
 #[test]
 #[ignore = "needs Python, and is slow"]
 fn slow_a_long_uncommitted_tail_is_built() {
-    let keeps_tail = with_bug(
-        "            else:\n                self.store(",
-        "            elif len(self.log) - previous > 30:\n                agreed = False\n            else:\n                self.store(",
-    );
-    let printed = lab(&["safety"], &keeps_tail);
+    let printed = lab(&["safety"], &keeps_tail(30));
     assert!(
         printed.output.contains("applied no new command") && printed.output.contains("gets the commands"),
         "{printed:?}"

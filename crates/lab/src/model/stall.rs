@@ -13,7 +13,7 @@ pub struct Stall {
     pub duration: Micros,
     /// Whether the wait was cut short, because the servers sent requests without end.
     pub is_storm: bool,
-    /// The last of them that was leader, if any was.
+    /// Their leader with the highest term, if any was leader.
     pub leader: Option<ServerId>,
     /// The servers that have applied no new command.
     pub waiting: ServerSet,

@@ -37,8 +37,8 @@ impl Stall {
             return;
         };
         // The leader waits for a follower that lacks its command, if there is one.
-        let lacks =
-            |server: &ServerId| commands.last().is_some_and(|command| !cluster.may_hold(*server, command));
+        let command = cluster.latest_command(leader);
+        let lacks = |server: &ServerId| command.is_some_and(|command| !cluster.may_hold(*server, command));
         let behind = self.waiting.iter().filter(lacks).collect();
         let Some(follower) =
             [behind, self.waiting, self.servers].into_iter().find_map(|set| awaited(leader, set))
@@ -47,10 +47,8 @@ impl Stall {
         };
         let is_sent =
             |command: &str| messages.iter().any(|message| message.to == follower && message.has(command));
-        if let Some(command) =
-            commands.last().filter(|command| cluster.sends_plain_commands() && !is_sent(command))
-        {
-            self.waits.push(Wait::NeverSent(leader, follower, command.clone()));
+        if let Some(command) = command.filter(|command| cluster.sends_plain_commands() && !is_sent(command)) {
+            self.waits.push(Wait::NeverSent(leader, follower, command.to_owned()));
         }
         self.add_link(cluster, recent, leader, follower);
         if requests(recent, follower, leader).next().is_some() {

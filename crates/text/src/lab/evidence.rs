@@ -6,9 +6,9 @@ use super::story::command_name;
 use crate::Numbering;
 use crate::common::servers::server_list;
 use raftglass_lab::{Harm, Milestone, MilestoneKind, Review, TurningPoint};
-use raftglass_raft::Index;
+use raftglass_raft::{Body, Index, Message};
 use raftglass_sim::Micros;
-use raftglass_trace::{Condition, ServerState};
+use raftglass_trace::{Condition, Request, ServerState};
 
 /// Maximum number of entries that are shown of a log.
 const MAX_ENTRIES: u64 = 8;
@@ -45,6 +45,7 @@ pub(super) fn logs(review: &Review, time: u64, when: &str) -> Vec<String> {
 /// describes a time.
 pub(super) fn history(
     harm: &Harm,
+    review: Option<&Review>,
     names_turning_point: bool,
     when: &dyn Fn(Micros) -> String,
 ) -> Vec<String> {
@@ -70,6 +71,7 @@ pub(super) fn history(
                 .map(|list| t!("  removed from the disk of {list}", list)),
         ];
         lines.extend(items.into_iter().flatten());
+        lines.extend(review.and_then(|review| differing_indexes(review, command, milestones)));
     }
     lines.extend(
         harm.turning_point
@@ -78,6 +80,26 @@ pub(super) fn history(
             .map(|point| turning_point(point, &when(point.milestone.time))),
     );
     lines
+}
+
+/// Relates the index at which `command` was applied to its index in the log, which also counts no-ops.
+fn differing_indexes(review: &Review, command: &str, milestones: &[Milestone]) -> Option<String> {
+    let applied = milestones.iter().find_map(|milestone| match milestone.kind {
+        MilestoneKind::Applied(index) => Some(index),
+        _ => None,
+    })?;
+    let index = review.test()?.events.iter().find_map(|event| {
+        let Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) =
+            &event.call()?.request
+        else {
+            return None;
+        };
+        let position = entries.iter().position(|entry| command_name(entry).as_deref() == Some(command))?;
+        Some(prev_log.index.plus(position + 1))
+    })?;
+    let entry = Numbering::of(&review.trace).index(index);
+    (u64::try_from(entry) != Ok(applied.0))
+        .then(|| t!("  applied with index {applied}, which is entry {entry} of the log", applied, entry))
 }
 
 fn turning_point(point: &TurningPoint, when: &str) -> String {

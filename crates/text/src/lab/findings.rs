@@ -104,9 +104,11 @@ impl Findings {
             findings.deciding = Some(TRACE_EPOCH + time.0);
             findings.evidence = evidence::logs(review, TRACE_EPOCH + time.0, &when(time));
         }
-        findings
-            .evidence
-            .extend(run.harm.iter().flat_map(|harm| evidence::history(harm, cause.is_none(), &when)));
+        findings.evidence.extend(
+            run.harm
+                .iter()
+                .flat_map(|harm| evidence::history(harm, run.review.as_ref(), cause.is_none(), &when)),
+        );
         findings
     }
 
@@ -159,8 +161,11 @@ impl Findings {
                 run.review.iter().flat_map(|review| evidence::logs(review, time, &name(index))).collect();
         }
         let when = |time| record_at(time).map(name).unwrap_or_default();
-        self.evidence
-            .extend(run.harm.iter().flat_map(|harm| evidence::history(harm, cause.is_none(), &when)));
+        self.evidence.extend(
+            run.harm
+                .iter()
+                .flat_map(|harm| evidence::history(harm, run.review.as_ref(), cause.is_none(), &when)),
+        );
     }
 
     /// Returns the report line for `steps[position]`, which is described as `text`.

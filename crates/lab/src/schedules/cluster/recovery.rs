@@ -75,7 +75,9 @@ impl SteppedCluster {
         };
         let Recovery { waiting, leaders, commands, is_storm, records, .. } = recovery;
         if is_stalled {
-            let (duration, leader) = (self.now.since(start), leaders.last().map(|(leader, _)| *leader));
+            // A deposed leader can get its command after its successor.
+            let leader = leaders.iter().max_by_key(|(_, term)| *term).map(|(leader, _)| *leader);
+            let duration = self.now.since(start);
             let mut stall = Stall { servers, duration, is_storm, leader, waiting, waits: Vec::new() };
             stall.explain(self, &self.messages[first_message..], &commands);
             self.safety.fail(Failure::Stall(Box::new(stall)));
