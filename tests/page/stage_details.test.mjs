@@ -33,6 +33,16 @@ test("the ring stays where it is when the first entry appears", async (t) => {
   assert.deepEqual(await page.locator(".stage").boundingBox(), ring);
 });
 
+test("a card that closes does not take the focus from another control", async (t) => {
+  const { page } = await openStage(t, `${LED}&paused`);
+  await page.locator('[data-server="S3"]').press("Enter");
+  await soon(() => focused(page), "Selection");
+  await page.getByRole("button", { name: "Play", exact: true }).press("Escape");
+  await page.locator(".stage-card").waitFor({ state: "detached" });
+  await settled(page);
+  assert.equal(await focused(page), "Play");
+});
+
 test("the keyboard reaches a server's card, the field for commands and a link, and comes back", async (t) => {
   const { page, cluster } = await openStage(t, `${LED}&paused`);
   await page.locator('[data-server="S3"]').press("Enter");

@@ -87,12 +87,12 @@ impl SelectionCard {
         }
     }
 
-    /// Moves the focus from a server or message into its new card, and back when the card closes.
+    /// Moves the focus from a server or message into its new card, and back if the card closes with it.
     pub fn move_focus(&mut self) -> Option<()> {
         let Some(card) = self.node.cast::<Element>().filter(|card| card.is_connected()) else {
             let subject = find(&format!("main {}", self.rendered.take()?.selector()?))?;
             let button = subject.query_selector("[role=button]").ok()?.unwrap_or(subject);
-            return is_in(&focused()?, "body").then(|| focus(&button));
+            return (focused()?.tag_name() == "BODY").then(|| focus(&button));
         };
         let is_new = self.rendered.replace(self.selection) != Some(self.selection);
         (is_new && is_in(&focused()?, ".stage")).then(|| focus(&card))

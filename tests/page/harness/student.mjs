@@ -155,6 +155,8 @@ export class Student {
   async deselect() {
     if (this.options.input === "keyboard") await this.page.keyboard.press("Escape");
     else await this.press(this.page.locator(".inspector").getByRole("button", { name: "Close" }));
+    // The closing card moves the focus.
+    await rendered(this.page);
   }
 
   /** Needs the panels closed. */
