@@ -95,6 +95,12 @@ fn an_applied_index_is_related_to_a_log_with_no_ops() {
     let (_, output) = replay(&with_no_ops, schedule);
     assert!(output.contains("    applied with index 1, which is entry 2 of the log\n"), "{output}");
     assert!(!replay(&votes_for_any_log(), LOST_COMMIT).1.contains("applied with index"));
+    let appends_twice = with_no_ops.replace(
+        r#"self.log.append([self.current_term, event["command"]])"#,
+        r#"self.log += [[self.current_term, event["command"]]] * 2"#,
+    );
+    let (_, output) = replay(&appends_twice, schedule);
+    assert!(output.contains("the history of “c1”") && !output.contains("applied with index"), "{output}");
 }
 
 #[test]

@@ -12,12 +12,11 @@ const MAX_KINDS: usize = 2;
 impl Stall {
     /// Adds the observations. `messages` were sent while the servers were connected, and `commands` were proposed
     /// then, one at each leader.
-    pub(super) fn explain(&mut self, cluster: &SteppedCluster, messages: &[Message], commands: &[String]) {
+    pub(super) fn explain(&mut self, cluster: &SteppedCluster, messages: &[Message], commands: usize) {
         self.waits
             .extend(self.servers.iter().filter(|server| !cluster.has_timer(*server)).map(Wait::NoTimer));
         // Each server may lead once before the cluster settles.
-        self.waits
-            .extend((commands.len() > self.servers.len()).then_some(Wait::LeaderChanges(commands.len())));
+        self.waits.extend((commands > self.servers.len()).then_some(Wait::LeaderChanges(commands)));
         let half = cluster.now().since(Micros(self.duration.0 / 2));
         let recent = &messages[messages.partition_point(|message| message.time < half)..];
         // Picks a recipient that does not reply, or else the one with the most requests.

@@ -82,21 +82,26 @@ pub(super) fn history(
     lines
 }
 
-/// Relates the index at which `command` was applied to its index in the log, which also counts no-ops.
+/// Relates the index at which `command` was applied to its index in the log, which also counts no-ops. Returns
+/// `None` if the command was sent at several indexes, since any of them may have been applied.
 fn differing_indexes(review: &Review, command: &str, milestones: &[Milestone]) -> Option<String> {
     let applied = milestones.iter().find_map(|milestone| match milestone.kind {
         MilestoneKind::Applied(index) => Some(index),
         _ => None,
     })?;
-    let index = review.test()?.events.iter().find_map(|event| {
+    let requests = review.test()?.events.iter().filter_map(|event| {
         let Request::Message(Message { body: Body::AppendEntries { prev_log, entries, .. }, .. }) =
             &event.call()?.request
         else {
             return None;
         };
-        let position = entries.iter().position(|entry| command_name(entry).as_deref() == Some(command))?;
-        Some(prev_log.index.plus(position + 1))
-    })?;
+        Some(entries.iter().zip(1..).map(|(entry, offset)| (entry, prev_log.index.plus(offset))))
+    });
+    let mut copies = requests.flatten().filter(|(entry, _)| command_name(entry).as_deref() == Some(command));
+    let (_, index) = copies.next()?;
+    if copies.any(|(_, other)| other != index) {
+        return None;
+    }
     let entry = Numbering::of(&review.trace).index(index);
     (u64::try_from(entry) != Ok(applied.0))
         .then(|| t!("  applied with index {applied}, which is entry {entry} of the log", applied, entry))

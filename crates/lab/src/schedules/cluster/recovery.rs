@@ -79,7 +79,7 @@ impl SteppedCluster {
             let leader = leaders.iter().max_by_key(|(_, term)| *term).map(|(leader, _)| *leader);
             let duration = self.now.since(start);
             let mut stall = Stall { servers, duration, is_storm, leader, waiting, waits: Vec::new() };
-            stall.explain(self, &self.messages[first_message..], &commands);
+            stall.explain(self, &self.messages[first_message..], commands.len());
             self.safety.fail(Failure::Stall(Box::new(stall)));
         }
         records
