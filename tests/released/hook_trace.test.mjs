@@ -1,4 +1,5 @@
-// A trace that the Go hook of release 0.4.0 wrote, with packed lists and saved state. Each test in it is named after its mistake.
+// Traces that the Go hook wrote: in release 0.4.0 with packed lists and saved state, and in 0.5.0 with instances and snapshots.
+// Each test in them is named after its mistake.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -24,5 +25,19 @@ test("saved state reveals each mistake at its line", () => {
     ["correct", "ok", undefined],
     ["unsaved vote", "wrong", 28],
     ["unsaved entry", "wrong", 44],
+  ]);
+});
+
+test("instances and snapshot hashes reveal each mistake at its line", async () => {
+  const trace = readTrace(await text("hook_snapshots.trace"));
+  assert.deepEqual(Object.entries(trace.skipped).filter(([, count]) => count > 0), []);
+  assert.deepEqual(trace.tests.map(({ name, outcome, first }) => [name, outcome, first?.line]), [
+    // Here index 3 also follows a restart from a snapshot of index 1, but the crashed instance applies it.
+    ["correct", "ok", undefined],
+    ["bytes of another snapshot", "wrong", 39],
+    ["erased snapshot", "wrong", 59],
+    ["restart skips a command", "wrong", 79],
+    ["failure", "failed", undefined],
+    ["panic", "failed", undefined],
   ]);
 });

@@ -8,13 +8,14 @@ import { openPage } from "../../page/harness/open.mjs";
  * @param {Record<string, string>} local
  * @param {string} query
  * @param {string | null} run the run that the tab's history entry names
- * @param {object} options further options of `openPage`
+ * @param {object} options further options of `openPage`, and in `session` the items of sessionStorage
  */
-export function openStored(t, local, query, run = null, options = {}) {
-  const restore = ([items, state]) => {
+export function openStored(t, local, query, run = null, { session = {}, ...options } = {}) {
+  const restore = ([items, sessionItems, state]) => {
     if (localStorage.length) return;
     for (const [key, value] of Object.entries(items)) localStorage.setItem(key, value);
+    Object.assign(sessionStorage, sessionItems);
     history.replaceState(state, "");
   };
-  return openPage(t, { ...options, query, before: (page) => page.addInitScript(restore, [local, run]) });
+  return openPage(t, { ...options, query, before: (page) => page.addInitScript(restore, [local, session, run]) });
 }
