@@ -1,9 +1,9 @@
 // Runs cargo-semver-checks on the stable modules, and fails on each change that docs/reference/compatibility.md does not allow.
 //
-// Usage: node tools/semver.mjs WORKSPACE_JSON_FOLDER RELEASE_JSON...
+// Usage: node tools/semver.mjs WORKSPACE_JSON_FOLDER RELEASE_JSON_FOLDER...
 
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 
 import { mergeCrates } from "./rustdoc-merge.mjs";
@@ -50,12 +50,20 @@ function writeStableApi(crate, file) {
 }
 
 /**
- * Returns the workspace as one crate. Hidden items become visible, so that an old name counts as present and is checked.
+ * Returns a workspace as one crate. Throws if a member is missing, because none of its items would be compared.
  * @param {string} folder
  */
 function readWorkspace(folder) {
-  const members = readdirSync(folder).filter((name) => /^raftglass_\w+\.json$/.test(name));
-  const crate = mergeCrates(["raftglass.json", ...members].map((name) => readCrate(join(folder, name))));
+  const root = readCrate(join(folder, "raftglass.json"));
+  const members = Object.values(root.external_crates).filter(({ name }) => name.startsWith("raftglass_"));
+  return mergeCrates([root, ...members.map(({ name }) => readCrate(join(folder, `${name}.json`)))]);
+}
+
+/**
+ * Makes hidden items visible, so that an old name counts as present and is checked.
+ * @param {Crate} crate
+ */
+function unhide(crate) {
   for (const item of Object.values(crate.index)) {
     item.attrs = item.attrs.filter((attribute) => !JSON.stringify(attribute).includes("#[doc(hidden)]"));
   }
@@ -101,9 +109,9 @@ function isAllowedGrowth({ lint, message, file }, findings) {
 const [folder, ...releases] = process.argv.slice(2);
 const [baseline, current] = ["baseline.json", "current.json"].map((name) => join(dirname(folder), name));
 const unusedExceptions = new Set(EXCEPTIONS);
-writeStableApi(readWorkspace(folder), current);
+writeStableApi(unhide(readWorkspace(folder)), current);
 for (const release of releases) {
-  writeStableApi(readCrate(release), baseline);
+  writeStableApi(readWorkspace(release), baseline);
   const findings = breakingChanges(baseline, current);
   let breaks = 0;
   for (const finding of findings.filter((each) => !isAllowedGrowth(each, findings))) {
@@ -113,7 +121,7 @@ for (const release of releases) {
     console.log(`${line} (${finding.file})`);
     breaks += 1;
   }
-  console.log(`${basename(release, ".json")}: ${breaks} breaking changes, ${findings.length - breaks} allowed`);
+  console.log(`${basename(release)}: ${breaks} breaking changes, ${findings.length - breaks} allowed`);
   if (breaks > 0) process.exitCode = 1;
 }
 for (const line of unusedExceptions) {

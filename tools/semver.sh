@@ -4,7 +4,7 @@
 # Each released commit, with the features that add to its native API.
 RELEASED_COMMITS=(
   e872fd2:serde 732b579:serde d56feac:serde
-  'becd950:serde,json,tracing' '3784daf0:serde,json,tracing' '3181b768:serde,json,tracing'
+  'becd950:serde,json,tracing' '3784daf0:serde,json,tracing' '3181b768:serde,json,tracing' 'd7fb2752:serde,json,tracing'
 )
 
 need_released_commits() {
@@ -27,8 +27,8 @@ run_semver() {
   # The JSON format depends on the compiler.
   folder=$(target_folder)/semver/$(rustc --version | cut -d' ' -f2)
   for release in "${RELEASED_COMMITS[@]}"; do
-    baseline=$folder/${release%:*}.json
-    [ -f "$baseline" ] || document_release "$folder" "${release%:*}" "${release#*:}" || return
+    baseline=$folder/${release%:*}
+    [ -d "$baseline" ] || document_release "$folder" "${release%:*}" "${release#*:}" || return
     baselines+=("$baseline")
   done
   # In a folder of its own, because cargo would reuse the crates of a release with the same version.
@@ -36,14 +36,14 @@ run_semver() {
     node tools/semver.mjs "$folder/current/doc" "${baselines[@]}"
 }
 
-# document_release FOLDER COMMIT FEATURES: writes the rustdoc JSON of a commit to FOLDER/COMMIT.json.
+# document_release FOLDER COMMIT FEATURES: writes the rustdoc JSON of each of a commit's crates to FOLDER/COMMIT.
 document_release() (
   # Outside the repository, because cargo would take the package for a member of this workspace.
   tree=$(mktemp -d) || exit
   trap 'rm -rf "$tree"' EXIT
   git archive "$2" | tar -x -C "$tree" &&
-    rustdoc_json "$1" --manifest-path "$tree/Cargo.toml" --features "$3" &&
-    mv "$1/doc/raftglass.json" "$1/$2.json"
+    rustdoc_json "$1" --manifest-path "$tree/Cargo.toml" --workspace --features "$3" &&
+    mv "$1/doc" "$1/$2"
 )
 
 # rustdoc_json FOLDER CARGO_OPTION...: writes one file per crate to FOLDER/doc. The format is unstable, hence RUSTC_BOOTSTRAP.
