@@ -1,4 +1,4 @@
-//! Tests that the schedules and traces that release 0.3.0 of `raftglass lab` wrote still give its results.
+//! Tests that released schedules and traces, of `raftglass lab` and the Go hook, still give their results.
 
 use crate::cli::harness::TestDir;
 use raftglass::trace::{Step, Trace};
@@ -31,17 +31,27 @@ fn text(value: &Value) -> &str {
     value.as_str().expect("a string")
 }
 
-/// Empties each sentence, and removes the hints.
+/// Empties each sentence, and removes the hints and the evidence.
 fn remove_sentences(value: &mut Value, is_sentence: bool) {
     match value {
         Value::String(text) if is_sentence => text.clear(),
         Value::Array(items) => items.iter_mut().for_each(|item| remove_sentences(item, is_sentence)),
         Value::Object(fields) => {
             fields.remove("hints");
+            fields.remove("evidence");
             fields.iter_mut().for_each(|(key, value)| remove_sentences(value, SENTENCES.contains(&&**key)));
         }
         _ => {}
     }
+}
+
+/// Parses a line of a trace, without the sentences of its `report`.
+fn parse_trace_line(line: &str) -> Value {
+    let mut line = parse(line);
+    if let Some(Value::Object(report)) = line.get_mut("report") {
+        report.retain(|key, _| !["failure", "remarks", "story"].contains(&key.as_str()));
+    }
+    line
 }
 
 /// Asserts that two values are equal, except that the objects in `actual` may have more fields.
@@ -113,7 +123,7 @@ fn released_runs_have_their_results_and_traces() {
             fs::write(&file, format!("{outcome:#}\n")).expect("a new file");
         }
         assert_contains(&outcome, &parse(&read(&file)), name);
-        let lines = |trace: &str| trace.lines().map(parse).collect::<Value>();
+        let lines = |trace: &str| trace.lines().map(parse_trace_line).collect::<Value>();
         assert_contains(&lines(&read(&folder.0.join("lab.trace"))), &lines(&trace), name);
     }
 }
@@ -147,4 +157,41 @@ fn released_step_lines_are_read_whole() {
         assert!(!expected.is_empty());
         assert_eq!(trace.tests[0].steps.iter().map(as_json).collect::<Vec<_>>(), expected, "{case}");
     }
+}
+
+#[test]
+fn released_reports_are_read_whole() {
+    for name in ["catch-up.trace", "no-timer.trace"] {
+        let trace = read(&path(name));
+        let end = trace.lines().map(parse).find(|line| line["event"] == "end").expect("an end");
+        let test = Trace::read(trace.as_bytes()).expect("a trace").tests.remove(0);
+        let report = test.report.as_ref().expect("a report");
+        let actual = json!({
+            "failure": report.failure,
+            "remarks": report.remarks,
+            "story": report.story,
+            "steps": report.steps,
+            "first": report.first,
+            "deciding": report.deciding,
+            "handler": report.handler,
+            "lesson": report.lesson,
+        });
+        assert_contains(&actual, &end["report"], name);
+    }
+}
+
+#[test]
+fn released_failures_and_panics_are_read_whole() {
+    let file = include_str!("../../released/hook_snapshots.trace");
+    let trace = Trace::read(file.as_bytes()).expect("a trace");
+    let messages = trace.tests.iter().flat_map(|test| &test.failure_messages).map(|message| {
+        let server = message.server.map(|server| trace.name_of(server));
+        json!([message.is_panic, message.text, message.location, message.code, server])
+    });
+    let panic = "runtime error: index out of range [3] with length 1";
+    let expected = json!([
+        [false, "one(101) failed to reach agreement", "raft_test.go:47", null, null],
+        [true, panic, "raft_test.go:50", "rf.base = rf.log[3].Term", "S1"],
+    ]);
+    assert_eq!(messages.collect::<Value>(), expected);
 }

@@ -13,6 +13,7 @@ const RELEASES = {
   "0.2.0": buildService("becd950", ["before_0_3"]),
   "0.3.0": buildService("3784daf0", []),
   "0.4.0": buildService("3181b768", []),
+  "0.5.0": buildService("d7fb2752", []),
 };
 const { "0.2.0": V2, "0.3.0": V3, "0.4.0": V4 } = RELEASES;
 

@@ -27,20 +27,31 @@ fn questions_stay_the_same() {
     expect_test::expect_file!["questions.txt"].assert_eq(&(all.join("\n") + "\n"));
 }
 
-/// Release 0.4.0 has versions 1 and 2. These seeds reach the variants of each kind and level, and the digest
-/// also covers the story and the wrong answers.
-#[test]
-fn released_questions_stay_the_same() {
+/// Returns one digest for each kind and level, which also covers the stories and the wrong answers.
+fn variant_digests(seeds: impl Iterator<Item = u64> + Clone) -> String {
     let line = |kind: Kind, level: Level| {
         let describe = |seed| {
             let question = Name { kind, level, seed: Seed::new(seed).expect("a seed") }.question();
             format!("{} {:?} {:?}", digest(&question), question.story, question.mistakes)
         };
-        let all: String = (0..4).chain(100_000_000_000_000..100_000_000_000_008).map(describe).collect();
+        let all: String = seeds.clone().map(describe).collect();
         format!("{}-{} {:016x}\n", kind.name(), level.number(), xxh64(all.as_bytes(), 0))
     };
-    let all: String = Kind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| line(*kind, level))).collect();
-    expect_test::expect_file!["released_questions.txt"].assert_eq(&all);
+    Kind::ALL.iter().flat_map(|kind| Level::ALL.map(|level| line(*kind, level))).collect()
+}
+
+/// Release 0.4.0 has versions 1 and 2. These seeds reach the variants of each kind and level.
+#[test]
+fn released_questions_stay_the_same() {
+    let digests = variant_digests((0..4).chain(100_000_000_000_000..100_000_000_000_008));
+    expect_test::expect_file!["released_questions.txt"].assert_eq(&digests);
+}
+
+/// Release 0.5.0 adds version 3.
+#[test]
+fn released_questions_of_version_3_stay_the_same() {
+    let digests = variant_digests(200_000_000_000_000..200_000_000_000_008);
+    expect_test::expect_file!["released_questions_3.txt"].assert_eq(&digests);
 }
 
 /// A key states its seed, with which `raftglass exam --seed` prints it again.
