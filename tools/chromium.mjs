@@ -39,12 +39,12 @@ export function findChromium() {
 
 /** A headless browser; `extra` are further command-line flags, `without` are those of Playwright's that it goes without. */
 export function launchChromium(extra = [], without = [], executablePath = findChromium()) {
-  const args = [...ARGUMENTS, "--accept-lang=en-US", ...extra];
+  const args = [...ARGUMENTS, ...extra];
   return chromium.launch({ executablePath, args, ignoreDefaultArgs: without, headless: true });
 }
 
 /**
- * The same without what only a window needs, if tools/setup.sh has found it: it takes half the time, and draws letters
+ * The same without what only a window needs, if tools/browsers.sh has found it: it takes half the time, and draws letters
  * a little differently.
  */
 export function launchHeadlessShell() {

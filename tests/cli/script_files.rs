@@ -120,6 +120,7 @@ fn fails_if_output_cannot_be_written() {
     let program = std::process::Command::new(env!("CARGO_BIN_EXE_raftglass"))
         .args(["run", "a.raft"])
         .current_dir(&folder.0)
+        .env("LC_ALL", "C")
         .stdout(full)
         .output()
         .expect("it ends");

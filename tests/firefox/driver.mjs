@@ -5,7 +5,7 @@ import firefox from "selenium-webdriver/firefox.js";
 
 /** Firefox, and what `tests/page/harness` can read of its page: `{ driver, page }`; closed with the test. */
 export async function openFirefox(t) {
-  const options = new firefox.Options().addArguments("-headless");
+  const options = new firefox.Options().addArguments("-headless").setPreference("intl.accept_languages", "en-US");
   if (process.env.FIREFOX) options.setBinary(process.env.FIREFOX);
   const service = new firefox.ServiceBuilder(process.env.GECKODRIVER || "geckodriver");
   const driver = await new Builder().forBrowser("firefox").setFirefoxOptions(options).setFirefoxService(service).build();

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
 import { Cluster } from "./harness/cluster.mjs";
@@ -160,7 +161,7 @@ test("the element's types are right, and strict", async () => {
   const { promisify } = await import("node:util");
   const { createRequire } = await import("node:module");
   const tsc = createRequire(import.meta.url).resolve("typescript/package.json").replace("package.json", "bin/tsc");
-  const file = new URL("embed_types.ts", import.meta.url).pathname;
+  const file = fileURLToPath(new URL("embed_types.ts", import.meta.url));
   const types = ["--noEmit", "--strict", "--target", "es2022", "--module", "esnext", "--moduleResolution", "bundler", "--lib", "es2022,dom", "--types", ""];
   await promisify(execFile)(process.execPath, [tsc, ...types, file]).catch(({ stdout }) => assert.fail(stdout));
 });

@@ -7,6 +7,7 @@ import { cp, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { Cluster } from "./harness/cluster.mjs";
 import { advanceDuring, advanceUntil } from "./harness/frames.mjs";
@@ -14,7 +15,7 @@ import { openAt } from "./harness/host.mjs";
 import { DIST, serve } from "./harness/server.mjs";
 import { shows } from "./harness/tasks.mjs";
 
-const EXAMPLES = new URL("../../www/examples/", import.meta.url).pathname;
+const EXAMPLES = fileURLToPath(new URL("../../www/examples/", import.meta.url));
 /** What these hosts may do more than the page: have frames. Slides are styled by their own script. */
 const HOSTS = { "frame-src": "'self'", "style-src": "'self' 'unsafe-inline'" };
 

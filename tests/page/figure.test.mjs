@@ -118,7 +118,9 @@ test("courses keep their own progress, also after an edit, and pages of one cour
 
 test("it follows the page's theme and language, and does not move the reader's scroll position", async (t) => {
   const figure = `<raft-glass paused loading="eager"></raft-glass>`;
-  const { page, visit } = await openCourses(t, { "page.html": `<style>.night { color: #ccc }</style>${figure}${"<p>Text".repeat(100)}` });
+  // The language selects the font. With a fixed height, the paragraphs do not move when it changes.
+  const style = "<style>.night { color: #ccc } p { height: 20px; line-height: 20px }</style>";
+  const { page, visit } = await openCourses(t, { "page.html": `${style}${figure}${"<p>Text".repeat(100)}` });
   const frame = await visit("page.html");
   const look = () => frame.evaluate(() => `${document.documentElement.dataset.theme} ${document.documentElement.lang}`);
   await page.locator("raft-glass").evaluate((element) => element.state());
