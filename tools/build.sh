@@ -10,6 +10,9 @@ fetch_crates() {
 # What goes before `trunk`: it fails on NO_COLOR=1, and has no helper of its own to download.
 TRUNK=(env -u NO_COLOR -u RUST_BACKTRACE TRUNK_OFFLINE=true TRUNK_SKIP_VERSION_CHECK=true trunk)
 
+# Options of cargo for the unoptimized wasm32 build. They match trunk's, so that `./dev serve` and the tests share all crates.
+DEV_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-serve --features page)
+
 # build_parts [PART]: all of the site, or only the page, or only the JavaScript API.
 build_parts() {
   case ${1:-all} in
@@ -81,35 +84,17 @@ serve_page() {
     give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
   fi
   need_wasm
-  # Only the editor of *Write Raft* needs packages from npm.
-  if has_current_node; then need_node_modules; else say "Write Raft and Save as a web page are left out, because they need Node 20 or later."; fi
-  say "Building the page: about 2 minutes the first time, seconds after a change."
-  build_program_beside need_serve
+  if has_current_node; then need_page_modules; else say "Write Raft and Save as a web page are left out, because they need Node 20 or later."; fi
+  need_serve
+  say "Building the web app: about 2 minutes the first time, seconds after a change."
+  fetch_crates
+  # trunk finds this build complete, so it prints only the compiler's messages about later changes.
+  quietly for_wasm cargo build "${DEV_BUILD[@]}" --bin raftglass ||
+    give_up "The page could not be built; the compiler's message is above."
   choose_wasm_compiler
   tell_address "$port" &
   # In this process's place, so that who ends the one ends the other.
-  exec "${TRUNK[@]}" serve --address 127.0.0.1 --port "$port" --dist "$(target_folder)/served"
-}
-
-# build_program_beside COMMAND...: builds the page's program, as trunk will ask for it, while the command sets up tools:
-# neither keeps all cores busy.
-build_program_beside() {
-  local log building
-  log=$(log_folder)/serve.log
-  fetch_crates
-  # A group of its own, so that all of it can be ended.
-  set -m
-  for_wasm cargo build --locked --target "$WASM" --profile wasm-serve --features page --bin raftglass >"$log" 2>&1 &
-  building=$!
-  set +m
-  # shellcheck disable=SC2064 # it is this build that is ended
-  trap "kill -- -$building 2>/dev/null" EXIT
-  "$@"
-  wait "$building" || {
-    cat "$log" >&2
-    give_up "The page could not be built; the compiler's message is above."
-  }
-  trap - EXIT
+  exec "${TRUNK[@]}" serve --log warn --address 127.0.0.1 --port "$port" --dist "$(target_folder)/served"
 }
 
 # Says where the page is as soon as it is there.

@@ -7,13 +7,14 @@ CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/raftglass
 LIGHT=(
   CARGO_PROFILE_RELEASE_OPT_LEVEL=0
   CARGO_PROFILE_RELEASE_LTO=off
-  CARGO_PROFILE_RELEASE_CODEGEN_UNITS=4
+  CARGO_PROFILE_RELEASE_CODEGEN_UNITS=1
+  CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_CODEGEN_UNITS=1
   # Of what a tool needs, versions that this compiler can build.
   CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback
 )
 
-# cached_tool CRATE VERSION PROGRAM HOW_LONG [CARGO OPTION...]: puts PROGRAM of that version on the PATH, as its makers
-# have built it or from source, which takes HOW_LONG.
+# cached_tool CRATE VERSION PROGRAM HOW_LONG [CARGO OPTION...]: puts PROGRAM of that version on the PATH, from the first
+# of these that has it: the PATH, the cache, its release, conda-forge, or its source, which takes HOW_LONG to compile.
 cached_tool() {
   local crate=$1 version=$2 program=$3 how_long=$4
   shift 4
@@ -38,13 +39,17 @@ install_tool() {
   # Another clone may have built it while this one waited.
   [ ! -x "$home/bin/$program" ] || return 0
   if prebuilt "$crate" "$version" "$program" "$building"; then
-    say "$crate $version is in $home, as its makers have built it."
+    say "Installed $crate $version from its release."
     replace "$building" "$home"
     return
   fi
-  say "Building $crate $version into $home: once per machine, about $how_long on two cores."
   rm -rf "$building"
-  if ! build_tool "$crate" "$version" "$building" "$@"; then
+  if from_conda_forge "$crate" "$version" "$program" "$home"; then
+    say "Installed $crate $version from conda-forge."
+    return
+  fi
+  say "Compiling $crate $version, because no download is available: once per machine, about $how_long."
+  if ! quietly build_tool "$crate" "$version" "$building" "$@"; then
     rm -rf "$building"
     give_up "$crate $version could not be built; cargo's message is above." \
       "If the network is missing, try again with it. To build it yourself:" \

@@ -14,17 +14,25 @@ administrator() {
 
 # apt_install WHY HOW_LONG PACKAGE...
 apt_install() {
-  local why=$1 how_long=$2 as
+  local why=$1 how_long=$2
   shift 2
   has apt-get || return 1
+  say "Installing $* (${why%,}): $how_long."
+  apt_get "$why" install "$@"
+}
+
+# apt_get WHY install|satisfy ARGUMENT...
+apt_get() {
+  local why=$1 action=$2 as
+  shift 2
   if ! as=$(administrator); then
     give_up "$why needs packages that only an administrator may install. Run this once, then try again:" \
-      "sudo apt-get update && sudo apt-get install -y --no-install-recommends $*"
+      "sudo apt-get update && sudo apt-get $action -y --no-install-recommends$(printf " '%s'" "$@")"
   fi
-  say "Installing $* (${why%,}): $how_long."
+  # The update shows no progress, which would overwrite sudo's password prompt.
   # shellcheck disable=SC2086 # `as` is a word or nothing.
   if ! { DEBIAN_FRONTEND=noninteractive $as apt-get update -qq &&
-    $as env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"; }; then
+    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$action" -y -qq --no-install-recommends "$@"; }; then
     give_up "apt-get could not install $*; its message is above."
   fi
 }

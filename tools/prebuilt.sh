@@ -41,6 +41,24 @@ prebuilt() {
   rm -f "$file" "$file.sum"
 }
 
+# from_conda_forge CRATE VERSION PROGRAM FOLDER: installs conda-forge's build, if a client is on the PATH and the build runs here.
+# An environment cannot be moved, so the links in FOLDER/bin mark it as complete.
+from_conda_forge() {
+  local crate=$1 version=$2 program=$3 folder=$4 client
+  [ -n "$RELEASES" ] || return 1
+  client=$(type -P micromamba || type -P mamba || type -P conda) || return 1
+  rm -rf "$folder"
+  mkdir -p "$folder/links"
+  if quietly "$client" create --yes --quiet --prefix "$folder/conda" --override-channels --channel conda-forge \
+    "$crate==$version" </dev/null 2>"$CACHE/conda-$crate.log" &&
+    [ "$(version_of "$folder/conda/bin/$program")" = "$version" ]; then
+    # The programs of its dependencies stay off the PATH.
+    (cd "$folder/links" && ln -s "../conda/bin/${program%-test-runner}"* .) && mv "$folder/links" "$folder/bin" && return
+  fi
+  rm -rf "$folder"
+  return 1
+}
+
 fetch() {
   curl --silent --fail --location --connect-timeout 5 --max-time 120 --output "$2" "$1"
 }
@@ -52,7 +70,7 @@ has_checksum() {
   fetch "$2.sha256" "$file.sum" || fetch "$2.sha256sum" "$file.sum" || return 1
   read -r expected _ <"$file.sum"
   [ "$expected" = "$(sha256 "$file")" ] && return
-  complain "$2 is not what its checksum says: building from source instead."
+  complain "$2 does not match its checksum, so it is not used."
   return 1
 }
 

@@ -14,6 +14,11 @@ plain_unless_terminal() {
   if [ -t "$1" ]; then cat; else sed $'s/\033\\[[0-9;]*m//g'; fi
 }
 
+# A log without its colours.
+plain() {
+  sed $'s/\033\\[[0-9;]*[mK]//g' "$1"
+}
+
 # Says what is wrong (the first line) and what to do (the others), and ends.
 give_up() {
   complain "$1"

@@ -145,10 +145,9 @@ need_wasm_bindgen() {
   local version
   version=$(wasm_bindgen_version)
   [ -n "$version" ] || give_up "Cargo.lock names no wasm-bindgen: is it this repository's?"
-  # The runner is asked for: an older clone may have built the rest without it. What takes the page's program apart runs at
-  # each change: optimized, it saves more than it costs.
+  # The runner is asked for: an older clone may have built the rest without it.
   cached_tool wasm-bindgen-cli "$version" wasm-bindgen-test-runner "1 minute" --no-default-features \
-    --config profile.release.package.walrus.opt-level=1
+    --config 'profile.release.panic="abort"'
   [ "$(version_of wasm-bindgen)" = "$version" ] ||
     give_up "wasm-bindgen is $(version_of wasm-bindgen) where Cargo.lock says $version. Remove it and try again:" \
       "rm -r '$CACHE/wasm-bindgen-cli-$version'"
@@ -246,12 +245,22 @@ need_node() {
 # The packages of tools/package-lock.json, exactly; a copy of the lock file in node_modules says for which it was done. They
 # stand at the top, where tools/ and tests/ find them, but package.json there is that of Raftglass, which needs none.
 need_node_modules() {
+  install_node_modules --include=dev playwright-core "for building and testing: about 15 seconds"
+}
+
+# The packages that `./dev serve` needs, which are a tenth of the bytes.
+need_page_modules() {
+  install_node_modules --omit=dev esbuild "of the web app: a few seconds"
+}
+
+# install_node_modules NPM_OPTION PACKAGE DESCRIPTION: PACKAGE shows that this selection is installed.
+install_node_modules() {
   need_node
   # `npm install` in this folder removes them, but not that copy.
-  if ! { cmp -s tools/package-lock.json node_modules/.raftglass-lock.json && [ -d node_modules/esbuild ]; }; then
-    say "Installing the npm packages for building and testing into node_modules: about 20 seconds."
+  if ! { cmp -s tools/package-lock.json node_modules/.raftglass-lock.json && [ -d "node_modules/$2" ]; }; then
+    say "Installing the npm packages $3."
     # What an npm that runs this was told is not meant for them.
-    npm ci --prefix tools --global=false --include=dev --no-audit --no-fund --loglevel=error ||
+    quietly npm ci --prefix tools --global=false --engine-strict=false "$1" --no-audit --no-fund --loglevel=error ||
       give_up "npm could not install them; its message is above."
     rm -rf node_modules
     mv tools/node_modules node_modules
@@ -260,70 +269,12 @@ need_node_modules() {
   PATH=$PWD/node_modules/.bin:$PATH
 }
 
-# ---- Browsers -------------------------------------------------------------------------------------------------
-
-need_chromium() {
-  # The page tests take half the time without what a window needs.
-  CHROMIUM_HEADLESS_SHELL=${CHROMIUM_HEADLESS_SHELL:-${CHROMIUM:-$(first_program chromium-headless-shell)}}
-  CHROMIUM=${CHROMIUM:-$(first_program chromium chromium-browser google-chrome \
-    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome' /Applications/Chromium.app/Contents/MacOS/Chromium)}
-  CHROMEDRIVER=${CHROMEDRIVER:-$(first_program chromedriver)}
-  if [ -z "$CHROMIUM" ] || [ -z "$CHROMEDRIVER" ]; then
-    # shellcheck disable=SC2016 # the user's shell is to expand it
-    ! is_ubuntu || no_snap "Google's Chrome, and its driver" https://www.google.com/chrome/ \
-      'export CHROMEDRIVER=$(npx --yes @puppeteer/browsers install chromedriver@stable --path ~/.cache --format "{{path}}")'
-    package_or_advice "Headless Chromium with its driver, for the browser tests," "about 1 minute" \
-      "brew install --cask google-chrome chromedriver" chromium chromium-driver chromium-headless-shell
-    CHROMIUM=$(first_program chromium)
-    CHROMEDRIVER=$(first_program chromedriver)
-    CHROMIUM_HEADLESS_SHELL=${CHROMIUM_HEADLESS_SHELL:-$(first_program chromium-headless-shell)}
-  fi
-  export CHROMIUM CHROMIUM_HEADLESS_SHELL
-}
-
-need_firefox() {
-  local firefox=${FIREFOX:-$(first_program firefox firefox-esr /Applications/Firefox.app/Contents/MacOS/firefox)}
-  [ -z "$firefox" ] || return 0
-  ! is_ubuntu || no_snap "Mozilla's package of Firefox" https://support.mozilla.org/kb/install-firefox-linux
-  package_or_advice "Headless Firefox, for the browser tests," "about 1 minute" "brew install --cask firefox" firefox-esr
-}
-
-is_ubuntu() {
-  grep -qs '^ID=ubuntu$' /etc/os-release
-}
-
-# no_snap WHAT HOW...: what to install where the system's own browsers are snaps.
-no_snap() {
-  local what=$1
-  shift
-  give_up "Ubuntu's own browsers are snaps, which cannot open the tests' files in /tmp. Install $what, and try again:" "$@"
-}
-
-# The path of the first of these programs that is there and is no snap, or nothing.
-first_program() {
-  local program
-  for program in "$@"; do
-    if has "$program" && ! is_snap "$(command -v "$program")"; then
-      command -v "$program"
-      return
-    fi
-  done
-}
-
-# A snap, or the script that starts one.
-is_snap() {
-  case $1 in
-    /snap/*) return 0 ;;
-    *) grep -q /snap/bin/ <(head -c 1000 "$1") ;;
-  esac
-}
-
 # ---- By command -----------------------------------------------------------------------------------------------
 
 # What trunk calls to show the page to who works on it.
 need_serve() {
-  need_wasm_bindgen
   need_trunk
+  need_wasm_bindgen
 }
 
 need_build() {

@@ -54,7 +54,7 @@ join_sheets
 cp -r www/questions www/lessons www/challenges www/traces www/single_file "$site/"
 rm "$site/single_file/page.html"
 if [ "$TRUNK_PROFILE" = release ]; then
-  [ -d node_modules/esbuild ] || {
+  [ -d node_modules/binaryen ] || {
     echo "The site is finished by packages of npm. Install them and try again: ./dev setup" >&2
     exit 1
   }

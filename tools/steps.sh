@@ -97,11 +97,6 @@ count() {
   echo "$passed $failed"
 }
 
-# A log without its colours.
-plain() {
-  sed $'s/\033\\[[0-9;]*m//g' "$1"
-}
-
 # The end of a round, whatever ended it: what failed, what was not run, and the one line that counts.
 sum_up() {
   local status=$?

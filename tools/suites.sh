@@ -6,8 +6,10 @@
 
 # When one of these has failed, the suites are not worth their wait.
 STATIC_STEPS=(format lint clippy docs clippy-wasm docs-wasm)
-SUITES=(native digest chromium firefox hook bare build size page api examples packed released services semver in-firefox install)
-QUICK_STEPS=(format lint clippy clippy-wasm native chromium hook build digest size page released)
+SUITES=(native digest chromium app firefox hook setup bare build size page api examples packed released services semver in-firefox install)
+# The two halves of the quick round: `./dev test` and `./dev test --rest`.
+FIRST_STEPS=(native chromium app)
+REST_STEPS=(format lint clippy clippy-wasm hook setup build digest size page released)
 
 # Whether `clippy`, `native`, `digest`, `size` and `page` run in their short form.
 QUICK=no
@@ -20,7 +22,7 @@ PACKAGES=(--workspace)
 kind_of() {
   case $1 in
     native | chromium | firefox) echo libtest ;;
-    digest | page | api | examples | packed | released | services | in-firefox) echo node ;;
+    digest | app | setup | page | api | examples | packed | released | services | in-firefox) echo node ;;
     *) echo one ;;
   esac
 }
@@ -30,6 +32,7 @@ kind_of() {
 # The lab's adapter for raft-rs is a workspace of its own. The step `examples` builds and tests it, through docs/guides/testing-a-library.md.
 ADAPTER=examples/raft_rs/Cargo.toml
 
+set_up_format() { need_checkers; }
 run_format() { cargo fmt --all --check -- --color never && cargo fmt --manifest-path "$ADAPTER" --check -- --color never; }
 
 set_up_lint() { need_node_modules && need_shellcheck; }
@@ -40,6 +43,7 @@ run_lint() {
     tsc --build tools/types --force
 }
 
+set_up_clippy() { need_checkers; }
 # What a service of one's own takes stands without the rest, and so does the simulated cluster.
 run_clippy() {
   cargo clippy --locked "${PACKAGES[@]}" --all-targets --features learn_pages,json,tracing -- -D warnings || return
@@ -49,9 +53,9 @@ run_clippy() {
     cargo clippy --locked --manifest-path "$ADAPTER" --target-dir "$(target_folder)/doc-examples" --all-targets -- -D warnings
 }
 
-set_up_clippy_wasm() { need_wasm; }
+set_up_clippy_wasm() { need_checkers && need_wasm; }
 run_clippy_wasm() {
-  for_wasm cargo clippy --locked --package raftglass --target "$WASM" --features page,api,npm_cli --all-targets -- -D warnings
+  for_wasm cargo clippy "${DEV_BUILD[@]}" --features api,npm_cli --all-targets -- -D warnings
 }
 
 # Also of what a service of one's own takes: the links there must not lead to what it leaves out.
@@ -106,29 +110,49 @@ libtest() {
 # The same runs natively and on wasm32, compared event by event. The optimized test profile is fast enough.
 set_up_digest() { need_wasm && need_node; }
 run_digest() {
-  local digests module seeds=100 features=(--no-default-features --features sim)
-  # The quick round reuses the library that the step `chromium` compiles.
-  [ "$QUICK" = no ] || seeds=10 features=(--features 'page,api')
+  local digests module seeds=100 profile=test folder=debug features=(--no-default-features --features sim)
+  # The quick round reuses the library that the step `build` compiles.
+  [ "$QUICK" = no ] || seeds=10 profile=wasm-serve folder=wasm-serve features=(--features 'page,api')
   digests=$(log_folder)/digests
-  module=$(wasm_target_folder)/wasm32-unknown-unknown/debug/examples/digest.wasm
+  module=$(wasm_target_folder)/$WASM/$folder/examples/digest.wasm
   cargo build --locked --workspace --profile test --example digest && "$(target_folder)/debug/examples/digest" "$digests" "$seeds" 60 &&
-    for_wasm cargo build --locked --package raftglass --profile test --target "$WASM" "${features[@]}" --example digest &&
+    for_wasm cargo build --locked --package raftglass --profile "$profile" --target "$WASM" "${features[@]}" --example digest &&
     RAFTGLASS_DIGEST_SEEDS=$seeds RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
       node --test --test-reporter=spec tests/digest/*.test.mjs
 }
 
-# in_browser DRIVER_VARIABLE=PATH: the tests that need a real browser, tests/web.rs. The runner's own time limits
+# in_browser VARIABLE=VALUE...: the tests that need a real browser, tests/web.rs. The runner's own time limits
 # are far too short for a loaded machine.
 in_browser() {
-  for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$1" WASM_BINDGEN_TEST_TIMEOUT=600 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
-    cargo test --locked --package raftglass --no-fail-fast --target "$WASM" --features page,api --test web
+  for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$@" WASM_BINDGEN_TEST_TIMEOUT=600 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
+    cargo test "${DEV_BUILD[@]}" --no-fail-fast --test web
 }
 
-set_up_chromium() { need_wasm && need_wasm_bindgen && need_chromium; }
-run_chromium() { in_browser "CHROMEDRIVER=$CHROMEDRIVER"; }
+set_up_chromium() { need_wasm && need_wasm_bindgen && need_node && need_chromium; }
+run_chromium() {
+  local capabilities
+  capabilities=$(log_folder)/webdriver.json
+  # Without `binary`, the driver starts the first browser that it finds, which may have another version.
+  node -p 'const all = require("./webdriver.json"); all["goog:chromeOptions"].binary = process.argv[1]; JSON.stringify(all)' \
+    "$(command -v "$CHROMIUM")" >"$capabilities" &&
+    in_browser "CHROMEDRIVER=$CHROMEDRIVER" "WASM_BINDGEN_TEST_WEBDRIVER_JSON=$capabilities"
+}
+
+# The main paths of the web app, on the build of `./dev serve`. The site has its own folder, because that command may be running.
+set_up_app() { need_wasm && need_node_modules && need_serve && need_chromium; }
+run_app() {
+  local site
+  site=$(target_folder)/dev-site
+  fetch_crates && for_wasm "${TRUNK[@]}" build --log warn --dist "$site" &&
+    RAFTGLASS_DIST=$site node --test --test-concurrency=2 --test-reporter=spec tests/page/{first_minute,figure,reload,stage}.test.mjs
+}
 
 set_up_firefox() { need_wasm && need_wasm_bindgen && need_firefox && need_geckodriver; }
 run_firefox() { in_browser "GECKODRIVER=$GECKODRIVER"; }
+
+# How ./dev chooses and installs tools and browsers, with stand-ins for the downloads.
+set_up_setup() { need_node_modules; }
+run_setup() { node --test --test-reporter=spec tests/setup/*.test.mjs; }
 
 # The page from a clone, with nothing of cargo's but its configuration and the tools that are there.
 set_up_bare() { need_wasm && need_serve && need_node; }
@@ -144,10 +168,10 @@ run_build() {
   fi
 }
 
-# The JavaScript API for the quick round, from the library that the step `chromium` compiles too.
+# The JavaScript API for the quick round, from the crates of `./dev serve`.
 build_test_api() {
-  for_wasm cargo build --quiet --locked --package raftglass --profile test --target "$WASM" --features page,api --example test_api &&
-    node tools/api.mjs --test "$(wasm_target_folder)/$WASM/debug/examples/test_api.wasm" "$RAFTGLASS_API"
+  for_wasm cargo build --quiet "${DEV_BUILD[@]}" --features api --example test_api &&
+    node tools/api.mjs --test "$(wasm_target_folder)/$WASM/wasm-serve/examples/test_api.wasm" "$RAFTGLASS_API"
 }
 
 set_up_size() { need_node_modules; }
@@ -223,11 +247,11 @@ check() {
 
 test_all() {
   local keep_going=no length=''
-  local chosen=() argument
+  local chosen=() steps argument
   for argument in "$@"; do
     case $argument in
       --keep-going) keep_going=yes ;;
-      --all | --quick) length=$argument ;;
+      --all | --quick | --rest) length=$argument ;;
       *)
         case " ${STATIC_STEPS[*]} ${SUITES[*]} " in
           *" $argument "*) chosen+=("$argument") ;;
@@ -237,17 +261,21 @@ test_all() {
     esac
   done
   # Without an option, a whole round is quick and a named step is complete.
-  [ -n "$length" ] || [ ${#chosen[@]} -gt 0 ] || length=--quick
-  [ "$length" != --quick ] || QUICK=yes
+  case $length:${#chosen[@]} in
+    :0 | --quick:* | --rest:0) QUICK=yes ;;
+    --rest:*) give_up "--rest takes no steps. To run steps in their short form, use --quick." ;;
+  esac
   case " ${chosen[*]-} " in
     '  ')
-      if [ "$QUICK" = no ]; then
-        chosen=("${STATIC_STEPS[@]}" "${SUITES[@]}")
-      else
-        for argument in "${QUICK_STEPS[@]}"; do
-          if [ "$argument" != hook ] || has go; then chosen+=("$argument"); else say "hook: not run, because Go is not installed."; fi
-        done
-      fi
+      case $length in
+        '') steps=("${FIRST_STEPS[@]}") ;;
+        --rest) steps=("${REST_STEPS[@]}") ;;
+        --quick) steps=("${FIRST_STEPS[@]}" "${REST_STEPS[@]}") ;;
+        --all) steps=("${STATIC_STEPS[@]}" "${SUITES[@]}") ;;
+      esac
+      for argument in "${steps[@]}"; do
+        if [ "$QUICK:$argument" != yes:hook ] || has go; then chosen+=("$argument"); else say "hook: not run, because Go is not installed."; fi
+      done
       ;;
     *' build '*) ;;
     # What is tested is the page as it is now, not one built before.
@@ -274,14 +302,17 @@ round() {
   local keep_going=$1 name place=0
   shift
   [ ! -t 1 ] || export CARGO_TERM_COLOR=${CARGO_TERM_COLOR:-always}
-  prepare need_checkers
+  prepare need_rust
   for name in "$@"; do
     place=$((place + 1))
     if is_pointless "$name" "$keep_going"; then
       SKIPPED_STEPS+=("$name")
     else
       # Optimizing the page's program takes one core for minutes.
-      case "$name ${*:place+1} " in native*' build '*) begin build ;; esac
+      case "$name ${*:place+1} " in
+        *' native '*) ;;
+        native*' build '* | clippy*' build '*) [ ${#BEGUN[@]} -gt 0 ] || begin build ;;
+      esac
       step "$name" "step $place of $#" || true
     fi
   done

@@ -47,7 +47,7 @@ jobs:
           key: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
           restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-
       - if: env.ROUND == 'quick'
-        run: ./dev test
+        run: .ci/run
       - if: env.ROUND == 'long'
         run: ./dev test --all
       # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.

@@ -1,4 +1,4 @@
 //! Links the library into a WebAssembly module, so that the quick round can test the JavaScript API without
-//! compiling the library again.
+//! an optimized build.
 
 use raftglass as _;

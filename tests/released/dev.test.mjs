@@ -14,7 +14,7 @@ import { fileURLToPath } from "node:url";
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 const LINES = [
-  "build", "build page", "build api", "check", "test", "test --keep-going", "test --all", "test --quick page", "test hook",
+  "build", "build page", "build api", "check", "test", "test --keep-going", "test --all", "test --quick", "test --rest", "test --quick page", "test hook",
   "test format clippy docs clippy-wasm docs-wasm native digest chromium firefox build size page api in-firefox",
   "bench", "bench page", "bench page --help", "bench core", "bench core 3", "bench sim", "bench sim 3", "bench history", "bench doc",
   "mutants", "mutants 0/4", "mutants --fresh", "fuzz", "fuzz server::a_server_keeps_what_it_has_promised 5", "setup",

@@ -1,0 +1,75 @@
+// The order in which ./dev looks for a tool. Each stand-in for trunk prints where it came from.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { Machine } from "./machine.mjs";
+
+/** Returns a script that installs trunk in the folder that follows `option`. */
+const installer = (option, version) => `
+  until [ "$1" = ${option} ]; do shift; done
+  mkdir -p "$2/bin" && printf '#!/bin/sh\\necho trunk ${version}' >"$2/bin/trunk" && chmod +x "$2/bin/trunk"`;
+
+function machineWith(t, client) {
+  const machine = new Machine(t);
+  machine.recorded("cargo", `echo 'warning: unused' >&2\n${installer("--root", "1.2.3 compiled")}`);
+  if (client) machine.recorded(client, installer("--prefix", "1.2.3 conda"));
+  return machine;
+}
+
+function install(machine, releases = pathToFileURL(machine.home).href) {
+  return machine.run("cached_tool trunk 1.2.3 trunk '4 minutes' --locked; trunk --version", { RAFTGLASS_RELEASES: releases });
+}
+
+test("an installed tool comes first if its version is right, and then the release", async (t) => {
+  const machine = machineWith(t, "micromamba");
+  machine.program("trunk", "echo trunk 1.2.3 released", "packed");
+  await machine.run(`
+    archive=$(RELEASES=$HOME archive_of trunk 1.2.3)
+    mkdir -p "\${archive%/*}" && tar -czf "$archive" -C ~/packed . && sha256 "$archive" >"$archive.sha256"`);
+  machine.program("trunk", "echo trunk 1.2.3 installed");
+  assert.equal((await install(machine)).output, "trunk 1.2.3 installed\n");
+  machine.program("trunk", "echo trunk 1.0.0 installed");
+  assert.equal((await install(machine)).last, "trunk 1.2.3 released");
+  assert.deepEqual(machine.calls, []);
+});
+
+for (const client of ["micromamba", "mamba", "conda"]) {
+  test(`without the release, ${client} installs conda-forge's build, once`, async (t) => {
+    const machine = machineWith(t, client);
+    assert.equal((await install(machine)).last, "trunk 1.2.3 conda");
+    assert.equal((await install(machine)).output, "trunk 1.2.3 conda\n");
+    assert.match(machine.calls.join("\n"), /^\w+ create .* --override-channels --channel conda-forge trunk==1\.2\.3$/);
+  });
+}
+
+test("a tool is compiled quietly if conda-forge is unavailable, lacks it, or has a wrong build", async (t) => {
+  for (const conda of [null, "echo 'warning: not found' >&2; exit 1", installer("--prefix", "1.2.2 conda")]) {
+    const machine = machineWith(t);
+    if (conda) machine.program("conda", conda);
+    const { last, output } = await install(machine);
+    assert.equal(last, "trunk 1.2.3 compiled");
+    assert.doesNotMatch(output, /warning/);
+  }
+});
+
+test("an empty RAFTGLASS_RELEASES compiles the tool", async (t) => {
+  assert.equal((await install(machineWith(t, "conda"), "")).last, "trunk 1.2.3 compiled");
+});
+
+test("a failed compilation shows the error without the list of crates, and can be repeated", async (t) => {
+  const machine = machineWith(t);
+  machine.program("cargo", "printf '   Compiling serde\\n    Building [=> ] 1/9: serde\\rerror: no space left\\n' >&2; exit 101");
+  const { status, output } = await install(machine);
+  assert.equal(status, 1);
+  assert.match(output, /^error: no space left$/m);
+  assert.doesNotMatch(output, /serde/);
+  machine.program("cargo", installer("--root", "1.2.3 compiled"));
+  assert.equal((await install(machine)).last, "trunk 1.2.3 compiled");
+});
+
+test("progress is the last state of cargo's bar", async (t) => {
+  const log = "    Building [> ] 1/9: a\\r   Compiling b\\n    Building [=> ] 4/9: b\\r";
+  const { last } = await new Machine(t).run(`printf '${log}' >~/log; compiled_units ~/log`);
+  assert.equal(last, ", 4 of 9 compiled");
+});
