@@ -24,7 +24,7 @@ async function built(kind, name) {
 }
 
 async function run([kind, name], args, input, cwd = ROOT) {
-  const child = spawn(await built(kind, name), args, { cwd, stdio: ["pipe", "pipe", "pipe"] });
+  const child = spawn(await built(kind, name), args, { cwd, env: { ...process.env, LC_ALL: "C" }, stdio: ["pipe", "pipe", "pipe"] });
   const printed = { stdout: [], stderr: [] };
   for (const stream of ["stdout", "stderr"]) child[stream].on("data", (chunk) => printed[stream].push(chunk));
   child.stdin.on("error", () => {});

@@ -11,7 +11,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 /// Environment variable that makes a child process a server. It holds the server's number, its directory and
-/// all addresses.
+/// all addresses, one per line.
 const SERVER_ENV_VAR: &str = "RAFTGLASS_TEST_SERVER";
 
 /// Text that precedes the address which a child process prints.
@@ -42,10 +42,10 @@ impl StateMachine for Tickets {
 #[ignore = "runs as a child process of the other test in this file"]
 fn server() {
     let Ok(config) = std::env::var(SERVER_ENV_VAR) else { return };
-    let mut words = config.split(' ');
-    let me = id(words.next().expect("a number").parse().expect("a number"));
-    let data = words.next().expect("a directory").to_owned();
-    let servers = (1..).map(id).zip(words.map(String::from));
+    let mut lines = config.lines();
+    let me = id(lines.next().expect("a number").parse().expect("a number"));
+    let data = lines.next().expect("a directory").to_owned();
+    let servers = (1..).map(id).zip(lines.map(String::from));
     let mut settings = Settings::new(me, "127.0.0.1:0", servers, data);
     settings.election_timeout = Duration::from_millis(150)..=Duration::from_millis(300);
     settings.heartbeat = Duration::from_millis(30);
@@ -65,7 +65,7 @@ struct Servers {
 impl Servers {
     fn start(&mut self, number: usize) -> Child {
         let directory = Path::new(&self.data).join(format!("S{number}"));
-        let config = format!("{number} {} {}", directory.display(), self.addresses.join(" "));
+        let config = format!("{number}\n{}\n{}", directory.display(), self.addresses.join("\n"));
         let mut command = Command::new(std::env::current_exe().expect("a program"));
         command
             .args(["--exact", "node::tcp::server", "--ignored", "--nocapture"])
