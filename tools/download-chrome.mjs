@@ -6,8 +6,9 @@ import { install } from "@puppeteer/browsers";
 
 const [part, buildId, cacheDir] = process.argv.slice(2);
 const browser = /** @type {import("@puppeteer/browsers").Browser} */ (part);
+const baseUrl = process.env.RAFTGLASS_CHROME_MIRROR || undefined;
 try {
-  const { executablePath } = await install({ browser, buildId, cacheDir, baseUrl: process.env.RAFTGLASS_CHROME_MIRROR || undefined });
+  const { executablePath } = await install({ browser, buildId, cacheDir, baseUrl, downloadProgressCallback: "default" });
   console.log(executablePath);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
