@@ -12,7 +12,7 @@ fn main() {
         println!("cargo::error=The lessons and challenges of the folder www cannot be read: {error}");
     }
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
-        // `tools/split.mjs` uses the linker's relocations to find dependencies between functions.
+        // `tools/site/split.mjs` uses the linker's relocations to find dependencies between functions.
         println!("cargo::rustc-link-arg-bin=raftglass=--emit-relocs");
     }
     if env::var_os("CARGO_FEATURE_SERVE").is_some() {

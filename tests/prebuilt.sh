@@ -6,7 +6,7 @@ at=$(mktemp -d)
 trap 'rm -rf "$at"' EXIT
 export RAFTGLASS_RELEASES=file://$at
 # shellcheck source=/dev/null
-for part in say prebuilt cache; do . "tools/$part.sh"; done
+for part in say prebuilt cache; do . "tools/dev/$part.sh"; done
 
 # release CRATE VERSION SUM_ENDING TEXT FOLDER: an archive whose program, in that folder, says so.
 release() {

@@ -1,5 +1,5 @@
 // Keeps the page for when there is no network. The build puts FILES, the names of what it has made, COURSE, those of the
-// lessons, challenges and starter programs, and VERSION, a hash of all of it, before this (tools/offline.mjs).
+// lessons, challenges and starter programs, and VERSION, a hash of all of it, before this (tools/site/offline.mjs).
 //
 // With a network everything comes from the host, as without this: nobody sees an old page. What has a hash in its name
 // can never be another file and is taken from here: also when the host has a newer version by now and this one is still open.

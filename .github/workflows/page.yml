@@ -33,7 +33,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
-          key: tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}
       # Says where the site will be.
       - id: pages
         uses: actions/configure-pages@v6

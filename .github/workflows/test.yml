@@ -44,8 +44,8 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftglass
-          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
-          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/setup.sh', 'Cargo.lock') }}-
+          key: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
+          restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-
       - if: env.ROUND == 'quick'
         run: .ci/run
       - if: env.ROUND == 'long'

@@ -97,7 +97,7 @@ test("a bundler finds the program", async () => {
 async function repository(t, dev) {
   const folder = await fs.mkdtemp(join(tmpdir(), "raftglass-repository-"));
   t.after(() => fs.rm(folder, { recursive: true }));
-  for (const file of ["package.json", "tools/prepare.mjs", ".gitignore"]) await fs.cp(file, join(folder, file));
+  for (const file of ["package.json", "tools/release/prepare.mjs", ".gitignore"]) await fs.cp(file, join(folder, file));
   await fs.writeFile(join(folder, "dev"), `#!/bin/sh\n${dev}\n`, { mode: 0o755 });
   const git = (...words) => run("git", ["-c", "user.name=Test", "-c", "user.email=test@localhost", ...words], { cwd: folder });
   await git("init", "--quiet");

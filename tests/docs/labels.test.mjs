@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { texts } from "../../tools/texts.mjs";
+import { texts } from "../../tools/docs/texts.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 const PAGES = ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", ...readdirSync(new URL("docs", ROOT), { recursive: true }).map((file) => `docs/${file}`)]

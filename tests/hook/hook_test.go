@@ -1,4 +1,4 @@
-// Tests of the Go hook. tools/hook.sh runs them in one package with hook/*.go. The types below are the part of a lab that the hook uses.
+// Tests of the Go hook. tools/dev/hook.sh runs them in one package with hook/*.go. The types below are the part of a lab that the hook uses.
 
 package labrpc
 

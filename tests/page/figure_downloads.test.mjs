@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startHost } from "../../tools/bench-compare-host.mjs";
+import { startHost } from "../../tools/bench/bench-compare-host.mjs";
 import { openAt } from "./harness/host.mjs";
 import { DIST } from "./harness/server.mjs";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/dev/chromium.mjs";
 import { settled } from "./harness/activity.mjs";
 import { faultsOf } from "./harness/boxes.mjs";
 import { openCluster, pastOpen } from "./harness/open.mjs";

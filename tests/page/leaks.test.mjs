@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { heap, prepareToMeasure } from "../../tools/measure.mjs";
+import { heap, prepareToMeasure } from "../../tools/bench/measure.mjs";
 import { openCluster } from "./harness/open.mjs";
 
 const RUNS = 200;

@@ -1,4 +1,4 @@
-// The pages about lessons, challenges, rules and short answers: plain HTML, which tools/learn-pages.mjs makes.
+// The pages about lessons, challenges, rules and short answers: plain HTML, which tools/site/learn-pages.mjs makes.
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -122,7 +122,7 @@ test("with the site's address they name it and their preview to chats, and there
   await mkdir(site);
   await copyFile(join(DIST, "index.html"), join(site, "index.html"));
   // The texts are newer than the program, which is not asked for them.
-  const make = (address) => promisify(execFile)("node", ["tools/learn-pages.mjs", process.execPath, kept, site], { env: { ...process.env, RAFTGLASS_SITE_URL: address } });
+  const make = (address) => promisify(execFile)("node", ["tools/site/learn-pages.mjs", process.execPath, kept, site], { env: { ...process.env, RAFTGLASS_SITE_URL: address } });
 
   await make("https://raft.example.org/glass");
   const html = await readFile(join(site, "learn/lessons/a.html"), "utf8");

@@ -8,7 +8,7 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/dev/chromium.mjs";
 import { observeActivity, settled } from "./harness/activity.mjs";
 import { boxes, moved } from "./harness/boxes.mjs";
 import { Cluster } from "./harness/cluster.mjs";

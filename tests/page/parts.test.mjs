@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { firstVisit } from "../../tools/size.mjs";
+import { firstVisit } from "../../tools/site/size.mjs";
 import { rendered, settled } from "./harness/activity.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";

@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { FILM } from "../../tools/film.mjs";
-import { MOVING, PICTURES, draw, takeAll, written } from "../../tools/pictures.mjs";
+import { FILM } from "../../tools/docs/film.mjs";
+import { MOVING, PICTURES, draw, takeAll, written } from "../../tools/docs/pictures.mjs";
 
 const ROOT = new URL("../../", import.meta.url);
 

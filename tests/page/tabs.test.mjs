@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/dev/chromium.mjs";
 import { Cluster } from "./harness/cluster.mjs";
 import { browserFrames } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { LANGUAGES, texts } from "../../tools/texts.mjs";
+import { LANGUAGES, texts } from "../../tools/docs/texts.mjs";
 
 test("every sentence is in the table, in each language", () => {
   const rows = texts();

@@ -43,7 +43,7 @@ export class Machine {
 
   /** Runs shell commands with the functions of ./dev. `last` is the last line of standard output. */
   run(commands, variables = {}) {
-    const script = `set -euo pipefail; for part in ${SOURCES}; do . tools/$part.sh; done\n${commands}`;
+    const script = `set -euo pipefail; for part in ${SOURCES}; do . tools/dev/$part.sh; done\n${commands}`;
     const env = { HOME: this.home, PATH: this.path("bin"), ...variables };
     return new Promise((resolve) => {
       execFile("bash", ["--norc", "-c", script], { cwd: ROOT, env }, (error, stdout, stderr) => {

@@ -1,4 +1,4 @@
-// The parts that tools/film.mjs uses of two packages that have no types.
+// The parts that tools/docs/film.mjs uses of two packages that have no types.
 
 declare module "gifenc" {
   type Palette = number[][];

@@ -69,7 +69,7 @@ process.stdout.on("error", ({ code, message }) => {
 });
 
 /**
- * The name and the bytes of each file of the page; nothing else can be asked for. tools/api.mjs describes the archive.
+ * The name and the bytes of each file of the page; nothing else can be asked for. tools/site/api.mjs describes the archive.
  * @returns {Map<string, Buffer>}
  */
 function site() {

@@ -13,7 +13,7 @@
  */
 
 /**
- * The list that tools/single-file.mjs writes.
+ * The list that tools/site/single-file.mjs writes.
  * @typedef {object} Manifest
  * @property {string} page page.html, with the names of this build's files
  * @property {string[]} notices the licences, which stay readable

@@ -11,7 +11,7 @@
 //! | one per language | the catalogue of a language other than English | when the language is chosen |
 //!
 //! Code that is reachable only through a `fetched_with!` function belongs to that function's chunk;
-//! `tools/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](crate::page::common::widgets::loading::Loading)
+//! `tools/site/split.mjs` splits the program there. Until a chunk is loaded, [`Loading`](crate::page::common::widgets::loading::Loading)
 //! shows a placeholder.
 
 use super::dialogs::{self, DialogProps};
@@ -132,7 +132,7 @@ pub fn loaded() -> Loaded {
     LOADED.get()
 }
 
-/// Loads the tools up to `level`, and their style sheets, which `tools/site.sh` joins.
+/// Loads the tools up to `level`, and their style sheets, which `tools/site/site.sh` joins.
 /// Returns `false` if the code cannot be fetched.
 pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     if loaded().level >= level {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after } from "node:test";
-import { launchHeadlessShell } from "../../../tools/chromium.mjs";
+import { launchHeadlessShell } from "../../../tools/dev/chromium.mjs";
 import { Cluster } from "./cluster.mjs";
 import { takePage } from "./pages.mjs";
 import { restOften } from "./rests.mjs";

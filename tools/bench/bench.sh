@@ -1,0 +1,170 @@
+# What things cost: the built page, the core beside other libraries, the simulator, long scripts. Each prints Markdown, but
+# the page.
+# shellcheck shell=bash
+
+bench() {
+  local part=${1:-all}
+  case $part in
+    all) bench_page && bench_core && bench_service && bench_sim && bench_history && bench_scripts && bench_lab ;;
+    page) bench_page "${@:2}" ;;
+    core | service | sim | history | scripts | lab | doc)
+      shift
+      case " $* " in
+        *' --help '*) help ;;
+        *) "bench_$part" "$@" ;;
+      esac
+      ;;
+    -*) bench_page "$@" ;;
+    *) give_up "./dev bench measures \`page\`, \`core\`, \`service\`, \`sim\`, \`history\`, \`scripts\` or \`lab\`, or writes \`doc\`, not \`$part\`." ;;
+  esac
+}
+
+bench_page() {
+  need_node_modules
+  case " $* " in
+    *' --help '*) ;;
+    *' --url '*) need_chromium ;;
+    *)
+      need_chromium
+      build_page
+      say "Measuring the web app: about 3 minutes."
+      ;;
+  esac
+  node tools/bench/bench.mjs "$@"
+}
+
+# bench_core [ROUNDS]
+bench_core() {
+  build_peers
+  say "Measuring the core beside other libraries: about a minute."
+  "$(peers_folder)/release/examples/peers" "$@"
+}
+
+build_peers() {
+  need_rust
+  say "Building the core and other libraries: about a minute the first time, half of that after a change."
+  cargo build --quiet --release --locked --example peers --manifest-path benches/peers/Cargo.toml --target-dir "$(peers_folder)" ||
+    give_up "benches/peers could not be built; cargo's message is above."
+}
+
+peers_folder() {
+  echo "$(target_folder)/peers"
+}
+
+# bench_service [ROUNDS]
+bench_service() {
+  build_service
+  say "Measuring the example service: a minute and a half."
+  measure_service "$@"
+}
+
+build_service() {
+  need_rust && need_node
+  say "Building the example service: about a minute the first time."
+  cargo build --quiet --release --locked --example kv_server ||
+    give_up "The example service could not be built; cargo's message is above."
+}
+
+measure_service() {
+  node tools/bench/bench-service.mjs "$(target_folder)/release/examples/kv_server" "$(target_folder)/bench-service" "$@"
+}
+
+# bench_sim [ROUNDS]
+bench_sim() {
+  build_simulator
+  say "Measuring the simulator: about half a minute."
+  measure_simulator "$@"
+}
+
+build_simulator() {
+  need_wasm && need_node
+  say "Building the simulator natively and for wasm32: about 2 minutes the first time."
+  cargo build --quiet --release --locked --example simulator_speed &&
+    for_wasm cargo build --quiet --release --locked --target "$WASM" --example simulator_speed &&
+    for_wasm cargo build --quiet --profile wasm-release --locked --target "$WASM" --example simulator_speed ||
+    give_up "The simulator could not be built; cargo's message is above."
+}
+
+measure_simulator() {
+  local wasm
+  wasm=$(wasm_target_folder)/$WASM
+  node tools/bench/bench-sim.mjs "$(target_folder)/release/examples/simulator_speed" \
+    "$wasm/release/examples/simulator_speed.wasm" "$wasm/wasm-release/examples/simulator_speed.wasm" "$@"
+}
+
+# bench_history
+bench_history() {
+  takes_nothing "$@"
+  build_history && need_node_modules && need_chromium
+  say "Measuring the past of a run: about half a minute."
+  measure_history
+}
+
+build_history() {
+  need_wasm && need_node
+  say "Building a run with its past natively and for wasm32: about 2 minutes the first time."
+  cargo build --quiet --release --locked --example history_cost &&
+    for_wasm cargo build --quiet --profile wasm-release --locked --target "$WASM" --example history_cost ||
+    give_up "The run could not be built; cargo's message is above."
+}
+
+measure_history() {
+  node tools/bench/bench-history.mjs "$(target_folder)/release/examples/history_cost" \
+    "$(wasm_target_folder)/$WASM/wasm-release/examples/history_cost.wasm"
+}
+
+# bench_scripts [LINES...]
+bench_scripts() {
+  need_node
+  build_api
+  say "Measuring long scripts: about a minute."
+  measure_scripts "$@"
+}
+
+measure_scripts() {
+  node tools/bench/bench-scripts.mjs dist/api "$@"
+}
+
+# bench_lab [ROUNDS]
+bench_lab() {
+  build_command
+  say "Measuring the lab's tests: several minutes."
+  measure_lab "$@"
+}
+
+build_command() {
+  need_rust && need_node
+  has python3 || give_up "Python is missing: the lab's tests are measured with a Raft in Python, too."
+  say "Building the CLI: about 2 minutes the first time."
+  cargo build --quiet --release --locked --bin raftglass || give_up "The CLI could not be built; cargo's message is above."
+}
+
+measure_lab() {
+  node tools/bench/bench-lab.mjs "$(target_folder)/release/raftglass" "$@"
+}
+
+# speed_heading PART TITLE
+speed_heading() {
+  node tools/docs/speed-doc.mjs "$(rustc --version)" "$@"
+}
+
+# Writes docs/reference/speed.md from the output of core, service, sim, history, scripts and lab. The last section needs a build of
+# another version, so it is copied.
+bench_doc() {
+  local new
+  new=$(target_folder)/speed.md
+  build_peers && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
+  say "Measuring core, service, simulator, history, long scripts and lab: about 15 minutes."
+  {
+    node tools/docs/speed-doc.mjs &&
+      speed_heading core 'The core beside other libraries' && "$(peers_folder)/release/examples/peers" &&
+      speed_heading service 'The example service' && measure_service &&
+      speed_heading sim 'The simulator' && measure_simulator &&
+      speed_heading history 'The past of a run' && measure_history &&
+      speed_heading scripts 'Long scripts' && measure_scripts &&
+      speed_heading lab 'The Raft lab' && measure_lab &&
+      echo && sed -n '/^## The web app$/,$p' docs/reference/speed.md
+  } >"$new" || give_up "A benchmark failed; its message is above."
+  mv "$new" docs/reference/speed.md
+  say "Wrote docs/reference/speed.md."
+}

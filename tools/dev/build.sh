@@ -1,0 +1,114 @@
+# Building and serving the page.
+# shellcheck shell=bash
+
+# trunk asks cargo to stay offline as it does itself, so what Cargo.lock names is fetched before: for wasm32, and for this
+# machine, where procedural macros and build scripts run.
+fetch_crates() {
+  for_wasm cargo fetch --quiet --locked --target "$WASM" --target "$(host_machine)" || give_up "cargo could not fetch what Cargo.lock names."
+}
+
+# What goes before `trunk`: it fails on NO_COLOR=1, and has no helper of its own to download.
+TRUNK=(env -u NO_COLOR -u RUST_BACKTRACE TRUNK_OFFLINE=true TRUNK_SKIP_VERSION_CHECK=true trunk)
+
+# Options of cargo for the unoptimized wasm32 build. They match trunk's, so that `./dev serve` and the tests share all crates.
+DEV_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-serve --features page)
+
+# build_parts [PART]: all of the site, or only the page, or only the JavaScript API.
+build_parts() {
+  case ${1:-all} in
+    all) build_page && build_api ;;
+    page) build_page ;;
+    api) build_api ;;
+    *) give_up "./dev build makes the \`page\`, the \`api\` or both, not \`$1\`." ;;
+  esac
+}
+
+build_page() {
+  need_build
+  say "Building the web app: several minutes."
+  build_site --config profile.dev.debug=false || give_up "The page could not be built; the message is above."
+  say "The site is in dist/: put that folder on any static host."
+}
+
+build_api() {
+  need_wasm && need_node_modules && need_wasm_bindgen
+  say "Building the JavaScript API: a few minutes."
+  build_package || give_up "The JavaScript API could not be built; the message is above."
+  say "The JavaScript API is in dist/api/: an ES module for browsers, and an npm package."
+}
+
+# The package, made where it outlives the page's next build, and its copy beside the page. The site's still.wasm is built
+# here too, because it shares the package's compiled crates.
+build_package() {
+  local package programs binding still status=0
+  package=$(target_folder)/api/raftglass
+  programs=$(wasm_target_folder)/$WASM/wasm-release
+  local options=(--quiet --locked --package raftglass --profile wasm-release --target "$WASM")
+  fetch_crates && for_wasm cargo rustc "${options[@]}" --lib --crate-type cdylib --features api || return
+  # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
+  node tools/site/api.mjs "$programs/raftglass.wasm" "$package" &
+  binding=$!
+  for_wasm cargo build "${options[@]}" --bin npm_cli --bin still --features npm_cli || status=$?
+  wait "$binding" && [ "$status" -eq 0 ] || return
+  node tools/site/api.mjs --still "$programs/still.wasm" "$package/.." &
+  still=$!
+  node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" || status=$?
+  wait "$still" && [ "$status" -eq 0 ] &&
+    node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
+    mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/ &&
+    cp "$package/../still.wasm" dist/
+}
+
+# tools/site/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing
+# the page's program keeps one core busy. The arguments are cargo's options for that build.
+build_site() {
+  local status=0 texts site=${RAFTGLASS_DIST:-dist}
+  mkdir -p "$site" && fetch_crates
+  build_texts "$@" &
+  texts=$!
+  for_wasm "${TRUNK[@]}" build --release --features split --dist "$site" || status=$?
+  wait "$texts" && [ "$status" -eq 0 ] &&
+    node tools/site/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" "$site"
+}
+
+build_texts() {
+  cargo build --quiet --locked --features learn_pages --bin learn_pages "$@"
+}
+
+serve_page() {
+  local port=${1:-8080}
+  case $port in
+    '' | *[!0-9]*) give_up "./dev serve takes a port's number, not \`$port\`." ;;
+  esac
+  if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+    give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
+  fi
+  need_wasm
+  if has_current_node; then need_page_modules; else say "Write Raft and Save as a web page are left out, because they need Node 20 or later."; fi
+  need_serve
+  say "Building the web app: about 2 minutes the first time, seconds after a change."
+  fetch_crates
+  # trunk finds this build complete, so it prints only the compiler's messages about later changes.
+  quietly for_wasm cargo build "${DEV_BUILD[@]}" --bin raftglass ||
+    give_up "The page could not be built; the compiler's message is above."
+  choose_wasm_compiler
+  tell_address "$port" &
+  # In this process's place, so that who ends the one ends the other.
+  exec "${TRUNK[@]}" serve --log warn --address 127.0.0.1 --port "$port" --dist "$(target_folder)/served"
+}
+
+# Says where the page is as soon as it is there.
+tell_address() {
+  until answers "$1"; do
+    # Since `exec`, this is trunk.
+    kill -0 $$ 2>/dev/null || return
+    sleep 0.2
+  done
+  say "The page is at http://127.0.0.1:$1 - Ctrl-C ends it."
+}
+
+answers() {
+  local status=''
+  { exec 3<>"/dev/tcp/127.0.0.1/$1" && printf 'GET / HTTP/1.0\r\n\r\n' >&3 && read -r status <&3; } 2>/dev/null
+  [[ $status == *' 200 '* ]]
+}

@@ -1,0 +1,16 @@
+// Downloads a part of Chrome for Testing, and prints the path of its executable.
+//
+// Usage: node tools/dev/download-chrome.mjs chrome|chromedriver|chrome-headless-shell VERSION FOLDER
+
+import { install } from "@puppeteer/browsers";
+
+const [part, buildId, cacheDir] = process.argv.slice(2);
+const browser = /** @type {import("@puppeteer/browsers").Browser} */ (part);
+const baseUrl = process.env.RAFTGLASS_CHROME_MIRROR || undefined;
+try {
+  const { executablePath } = await install({ browser, buildId, cacheDir, baseUrl, downloadProgressCallback: "default" });
+  console.log(executablePath);
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = 1;
+}

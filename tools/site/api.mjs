@@ -1,0 +1,119 @@
+// Makes the JavaScript API's package: `node tools/site/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
+// it for wasm32 with the feature `api`. FOLDER is then an npm package with the page of dist/, if one is there, and an ES
+// module for browsers as it stands. `node tools/site/api.mjs --cli PROGRAM FOLDER` then adds the CLI's module, the program `npm_cli`.
+// `node tools/site/api.mjs --still PROGRAM FOLDER` optimizes the program `still`, which is built with it but belongs to the site.
+// `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
+
+import { execFile } from "node:child_process";
+import * as fs from "node:fs/promises";
+import { join, relative, sep } from "node:path";
+import { promisify } from "node:util";
+import { brotliCompressSync, constants } from "node:zlib";
+import { optimize } from "./wasm-opt.mjs";
+
+const run = promisify(execFile);
+
+/** The manifest at the top of the repository, as it is for the package by itself: its files stand in dist/api there. */
+async function manifest() {
+  const { files, scripts, ...manifest } = JSON.parse((await fs.readFile("package.json", "utf8")).replaceAll("dist/api/", ""));
+  return `${JSON.stringify(manifest, null, 2)}\n`;
+}
+
+async function made(file) {
+  return (await fs.stat(file).catch(() => null))?.mtimeMs ?? 0;
+}
+
+/** Returns whether `file` in `folder` is newer than the program that it was built from. */
+async function isCurrent(program, folder, file) {
+  return (await made(join(folder, file))) > (await made(program));
+}
+
+/** Writes the optimized module `name` and its JavaScript bindings, unless they are up to date. */
+async function bind(program, folder, name) {
+  if (await isCurrent(program, folder, `${name}_bg.wasm`)) return;
+  const bound = join(folder, `${name}_bg.wasm`);
+  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", name, "--out-dir", folder, program]);
+  await optimize(bound, bound);
+}
+
+/**
+ * Adds the CLI's module.
+ * @param {string} program
+ * @param {string} folder
+ */
+async function addCli(program, folder) {
+  if (await isCurrent(program, folder, "npm_cli_bg.wasm.br")) return;
+  await bind(program, folder, "npm_cli");
+  await compress(join(folder, "npm_cli_bg.wasm"));
+}
+
+/**
+ * Replaces a file that only the CLI reads with `FILE.br`. Brotli compresses better than the tarball's gzip.
+ * @param {string} file
+ */
+async function compress(file) {
+  await fs.writeFile(`${file}.br`, brotliCompressSync(await fs.readFile(file)));
+  await fs.rm(file);
+}
+
+/**
+ * Writes the optimized module that draws figures for printing, unless it is up to date.
+ * @param {string} program
+ * @param {string} folder
+ */
+async function optimizeStill(program, folder) {
+  if (!(await isCurrent(program, folder, "still.wasm"))) await optimize(program, join(folder, "still.wasm"));
+}
+
+/**
+ * Writes the files of the built page to `archive`, without this package, the example hosts, and what only a hosted site
+ * needs. They form one Brotli stream, because the page's modules repeat much of each other: first a line of JSON with
+ * each file's name and length, then their bytes.
+ * @param {string} site
+ * @param {string} archive
+ */
+async function packPage(site, archive) {
+  await fs.rm(archive, { force: true });
+  if (!(await made(join(site, "index.html")))) return;
+  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm", "raftglass.html"];
+  const names = (await fs.readdir(site, { recursive: true, withFileTypes: true }))
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(site, join(entry.parentPath ?? entry.path, entry.name)).replaceAll(sep, "/"))
+    .filter((name) => !beside.includes(name.split("/")[0]))
+    .sort();
+  // The copy has no learn/ to link to.
+  const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
+  const contents = await Promise.all(names.map(async (name) => {
+    const bytes = await fs.readFile(join(site, name));
+    return name === "index.html" ? Buffer.from(bytes.toString().replace(link, "")) : bytes;
+  }));
+  const index = Buffer.from(`${JSON.stringify(names.map((name, file) => [name, contents[file].length]))}\n`);
+  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  await fs.writeFile(archive, brotliCompressSync(Buffer.concat([index, ...contents]), { params }));
+}
+
+async function make(program, folder) {
+  if (!(await isCurrent(program, folder, "raftglass_bg.wasm"))) await fs.rm(folder, { recursive: true, force: true });
+  await bind(program, folder, "raftglass");
+  await packPage("dist", join(folder, "page.br"));
+  for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
+  for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
+  await fs.cp("hook", join(folder, "hook"), { recursive: true });
+  await fs.copyFile("docs/reference/javascript-api.md", join(folder, "README.md"));
+  await fs.writeFile(join(folder, "package.json"), await manifest());
+}
+
+/**
+ * Writes only the API, without optimizing it.
+ * @param {string} program
+ * @param {string} folder
+ */
+async function makeForTests(program, folder) {
+  await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", "raftglass", "--out-dir", folder, program]);
+  await fs.cp("www/api", folder, { recursive: true });
+  await fs.writeFile(join(folder, "package.json"), await manifest());
+}
+
+const [program, folder] = process.argv.slice(-2);
+const step = { "--cli": addCli, "--still": optimizeStill, "--test": makeForTests }[process.argv[2]] ?? make;
+await step(program, folder);

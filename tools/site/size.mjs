@@ -1,0 +1,75 @@
+// The size budget: what a first visit fetches before its first picture, as a host with brotli sends it.
+// `node tools/site/size.mjs dist` prints the list and fails when the sum is over the budget. That the list is what a
+// browser fetches is tested in tests/page/parts.test.mjs. With `--estimate`, the site was built without wasm-opt.
+
+import { readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { brotliCompressSync, constants } from "node:zlib";
+import { withoutCustomSections } from "./wasm-opt.mjs";
+
+/** What a first visit may fetch, in bytes; 1 kB is 1,000 of them. */
+const BUDGET = 350_000;
+/** The largest size of raftglass.html, in bytes. */
+const SINGLE_FILE_BUDGET = 3_500_000;
+/** Brotli's quality for an estimate. At the highest quality, the size varies by 1% between similar builds. */
+const ESTIMATE_QUALITY = 9;
+/** The program's final size, relative to its size at that quality before wasm-opt. To renew it, run both modes on one commit. */
+const FINAL_SHARE = 0.876;
+/** By how much an estimate may be too high. */
+const ESTIMATE_ERROR = 0.01;
+const FETCHED = /\.(html|css|js|wasm)$/;
+/** The parts that tools/site/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
+const LATER = /^((split|chunk)_.*\.wasm|(later|dialogs|trace)\.css|search\.js|write\/.*)$/;
+/** What only other pages fetch: hosts of a frame, and of the JavaScript API, those without scripts; and what is fetched long after. */
+const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|raftglass\.html|(api|embedding|examples|learn|single_file)\/.*)$/;
+
+function sizes(bytes, quality = 11) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length };
+  return { raw: bytes.length, brotli: brotliCompressSync(bytes, { params }).length };
+}
+
+/** Like `sizes`, for a program that wasm-opt has yet to optimize. */
+function estimatedSizes(module) {
+  const { raw, brotli } = sizes(withoutCustomSections(module), ESTIMATE_QUALITY);
+  return { raw, brotli: Math.round(brotli * FINAL_SHARE) };
+}
+
+/** The names of a built site's files: those `counted` for the first visit, and those fetched `later` when they are needed. */
+export function firstVisit(folder) {
+  const files = readdirSync(folder, { recursive: true }).filter((file) => FETCHED.test(file) && !OF_HOSTS.test(file)).sort();
+  return { counted: files.filter((file) => !LATER.test(file)), later: files.filter((file) => LATER.test(file)) };
+}
+
+function row(name, { raw, brotli }) {
+  console.log(`${name.padEnd(44)} ${String(raw).padStart(9)} ${String(brotli).padStart(9)}`);
+}
+
+function report(folder, isEstimate) {
+  const files = firstVisit(folder);
+  const measure = (file) => (isEstimate && file.endsWith(".wasm") ? estimatedSizes : sizes)(readFileSync(join(folder, file)));
+  const counted = files.counted.map((file) => ({ file, ...measure(file) }));
+  row("fetched before the first picture", { raw: "bytes", brotli: "brotli" });
+  for (const { file, ...size } of counted) row(file, size);
+  const total = (key) => counted.reduce((sum, size) => sum + size[key], 0);
+  row(`${isEstimate ? "estimated sum" : "sum"} (budget ${BUDGET})`, { raw: total("raw"), brotli: total("brotli") });
+  if (!isEstimate) {
+    row("fetched when it is needed", { raw: "", brotli: "" });
+    for (const file of files.later) row(file, measure(file));
+    const { size } = statSync(join(folder, "raftglass.html"));
+    row(`raftglass.html (budget ${SINGLE_FILE_BUDGET})`, { raw: size, brotli: "" });
+    if (size > SINGLE_FILE_BUDGET) return `raftglass.html is over its budget by ${size - SINGLE_FILE_BUDGET} bytes`;
+  }
+  if (!counted.some(({ file }) => file.endsWith(".wasm"))) return "there is no program in it: was the page built?";
+  const over = total("brotli") - BUDGET;
+  if (!isEstimate) return over > 0 ? `over the budget by ${over} bytes` : null;
+  return over > BUDGET * ESTIMATE_ERROR ? `over the budget by about ${over} bytes; ./dev test size measures it` : null;
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+  const problem = report(process.argv[2], process.argv[3] === "--estimate");
+  if (problem) {
+    console.error(problem);
+    process.exitCode = 1;
+  }
+}
