@@ -3,7 +3,7 @@
 //! With the feature `split`, it also sets the linker flag that code splitting needs.
 
 use std::ffi::OsStr;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{env, fs, io};
 
 fn main() {
@@ -63,12 +63,13 @@ fn embed_site() -> io::Result<()> {
     let link = fs::read_to_string(site.with_file_name("www").join("learn/noscript-link.html"))?;
     let start_page = fs::read_to_string(site.join("index.html"))?.replace(&link, "");
     fs::write(env_path("OUT_DIR")?.join("index.html"), start_page)?;
-    let mut files = Vec::new();
-    collect_files(&site, "", &mut files)?;
-    let rows: Vec<String> = files
-        .iter()
-        .map(|name| {
-            let (folder, file) = match name.as_str() {
+    // Each line is `HASH ROLE PATH`: see tools/site/manifest.mjs.
+    let rows: Vec<String> = fs::read_to_string(site.join("manifest.txt"))?
+        .lines()
+        .filter_map(|line| line.split_once(' ')?.1.split_once(' '))
+        .filter(|(role, _)| *role != "hosted")
+        .map(|(_, name)| {
+            let (folder, file) = match name {
                 "index.html" => ("OUT_DIR", format!("/{name}")),
                 _ => ("CARGO_MANIFEST_DIR", format!("/dist/{name}")),
             };
@@ -77,25 +78,4 @@ fn embed_site() -> io::Result<()> {
         .collect();
     let source = format!("static SITE: &[(&str, &[u8])] = &[\n{}];\n", rows.concat());
     fs::write(env_path("OUT_DIR")?.join("site.rs"), source)
-}
-
-/// Entries of `dist/` that are not part of the page: the JavaScript API, the example hosts, and files for a
-/// hosted site. The page can pack `raftglass.html` itself.
-const EXCLUDED: [&str; 6] = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "raftglass.html"];
-
-/// Recursively adds the files in `folder` to `files`, with `prefix` before each name. Skips `EXCLUDED`.
-fn collect_files(folder: &Path, prefix: &str, files: &mut Vec<String>) -> io::Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        let name = format!("{prefix}{}", path.file_name().unwrap_or_default().to_string_lossy());
-        if EXCLUDED.contains(&name.as_str()) {
-            continue;
-        }
-        if path.is_dir() {
-            collect_files(&path, &format!("{name}/"), files)?;
-        } else {
-            files.push(name);
-        }
-    }
-    Ok(())
 }

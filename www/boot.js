@@ -10,7 +10,8 @@
 // where `record` is the run's text, or empty when there is none. `raftglassIsOutdated()` tells the program whether the host has
 // another version by now, `raftglassCannotAnswer(message)` tells the page around this one that nobody will answer it, and
 // `raftglassEarly` has what that page has said before the program listens, and `raftglassFile` the file that has come.
-// `raftglassPack(content)` returns the web app as one HTML file (www/single_file/pack.js).
+// `raftglassPack(content)` returns the web app as one HTML file (www/single_file/pack.js), and `raftglassUrl(name)` the URL of
+// one of the site's files, with its hash.
 
 const ENGLISH = {
   progress: (kilobytes) => `${kilobytes} kB`,
@@ -21,12 +22,18 @@ const ENGLISH = {
   details: "Details",
   record: "The run, as text",
   reload: "Reload",
+  openSingleFile: "Open raftglass.html",
   save: "Save this run",
   fileName: "raftglass-run.txt",
   noWasm: {
     title: "Raftglass cannot run in this browser",
     what: "It needs WebAssembly, which this browser lacks or has switched off.",
-    todo: "Use a current Chrome, Edge or Firefox, or Safari from 16.4. In Lockdown Mode, exempt this site.",
+    todo: "Use a current Chrome, Edge, Firefox or Safari. In Lockdown Mode, exempt this site.",
+  },
+  oldBrowser: {
+    title: "This browser is too old for Raftglass",
+    what: "It lacks features that the page’s layout needs.",
+    todo: "Update it to at least Chrome 117, Edge 117, Firefox 126 or Safari 16.4.",
   },
   missing: {
     title: "Raftglass could not be loaded",
@@ -39,9 +46,9 @@ const ENGLISH = {
     todo: "Reload. If this message comes back, try again in a few minutes: the host still serves the old page.",
   },
   file: {
-    title: "Raftglass needs a web server",
-    what: "This page was opened as a file, and browsers do not run programs from files.",
-    todo: "Put the folder on any web server. On your own machine, run “python3 -m http.server” in it and open localhost:8000.",
+    title: "Open raftglass.html instead",
+    what: "This page was opened as a file, but it needs a web server.",
+    todo: "raftglass.html, in the same folder, runs without one. To host this page, put the folder on any web server.",
   },
   headless: {
     title: "Raftglass cannot be loaded in this frame",
@@ -56,7 +63,7 @@ const ENGLISH = {
   damaged: {
     title: "Raftglass could not be started",
     what: "The program is damaged, or this browser is too old for it.",
-    todo: "Reload. If that does not help, use a current Chrome, Edge or Firefox, or Safari from 16.4.",
+    todo: "Reload. If that does not help, use a current Chrome, Edge, Firefox or Safari.",
   },
   panicked: {
     title: "Raftglass has stopped",
@@ -75,12 +82,18 @@ const CHINESE = {
   details: "详情",
   record: "运行的文本",
   reload: "重新加载",
+  openSingleFile: "打开 raftglass.html",
   save: "保存这次运行",
   fileName: "raftglass-run.txt",
   noWasm: {
     title: "Raftglass 无法在此浏览器中运行",
     what: "它需要 WebAssembly，而此浏览器没有或已关闭该功能。",
-    todo: "请使用新版 Chrome、Edge 或 Firefox，或 Safari 16.4 以上版本。在锁定模式下，请将本站列为例外。",
+    todo: "请使用新版 Chrome、Edge、Firefox 或 Safari。在锁定模式下，请将本站列为例外。",
+  },
+  oldBrowser: {
+    title: "此浏览器版本过旧，无法运行 Raftglass",
+    what: "它缺少页面布局所需的功能。",
+    todo: "请至少更新到 Chrome 117、Edge 117、Firefox 126 或 Safari 16.4。",
   },
   missing: {
     title: "无法加载 Raftglass",
@@ -93,9 +106,9 @@ const CHINESE = {
     todo: "请重新加载。如果再次出现此提示，请过几分钟再试：主机仍在提供旧页面。",
   },
   file: {
-    title: "Raftglass 需要网页服务器",
-    what: "本页面是作为文件打开的，而浏览器不运行来自文件的程序。",
-    todo: "请把该文件夹放到任意网页服务器上。在自己的电脑上，可在其中运行“python3 -m http.server”，然后打开 localhost:8000。",
+    title: "请改为打开 raftglass.html",
+    what: "本页面是作为文件打开的，但它需要网页服务器。",
+    todo: "同一文件夹中的 raftglass.html 无需服务器即可运行。若要托管本页面，请把该文件夹放到任意网页服务器上。",
   },
   headless: {
     title: "Raftglass 无法载入此框架",
@@ -110,7 +123,7 @@ const CHINESE = {
   damaged: {
     title: "Raftglass 无法启动",
     what: "程序已损坏，或此浏览器太旧。",
-    todo: "请重新加载。如果仍然不行，请使用新版 Chrome、Edge 或 Firefox，或 Safari 16.4 以上版本。",
+    todo: "请重新加载。如果仍然不行，请使用新版 Chrome、Edge、Firefox 或 Safari。",
   },
   panicked: {
     title: "Raftglass 已停止",
@@ -189,7 +202,9 @@ function reload() {
 function showFailure(error) {
   const kind = error instanceof Failure ? error.kind : "damaged";
   const said = String(error.cause ?? error);
-  const actions = element("p", { className: "boot-actions" }, button(TEXT.reload, reload));
+  const openSingleFile = () => location.assign(`raftglass.html${location.search}${location.hash}`);
+  const action = kind === "file" ? button(TEXT.openSingleFile, openSingleFile) : button(TEXT.reload, reload);
+  const actions = element("p", { className: "boot-actions" }, action);
   cover("failed", TEXT[kind], actions, folded(TEXT.details, said));
 }
 
@@ -342,7 +357,7 @@ async function isOutdated() {
   try {
     const response = await ask(location.href);
     const page = response.ok ? await response.text() : "";
-    return page.includes("data-wasm=") && ![made.css, made.js, made.wasm].every((file) => page.includes(file));
+    return page.includes("data-wasm=") && ![made.css, made.js, made.wasm, ...hashedFiles].every((file) => page.includes(file));
   } catch {
     return false;
   }
@@ -358,8 +373,14 @@ async function reason() {
   return (await isOutdated()) ? "outdated" : "missing";
 }
 
+/** The newest CSS features that the styles need. They decide the versions in tools/site/browsers.json. */
+const REQUIRED_CSS = ["selector(:has(a))", "(grid-template-columns: subgrid)", "(height: 1lh)", "(zoom: 2)"];
+
 async function load({ css, js, wasm }) {
   if (typeof WebAssembly !== "object") throw new Failure("noWasm", "WebAssembly is not defined");
+  const unsupported = REQUIRED_CSS.filter((feature) => !CSS.supports(feature));
+  if (unsupported.length > 0) throw new Failure("oldBrowser", unsupported.join("\n"));
+  if (!("languages" in root.dataset)) throw new Failure("missing", raftglassUrl("visit.js"));
   // Compiling would delay the still picture. The files are on their way meanwhile: index.html preloads them.
   if (still?.isConnected) await painted();
   if (!isStyled()) throw new Failure("missing", css);
@@ -428,8 +449,10 @@ for (const type of ["dragover", "drop", "paste"]) addEventListener(type, keepFil
 
 /** What this page is made of, as the build has named it. */
 const made = document.querySelector("script[data-wasm]").dataset;
+const hashedFiles = made.files?.split(" ") ?? [];
+globalThis.raftglassUrl = (name) => hashedFiles.find((file) => file.replace(/-\w+(?=\.\w+$)/, "") === name) ?? name;
 globalThis.raftglassIsOutdated = isOutdated;
 // The single file has its own. The query lets a failed import be retried.
-globalThis.raftglassPack ??= async (content) => (await import(new URL(`single_file/pack.js?${Date.now()}`, document.baseURI))).pack(content);
+globalThis.raftglassPack ??= async (content) => (await import(new URL(`${raftglassUrl("single_file/pack.js")}?${Date.now()}`, document.baseURI))).pack(content);
 addEventListener("raftglass-panic", ({ detail }) => showPanic(String(detail?.message ?? ""), String(detail?.record ?? "")));
 boot().catch(fail);

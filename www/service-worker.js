@@ -1,5 +1,5 @@
-// Keeps the page for when there is no network. The build puts FILES, the names of what it has made, COURSE, those of the
-// lessons, challenges and starter programs, and VERSION, a hash of all of it, before this (tools/site/offline.mjs).
+// Keeps the page for when there is no network. tools/site/finish.mjs prepends constants from the site's manifest: the required
+// FILES, the optional ones of the COURSE, those that are cached ON_USE, a VERSION of all of them, and the pattern of HASHED names.
 //
 // With a network everything comes from the host, as without this: nobody sees an old page. What has a hash in its name
 // can never be another file and is taken from here: also when the host has a newer version by now and this one is still open.
@@ -7,7 +7,6 @@
 const NAME = "raftglass";
 const SITE = self.registration.scope;
 const CACHE = `${NAME} ${VERSION} ${SITE}`;
-const HASHED = /-[0-9a-f]{12,}[^/]*\.\w+$/;
 /** How long the host may take to answer before what is kept does, in milliseconds. */
 const PATIENCE = 5_000;
 
@@ -15,7 +14,7 @@ const PATIENCE = 5_000;
 const address = (file) => new URL(file.replace(/^index\.html$/, ""), SITE).href;
 const KEPT = new Set([...FILES, ...COURSE].map(address));
 /** The editor and interpreter of *Write Raft*, and the files of the search, are cached on first use. */
-const isKeptWhenUsed = (file) => ["write/", "questions/"].some((folder) => file.startsWith(address(folder)));
+const isKeptWhenUsed = (file) => ON_USE.map(address).includes(file);
 /** Pages that were opened from here: what belongs to them comes from here, too. */
 const own = new Set();
 
@@ -59,10 +58,10 @@ async function answer({ request, clientId, resultingClientId }, file) {
   const found = await cache.match(file);
   if (!found) {
     const response = await fetch(request);
-    if (response.ok && isKeptWhenUsed(file)) await cache.put(file, response.clone());
+    if (response.ok && isKeptWhenUsed(file) && !/html/.test(response.headers.get("content-type"))) await cache.put(file, response.clone());
     return response;
   }
-  if (HASHED.test(file) || own.has(clientId)) return found;
+  if ((HASHED.test(file) && !file.endsWith(".raft")) || own.has(clientId)) return found;
   const late = new Promise((resolve) => { setTimeout(resolve, PATIENCE); });
   const response = await Promise.race([fetch(request).catch(() => {}), late]);
   if (response && response.status < 500) return response;

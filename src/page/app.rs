@@ -28,7 +28,7 @@ use super::share::import;
 use super::share::saved_runs::SavedRun;
 use super::write_raft::Draw;
 use crate::page::common::browser::{AnimationLoop, NextFrame, PageHideListener, failed_writes};
-use crate::page::common::dom::url;
+use crate::page::common::dom::{site_file, url};
 use crate::page::common::message::open_request::{
     OpenRequest, OpenStepResult, Outcome, RunSource, Ticket, UrlChange,
 };
@@ -154,6 +154,11 @@ impl Component for App {
         let write_page = WritePage::new(&mut options);
         let on = ctx.link().callback(AppMsg::Page);
         failed_writes::listen(on.reform(Msg::Notice));
+        let on_outdated = on.clone();
+        site_file::on_outdated(Callback::from(move |()| {
+            on_outdated.emit(Msg::Outdated);
+            on_outdated.emit(Msg::Notice(raftglass_text::OUTDATED.to_string()));
+        }));
         let animating = Rc::new(Cell::new(false));
         let on_unload = on.clone();
         let shortcuts_enabled = Rc::new(Cell::new(true));

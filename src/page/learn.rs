@@ -19,6 +19,7 @@ mod lesson_card;
 pub mod next_task;
 pub mod practice;
 pub mod progress_storage;
+mod reload_position;
 mod score;
 pub mod script_loading;
 mod script_origin;

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
 import { bootState, browser } from "../page/harness/open.mjs";
+import { builtPath } from "../page/harness/server.mjs";
 import { offlineProfile, savePage } from "../page/harness/single-file.mjs";
 import { soon } from "../page/harness/soon.mjs";
 import { card, command, shows } from "../page/harness/tasks.mjs";
@@ -79,8 +80,8 @@ for (const [origin, start] of [
 
     test("the interpreter of Write Raft is served as it was built", async (t) => {
       const { address } = await serve(t, start, "0");
-      const served = await (await fetch(new URL("write/quickjs.wasm", address))).arrayBuffer();
-      assert.ok(Buffer.from(served).equals(await fs.readFile("dist/write/quickjs.wasm")));
+      const served = await (await fetch(new URL(builtPath("write/quickjs.wasm"), address))).arrayBuffer();
+      assert.ok(Buffer.from(served).equals(await fs.readFile(join("dist", builtPath("write/quickjs.wasm")))));
     });
 
     test("a lesson is saved as a web page, which opens without the server", async (t) => {

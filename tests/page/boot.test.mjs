@@ -87,7 +87,7 @@ test("a first visit sees the servers before the program is there, and then the c
 
 test("the still picture does not wait for the loader", async (t) => {
   const { page, url } = await openPage(t, { query: "?servers=3&persist=none" });
-  await page.route("**/boot.js", () => {});
+  await page.route("**/boot-*.js", () => {});
   await page.goto(url.split("?")[0], { waitUntil: "commit" });
   await page.locator("#still").getByText("Five servers keep one value").waitFor();
   assert.equal(await page.locator("#still .ring:visible .server").count(), 5);
@@ -162,7 +162,7 @@ test("a host that does not answer is given up after a while", async (t) => {
 /** The page as it was when the program had another name. */
 async function oldPage() {
   const html = await readFile(join(DIST, "index.html"), "utf8");
-  return { headers: { "content-type": "text/html" }, body: html.replaceAll(/raftglass-[0-9a-f]+/g, "raftglass-0123456789abcdef") };
+  return { headers: { "content-type": "text/html" }, body: html.replaceAll(/raftglass-[A-Z2-7]+/g, "raftglass-22222222") };
 }
 
 test("a page that was kept longer than its files is fetched anew by itself", async (t) => {
@@ -185,12 +185,15 @@ test("where the host goes on handing out the old page, that is said", async (t) 
   assert.match(text, /There is a newer version of Raftglass/);
 });
 
-test("opened as a file, the page says that it needs a server", async (t) => {
+test("opened as a file, the page leads to the single file", async (t) => {
   const { page } = await openPage(t, { troublesExpected: true });
-  for (const [query, words] of [["", /opened as a file[\s\S]*http\.server/], ["?lang=zh", /作为文件打开[\s\S]*http\.server/]]) {
+  for (const [query, words] of [["", /opened as a file/], ["?lang=zh", /作为文件打开/]]) {
     await page.goto(pathToFileURL(join(DIST, "index.html")).href + query);
     await bootState(page, "failed");
     assert.match(await page.getByRole("alertdialog").innerText(), words);
+    await page.getByRole("button", { name: "raftglass.html" }).click();
+    await bootState(page, "running");
+    assert.ok(page.url().endsWith(`/raftglass.html${query}`));
   }
 });
 

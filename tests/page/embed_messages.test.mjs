@@ -99,7 +99,7 @@ test("only the host itself is heard: no other window, and not the frame", async 
   const step = { raftglass: 1, call: 1, method: "step" };
   await frame.evaluate((step) => window.postMessage(step, "*"), step);
   // A frame beside it, of the same origin.
-  await page.evaluate(() => document.body.append(Object.assign(document.createElement("iframe"), { src: "later.css" })));
+  await page.evaluate(() => document.body.append(Object.assign(document.createElement("iframe"), { src: "embed.js" })));
   await page.waitForFunction(() => frames.length === 2);
   await page.frames().at(-1).evaluate((step) => parent.frames[0].postMessage(step, "*"), step);
   assert.equal((await call("state")).result.events, before.events);

@@ -89,7 +89,7 @@ test("a file that comes before the page can read it is opened as soon as it can"
     return dropped.defaultPrevented;
   }, `raftglass servers=${servers} seed=2\nelect S2\n`);
   // First while the program is fetched, then while the part is that reads files.
-  for (const [late, servers, said] of [[/_bg\.wasm$/, 3, /Your file opens next/], [/split_stage|later\.css/, 4, /Opening the file/]]) {
+  for (const [late, servers, said] of [[/_bg\.wasm$/, 3, /Your file opens next/], [/split_stage|later-/, 4, /Opening the file/]]) {
     let send;
     const sent = new Promise((resolve) => { send = resolve; });
     const first = late.test("x_bg.wasm");

@@ -50,7 +50,7 @@ test("a browser that prefers Chinese gets all of the page in Chinese", async (t)
   assert.equal(await lang(page), "zh-Hans");
   await cluster.leader();
   await page.getByRole("button", { name: "脚本", exact: true }).waitFor();
-  await page.waitForFunction(() => document.querySelector('link[href="later.css"]')?.sheet);
+  await page.waitForFunction(() => document.querySelector('link[href^="later-"]')?.sheet);
   await allChinese(page, "the page as it runs");
   await page.getByRole("button", { name: "暂停", exact: true }).click();
   await cluster.until(({ playing }) => !playing, "the pause");

@@ -55,7 +55,7 @@ test(`${RUNS} runs leave nothing behind`, async (t) => {
   const { page, cluster } = await openCluster(t, { query: "?seed=5&speed=10&panels=details,events;logs", realTime: true, before });
   await cluster.leader();
   await page.locator(".choose-panels").waitFor();
-  await page.waitForFunction(() => document.querySelector('link[href="later.css"]')?.sheet);
+  await page.waitForFunction(() => document.querySelector('link[href^="later-"]')?.sheet);
   await page.evaluate(beginRuns, WARM);
   const warm = await held(page, session);
   await page.evaluate(beginRuns, RUNS - WARM);

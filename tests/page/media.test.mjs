@@ -11,7 +11,7 @@ import { arcOffsets } from "./harness/timers.mjs";
 /** The page with all of its style sheets. */
 async function openWhole(t, options) {
   const opened = await openCluster(t, options);
-  await opened.page.waitForFunction(() => document.querySelector('link[href="later.css"]')?.sheet);
+  await opened.page.waitForFunction(() => document.querySelector('link[href^="later-"]')?.sheet);
   return opened;
 }
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { Cluster } from "./harness/cluster.mjs";
 import { bootState, openCluster, openPage, speak } from "./harness/open.mjs";
-import { DIST } from "./harness/server.mjs";
+import { DIST, builtPath } from "./harness/server.mjs";
 import { soon, until } from "./harness/soon.mjs";
 import { installOfflineCopy } from "./harness/storage.mjs";
 import { shows } from "./harness/tasks.mjs";
@@ -138,7 +138,7 @@ test("the search's questions are cached on first use", async (t) => {
   let down = false;
   const { page, context } = await kept(t, { respondInstead: () => down && { status: 502 } });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
-  assert.equal(await page.evaluate(async () => Boolean(await caches.match("questions/en.txt"))), false);
+  assert.equal(await page.evaluate(async (path) => Boolean(await caches.match(path)), builtPath("questions/en.txt")), false);
   const search = async () => {
     await page.keyboard.press("Control+k");
     await page.getByRole("combobox", { name: "Question or command" }).fill("netsplit");
@@ -156,7 +156,7 @@ test("what is no file of the page's is not kept for one", async (t) => {
   const page404 = { headers: { "content-type": "text/html" }, body: "<!doctype html><title>Not here</title>" };
   const { page } = await openCluster(t, {
     context: { serviceWorkers: "allow" },
-    respondInstead: (file) => file === "later.css" && page404,
+    respondInstead: (file) => file.startsWith("later-") && page404,
     troublesExpected: true,
   });
   const installed = await page.evaluate(async () => {

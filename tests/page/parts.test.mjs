@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { firstVisit } from "../../tools/site/size.mjs";
+import { pathsOf } from "../../tools/site/manifest.mjs";
 import { rendered, settled } from "./harness/activity.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { openHost } from "./harness/host.mjs";
@@ -27,7 +27,7 @@ function heldBack() {
   const come = new Promise((resolve) => {
     send = resolve;
   });
-  const before = (page) => page.route(/split_stage|later\.css/, async (route) => {
+  const before = (page) => page.route(/split_stage|later-/, async (route) => {
     await come;
     await route.continue();
   });
@@ -45,14 +45,13 @@ function noteCluster() {
 
 test("what is fetched before the first picture is what the size budget counts", async (t) => {
   const { page, url } = await openCluster(t, { before: (page) => page.addInitScript(noteCluster) });
-  await page.waitForFunction(() => document.querySelector('link[href="later.css"]')?.sheet);
+  await page.waitForFunction(() => document.querySelector('link[href^="later-"]')?.sheet);
   const { pictured, asked } = await page.evaluate(() => ({
     pictured: window.pictured,
-    asked: performance.getEntriesByType("resource").map(({ name, startTime }) => ({ name: name.split("/").pop(), startTime })),
+    asked: performance.getEntriesByType("resource").map(({ name, startTime }) => ({ name: new URL(name).pathname.split("/").pop(), startTime })),
   }));
   const before = asked.filter(({ startTime }) => startTime < pictured).map(({ name }) => name);
-  const { counted } = firstVisit(DIST);
-  const expected = counted.filter((file) => file !== "index.html");
+  const expected = pathsOf(DIST, "first").filter((file) => file !== "index.html" && !file.endsWith(".svg"));
   assert.ok(url.endsWith("/"), "the page itself is asked for without its name");
   assert.deepEqual(before.filter((file) => file && !/\.(svg|png)$/.test(file)).sort(), expected.sort());
   assert.ok(asked.length > before.length, "nothing was fetched later");
@@ -63,10 +62,10 @@ test("with open panels, the rest of the program arrives without being asked for,
   // Chromium sometimes reports a body that was read as a stream as aborted, so `requestfinished` may never come.
   const before = (page) => page.on("response", (response) => asked.push(new URL(response.url()).pathname.split("/").pop()));
   const { page, cluster } = await openCluster(t, { query: "?speed=0.001&seed=11", before, panels: true });
-  await soon(() => asked.includes("later.css"), true);
+  await soon(() => asked.some((file) => file.startsWith("later-")), true);
   assert.ok((await cluster.view()).servers.every(({ role }) => role === "follower"));
-  const { later } = firstVisit(DIST);
-  const unasked = (file) => /^(split_(chinese|trace|write)|search\.js|trace\.css|write\/|editor\.js|quickjs\.wasm)/.test(file);
+  const later = pathsOf(DIST, "later");
+  const unasked = (file) => /^(split_(chinese|trace|write)|(search|trace|write|editor|quickjs)-)/.test(file);
   // What parts share lies in chunks: those of the tools come with them, or the inspector below does not open.
   const expected = later.filter((file) => !unasked(file) && !file.startsWith("chunk_"));
   await soon(() => asked.filter((file) => expected.includes(file)).sort(), expected.sort());
@@ -182,7 +181,7 @@ test("a dialog that cannot be fetched says so, and is filled at the next try", a
 /** A host that has a newer version of the page, without the old one's parts, until it is asked for that. */
 async function renewedHost(part) {
   const html = await readFile(join(DIST, "index.html"), "utf8");
-  const newer = { headers: { "content-type": "text/html" }, body: html.replaceAll(/raftglass-[0-9a-f]+/g, "raftglass-0123456789abcdef") };
+  const newer = { headers: { "content-type": "text/html" }, body: html.replaceAll(/raftglass-[A-Z2-7]+/g, "raftglass-22222222") };
   const host = {
     renewed: false,
     respondInstead: (file) => host.renewed && (file === "" ? newer : file.startsWith(part) && { status: 404 }),

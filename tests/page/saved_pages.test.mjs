@@ -9,7 +9,7 @@ import { Cluster, allCommitted } from "./harness/cluster.mjs";
 import { dropFile } from "./harness/drop.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { browser, openCluster, openPage } from "./harness/open.mjs";
-import { DIST } from "./harness/server.mjs";
+import { DIST, builtPath } from "./harness/server.mjs";
 import { openShare } from "./harness/share.mjs";
 import { SINGLE_FILE, offlineProfile, savePage, temporaryFolder } from "./harness/single-file.mjs";
 import { card, command, press, shows } from "./harness/tasks.mjs";
@@ -126,7 +126,7 @@ test("if a part cannot be loaded, the dialog names it, and a second attempt work
   const respondInstead = (name) => name === missing && { status: 404 };
   const { page } = await openCluster(t, { query: "?seed=5", respondInstead, troublesExpected: true });
   await openShare(page);
-  for (missing of ["single_file/pack.js", "lessons/heartbeat.raft"]) {
+  for (missing of [builtPath("single_file/pack.js"), "lessons/heartbeat.raft"]) {
     await page.getByRole("button", { name: "Save as a web page" }).click();
     await page.getByRole("status").filter({ hasText: "The page was not saved" }).filter({ hasText: missing }).waitFor();
   }

@@ -126,7 +126,7 @@ test("a phone shows the editor and the tests in turn", async (t) => {
 });
 
 test("without the editor's script there is a plain field", async (t) => {
-  const respondInstead = (file) => file === "write/editor.js" && { status: 404 };
+  const respondInstead = (file) => file.startsWith("write/editor-") && { status: 404 };
   const { page } = await openPage(t, { query: "?write&lang=zh", respondInstead, troublesExpected: true });
   const field = page.getByRole("textbox", { name: "你的程序" });
   await soon(() => field.inputValue(), /供实验测试使用的 Raft 服务器/);

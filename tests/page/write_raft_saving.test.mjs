@@ -57,7 +57,7 @@ const warnsBeforeLeaving = (page) => page.evaluate(() => !dispatchEvent(new Even
 test("text that is typed before the starter program arrives is kept", async (t) => {
   let release;
   const held = new Promise((resolve) => { release = resolve; });
-  const before = (page) => page.route(/my_raft\.js$/, async (route) => { await held; await route.continue(); });
+  const before = (page) => page.route(/my_raft-\w+\.js$/, async (route) => { await held; await route.continue(); });
   const { page } = await openPage(t, { query: "?write", before });
   const editor = new Editor(page);
   await editor.code.fill(MINE);
@@ -158,7 +158,7 @@ test("a tab of release 0.2.0 neither loses its text nor destroys that of this on
   const { page, context, editor } = await write(t);
   // That release writes this key on each key press, and nothing else.
   const old = await context.newPage();
-  await old.goto(new URL("write/my_raft.js", page.url()).href);
+  await old.goto(new URL("embed.js", page.url()).href);
   await old.evaluate((key) => localStorage.setItem(key, "// old tab"), KEY);
   await editor.notice("Both are kept").waitFor();
   assert.equal(await editor.text(), MINE);

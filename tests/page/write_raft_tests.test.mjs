@@ -174,7 +174,7 @@ test("results that do not fit into the storage are reported, and the earlier one
 
 test("tests that cannot be loaded say so, and work once they can", async (t) => {
   let isOffline = true;
-  const respondInstead = (file) => isOffline && file === "write/worker.js" && { status: 404 };
+  const respondInstead = (file) => isOffline && file.startsWith("write/worker-") && { status: 404 };
   const { tests } = await open(t, RAFT, { respondInstead, troublesExpected: true });
   await tests.click("Run the first test");
   await tests.root.getByRole("alert").getByText("The tests could not be loaded").waitFor();

@@ -56,7 +56,8 @@ build_package() {
   wait "$still" && [ "$status" -eq 0 ] &&
     node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
     mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/ &&
-    cp "$package/../still.wasm" dist/
+    cp "$package/../still.wasm" dist/ || return
+  [ ! -f dist/manifest.txt ] || { cp www/examples/index.html dist/examples/ && node tools/site/finish.mjs dist manifest; }
 }
 
 # tools/site/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing
@@ -68,7 +69,8 @@ build_site() {
   texts=$!
   for_wasm "${TRUNK[@]}" build --release --features split --dist "$site" || status=$?
   wait "$texts" && [ "$status" -eq 0 ] &&
-    node tools/site/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" "$site"
+    node tools/site/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" "$site" &&
+    node tools/site/finish.mjs "$site" manifest
 }
 
 build_texts() {

@@ -20,5 +20,5 @@ install_with_site() {
 # Builds dist/still.wasm without the npm package, which `build_package` builds with it.
 build_still() {
   for_wasm cargo build --quiet --locked --package raftglass --profile wasm-release --target "$WASM" --bin still --features npm_cli &&
-    node tools/site/api.mjs --still "$(wasm_target_folder)/$WASM/wasm-release/still.wasm" dist
+    node tools/site/api.mjs --still "$(wasm_target_folder)/$WASM/wasm-release/still.wasm" dist && node tools/site/finish.mjs dist manifest
 }

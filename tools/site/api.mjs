@@ -6,9 +6,10 @@
 
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
-import { join, relative, sep } from "node:path";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompressSync, constants } from "node:zlib";
+import { readManifest } from "./manifest.mjs";
 import { optimize } from "./wasm-opt.mjs";
 
 const run = promisify(execFile);
@@ -74,13 +75,8 @@ async function optimizeStill(program, folder) {
  */
 async function packPage(site, archive) {
   await fs.rm(archive, { force: true });
-  if (!(await made(join(site, "index.html")))) return;
-  const beside = ["api", "examples", "learn", "robots.txt", "sitemap.xml", "still.wasm", "raftglass.html"];
-  const names = (await fs.readdir(site, { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile())
-    .map((entry) => relative(site, join(entry.parentPath ?? entry.path, entry.name)).replaceAll(sep, "/"))
-    .filter((name) => !beside.includes(name.split("/")[0]))
-    .sort();
+  if (!(await made(join(site, "manifest.txt")))) return;
+  const names = readManifest(site).filter(({ role }) => role !== "hosted" && role !== "print").map(({ path }) => path);
   // The copy has no learn/ to link to.
   const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
   const contents = await Promise.all(names.map(async (name) => {

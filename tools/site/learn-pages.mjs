@@ -10,6 +10,7 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { escaped } from "./learn-course.mjs";
 import { indexPage, pageOf } from "./learn-html.mjs";
+import { hashOf } from "./manifest.mjs";
 
 /** @import { Content } from "./learn-html.mjs" */
 
@@ -100,13 +101,15 @@ const folder = join(site, "learn");
 await fs.rm(folder, { recursive: true, force: true });
 await fs.cp(kept, folder, { recursive: true, filter: (file) => !file.endsWith(".json") });
 await fs.copyFile(new URL("icon.svg", WWW), join(folder, "icon.svg"));
-await fs.writeFile(join(folder, "learn.css"), await style());
+const sheet = await style();
+await fs.writeFile(join(folder, "learn.css"), sheet);
 
 const pages = [indexPage(content, url), ...content.sections.flatMap((section) => section.pages.map((_, place) => pageOf(content, section, place, url)))];
 for (const { path, html } of pages) {
   const file = join(site, path);
   await fs.mkdir(dirname(file), { recursive: true });
-  await fs.writeFile(file, html);
+  // These pages have no script that could recover from a missing file, so its path stays the same.
+  await fs.writeFile(file, html.replace("learn/learn.css", `$&?${hashOf(sheet)}`));
 }
 await completeStartPage(site, url);
 if (url) {

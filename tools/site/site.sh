@@ -10,6 +10,9 @@ site=$TRUNK_STAGING_DIR
 place_examples() {
   local reveal=$site/examples/reveal.js
   cp -r www/examples hook "$site/"
+  # `./dev build api` adds this example, with the module that it needs.
+  rm "$site"/examples/api.*
+  grep -v 'href="api.html"' www/examples/index.html >"$site/examples/index.html"
   # Only the slides need it: `trunk serve` goes without npm.
   [ -d node_modules/reveal.js ] || return 0
   mkdir -p "$reveal"
@@ -34,34 +37,16 @@ join_sheets() {
   done <www/styles/bundles.txt
 }
 
-# What makes it smaller, quicker to load and complete.
-finish() {
-  local program=${CARGO_TARGET_DIR:-target}/wasm32-unknown-unknown/wasm-release/raftglass.wasm features="page"
-  if grep -q __wasm_split "$program"; then
-    features="split"
-    node tools/site/split.mjs "$site" "$program"
-  fi
-  node tools/site/sheets.mjs "$site"
-  node tools/site/minify.mjs "$site"
-  node tools/site/licences.mjs "$features" "$site/LICENSES.txt"
-  node tools/site/write-raft.mjs "$site"
-  cp LICENSE-* "$site/"
-  node tools/site/offline.mjs "$site"
-  node tools/site/single-file.mjs "$site"
-}
-
 join_sheets
 cp -r www/questions www/lessons www/challenges www/traces www/single_file "$site/"
 rm "$site/single_file/page.html"
-if [ "$TRUNK_PROFILE" = release ]; then
-  [ -d node_modules/binaryen ] || {
-    echo "The site is finished by packages of npm. Install them and try again: ./dev setup" >&2
-    exit 1
-  }
-  finish
-elif [ -d node_modules/quickjs-emscripten-core ]; then
-  # `trunk serve` goes without npm, and without *Write Raft* and *Save as a web page* then.
-  node tools/site/write-raft.mjs "$site"
-  node tools/site/single-file.mjs "$site" --manifest
-fi
+cp LICENSE-* "$site/"
 place_examples
+if [ "$TRUNK_PROFILE" = release ] && [ ! -d node_modules/binaryen ]; then
+  echo "The site is finished by packages of npm. Install them and try again: ./dev setup" >&2
+  exit 1
+fi
+# Without Node, `trunk serve` has no hashes, *Write Raft* or *Save as a web page*.
+if [ "$TRUNK_PROFILE" = release ] || { [ -d node_modules/esbuild ] && command -v node >/dev/null; }; then
+  node tools/site/finish.mjs "$site" "$TRUNK_PROFILE"
+fi

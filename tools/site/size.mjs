@@ -2,10 +2,10 @@
 // `node tools/site/size.mjs dist` prints the list and fails when the sum is over the budget. That the list is what a
 // browser fetches is tested in tests/page/parts.test.mjs. With `--estimate`, the site was built without wasm-opt.
 
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
+import { pathsOf } from "./manifest.mjs";
 import { withoutCustomSections } from "./wasm-opt.mjs";
 
 /** What a first visit may fetch, in bytes; 1 kB is 1,000 of them. */
@@ -18,11 +18,6 @@ const ESTIMATE_QUALITY = 9;
 const FINAL_SHARE = 0.876;
 /** By how much an estimate may be too high. */
 const ESTIMATE_ERROR = 0.01;
-const FETCHED = /\.(html|css|js|wasm)$/;
-/** The parts that tools/site/split.mjs puts aside, their style sheets, the worker that searches, and what *Write Raft* fetches. */
-const LATER = /^((split|chunk)_.*\.wasm|(later|dialogs|trace)\.css|search\.js|write\/.*)$/;
-/** What only other pages fetch: hosts of a frame, and of the JavaScript API, those without scripts; and what is fetched long after. */
-const OF_HOSTS = /^(embed\.js|still\.wasm|service-worker\.js|raftglass\.html|(api|embedding|examples|learn|single_file)\/.*)$/;
 
 function sizes(bytes, quality = 11) {
   const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length };
@@ -35,27 +30,20 @@ function estimatedSizes(module) {
   return { raw, brotli: Math.round(brotli * FINAL_SHARE) };
 }
 
-/** The names of a built site's files: those `counted` for the first visit, and those fetched `later` when they are needed. */
-export function firstVisit(folder) {
-  const files = readdirSync(folder, { recursive: true }).filter((file) => FETCHED.test(file) && !OF_HOSTS.test(file)).sort();
-  return { counted: files.filter((file) => !LATER.test(file)), later: files.filter((file) => LATER.test(file)) };
-}
-
 function row(name, { raw, brotli }) {
   console.log(`${name.padEnd(44)} ${String(raw).padStart(9)} ${String(brotli).padStart(9)}`);
 }
 
 function report(folder, isEstimate) {
-  const files = firstVisit(folder);
   const measure = (file) => (isEstimate && file.endsWith(".wasm") ? estimatedSizes : sizes)(readFileSync(join(folder, file)));
-  const counted = files.counted.map((file) => ({ file, ...measure(file) }));
+  const counted = pathsOf(folder, "first").map((file) => ({ file, ...measure(file) }));
   row("fetched before the first picture", { raw: "bytes", brotli: "brotli" });
   for (const { file, ...size } of counted) row(file, size);
   const total = (key) => counted.reduce((sum, size) => sum + size[key], 0);
   row(`${isEstimate ? "estimated sum" : "sum"} (budget ${BUDGET})`, { raw: total("raw"), brotli: total("brotli") });
   if (!isEstimate) {
     row("fetched when it is needed", { raw: "", brotli: "" });
-    for (const file of files.later) row(file, measure(file));
+    for (const file of pathsOf(folder, "later", "write", "editor")) row(file, measure(file));
     const { size } = statSync(join(folder, "raftglass.html"));
     row(`raftglass.html (budget ${SINGLE_FILE_BUDGET})`, { raw: size, brotli: "" });
     if (size > SINGLE_FILE_BUDGET) return `raftglass.html is over its budget by ${size - SINGLE_FILE_BUDGET} bytes`;
@@ -66,10 +54,8 @@ function report(folder, isEstimate) {
   return over > BUDGET * ESTIMATE_ERROR ? `over the budget by about ${over} bytes; ./dev test size measures it` : null;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const problem = report(process.argv[2], process.argv[3] === "--estimate");
-  if (problem) {
-    console.error(problem);
-    process.exitCode = 1;
-  }
+const problem = report(process.argv[2], process.argv[3] === "--estimate");
+if (problem) {
+  console.error(problem);
+  process.exitCode = 1;
 }

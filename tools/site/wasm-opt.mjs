@@ -4,10 +4,13 @@
 import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
 import { promisify } from "node:util";
-import { FEATURES } from "./features.mjs";
 
 const run = promisify(execFile);
 
+/** The features that rustc uses on wasm32. */
+const FEATURES = [
+  "bulk-memory", "bulk-memory-opt", "call-indirect-overlong", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext",
+].map((feature) => `--enable-${feature}`);
 const CUSTOM_SECTION = 0;
 const CODE_SECTION = 10;
 /** Functions are compared by their byte sequences of this length. */

@@ -13,8 +13,8 @@
  */
 
 /**
- * The list that tools/site/single-file.mjs writes.
- * @typedef {object} Manifest
+ * The list that tools/site/finish.mjs writes.
+ * @typedef {object} PackingList
  * @property {string} page page.html, with the names of this build's files
  * @property {string[]} notices the licences, which stay readable
  * @property {string[]} compressed all other files that the page does not name
@@ -22,7 +22,7 @@
 
 /** @typedef {(name: string) => Promise<Blob>} Read */
 
-const MANIFEST = "single_file/manifest.json";
+const LIST = "single_file/list.json";
 /** The places in the page that are filled: an empty element for a file, or a placeholder. */
 const SLOT = /(?<=data-file="([^"]+)">)(?=<\/)|\{content\}|\{archive\}/g;
 /** Text that would end an inline element early, or keep it from ending. */
@@ -38,12 +38,12 @@ const BYTES_PER_CALL = 0x4000;
  * @param {Read} read
  */
 export async function pack(content, read = download) {
-  /** @type {Manifest} */
-  const { page, notices, compressed } = JSON.parse(await (await read(MANIFEST)).text());
+  /** @type {PackingList} */
+  const { page, notices, compressed } = JSON.parse(await (await read(LIST)).text());
   const names = [...page.matchAll(SLOT)].map(([, name]) => name).filter(Boolean);
   const inline = new Map(await Promise.all(names.map(async (name) => /** @type {const} */ ([name, await readInline(name, read)]))));
   const archive = await Promise.all([
-    ...[MANIFEST, ...compressed].map(async (name) => element("application/gzip", name, await compress(await read(name)))),
+    ...[LIST, ...compressed].map(async (name) => element("application/gzip", name, await compress(await read(name)))),
     ...notices.map(async (name) => element("text/plain", name, await readInline(name, read))),
   ]);
   // One pass, so that no inserted text is searched for slots.
@@ -55,7 +55,8 @@ export async function pack(content, read = download) {
  * @type {Read}
  */
 async function download(name) {
-  const response = await fetch(name, { cache: "no-cache" }).catch(() => null);
+  const { raftglassUrl } = /** @type {typeof globalThis & { raftglassUrl(name: string): string }} */ (globalThis);
+  const response = await fetch(raftglassUrl(name), { cache: "no-cache" }).catch(() => null);
   // Some hosts answer with a page of their own for a missing file.
   if (!response?.ok || response.headers.get("content-type")?.includes("html")) throw new Error(name);
   return response.blob();

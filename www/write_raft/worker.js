@@ -3,7 +3,9 @@
 
 import { load } from "./programs.js";
 
+// @ts-expect-error The build defines the path of the interpreter, which has a hash.
+const interpreter = new URL(QUICKJS, import.meta.url);
 const [js, wasm] = self.name.split("\n");
-const [programs, glue] = await Promise.all([load(new URL("quickjs.wasm", import.meta.url).href), import(js)]);
+const [programs, glue] = await Promise.all([load(interpreter.href), import(js)]);
 Object.assign(globalThis, { raftglassPrograms: programs });
 await glue.default({ module_or_path: wasm });

@@ -133,16 +133,13 @@ pub fn loaded() -> Loaded {
 }
 
 /// Loads the tools up to `level`, and their style sheets, which `tools/site/site.sh` joins.
-/// Returns `false` if the code cannot be fetched.
+/// Returns `false` if either cannot be fetched.
 pub async fn load(level: Level, on: &Callback<Msg>) -> bool {
     if loaded().level >= level {
         return true;
     }
     // Start all downloads before awaiting any.
     preload(level);
-    // A missing style sheet is not an error: the tools still work, unstyled.
-    style_sheet::fetch(if level < Level::Panels { &["later.css"] } else { &["later.css", "dialogs.css"] })
-        .await;
     match fetch(level).await {
         Some(fetched) if level > loaded().level => LOADED.set(fetched),
         Some(_) => {}
@@ -163,6 +160,8 @@ pub fn preload(level: Level) {
 }
 
 async fn fetch(level: Level) -> Option<Loaded> {
+    style_sheet::fetch(if level < Level::Panels { &["later.css"] } else { &["later.css", "dialogs.css"] })
+        .await?;
     let stage = Some(fetch_stage().await.ok()?);
     let lessons = if level >= Level::Lessons { Some(fetch_lessons().await.ok()?) } else { None };
     let mut panels = None;
@@ -216,6 +215,6 @@ pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching
 
 /// Loads *Write Raft* with its style sheet. Returns `None` if the fetch fails.
 pub async fn load_write_raft() -> Option<write_raft::Draw> {
-    style_sheet::fetch(&["write/write.css"]).await;
+    style_sheet::fetch(&["write/write.css"]).await?;
     fetch_write_raft().await.ok()
 }

@@ -9,6 +9,7 @@ pub mod key_press;
 pub mod measure;
 pub mod query;
 pub mod single_file;
+pub mod site_file;
 pub mod style_sheet;
 pub mod url;
 pub mod wheel;

@@ -3,7 +3,7 @@
 use super::dropped_lesson;
 use crate::page::common::browser::host_settings;
 use crate::page::common::dom::url::options;
-use crate::page::common::dom::{fetch, single_file};
+use crate::page::common::dom::{fetch, single_file, site_file};
 use crate::page::common::message::ScriptProblem;
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
@@ -26,7 +26,7 @@ use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Response, Url, window};
+use web_sys::{Url, window};
 
 /// Maximum length of a script, in bytes.
 pub const MAX_SCRIPT_BYTES: usize = 1_000_000;
@@ -89,7 +89,11 @@ pub fn rules_run_start(
 pub fn request_after_fetch(load: Box<dyn Fn() -> Loading>) -> OpenRequest {
     OpenRequest::fetched(move |_| {
         let loading = load();
-        async move { loading.await.map_or_else(OpenStepResult::Aborted, OpenStepResult::Next) }
+        async move {
+            // An update of the site may have removed the script, or have rewritten it for a newer program.
+            let request = loading.await.inspect_err(|_| site_file::report_failure());
+            request.map_or_else(OpenStepResult::Aborted, OpenStepResult::Next)
+        }
     })
 }
 
@@ -212,8 +216,7 @@ async fn fetch_text(path: &str) -> Result<String, Problems> {
     if location.origin() != Ok(url.origin()) {
         return Err(vec![problem(scripts::script_elsewhere(path))]);
     }
-    let response = JsFuture::from(window.fetch_with_str(&url.href())).await;
-    let response: Response = response.and_then(|response| response.dyn_into()).map_err(failed)?;
+    let response = fetch::revalidated(&window, &url.href()).await.map_err(failed)?;
     if !response.ok() {
         return Err(fetch_errors(path, &format!("HTTP {}", response.status())));
     }

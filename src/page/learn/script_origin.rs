@@ -47,9 +47,14 @@ pub fn save(run: &RunId, script: &Script) {
 /// Stores that a run comes from `script`, if that is the one in the URL. A run of any other script is reopened
 /// whatever the URL names.
 pub fn save_if_in_url(run: &RunId, script: &Script) {
-    if url_script().is_some_and(|in_url| script_hash(&in_url) == script_hash(script)) {
+    if is_in_url(script) {
         save(run, script);
     }
+}
+
+/// Returns whether `script` is the one that was loaded from the URL.
+pub fn is_in_url(script: &Script) -> bool {
+    url_script().is_some_and(|in_url| script_hash(&in_url) == script_hash(script))
 }
 
 /// Returns the URL's script if a run came from it.

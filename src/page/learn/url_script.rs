@@ -9,9 +9,9 @@ use super::practice::question_generation;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::script_origin::{self, has_user_actions, is_outdated};
 use super::task_resumption::{self, StoredTask};
-use super::{dropped_lesson, figure_task, progress_storage};
+use super::{dropped_lesson, figure_task, progress_storage, reload_position};
 use crate::page::common::browser::{self, Area, KeepReplaced, RunChoice, course_scope, host_settings};
-use crate::page::common::dom::{single_file, url};
+use crate::page::common::dom::{single_file, site_file, url};
 use crate::page::common::message::exits;
 use crate::page::common::message::open_request::{
     Fetching, OpenRequest, OpenStepResult, RunSource, UrlChange,
@@ -34,9 +34,12 @@ use std::rc::Rc;
 /// Loads the script or task that the URL's options name.
 pub fn read(options: &Options) -> Fetching {
     let options = options.clone();
-    Box::pin(
-        async move { request(&options).await.map_or_else(OpenStepResult::Aborted, OpenStepResult::Next) },
-    )
+    Box::pin(async move {
+        request(&options)
+            .await
+            .inspect_err(|_| site_file::report_failure())
+            .map_or_else(OpenStepResult::Aborted, OpenStepResult::Next)
+    })
 }
 
 async fn request(options: &Options) -> Result<OpenRequest, Problems> {
@@ -48,7 +51,7 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
     let run = run.filter(browser::is_stored);
     let stored = run.as_ref().and_then(StoredTask::of);
     script_origin::set_url_script(None);
-    let position = host_settings::get("position").and_then(|position| TaskNote::read(&position));
+    let position = reload_position::take().or_else(|| TaskNote::read(&host_settings::get("position")?));
     let mut request = match (start_or_resume(options, stored.as_ref(), position).await, &run) {
         (Ok(request), _) => request,
         // A script that cannot be fetched, as without a network, is not known to have changed.

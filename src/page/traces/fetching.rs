@@ -1,6 +1,7 @@
 //! Fetches traces over HTTP: the example, and the one that `raftglass check FILE --open` serves, which is polled while it grows.
 
 use super::reader;
+use crate::page::common::dom::fetch;
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::take_once::TakeOnce;
@@ -75,8 +76,8 @@ async fn poll(name: String, on: Callback<Msg>, watch: Weak<()>) {
 
 /// Fetches the example, a small trace that contains a fault.
 pub async fn fetch_example() -> Option<File> {
-    let (_, response) = get("traces/example.jsonl").await.filter(|(_, response)| response.ok())?;
-    to_file(response, "example.jsonl").await
+    let text = fetch::text("traces/example.jsonl").await?;
+    File::new_with_str_sequence(&Array::of1(&text.into()), "example.jsonl").ok()
 }
 
 /// Sends a GET request and returns the HTTP status and the response.

@@ -4,7 +4,7 @@ use super::log_output_view::NotesView;
 use super::report::TraceView;
 use crate::page::common::browser::{ProgressCallback, yield_now};
 use crate::page::common::chunks::fetched_with;
-use crate::page::common::dom::style_sheet;
+use crate::page::common::dom::{site_file, style_sheet};
 use crate::page::common::message::imports::ParsedFile;
 use js_sys::{Date, Uint8Array};
 use raftglass_run::share::is_foreign;
@@ -34,8 +34,10 @@ pub async fn parse(file: &web_sys::File, on_progress: ProgressCallback) -> Parse
         return ParsedFile::NotATrace;
     };
     let Ok(bytes) = JsFuture::from(beginning.array_buffer()).await else { return ParsedFile::NotATrace };
-    let Some(read) = fetch_trace().await.ok() else { return ParsedFile::NotFetched };
-    style_sheet::fetch(&["trace.css"]).await;
+    let (Some(read), Some(())) = (fetch_trace().await.ok(), style_sheet::fetch(&["trace.css"]).await) else {
+        site_file::report_failure();
+        return ParsedFile::NotFetched;
+    };
     read(Uint8Array::new(&bytes).to_vec(), file.name(), on_progress).await
 }
 

@@ -1,6 +1,7 @@
 //! The code editor: a `<textarea>` that `write/editor.js` upgrades once it is loaded.
 
-use crate::page::common::dom::fetch;
+use crate::page::common::dom::{fetch, site_file};
+use gloo_events::EventListener;
 use raftglass_text::{self as text, Language, write_raft};
 use web_sys::window;
 use yew::{Callback, Html, InputEvent, NodeRef, html};
@@ -13,13 +14,15 @@ const ESCAPE_TARGETS: &str = ".workbench > .tabs [aria-pressed=true], .workbench
 /// Loads the editor's script, once.
 pub fn load_script() {
     let Some(document) = window().and_then(|window| window.document()) else { return };
-    if matches!(document.query_selector(&format!("script[src=\"{SCRIPT}\"]")), Ok(Some(_))) {
+    let url = site_file::url(SCRIPT);
+    if matches!(document.query_selector(&format!("script[src=\"{url}\"]")), Ok(Some(_))) {
         return;
     }
     let Ok(script) = document.create_element("script") else { return };
-    for (name, value) in [("type", "module"), ("src", SCRIPT)] {
+    for (name, value) in [("type", "module"), ("src", &url)] {
         script.set_attribute(name, value).ok();
     }
+    EventListener::once(&script, "error", |_| site_file::report_failure()).forget();
     if let Ok(Some(head)) = document.query_selector("head") {
         head.append_child(&script).ok();
     }

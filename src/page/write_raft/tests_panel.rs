@@ -5,7 +5,7 @@ use super::testing::{Job, Report};
 use super::worker_pool::{WorkerId, WorkerPool};
 use super::{result_storage, results};
 use crate::page::common::dom::key_press::{KeyPress, is_in};
-use crate::page::common::dom::style_sheet;
+use crate::page::common::dom::{site_file, style_sheet};
 use crate::page::learn::progress_storage;
 use crate::page::traces::reader::parse_and_judge;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -141,6 +141,7 @@ impl Component for TestsPanel {
                     self.cancel();
                     self.end_batch();
                     self.error = Some(text::NOT_LOADED);
+                    site_file::report_failure();
                 }
                 _ => {}
             },
@@ -306,7 +307,9 @@ impl TestsPanel {
 
 /// Parses and checks a trace without blocking the page, and loads the player's style sheet.
 async fn parse(trace: &[u8]) -> Recording {
-    style_sheet::fetch(&["trace.css"]).await;
+    if style_sheet::fetch(&["trace.css"]).await.is_none() {
+        site_file::report_failure();
+    }
     let Ok((File::Trace(trace), judgements)) = parse_and_judge(trace, &Cell::new(0)).await else {
         return Recording::Empty;
     };

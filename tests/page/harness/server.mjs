@@ -4,10 +4,14 @@ import { createServer } from "node:http";
 import { readFile, stat } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
+import { NAME_HASH, readManifest } from "../../../tools/site/manifest.mjs";
 import { chances } from "./chance.mjs";
 
 /** The built page. */
 export const DIST = process.env.RAFTGLASS_DIST?.concat("/") ?? fileURLToPath(new URL("../../../dist/", import.meta.url));
+
+/** Returns the path of the site's file `name`, with its hash if it has one. */
+export const builtPath = (name) => readManifest(DIST).find(({ path }) => path.replace(NAME_HASH, "") === name).path;
 
 /** Where on the host the page lies: deep, so that a path from the root would not be found. */
 export const SUB_PATH = "/courses/systems/raftglass/";
@@ -52,7 +56,7 @@ function fileFor(folder, pathname) {
 async function respond(request, response, { folder, headers, respondInstead }) {
   const { pathname } = new URL(request.url, "http://host");
   const file = fileFor(folder, pathname);
-  const own = await respondInstead?.(pathname.slice(SUB_PATH.length));
+  const own = await respondInstead?.(pathname.slice(SUB_PATH.length), request);
   if (own) {
     response.writeHead(own.status ?? 200, { ...headers, ...own.headers }).end(own.body ?? "");
   } else if (file && (await stat(file).catch(() => null))?.isFile()) {
@@ -68,7 +72,7 @@ async function respond(request, response, { folder, headers, respondInstead }) {
  * Serves `folder` below SUB_PATH on a free port of this machine.
  *
  * `policy` overrides directives of STRICT_CSP, or is null for none; `headers` are sent with everything;
- * `respondInstead(file)` may answer `{ status, headers, body }` for a file name relative to the page, or a promise of it.
+ * `respondInstead(file, request)` may answer `{ status, headers, body }` for a file name relative to the page, or a promise of it.
  * `host` is a name that the browser takes for this machine, `test` that of the test.
  */
 export async function serve({ folder = DIST, policy = {}, headers = {}, respondInstead, host = "127.0.0.1", test } = {}) {

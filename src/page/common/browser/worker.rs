@@ -1,6 +1,7 @@
 //! Web Workers that run the page's own WebAssembly program. A script beside the page loads the program; the
 //! worker's name holds the program's URLs and the job, one per line.
 
+use crate::page::common::dom::site_file;
 use gloo_events::EventListener;
 use js_sys::{Object, Reflect, global};
 use wasm_bindgen::prelude::*;
@@ -50,7 +51,7 @@ impl Worker {
         let options = Object::new();
         Reflect::set(&options, &"type".into(), &"module".into()).ok()?;
         Reflect::set(&options, &"name".into(), &name.into()).ok()?;
-        let worker = BrowserWorker::new(&resolve_url(script)?, &options).ok()?;
+        let worker = BrowserWorker::new(&resolve_url(&site_file::url(script))?, &options).ok()?;
         let messages = EventListener::new(&worker, "message", move |event| {
             if let Some(event) = event.dyn_ref::<MessageEvent>() {
                 on_message(event.data());

@@ -1,5 +1,6 @@
 //! The web app as one HTML file, `raftglass.html`. `www/single_file/` packs and loads it.
 
+use super::site_file;
 use js_sys::{Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -64,6 +65,7 @@ pub async fn pack(content: &PageContent) -> Result<String, String> {
         page.as_string().ok_or(page)
     };
     packed.await.map_err(|error| {
+        site_file::report_failure();
         error.dyn_ref::<js_sys::Error>().map(|error| error.message().into()).unwrap_or_default()
     })
 }

@@ -1,12 +1,14 @@
 //! Stores the reader's position in a lesson or in a challenge's solution.
 
 use super::Learning;
-use crate::page::common::browser::task_runs;
-use crate::page::common::dom::url::shows_exits;
+use crate::page::common::browser::{self, task_runs};
+use crate::page::common::dom::url::{self, shows_exits};
 use crate::page::common::message::script_start::Task;
 use crate::page::learn::lesson::{locate_answer, question_lines};
-use crate::page::learn::{Player, progress_storage};
+use crate::page::learn::{Player, progress_storage, reload_position, script_origin};
+use raftglass_embed::ScriptSource;
 use raftglass_run::RunId;
+use raftglass_text::learn::lessons::Lesson;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::task::TaskNote;
 
@@ -39,6 +41,24 @@ impl Learning {
             });
         }
         position
+    }
+
+    /// Reloads the page at the current step of the URL's lesson. Returns `None` if that lesson is not open.
+    pub fn reload_at_position(&self) -> Option<()> {
+        let player =
+            self.player.as_ref().filter(|player| !player.is_over() || player.is_done() && !shows_exits())?;
+        let position = task_note(player, player.step().0 + usize::from(player.is_done()), player.choices())?;
+        let is_in_url = match (&position, url::options().script) {
+            (TaskNote::Lesson(mark), Some(ScriptSource::Url(url))) => Lesson::at(&url) == Some(mark.lesson),
+            (TaskNote::OwnLesson(..), Some(_)) => script_origin::is_in_url(&player.start.script),
+            _ => false,
+        };
+        if !is_in_url {
+            return None;
+        }
+        reload_position::save(&position)?;
+        browser::reload(None);
+        Some(())
     }
 }
 
