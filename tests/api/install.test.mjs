@@ -123,7 +123,7 @@ test("from the repository, npm installs what `./dev build` makes", async (t) => 
   const { stdout } = await run(process.execPath, ["--input-type=module", "-e", say], { cwd: folder });
   assert.equal(stdout.trim(), expected());
   await fs.writeFile(join(folder, "lesson.raft"), "raftglass servers=3\nelect S1\nexpect S1 leader\n");
-  const { stdout: verdict } = await run("npx", ["--offline", "raftglass", "run", "lesson.raft"], { cwd: folder });
+  const { stdout: verdict } = await run("npx", ["--offline", "raftglass", "run", "lesson.raft"], { cwd: folder, env: { ...process.env, LC_ALL: "C" } });
   assert.match(verdict, /^lesson\.raft: ok/m);
   const page = join(folder, "node_modules/raftglass/dist/api/page.br");
   assert.ok((await fs.stat(page)).isFile(), "which `npx raftglass serve` shows");

@@ -293,6 +293,9 @@ async function drawnWhile(page, moves) {
   return page.evaluate(() => window.drawn);
 }
 
+/** Returns an element's text and the number of its hidden lines. A tall font overflows a visible line by a pixel or two. */
+const withHiddenLines = (it) => [it.innerText, Math.round((it.scrollHeight - it.clientHeight) / parseFloat(getComputedStyle(it).lineHeight))];
+
 test("a pointer that moves has only what it points at drawn, in a place that covers nothing", async (t) => {
   for (const [width, height, query] of [[800, 580, "&embed"], [1440, 900, ""], [390, 844, "&lang=zh"], [720, 900, "&lang=zh"]]) {
     const opened = await openCluster(t, { query: `?paused&at=1000&seed=85&panels=details;diagram${query}`, context: { viewport: { width, height } } });
@@ -310,7 +313,7 @@ test("a pointer that moves has only what it points at drawn, in a place that cov
     const drawn = await drawnWhile(page, async () => {
       for (const { x, y } of points) {
         await page.mouse.move(x, y);
-        if (/\d/.test(await told.innerText())) sentences.push(await told.evaluate((it) => [it.innerText, it.scrollHeight - it.clientHeight]));
+        if (/\d/.test(await told.innerText())) sentences.push(await told.evaluate(withHiddenLines));
         assert.deepEqual(await page.locator(FIELD).boundingBox(), box, "the drawing moves");
       }
     });

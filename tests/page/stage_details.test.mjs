@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { settled } from "./harness/activity.mjs";
 import { violations } from "./harness/axe.mjs";
+import { fontsAreThere, withTestFonts } from "./harness/fonts.mjs";
 import { advance, advanceUntil } from "./harness/frames.mjs";
 import { openCluster } from "./harness/open.mjs";
 import { after, DIVERGED, LED } from "./harness/scenes.mjs";
@@ -83,7 +84,9 @@ test("a click pauses a message; dropping or holding it closes its card and plays
 });
 
 test("on a phone a finger draws a partition and opens a card, and the bar stays in sight", async (t) => {
-  const { page, cluster } = await openStage(t, `${LED}&paused`, PHONE);
+  const { page, cluster } = await openStage(t, `${LED}&paused`, PHONE, { respondInstead: withTestFonts });
+  await fontsAreThere(page);
+  await settled(page);
   const [top, bottom] = await Promise.all(["S1", "S3"].map((id) => centre(page.locator(`[data-server="${id}"]`))));
   await swipe(page, [[top.x + 64, top.y - 40], [top.x - 8, bottom.y + 40]]);
   await cluster.button("Heal the network").waitFor();

@@ -43,7 +43,7 @@ test("the npm package runs a script and has the page", async () => {
   await writeFile(join(folder, "package.json"), '{ "private": true }');
   await run("npm", ["install", "--offline", "--no-audit", "--no-fund", await packed(".tgz")], { cwd: folder });
   await writeFile(join(folder, "lesson.raft"), "raftglass servers=3\nelect S1\nexpect S1 leader\n");
-  const raftglass = (...words) => run("npx", ["--offline", "raftglass", ...words], { cwd: folder });
+  const raftglass = (...words) => run("npx", ["--offline", "raftglass", ...words], { cwd: folder, env: { ...process.env, LC_ALL: "C" } });
   assert.match((await raftglass("run", "lesson.raft")).stdout, /^lesson\.raft: ok: 1 of 1/m);
   assert.match((await raftglass("scorm", "figure-8")).stdout, /figure-8\.zip/);
 });

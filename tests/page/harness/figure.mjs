@@ -29,7 +29,7 @@ export function showsAllParts(frame) {
  * @param {Parameters<import("playwright-core").Page["pdf"]>[0]} options
  */
 export async function printSheets(page, options) {
-  const text = execFileSync("pdftotext", ["-raw", "-", "-"], { input: await page.pdf(options), encoding: "utf8" });
+  const text = execFileSync("pdftotext", ["-", "-"], { input: await page.pdf(options), encoding: "utf8" });
   return text.split("\f").slice(0, -1).map((sheet) => sheet.replace(/\s+/g, " "));
 }
 
