@@ -182,8 +182,9 @@ async fn a_long_log_has_no_more_elements_than_a_short_one() {
     let page = Page::open().await;
     page.commit_commands(30).await;
     page.wait_until("what is fetched later", |page| !page.all(".strip *").is_empty()).await;
-    // The rows are rendered one by one, after their width has been measured.
-    page.wait_until("all rows", |page| page.all(".entry[data-index='29'] + .entry").len() == 5).await;
+    // The rows are rendered one by one, after their width has been measured. The font decides which entries fit.
+    page.rendered().await;
+    page.wait_until("all rows", |page| page.all(".log-row:has(.entry + .entry)").len() == 5).await;
     let (few, all_of_few) = (page.all(".entry").len(), page.all(ELEMENTS).len());
     page.commit_commands(400).await;
     page.rendered().await;
@@ -196,6 +197,9 @@ async fn a_long_log_has_no_more_elements_than_a_short_one() {
 async fn the_logs_follow_the_newest_entry_until_scrolled_back() {
     let page = Page::open().await;
     page.commit_commands(200).await;
+    // The lazily loaded tools resize the logs, which ignore scrolling in the frame of a resize.
+    page.wait_until("the timeline", |page| !page.all(".strip *").is_empty()).await;
+    page.rendered().await;
     let last = |page: &Page| -> u64 {
         // The last text element is a ruler that consists of zeros.
         let index = |text: &Element| text.text_content()?.parse().ok();
