@@ -8,7 +8,7 @@ use expect_test::expect_file;
 use raftglass::sim::{Setup, World};
 use raftglass::text::NAME;
 use raftglass::text::first_minute::{BACK, Moment, NEXT, PITCH, progress};
-use raftglass::ui::kit::geometry::{Caption, Point, Ring};
+use raftglass::ui::kit::geometry::{Point, Ring};
 use raftglass::ui::kit::names::Names;
 use raftglass::ui::kit::shape::{Shape, escaped};
 use raftglass::ui::kit::views::{self, ServerView};
@@ -18,7 +18,7 @@ use raftglass::ui::stage::server_shape::ServerShape;
 
 /// Name, width and height of the stage on a wide screen, a small screen and a phone.
 const STAGES: [(&str, f64, f64); 3] =
-    [("wide", 765.0, 720.0), ("small", 400.0, 540.0), ("narrow", 390.0, 340.0)];
+    [("wide", 683.0, 720.0), ("small", 400.0, 540.0), ("narrow", 390.0, 340.0)];
 
 #[test]
 fn still_picture_matches_first_frame() {
@@ -49,10 +49,9 @@ fn still_picture_matches_first_frame() {
 fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
     let ring = Ring::round(servers.len(), width, height);
     let concat = |shapes: &[Shape]| shapes.iter().map(Shape::to_string).collect::<String>();
-    let server = |((view, at), caption): ((&ServerView, &Point), &Caption)| {
+    let server = |(view, at): (&ServerView, &Point)| {
         let names = Names::default();
-        let shape =
-            ServerShape { view, radius: ring.radius.round() as i32, caption: *caption, names: &names };
+        let shape = ServerShape { view, radius: ring.radius.round() as i32, names: &names };
         format!(
             "<g class=\"{}\" transform=\"translate({:.0} {:.0})\">{}{}</g>\n",
             shape.class(),
@@ -62,7 +61,7 @@ fn ring(servers: &[ServerView], name: &str, width: f64, height: f64) -> String {
             concat(&shape.words())
         )
     };
-    let drawn: String = servers.iter().zip(&ring.servers).zip(&ring.captions).map(server).collect();
+    let drawn: String = servers.iter().zip(&ring.servers).map(server).collect();
     format!(
         "<svg class=\"ring {name}\" viewBox=\"0 0 {width} {height}\">\n<g class=\"links\">{}</g>\n{drawn}</svg>\n",
         concat(&lines_between_servers::links(&ring, servers))

@@ -43,20 +43,20 @@ async function loadCourse(page) {
 }
 
 for (const [width, height] of [[1366, 768], [390, 844]]) {
-  test(`one press on Continue opens the next step, and adds no control (${width} px)`, async (t) => {
+  test(`one press on Continue opens the next step, and replaces no control (${width} px)`, async (t) => {
     const { page } = await revisit(t, PARTWAY, { context: { viewport: { width, height } } });
     assert.equal(await continueButton(page).innerText(), "Continue");
     await page.locator(".tl-strip").waitFor();
     const withContinue = await page.locator(".head button:visible").count();
     assert.deepEqual(await violations(page), []);
-    assert.ok((await counts(page)).controls <= 16);
+    assert.ok((await counts(page)).controls <= 18);
     await continueButton(page).click();
     await nextLesson(page);
     assert.equal(await continueButton(page).count(), 0);
 
     await page.goto(new URL("?seed=7&paused", page.url()).href);
     await page.locator(".tl-strip").waitFor();
-    assert.equal(await page.locator(".head button:visible").count(), withContinue);
+    assert.equal(await page.locator(".head button:visible").count(), withContinue - 1);
   });
 }
 

@@ -102,7 +102,7 @@ test("a higher dock has higher rows of logs, as far as entries look like entries
     const [one, next] = [...document.querySelectorAll(".log-row")].map((row) => row.getBoundingClientRect());
     return [one.height, next.top - one.top];
   });
-  const rows = { 210: 37, 230: 41, 400: 42, 120: 22 };
+  const rows = { 210: 37, 230: 41, 400: 44, 120: 22 };
   for (const [size, height] of Object.entries(rows)) {
     await page.goto(page.url().replace(/logs:\d+/, `logs:${size}`));
     await page.locator(".log-row").nth(4).waitFor();

@@ -145,8 +145,8 @@ test("Back returns to the lesson's step", async (t) => {
   await shows(await frameOf("raft-glass"), "(b) S5 won term 3");
 });
 
-/** Returns the servers' captions that reach beyond a side of the stage. */
-const clippedCaptions = (frame) => frame.locator(".stage .caption:visible").evaluateAll((captions) => captions.filter((caption) => {
+/** Returns the servers' labels that reach beyond a side of the stage. */
+const clippedLabels = (frame) => frame.locator(".ring text:visible").evaluateAll((captions) => captions.filter((caption) => {
   const [box, stage] = [caption, caption.closest(".stage")].map((element) => element.getBoundingClientRect());
   return box.left < stage.left - 1 || box.right > stage.right + 1;
 }).map((caption) => caption.textContent));
@@ -160,7 +160,7 @@ test("Page Down plays all of Figure 8, which fits the column at one height", asy
   for (;;) {
     const step = await text();
     await showsAllParts(frame);
-    await soon(() => clippedCaptions(frame), []);
+    await soon(() => clippedLabels(frame), []);
     const { width, height } = await page.locator("raft-glass").boundingBox();
     assert.deepEqual([Math.round(width), height], [688, 580], step);
     if (step.includes("only of entries from its own term.")) break;

@@ -72,7 +72,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   assert.notEqual(second.id, leader.id);
   assert.match(answers.at(-2), new RegExp(`^${second.id} is the new leader`));
   assert.match(answers.at(-1), /^You said it is lost\. The client still reads 5/);
-  assert.equal(await page.locator(".sender.done .callout-detail").last().textContent(), "read 5");
+  assert.equal(await page.locator(".sender.done .client-outcome").last().textContent(), "read 5");
   assert.equal(await introduction(page).getByText("8 of 8").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
   await read(page);
@@ -80,7 +80,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   await free(page, cluster);
   const { x, y, width } = await page.locator(".ring").boundingBox();
   assert.deepEqual([x, y, width], [ring.x, ring.y, ring.width], "the bar takes room only below the ring");
-  await page.getByText("Click a server, or draw a line").waitFor();
+  await advanceUntil(page.getByText("Click a server, or draw a line"));
   await page.getByRole("button", { name: /^Restart S/ }).click();
   await cluster.button("Partition the network").click();
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2, "a second leader");
@@ -138,15 +138,15 @@ test("Back shows a moment again, keys lead through, and Escape ends it", async (
   await free(page, cluster);
 });
 
-test("each part appears with the sentence that names it, and the count of disks is at the entry", async (t) => {
+test("each part appears with the sentence that names it, and the tally is at the entry", async (t) => {
   const { page } = await openCluster(t);
   const parts = {
     term: ".server-term",
-    follower: ".follower .caption",
+    leader: ".leader .server-state",
     client: ".sender",
     entry: ".log-row .entry",
-    count: ".log-count",
-    unexplained: ".marks, .commit-mark, .applied-mark, .noop .entry-command",
+    count: ".reason-words",
+    unexplained: ".marks, .commit-mark, .applied-mark",
   };
   const shown = async () => {
     const counts = await Promise.all(Object.values(parts).map((part) => page.locator(part).filter({ visible: true }).count()));
@@ -155,18 +155,18 @@ test("each part appears with the sentence that names it, and the count of disks 
   const steps = [
     [/keep one value/, ""],
     [/ran out first.*term 1/, "term"],
-    [/Be a client/, "term follower"],
-    [/copies it/, "term follower client entry count"],
-    [/Is the value lost/, "term follower client entry count"],
+    [/Be a client/, "term leader"],
+    [/copies it/, "term leader client entry count"],
+    [/Is the value lost/, "term leader client entry count"],
   ];
   for (const [index, [says, expected]] of steps.entries()) {
     await until(page, says);
     assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${index + 1} of 8`);
     assert.equal(await shown(), expected, `${says}`);
   }
-  assert.match(await page.locator(".log-count").textContent(), /^2: on [345] of 5 disks$/);
+  assert.match(await page.locator(".reason-words b").textContent(), /^●{3,5}Entry 2 is committed$/);
   const centre = async (locator) => locator.boundingBox().then(({ x, width }) => x + width / 2);
-  const offset = (await centre(page.locator(".log-count"))) - (await centre(page.locator(".entry.looked-at")));
+  const offset = (await centre(page.locator(".counted"))) - (await centre(page.locator("#entry-S1-2 rect")));
   assert.ok(Math.abs(offset) < 4, `the count is ${offset} px beside its entry`);
 });
 

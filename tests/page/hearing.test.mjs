@@ -93,14 +93,11 @@ test("the accessibility tree says what the picture says", async (t) => {
   const stage = page.locator("section.stage");
   const view = await cluster.view();
   const tree = await stage.ariaSnapshot();
-  const more = (server) => {
-    const disc = page.locator(`[data-server="${server.id}"]`);
-    return disc.evaluate((button) => [...button.closest(".server").querySelectorAll(".caption")].map((line) => line.textContent).join(" · "));
-  };
   for (const server of view.servers) {
     const name = `${server.id}: ${server.role}, term ${server.term}, commit index ${server.commitIndex}`;
-    const drawn = (await more(server)).split(" · ").filter(Boolean);
-    const [, ...beside] = drawn;
+    const vote = await page.locator(".log-name", { has: cluster.button(`Inspect ${server.id}`) }).locator(".disk-vote").innerText();
+    const dots = await page.locator(".server", { has: page.locator(`[data-server="${server.id}"]`) }).locator(".vote-dot.got").count();
+    const beside = { follower: vote === "–" ? [] : [`vote: ${vote}`], candidate: [dots ? `${dots}/3 votes` : "saving vote"] }[server.role] ?? [];
     assert.ok(tree.includes(`button "${[name, ...beside].join(", ")}"`), `${name} and ${beside} are not in\n${tree}`);
   }
   const flying = [...tree.matchAll(/- listitem:?\s*\n\s*- '?button "([^"]*)"/g)].map(([, name]) => name);
@@ -155,7 +152,7 @@ test("logs and links are walked with the keyboard alone", async (t) => {
 
   // Links: one stop of the tab key, arrows between them.
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label"));
-  await page.locator(".log-name").first().focus();
+  await page.locator(".log-name button").first().focus();
   const stops = [];
   for (let presses = 0; presses < 12; presses += 1) {
     await page.keyboard.press("Shift+Tab");

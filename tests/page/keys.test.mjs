@@ -11,7 +11,7 @@ import { soon } from "./harness/soon.mjs";
 
 const FAST = { query: "?speed=10&seed=33" };
 const line = (page) => page.getByRole("textbox", { name: "Command" });
-const requests = (page) => page.locator(".sender .callout-title").allTextContents();
+const requests = (page) => page.locator(".client-command").allTextContents();
 const unfocus = (page) => page.evaluate(() => document.activeElement.blur());
 const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent.trim());
 
@@ -155,7 +155,7 @@ test("a key that is held down acts once, and steps again and again", async (t) =
   await line(page).fill("set x 5");
   await press({ key: "Enter", code: "Enter", repeats: 9 });
   await cluster.answered(/^set x 5: /);
-  assert.deepEqual(await requests(page), ["c1: set x 5"]);
+  assert.deepEqual(await requests(page), ["set x 5"]);
   await page.getByRole("region", { name: "Selection" }).getByRole("button", { name: "Restart S2" }).focus();
   await press({ key: "Enter", code: "Enter", repeats: 9 });
   await cluster.until((view) => cluster.server(view, "S2").role !== "stopped", "S2 to start");
@@ -213,7 +213,7 @@ test("the Enter that ends a word of an input method sends nothing", async (t) =>
   assert.equal(await line(page).inputValue(), "set x 设置");
   assert.equal((await cluster.view()).digest, before.digest);
   await press(enter);
-  await soon(() => requests(page), ["c1: set x 设置"]);
+  await soon(() => requests(page), ["set x 设置"]);
 
   const { digest } = await cluster.view();
   await unfocus(page);

@@ -48,7 +48,7 @@ test("a step has one text, highlights what it names, and keeps its note with the
   await soon(() => data(page.locator("[data-highlight]"), "highlight"), ["S1"]);
   await soon(() => data(page.locator(".log-row:has(.highlight)"), "log"), ["S1", "S2"]);
   await soon(() => data(page.locator(".glyph.marked"), "to"), ["S2"]);
-  assert.equal(await page.locator(".sender").textContent(), "Client: set x 5waiting for S1");
+  assert.equal(await page.locator(".sender").textContent(), "set x 5waiting for S1");
   assert.equal(await page.locator(".narration, .dock").count(), 0);
   await press(page, "Next");
   await shows(page, "Does the client get a reply?");

@@ -36,7 +36,7 @@ test("in high contrast a leader is told from its followers in the logs as well",
   const { id } = await cluster.leader();
   await cluster.stop();
   const dots = await page.locator(".log-name").evaluateAll((names) => names.map((name) =>
-    [name.textContent.trim().slice(0, 2), getComputedStyle(name.querySelector(".log-dot")).backgroundColor]));
+    [name.textContent.trim().slice(0, 2), getComputedStyle(name, "::before").backgroundColor]));
   const [, leads] = dots.find(([name]) => name === id);
   assert.deepEqual(dots.filter(([, background]) => background === leads).map(([name]) => name), [id]);
 });

@@ -78,7 +78,7 @@ test("with Shift held a line can be drawn at any time, and by taps on servers th
   await drag(page, [x - 150, y + 75], [x + 150, y + 75]);
   await page.keyboard.up("Shift");
   // Lines are for groups: a single server shows by itself that it is cut off.
-  await page.locator(".stage .unplugged").waitFor({ state: "attached" });
+  await page.locator(".stage .cut .fault-badge").waitFor({ state: "attached" });
   assert.equal(await page.locator(".boundary, .group-letter").count(), 0);
   await cluster.button("Network").click();
   await cluster.button("Heal all links").click();
@@ -126,7 +126,7 @@ test("a line changes nothing if it parts no servers, is cancelled by Escape, or 
   await page.getByRole("heading", { name: "S1" }).waitFor();
   for (const line of [[[x - 150, y + 75], [x + 150, y + 75]], [[x + 150, y + 75], [x - 150, y + 75]]]) {
     await drag(page, ...line);
-    await page.locator(".stage .unplugged").waitFor({ state: "attached" });
+    await page.locator(".stage .cut .fault-badge").waitFor({ state: "attached" });
   }
   assert.deepEqual(await actions(page, cluster), ["partition S1 | S2 S3 S4 S5"]);
 });
@@ -137,7 +137,7 @@ test("a line may begin at a message and end at a server, and neither is chosen b
   const under = await page.locator("[data-message]").first().boundingBox();
   const from = [under.x + under.width / 2, under.y + under.height / 2];
   assert.ok(await page.evaluate(([x, y]) => Boolean(document.elementFromPoint(x, y).closest("[data-message]")), from));
-  const parted = page.locator(".stage").locator(".boundary, .unplugged");
+  const parted = page.locator(".stage").locator(".boundary, .cut .fault-badge");
   await page.keyboard.down("Shift");
   for (const id of ["S2", "S3", "S4", "S5"]) {
     await drag(page, from, await middle(page, id));

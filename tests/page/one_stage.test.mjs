@@ -131,7 +131,7 @@ test("Inspect removes no action and changes no symbol", async (t) => {
       .evaluateAll((parts) => parts.map((part) => `${part.getAttribute("class").replace(" large", "")} ${getComputedStyle(part).fill}`))),
   });
   const before = await shown();
-  assert.deepEqual(before.actions, ["Send a command", "Read", "Crash the leader", "Heal the network"]);
+  assert.deepEqual(before.actions, ["Send a command", "Read", "Crash the leader", "Restart", "Heal the network"]);
   await cluster.button("Inspect").click();
   await page.locator('[data-panel="events"]').waitFor();
   await settled(page);
@@ -175,9 +175,9 @@ test("an idle cluster has only dots, and a tick acknowledges an entry", async (t
   const { page, cluster } = await openStage(t, LED);
   const replies = page.locator('[data-message="AppendEntriesReply"]');
   await advanceUntil(replies.first());
-  assert.equal(await page.locator("[data-message]:not(.heartbeat), .disk").count(), 0);
+  assert.equal(await page.locator("[data-message]:not(.heartbeat), main .unsaved").count(), 0);
   await cluster.button("Send a command").click();
   await advanceUntil(replies.and(page.locator(".append")).first());
-  assert.deepEqual(await page.locator('[data-log="S1"] .entry-term').allTextContents(), ["term 1", "1"]);
-  assert.equal(await page.locator(".log-names .log-head").innerText(), "index");
+  assert.deepEqual(await page.locator('[data-log="S1"] .entry-term').allTextContents(), ["term 1"]);
+  assert.deepEqual(await page.locator(".log-head span").allInnerTexts(), ["term", "vote"]);
 });

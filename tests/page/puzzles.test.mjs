@@ -24,7 +24,7 @@ test("the replay stops at the first difference, draws it, survives a reload, and
   for (const isReloaded of [false, true]) {
     if (isReloaded) await page.reload().then(() => bootState(page, "running"));
     await advanceUntil(student.card.getByText("In correct Raft: S3 has no entry 1"));
-    await page.locator(".logs .operands").getByText("no entry 1").waitFor();
+    await page.locator(".reason-words").getByText("no entry 1").waitFor();
     assert.equal(await page.getByText("Not Raft", { exact: true }).count(), 0);
   }
   assert.deepEqual(await violations(page), []);

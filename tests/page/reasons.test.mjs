@@ -16,7 +16,7 @@ const repeat = (entry, count) => Array(count).fill(entry).join(" ");
 /** S4 has an entry of term 2 where the others have two of term 3. */
 const CONFLICT = `${QUIET}\n${holds([1, 2, 3, 5], "1:a 1:b 3:e 3:f")}${holds([4], "1:a 1:b 2:c")}`;
 
-const words = (page) => page.locator("main .operands text").allTextContents();
+const words = (page) => page.locator("main .reason-words > *").allTextContents();
 
 /** Returns the IDs of the entries that have a frame around them. */
 function framed(page) {
@@ -36,9 +36,9 @@ test("Step stops at a refused vote, whose two last entries are framed, within th
   await cluster.button("Step to the next important event").click();
   await soon(() => sentence(page), /^S1 does not vote for S4, whose log ends in an older term/);
   await soon(() => framed(page), ["S1:4", "S4:3"]);
-  assert.deepEqual(await words(page), ["candidate", "voter", "last entries", "term 2 < term 3", "✕ older: no vote"]);
+  assert.deepEqual(await words(page), ["Vote refused, since S4's log is older", "Last entries of S4 and S1: term 2 < term 3"]);
   const found = await counts(page);
-  assert.ok(found.controls <= 16 && found.words <= 110 && found.smallestText >= 14, JSON.stringify(found));
+  assert.ok(found.controls <= 18 && found.words <= 130 && found.smallestText >= 14, JSON.stringify(found));
   assert.deepEqual(await violations(page), []);
   await page.locator(".ask-why").click();
   assert.match(await page.locator(".why-compared .decides").innerText(), /lastLogTerm.*2\s*<\s*3/s);
@@ -53,7 +53,7 @@ test("at the automatic pace a repair is one story, and its marks go afterwards",
   assert.match(await sentence(page), /^S4 has no entry 4/);
   await soon(() => sentence(page), /^S1 and S4 agree up to entry 2\. S4 deletes what conflicts/, passing(page));
   assert.deepEqual(await framed(page), ["S1:2", "S4:2"]);
-  assert.equal(await page.locator(".operand-label.deleted").textContent(), "✕ S4: term 2");
+  assert.match((await words(page))[1], /^It deletes its entry 3/);
   await advanceUntil(page.locator(".logs .operands"), { state: "detached" });
 });
 
@@ -61,9 +61,9 @@ test("the tally fills as replies arrive", async (t) => {
   const { page, cluster } = await openStage(t, LED);
   await cluster.button("Send a command").click();
   const tally = async () => (await words(page)).find((line) => line.includes("●"));
-  await soon(tally, "●○○ 1 counted, needs 3", passing(page));
-  await soon(tally, "●●● 3 of 5: committed", passing(page));
-  await soon(async () => (await framed(page)).length, 3);
+  await soon(tally, "●○○Entry 2 needs 2 more confirmations", passing(page));
+  await soon(tally, "●●●Entry 2 is committed", passing(page));
+  await soon(() => page.locator(".logs .yes > .operand-badge").count(), 3);
   assert.match(await sentence(page), /commits entry 2/);
 });
 
@@ -71,7 +71,7 @@ test("a word in the sentence has its part's colour, and highlights it", async (t
   const { page } = await openStage(t, after(`${CONFLICT}elect S1\nwait until S4 last 4`));
   const style = (locator, name) => locator.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
   const [leader, entry] = ["S1", "entry 2"].map((text) => page.locator(".mention").getByText(text, { exact: true }));
-  const [disc, cell] = [page.locator('[data-server="S1"] .disc'), page.locator('[data-log="S4"] [data-index="2"]')];
+  const [disc, cell] = [page.locator('[data-server="S1"] .disc'), page.locator('[data-log="S4"] [data-index="2"] rect')];
   await soon(() => style(disc, "fill"), await style(leader, "background-color"));
   assert.equal(await style(entry, "--term"), await style(cell, "--term"));
   await leader.hover();
@@ -87,7 +87,7 @@ test("a word in the sentence has its part's colour, and highlights it", async (t
 test("the crown falls, but with reduced motion it only appears", async (t) => {
   for (const [reducedMotion, animation] of [["no-preference", "fall"], ["reduce", "none"]]) {
     const { page } = await openStage(t, after("raftglass\nelect S1\nwait 40ms\ntimeout S2\nwait until S1 term 2"), { reducedMotion });
-    await soon(() => words(page), ["term 1 < S2's term 2", "leader steps down"]);
+    await soon(() => words(page), ["S1 steps down", "Its term 1 < S2's term 2"]);
     assert.equal(await page.locator(".falling").evaluate((crown) => getComputedStyle(crown).animationName), animation);
   }
 });
@@ -98,7 +98,7 @@ test("with 9 servers and 200 entries, the logs follow the probe, also on a phone
   for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 844 }]) {
     const { page } = await openStage(t, query, { viewport });
     await soon(() => framed(page), ["S2:140", "S7:140"]);
-    const [label, area] = await Promise.all([".operand-label", ".logs"].map((part) => page.locator(part).boundingBox()));
+    const [label, area] = await Promise.all([".reason-words", ".logs"].map((part) => page.locator(part).boundingBox()));
     assert.ok(label.x >= area.x && label.x + label.width <= area.x + area.width + 1, JSON.stringify([label, area]));
   }
 });
@@ -108,7 +108,7 @@ test("a lesson draws a reason with its note, but not with a question", async (t)
   const { page, cluster } = await openCluster(t, { query: `?script=${encodeURIComponent(script)}` });
   await advanceUntil(page.getByText("Refused."));
   await advance(page);
-  assert.ok((await words(page)).includes("term 2 < term 3"));
+  assert.ok((await words(page))[1].endsWith("term 2 < term 3"));
   await cluster.button("Next").click();
   await advanceUntil(page.getByText("Again?"));
   await soon(() => words(page), []);

@@ -81,12 +81,14 @@ test("a failed run opens in sight just before its wrong step, and playback stops
 
 test("the wrong step is drawn with the comparison that Figure 2 requires", async (t) => {
   const { page, player } = await openPlayer(t, voteForOldLog());
-  const words = () => player.locator(".operands text").allTextContents();
-  await soon(async () => (await words()).join(" "), /length 1 < 3 .*✕ shorter log: no vote/);
+  const words = () => player.locator(".reason-words > *").allTextContents();
+  await soon(async () => (await words()).join(" "), /^Figure 2 requires: Vote refused.*shorter .*length 1 < 3/);
+  assert.deepEqual(await player.locator(".heading").allInnerTexts(), ["Logs"]);
+  assert.equal(await player.locator(".disk, .disk-term, .unsaved").count(), 0, "the trace shows no disk");
   await player.getByRole("slider").fill("0");
   await soon(words, []);
   await dropTrace(page, voteForgotten(), "other");
-  await soon(words, ["voted for S0 in term 1", "Figure 2 requires:", "✕ no second vote"]);
+  await soon(async () => (await words()).join(), /^Figure 2 requires: S\d does not vote twice,It voted for S0 in term 1$/);
 });
 
 test("a run that the lab fails has its verdict and story, even if the scenario passed", async (t) => {

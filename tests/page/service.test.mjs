@@ -27,17 +27,17 @@ test("a command waits through an election, is read back, and is rebuilt after a 
   const { page, cluster } = await openStage(t, "?servers=5&seed=4&speed=1/5");
   await soon(values(page), Array(5).fill("x = –"));
   await cluster.button("Send a command").click();
-  await soon(async () => (await clients(page)()).join(), /^c1: set x 1,waiting for S\d$/);
+  await soon(async () => (await clients(page)()).join(), /^c1,set x 1,waiting for S\d$/);
   await soon(values(page), Array(5).fill("x = 1"), passing(page));
   await cluster.commit("set x 2");
   await cluster.button("Read").click();
-  await advanceUntil(page.locator(".sender.done", { hasText: "c2: get xread 2" }));
+  await advanceUntil(page.locator(".sender.done", { hasText: "c2get xread 2" }));
   assert.match(await cluster.answer(), /^get x: 2 /);
   assert.deepEqual((await cluster.view()).servers.map(({ lastIndex }) => lastIndex), Array(5).fill(3), "a read has no entry");
 
   await page.reload();
   await soon(values(page), Array(5).fill("x = ?"));
-  await page.locator(".remark", { hasText: "restartedno commit known yet" }).waitFor();
+  await page.getByRole("list", { name: "Values and clients" }).getByText("restarted, no commit known yet").waitFor();
   const hasCommitted = async () => (await cluster.view()).servers.every(({ commitIndex }) => commitIndex > 0);
   await soon(hasCommitted, true, () => advance(page, 20));
   await soon(values(page), Array(5).fill("x = 2"));
@@ -50,15 +50,15 @@ test("a partition shows who can commit, and a client that retries changes sides"
   await cluster.button("Partition the network").click();
   await soon(texts(page, ".side-count text"), ["3 of 5", "majority", "2 of 5", "no majority"]);
   await cluster.button("Send a command").click();
-  const client = page.locator(".sender", { hasText: "c1: set x 1" });
+  const client = page.locator(".sender", { hasText: "c1set x 1" });
   await advanceUntil(client.getByText(`waiting for ${old}`));
-  await advanceUntil(page.locator(".remark", { hasText: "outdated leaderdoes not know yet" }));
+  await advanceUntil(page.locator(".server-state", { hasText: "outdated" }));
   assert.equal(await page.locator(".server.outdated [data-server]").getAttribute("data-server"), old);
   const list = page.getByRole("list", { name: "Values and clients" });
   assert.match(await list.innerText(), new RegExp(`c1: set x 1, at ${old}: waiting[^]*2 of 5, no majority[^]*${old}: outdated leader`));
 
-  // The place of the client's box without its transition, and the side of the boundary on which a point is.
-  const place = () => client.evaluate((box) => box.getAttribute("transform").match(/\d+/g).map(Number));
+  // The place of the client's token without its transition, and the side of the boundary on which a point is.
+  const place = () => page.locator(".client-token").evaluate((token) => token.getAttribute("transform").match(/\d+/g).map(Number));
   const [x1, y1, x2, y2] = (await page.locator(".boundary").getAttribute("d")).match(/-?[\d.]+/g).map(Number);
   const side = ([x, y]) => Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1));
   const [stage, leader] = [await page.locator("main .stage").boundingBox(), await centre(page.locator(`[data-server="${old}"]`))];
@@ -76,7 +76,7 @@ test("a stale read is told, announced and explained, with links to servers and e
   const told = "A client read 5, but c1 had already been told that x is 7.";
   await soon(async () => (await sentence(page)).trim(), told);
   assert.equal(await page.getByRole("log").innerText(), told);
-  assert.deepEqual(await clients(page)(), ["Client: get x", "read 5: wrong", "c1: set x 7", "done"]);
+  assert.deepEqual(await clients(page)(), ["c1", "set x 7", "done", "get x", "read 5: wrong"]);
 
   await cluster.button("Why?").press("Enter");
   await soon(texts(page, ".request-bars code"), ["Client: set x 5 → ok", "c1: set x 7 → ok", "Client: get x → 5"]);
@@ -94,7 +94,7 @@ test("a reload ends a client's wait with an unknown outcome, and the run opens w
   await cluster.button("Send a command").click();
   await cluster.button("Read").click();
   await page.reload();
-  await soon(clients(page), ["c1: set x 1", "outcome unknown", "c2: get x", "outcome unknown"]);
+  await soon(clients(page), ["c1", "set x 1", "outcome unknown", "c2", "get x", "outcome unknown"]);
   assert.equal(await page.getByRole("textbox", { name: "Command" }).getAttribute("placeholder"), "set x 2");
 });
 
@@ -102,13 +102,13 @@ test("New run can make reads unsafe, and the bar keeps its size with two faults"
   const { page, cluster } = await openStage(t, `${LED}&paused`);
   await cluster.button("Partition the network").click();
   await cluster.button("Crash the leader").click();
-  await soon(async () => (await page.locator(".action-bar button").allInnerTexts()).join(), /^Send a command,Read,Restart S\d,Heal the network$/);
-  assert.ok((await counts(page)).controls <= 16);
+  await soon(async () => (await page.locator(".action-bar button").allInnerTexts()).join(), /^Send a command,Read,Crash the leader,Restart S\d,Heal the network$/);
+  assert.ok((await counts(page)).controls <= 18);
 
   await cluster.button("New run").click();
   await page.getByRole("checkbox", { name: /^Unsafe reads/ }).check();
   await cluster.button("Start").click();
-  await page.locator(".side-count.note", { hasText: "Unsafe reads" }).waitFor();
+  await page.locator(".stage-note", { hasText: "Unsafe reads" }).waitFor();
   await cluster.button("Read").click();
   await advanceUntil(page.locator(".sender.done", { hasText: "found nothing" }));
 });

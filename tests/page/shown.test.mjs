@@ -19,9 +19,9 @@ test("a disk that loses writes is drawn as one, and so is a server that is cut o
   await step(page, 1);
   await next(page);
   await step(page, 2);
-  await server(page, "S2").locator(".lies").waitFor({ state: "attached" });
-  await server(page, "S3").locator(".unplugged").waitFor({ state: "attached" });
-  assert.equal(await page.locator(".stage").locator(".lies, .unplugged, .boundary, .group-letter").count(), 2);
+  await page.locator(".log-name", { hasText: /^S2.*loses writes$/ }).waitFor({ state: "attached" });
+  await server(page, "S3").locator(".fault-badge").waitFor({ state: "attached" });
+  assert.equal(await page.locator(".stage").locator(".fault-badge, .boundary, .group-letter").count(), 1);
   // The leader has committed the entry, and a crash of S2 would lose it.
   await page.locator('[data-log="S1"] .entry.committed').waitFor({ state: "attached" });
   await page.locator('[data-log="S2"] .entry.in-memory').waitFor({ state: "attached" });
@@ -61,7 +61,7 @@ test("on a phone the logs of Figure 7 are whole, and what a tapped server can do
   await soon(() => entries.count(), 12);
   const last = await entries.last().boundingBox();
   assert.ok(last.x + last.width <= PHONE.viewport.width, JSON.stringify(last));
-  assert.equal(await entries.last().locator(".entry-term").textContent(), "7");
+  assert.equal(await entries.locator(".entry-term").last().textContent(), "T7");
 
   await page.locator('[data-server="S2"]').tap();
   const crash = page.getByRole("button", { name: "Crash S2", exact: true });

@@ -60,7 +60,7 @@ for (const mistake of MISTAKES) {
       await soon(caption, mistake.caption);
       await soon(() => lines.first().innerText(), new RegExp(`^ +${mistake.handler}\\(`));
       assert.equal(await tests.player.locator("[data-highlight]").getAttribute("data-highlight"), mistake.server);
-      assert.equal(await tests.player.locator(".logs :is(.highlight, .operand-frame)").count(), mistake.cells);
+      assert.equal(await tests.player.locator(".logs :is(.highlight, .operand-frame, .operand-badge)").count(), mistake.cells);
       assert.deepEqual(await tests.shown.locator(".tests-needs").allInnerTexts(), [`Lesson: ${mistake.lesson}`]);
       for (const part of await tests.workbench.locator(".player-caption, .stage, .logs, .tests-needs a, .cm-wrongNote").all()) {
         await soon(() => part.evaluate(isInSight), true);

@@ -18,6 +18,8 @@ pub struct Disk {
     durable: Durable,
     /// Writes that are not durable yet, oldest first. Each contains a log, so clones of the disk share them.
     pending: VecDeque<Arc<PendingWrite>>,
+    /// Whether the last attempt to decode the key-value pairs failed.
+    corrupt: bool,
     full: bool,
     fail_next_write: bool,
     extra_latency: Span,
@@ -112,6 +114,13 @@ impl Disk {
         if self.cells_after_crash.is_some() { &self.crash_state } else { &self.durable }
     }
 
+    /// Returns whether the disk could not be decoded when it was last read. [`Disk::durable`] is then outdated.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_corrupt(&self) -> bool {
+        self.corrupt
+    }
+
     /// Returns the time at which a write submitted at `now` would start, after all pending writes.
     pub(super) fn next_write_start(&self, now: Micros) -> Micros {
         self.pending.back().map_or(now, |last| last.done)
@@ -172,9 +181,9 @@ impl Disk {
             cells_after_crash.apply(changes);
             self.crash_state = store::recover(cells_after_crash).unwrap_or_default();
         }
-        if reload && store::may_be_whole(&self.cells) {
+        if reload {
             // Corruption is detected again, and reported, when the server starts.
-            let _ = self.load();
+            self.corrupt = !store::may_be_whole(&self.cells) || self.load().is_err();
         }
     }
 
@@ -196,7 +205,9 @@ impl Disk {
     /// Decodes the term, vote and log from the disk's key-value pairs and caches them. Fails if the disk is
     /// corrupt.
     pub(super) fn load(&mut self) -> Result<(), Corruption> {
-        self.durable = store::recover(&self.cells)?;
+        let recovered = store::recover(&self.cells);
+        self.corrupt = recovered.is_err();
+        self.durable = recovered?;
         Ok(())
     }
 

@@ -4,11 +4,13 @@ pub mod actions;
 pub mod announcements;
 pub(crate) mod command_status;
 pub(crate) mod controls;
+pub mod disk;
 pub(crate) mod legend;
 pub(crate) mod logs;
 pub mod menu;
 pub mod narration;
 pub mod reason;
+pub mod reason_words;
 pub mod service;
 
 use super::Label;

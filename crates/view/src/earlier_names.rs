@@ -272,6 +272,17 @@ impl Narrator {
     }
 }
 
+/// The side of a server on which its caption was placed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Caption {
+    Above,
+    Below,
+    Left,
+    Right,
+    #[default]
+    Hidden,
+}
+
 impl ServerShape<'_> {
     #[doc(hidden)]
     pub fn more(&self) -> String {

@@ -6,6 +6,7 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::memoized_component::part;
 use crate::page::learn::introduction;
+use crate::page::panels::details::legend;
 use crate::page::panels::dock::dialog::PanelsDialog;
 use crate::page::search::palette::answer_search::AnswerSearch;
 use crate::page::share::saved_runs::{NewRunDialog, SavedRun};
@@ -37,6 +38,9 @@ pub struct DialogProps {
 pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
     match kind {
         Dialog::Help => help(props),
+        Dialog::Legend => html! {
+            <>{ dialog_header(text::LEGEND, &props.on) }<div class="legend">{ legend::symbols() }</div></>
+        },
         Dialog::NewRun => part(NewRunDialog {
             servers: props.servers,
             seed: props.seed,

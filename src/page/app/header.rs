@@ -20,7 +20,7 @@ use yew::{AttrValue, Callback, Html, MouseEvent, html};
 pub struct Header {
     /// Whether the cluster's rules differ from Raft.
     pub modified: bool,
-    /// Whether *Continue* is shown. It takes the place of *Share* or, with the panels, of the theme's button.
+    /// Whether *Continue* is shown. With the panels, it takes the place of the theme's button.
     pub offers_course: bool,
     /// The save status, in a few words.
     pub save_status: Label,
@@ -59,7 +59,7 @@ impl Part for Header {
         let on = &self.on;
         let open = |dialog| Msg::Dialog(Some(dialog));
         let has_panels = self.panels_open == Some(true);
-        let has_share = if self.reduced { self.keeps_share } else { !self.offers_course || has_panels };
+        let has_share = !self.reduced || self.keeps_share;
         // The element follows its page's theme and language. A SCORM package has no language to follow.
         let follows_page = host_settings::is_in_element();
         let is_package = host_settings::get("lang").is_some_and(|tag| tag.is_empty()) && !shows_exits();
@@ -96,7 +96,11 @@ impl Part for Header {
                 if !follows_page || is_package {
                     { languages::menu(on) }
                 }
-                if self.panels_open != Some(false) {
+                if self.panels_open == Some(false) {
+                    if !self.reduced {
+                        { icon_button("quiet bare", text::LEGEND, icons::LEGEND, None, on, open(Dialog::Legend)) }
+                    }
+                } else {
                     if !(follows_page || self.offers_course && has_panels) {
                         { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
                     }

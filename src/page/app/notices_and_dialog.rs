@@ -65,8 +65,9 @@ impl App {
     /// Renders the open dialog, if any.
     pub(super) fn view_dialog(&self) -> Html {
         let Some(kind) = self.dialog else { return Html::default() };
-        let needs_no_run = matches!(kind, Dialog::Help | Dialog::NewRun | Dialog::Panels | Dialog::Debug)
-            || kind == Dialog::Palette && self.write_page.shown;
+        let needs_no_run =
+            matches!(kind, Dialog::Help | Dialog::Legend | Dialog::NewRun | Dialog::Panels | Dialog::Debug)
+                || kind == Dialog::Palette && self.write_page.shown;
         let content = match (lazy::loaded().panels, &self.run) {
             (Some(panels), _) if needs_no_run => (panels.dialog)(kind, &self.dialog_props()),
             (_, Some(run)) if run.level >= level_of_dialog(kind) => run.slot(Slot::Dialog(kind)),

@@ -70,6 +70,7 @@ impl Tools for StageTools {
                 self.presenter.handle_message(run, timeline, false, PresenterMsg::Toggle);
                 return true;
             }
+            RunEvent::Key(command) => timeline.handle_key(run, command),
             RunEvent::IntroductionEnded => self.annotations.end_introduction(run),
             RunEvent::Escape => return self.network.cancel_drawing() || self.presenter.leave(),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
@@ -168,7 +169,9 @@ impl StageTools {
         self.live_region.refresh(run, timeline.past(run.session).journal, omits_staging);
         let parts = match scene {
             None => Parts::ALL,
-            Some(_) if *run.panels_open => Parts::USED,
+            Some(scene) if *run.panels_open => {
+                Parts { hides_conclusions: scene.service.hides_conclusions, ..Parts::USED }
+            }
             Some(scene) => scene.service.clone(),
         };
         if let Some(wrong_answer) = self.service.refresh(run.session.world(), parts) {

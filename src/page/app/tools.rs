@@ -110,7 +110,7 @@ pub enum RunEvent<'a> {
     Message(&'a ToolMsg),
     /// The simulated cluster may have changed.
     Changed,
-    /// A server has applied an entry in a frame without [`RunEvent::Changed`], which is throttled.
+    /// A server has applied an entry or changed its role in a frame without [`RunEvent::Changed`], which is throttled.
     Applied,
     /// An animation frame is due: the tools update the DOM directly, without a yew render.
     Paint,

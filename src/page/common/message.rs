@@ -249,6 +249,7 @@ impl Selection {
 pub enum Dialog {
     /// The keyboard shortcuts.
     Help,
+    Legend,
     NewRun,
     /// Sharing the run as a link or file.
     Share,

@@ -3,5 +3,5 @@
 pub mod details_panel;
 mod entry;
 mod inspector;
-mod legend;
+pub mod legend;
 mod server;

@@ -104,16 +104,18 @@ impl ActionBar {
 }
 
 fn button(offer: &Offer, refusal: Option<text::Label>, onclick: Callback<MouseEvent>) -> Html {
-    let (class, path) = match offer.text {
-        text if text == actions::SEND => ("", SEND_ICON),
-        text if text == actions::READ_VALUE => ("read", READ_ICON),
-        text if text == actions::CRASH_LEADER => ("fault", CRASH_ICON),
-        text if text == actions::PARTITION => ("fault", PARTITION_ICON),
-        text if text == actions::RESTART => ("repair", icons::NEW_RUN),
-        _ => ("repair", HEAL_ICON),
+    // A phone shows the short label.
+    let (class, path, short) = match offer.text {
+        text if text == actions::SEND => ("", SEND_ICON, None),
+        text if text == actions::READ_VALUE => ("read", READ_ICON, None),
+        text if text == actions::CRASH_LEADER => ("fault", CRASH_ICON, Some(actions::CRASH.label)),
+        text if text == actions::PARTITION => ("fault", PARTITION_ICON, Some(text::PARTITION)),
+        text if text == actions::RESTART => ("repair restart", icons::NEW_RUN, Some(text.label)),
+        _ => ("repair", HEAL_ICON, Some(text::ways::HEAL)),
     };
     html! {
-        <button type="button" {class} aria-disabled={refusal.map(|_| "true")} title={refusal.unwrap_or(offer.text.tooltip)} {onclick}>
+        <button type="button" {class} aria-label={offer.name.clone()} data-short={short.map(text::Label::as_str)}
+            aria-disabled={refusal.map(|_| "true")} title={refusal.unwrap_or(offer.text.tooltip)} {onclick}>
             { icon(path) }<span>{ &offer.name }</span>
         </button>
     }

@@ -1,6 +1,6 @@
-//! The logs: all servers' logs, aligned by index, each with its state machine's data.
+//! The servers' disks: a row for each, with its term, its vote and its log. The logs are aligned by index.
 
-mod indexes;
+mod headers;
 mod input;
 mod row;
 
@@ -9,18 +9,18 @@ pub use input::element_id as entry_element_id;
 use crate::page::common::dom::measure::{SizeObserver, zoom};
 use crate::page::common::dom::query::set_style;
 use crate::page::common::message::{Msg, Selection};
-use crate::page::common::widgets::memoized_component::{keyed_part, on_click, on_event};
+use crate::page::common::widgets::memoized_component::{keyed_part, on_event};
 use crate::page::common::widgets::{icons, log_marks};
 use raftglass_raft::{Index, Payload, ServerId, Term};
 use raftglass_text::{self as text, Language};
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
-use raftglass_view::common::views::{LogView, ServerView, term_colour};
+use raftglass_view::common::views::{LogView, RoleView, ServerView};
 use raftglass_view::stage::logs::cell::{self, Cell};
 use raftglass_view::stage::logs::keyboard_navigation;
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use raftglass_view::stage::reason::Grid;
-use row::{InspectedEntry, LogRow, MARK_AREA_HEIGHT};
+use row::{InspectedEntry, LogRow};
 use std::ops::Range;
 use std::rc::Rc;
 use web_sys::Element;
@@ -32,6 +32,9 @@ pub struct Props {
     /// Whether the marks have a legend. A trace has neither.
     #[prop_or_default]
     pub has_legend: bool,
+    /// Whether a reload of the page restarts the servers from these disks.
+    #[prop_or_default]
+    pub survives_reload: bool,
     /// The servers, in the order of `logs`.
     pub servers: Rc<[ServerView]>,
     /// The server in the inspector.
@@ -67,8 +70,7 @@ pub struct Overlay {
 }
 
 pub trait DrawOverLogs {
-    /// Returns the marks, and the part of the row of indexes that they cover, in pixels.
-    fn draw(&self, grid: &Grid, logs: &[LogView]) -> (Html, Option<Range<i32>>);
+    fn draw(&self, grid: &Grid, logs: &[LogView]) -> Html;
 }
 
 impl PartialEq for Overlay {
@@ -89,6 +91,8 @@ pub struct Logs {
     /// Width of one character of a command, in pixels.
     char_width: f64,
     column_keys: ColumnKeys,
+    /// For each row, the indexes of the entries that a crash has dropped.
+    dropped: Vec<Range<u64>>,
     /// The scroll position, in pixels.
     scroll_left: f64,
     /// The scroll position, in pixels, that shows the newest entry or the index to keep visible.
@@ -124,6 +128,7 @@ impl Component for Logs {
             row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
             column_keys: ColumnKeys::default(),
+            dropped: Vec::new(),
             scroll_left: 0.0,
             follow_position: 0.0,
             follows: true,
@@ -146,6 +151,7 @@ impl Component for Logs {
                     self.scroll_left = f64::from(scroller.scroll_left());
                 }
                 self.char_width = self.measure_char_width().unwrap_or(cell::LETTER);
+                self.set_variable("--band", &format!("{}px", self.cell().band()));
                 self.update_layout(ctx);
             }
             LogsMsg::Follow => self.follows = true,
@@ -177,6 +183,7 @@ impl Component for Logs {
             self.set_variable("--rows", &ctx.props().logs.len().to_string());
         }
         self.update_layout(ctx);
+        self.find_dropped(old, ctx.props());
         self.key_cursor = None;
         self.column_keys.show(self.window());
         true
@@ -199,20 +206,8 @@ impl Component for Logs {
     }
 
     fn view(&self, ctx: &Context<Logs>) -> Html {
-        let Props {
-            logs,
-            has_legend,
-            servers,
-            selected,
-            quorum,
-            on,
-            names,
-            has_jump_field,
-            in_task,
-            marked,
-            overlay,
-            ..
-        } = ctx.props();
+        let Props { logs, has_legend, quorum, on, names, has_jump_field, in_task, marked, overlay, .. } =
+            ctx.props();
         let window = self.window();
         let (width, height) = (self.extent.view as i32, self.row_height);
         // A lesson may speak of the next index.
@@ -222,33 +217,25 @@ impl Component for Logs {
         let numbered = Window { columns: filled, ..window };
         let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
-        let (marks, covered) =
+        let marks =
             overlay.as_ref().map(|overlay| overlay.marks.draw(&self.grid(), logs)).unwrap_or_default();
         html! {
             <><section class="logs" aria-label={text::LOGS}>
-                <div class="log-names">
-                    <div class="log-head">
-                        if *has_jump_field {
-                            { input::jump_field(ctx.link().callback(LogsMsg::Jump)) }
-                        } else {
-                            <span>{ text::JUMP_HINT }</span>
-                        }
-                    </div>
-                    { for servers.iter().map(|view| row_name(view, *selected == Some(view.id), names, on)) }
-                </div>
+                { headers::view(ctx.props(), has_jump_field.then(|| input::jump_field(ctx.link().callback(LogsMsg::Jump)))) }
                 <div class="log-scroller" ref={self.scroller.clone()} onscroll={ctx.link().callback(|_| LogsMsg::Scrolled)} tabindex="0"
                     role="listbox" aria-label={text::LOGS_SCROLL} aria-activedescendant={active}
                     onkeydown={ctx.link().batch_callback(input::on_key)} onblur={on.reform(|_: FocusEvent| Msg::Hover(None))}>
                     <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
                         onclick={on_event(on, input::on_click)}>
                         <svg class="log-indexes" width={width.to_string()} height="24" aria-hidden="true">
-                            { indexes::view(&numbered, quorum.as_deref(), covered, self.char_width, width) }
+                            { headers::indexes(&numbered) }
                             <g class="entry log-letters"><text class="entry-command" ref={self.sample.clone()}>{ SAMPLE_TEXT }</text></g>
                         </svg>
-                        { for logs.iter().map(|view| {
+                        { for logs.iter().enumerate().map(|(row, view)| {
+                            let dropped = self.dropped.get(row).cloned().unwrap_or_default();
                             let inspected = inspected_entry(view, quorum.as_deref());
                             let marked = marked.iter().filter(|(server, _)| *server == view.id).map(|(_, index)| *index).collect();
-                            let row = LogRow { view: view.clone(), window, char_width: self.char_width, column_keys: self.column_keys, width, height, inspected, marked, doomed: view.doomed(logs), names: names.clone() };
+                            let row = LogRow { view: view.clone(), window, cell: self.cell(), column_keys: self.column_keys, width, height, inspected, marked, dropped, doomed: view.doomed(logs), has_marks: overlay.is_some(), names: names.clone() };
                             keyed_part(u64::from(view.id.number()), row)
                         }) }
                     </div>
@@ -278,7 +265,7 @@ impl Logs {
             newest
                 .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
         });
-        let cell = Cell { column: 0.0, height: self.row_height - MARK_AREA_HEIGHT, letter: self.char_width };
+        let cell = self.cell();
         let (term, longest) = term_and_command_width(logs);
         let min_chars = if single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
         let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
@@ -330,10 +317,33 @@ impl Logs {
         self.extent.window(if self.follows { self.follow_position } else { self.scroll_left })
     }
 
+    fn cell(&self) -> Cell {
+        // The space below the cells is for the index markers.
+        Cell {
+            column: self.extent.column,
+            height: self.row_height - (self.row_height / 7).min(8),
+            letter: self.char_width,
+        }
+    }
+
     fn grid(&self) -> Grid {
-        let [top, row, cell_height] =
-            [HEADER_HEIGHT + 1, self.row_height, self.row_height - MARK_AREA_HEIGHT - 1].map(f64::from);
-        Grid { window: self.window(), width: self.extent.view, top, row, cell_height }
+        let cell = self.cell();
+        let [top, row, band, cell_height] =
+            [HEADER_HEIGHT + 1, self.row_height, cell.band(), cell.height - cell.band() - 1].map(f64::from);
+        Grid { window: self.window(), width: self.extent.view, top, row, band, cell_height }
+    }
+
+    /// Notes the unsaved entries that a crash has just dropped, until their log changes again.
+    fn find_dropped(&mut self, old: &Props, new: &Props) {
+        self.dropped.resize(new.logs.len(), 0..0);
+        for (row, (before, now)) in old.logs.iter().zip(new.logs.iter()).enumerate() {
+            if before.last() != now.last() {
+                let is_stopped = new.servers.get(row).is_some_and(|view| view.standing == RoleView::Stopped);
+                let unsaved =
+                    if is_stopped || now.incarnation > before.incarnation { before.unsaved() } else { 0..0 };
+                self.dropped[row] = unsaved.start.max(now.last().index.0 + 1)..unsaved.end;
+            }
+        }
     }
 
     /// Handles a key press: arrow keys move to another entry, and Enter and the space bar select it.
@@ -401,14 +411,3 @@ const WIDTH_SAMPLE_ENTRIES: u64 = 24;
 const MIN_COLUMN_CHARS: usize = 5;
 /// Maximum column width in characters.
 const MAX_COLUMN_CHARS: usize = 16;
-
-fn row_name(view: &ServerView, selected: bool, names: &Names, on: &Callback<Msg>) -> Html {
-    let selected = if selected { " selected" } else { "" };
-    let class = format!("log-name {} term-{}{selected}", view.class(), term_colour(view.term));
-    html! {
-        <button {class} type="button" tabindex="-1" aria-label={names.substitute(text::inspect(view.id))}
-            onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}>
-            <span class="log-dot" aria-hidden="true"></span>{ names.substitute(view.id.to_string()) }
-        </button>
-    }
-}

@@ -3,7 +3,7 @@
 mod sentence;
 
 use super::logs::Overlay;
-use super::reason::LogOverlay;
+use super::reason::{self, LogOverlay};
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::message::Msg;
 use crate::page::common::run_state::Playback;
@@ -77,6 +77,8 @@ pub struct Input<'a> {
     pub is_explained: bool,
     /// Whether the sentence is about something else, which has no marks.
     pub is_replaced: bool,
+    /// Whether the introduction is open, whose only reason is the tally of its command.
+    pub is_introducing: bool,
     /// Whether the marks are updated even if nothing has happened.
     pub is_due: bool,
 }
@@ -105,6 +107,8 @@ pub struct Marks {
     /// The part whose name is under the pointer.
     pub pointed: Option<Part>,
     pub in_logs: Option<Overlay>,
+    /// The words of the reason.
+    pub words: Html,
 }
 
 #[derive(Default)]
@@ -141,7 +145,13 @@ impl Narrate for Narration {
         }
         // Words that have disappeared get no event when the pointer leaves them.
         let pointed = self.marks.pointed.filter(|_| !is_new);
-        self.mark(self.reason(input).map(Rc::new), pointed) || is_new
+        let reason = self.reason(input).map(Rc::new);
+        if is_new || reason != self.marks.reason {
+            let words =
+                reason.as_ref().map(|reason| reason::words(reason, world.members(), &Names::default()));
+            self.marks.words = words.unwrap_or_default();
+        }
+        self.mark(reason, pointed) || is_new
     }
 
     fn handle(&mut self, request: Request) -> bool {
@@ -206,6 +216,7 @@ impl Narration {
     fn reason(&self, input: &Input) -> Option<Reason> {
         let Input { world, playback, .. } = *input;
         match input.scene {
+            _ if input.is_introducing => Reason::of_latest_proposal(world),
             _ if input.is_replaced || playback.playing && playback.speed.millionths() > MAX_SPEED => None,
             // A lesson chooses its marks, since they could give an answer away.
             Some(scene) if scene.forbidden.is_none() => {
@@ -220,8 +231,8 @@ impl Narration {
     fn mark(&mut self, reason: Option<Rc<Reason>>, pointed: Option<Part>) -> bool {
         let has_changed = (&reason, pointed) != (&self.marks.reason, self.marks.pointed);
         if has_changed {
-            let in_logs = LogOverlay::of(reason.clone(), pointed, Names::default());
-            self.marks = Marks { reason, pointed, in_logs };
+            self.marks.in_logs = LogOverlay::of(reason.clone(), pointed);
+            (self.marks.reason, self.marks.pointed) = (reason, pointed);
         }
         has_changed
     }

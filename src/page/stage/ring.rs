@@ -11,7 +11,7 @@ use raftglass_text as text;
 use raftglass_view::common::quorum::{EntryPresence, Quorum};
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::{ServerView, term_colour};
-use raftglass_view::stage::geometry::{Caption, Point, Ring};
+use raftglass_view::stage::geometry::{Point, Ring};
 use raftglass_view::stage::lines_between_servers::{self, px};
 use std::rc::Rc;
 use yew::{Callback, Html, NodeRef, html};
@@ -53,16 +53,12 @@ pub struct Stage {
 impl Part for Stage {
     fn view(&self) -> Html {
         let Stage { node_ref, ring, servers, selected, quorum, overlay, annotations, names, on } = self;
-        let node = |((view, centre), caption): ((&ServerView, &Point), &Caption)| {
+        let node = |(view, centre): (&ServerView, &Point)| {
             let node = ServerNode {
                 view: *view,
                 centre: (px(centre.x), px(centre.y)),
                 radius: px(ring.radius),
-                caption: *caption,
                 selected: *selected == Some(view.id),
-                in_election: servers
-                    .iter()
-                    .any(|other| other.term == view.term && other.class() == "candidate"),
                 names: names.clone(),
                 on: on.clone(),
             };
@@ -81,7 +77,7 @@ impl Part for Stage {
                             <g class="following" aria-hidden="true">{ shapes(&lines_between_servers::following(ring, servers)) }</g>
                         </g>
                     </svg>
-                    { for servers.iter().zip(&ring.servers).zip(&ring.captions).map(node) }
+                    { for servers.iter().zip(&ring.servers).map(node) }
                     { quorum.as_ref().map(|quorum| entry_marks(quorum, ring)).unwrap_or_default() }
                 </div>
                 { annotations.clone() }
@@ -115,7 +111,7 @@ fn entry_marks(quorum: &Quorum, ring: &Ring) -> Html {
         };
         // On a small disc, shrink the mark and move it outwards, so that the name stays legible.
         let (offset, scale) = if ring.radius < MIN_RADIUS_FOR_FULL_MARK { (-3, "0.8") } else { (0, "1") };
-        let (x, y) = (px(centre.x - ring.radius) + offset, px(centre.y) - 6);
+        let (x, y) = (px(centre.x - ring.radius) - 6 + offset, px(centre.y) - 6);
         Some(html! {
             <g class={format!("entry-mark entry term-{term} {state}")} transform={format!("translate({x} {y}) scale({scale})")}>
                 <rect class="behind" x="-14" y="-10" width="28" height="20" rx="6" />

@@ -6,7 +6,6 @@ use crate::page::common::widgets::shapes::shapes;
 use raftglass_text as text;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::ServerView;
-use raftglass_view::stage::geometry::Caption;
 use raftglass_view::stage::server_shape::ServerShape;
 use yew::{Callback, Html, html};
 
@@ -17,21 +16,17 @@ pub struct ServerNode {
     pub centre: (i32, i32),
     /// Radius of the server's disc, in pixels.
     pub radius: i32,
-    pub caption: Caption,
     /// Whether the server is shown in the inspector.
     pub selected: bool,
-    /// Whether there is a candidate in the server's term. A vote of another term would be mistaken for a current one.
-    pub in_election: bool,
     pub names: Names,
     pub on: Callback<Msg>,
 }
 
 impl Part for ServerNode {
     fn view(&self) -> Html {
-        let ServerNode { view, centre: (x, y), radius, caption, selected, in_election, names, on } = self;
-        let shape = ServerShape { view, radius: *radius, caption: *caption, names };
-        let voter = if *in_election { " voter" } else { "" };
-        let class = format!("{}{voter}{}", shape.class(), if *selected { " selected" } else { "" });
+        let ServerNode { view, centre: (x, y), radius, selected, names, on } = self;
+        let shape = ServerShape { view, radius: *radius, names };
+        let class = format!("{}{}", shape.class(), if *selected { " selected" } else { "" });
         let (name, status) =
             (text::server_name(view.id, view.role(), view.term, view.commit_index), shape.status());
         let label =

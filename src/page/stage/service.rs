@@ -3,9 +3,11 @@
 use super::ring::view_box;
 use crate::page::common::widgets::memoized_component::{Part, part};
 use crate::page::common::widgets::shapes::shapes;
+use raftglass_raft::ServerSet;
 use raftglass_sim::World;
 use raftglass_text::Sentence;
-use raftglass_text::stage::service as text;
+use raftglass_text::stage::{disk, service as text};
+use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::KvView;
 use raftglass_view::stage::geometry::Ring;
 use raftglass_view::stage::reason::Reason;
@@ -66,9 +68,11 @@ impl Service {
         self.view.as_ref().map_or(DEFAULT_KEY, |view| &view.key)
     }
 
-    /// Renders the service, with the marks of `reason`, which share the ring's space with it.
+    /// Renders the service, with the marks of `reason`.
     pub fn view(&self, ring: &Rc<Ring>, reason: Option<&Rc<Reason>>) -> Html {
-        let reason = reason.filter(|reason| reason.is_on_ring()).cloned();
+        let reason = reason
+            .map(|reason| reason.ring_marks(ring, ServerSet::up_to(ring.servers.len() as u8)))
+            .unwrap_or_default();
         let Some(view) = self.view.clone() else { return Html::default() };
         html! {
             <>
@@ -83,26 +87,30 @@ impl Service {
 struct Picture {
     view: Rc<ServiceView>,
     ring: Rc<Ring>,
-    reason: Option<Rc<Reason>>,
+    reason: Vec<Shape>,
 }
 
 impl Part for Picture {
     fn view(&self) -> Html {
-        let Drawing { tints, values, labels, clients, reason, .. } =
-            Drawing::with_reason(&self.view, &self.ring, self.reason.as_deref());
+        let Drawing { tints, values, labels, clients, has_note, .. } = Drawing::new(&self.view, &self.ring);
         // A client keeps its element, so that it moves to its next server.
         let client =
             |(key, shape): &(String, _)| html! { <g key={&**key}>{ shapes(slice::from_ref(shape)) }</g> };
         html! {
             <>
+                if self.ring.heading > 0.0 && !has_note {
+                    <p class="heading">
+                        <b>{ disk::IN_MEMORY }</b><span>{ disk::ERASED }</span>
+                    </p>
+                }
                 if !tints.is_empty() {
                     <svg class="side-tints" viewBox={view_box(&self.ring)} aria-hidden="true">{ shapes(&tints) }</svg>
                 }
                 <svg class="service" viewBox={view_box(&self.ring)} aria-hidden="true">
+                    <g class="operands">{ shapes(&self.reason) }</g>
                     <g>{ shapes(&values) }</g>
                     <g>{ for clients.iter().map(client) }</g>
                     <g>{ shapes(&labels) }</g>
-                    <g class="operands">{ shapes(&reason) }</g>
                 </svg>
             </>
         }

@@ -143,7 +143,7 @@ impl Part for PositionControls {
                     title={text::BACK_TO_NOW} onclick={on_click(on, TimelineMsg::Now.into())}>{ text::NOW }</button>
                 <button type="button" class={classes!("quiet", "tl-branches", (controls.branches < 2).then_some("only"))}
                     aria-label={name.clone()} title={name} onclick={on_click(on, TimelineMsg::BranchesDialog(true).into())}>
-                    { icon(FORK_ICON) }<span>{ controls.branches }</span>
+                    { icon(FORK_ICON) }<span>{ (controls.branches > 1).then_some(controls.branches) }</span>
                 </button>
             </div>
         }

@@ -13,7 +13,7 @@ use crate::page::common::widgets::memoized_component::part;
 use crate::page::common::widgets::shapes::shapes;
 use crate::page::stage::logs::Logs;
 use crate::page::stage::motion::Painter;
-use crate::page::stage::reason::LogOverlay;
+use crate::page::stage::reason::{self, LogOverlay};
 use crate::page::stage::ring::Stage;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -287,6 +287,10 @@ impl Component for RunPlayer {
                             if run.playback.has_entries() {
                                 { self.view_logs(run, &frame) }
                             }
+                            <div class="reason-slot">{ reason_words(run) }</div>
+                            if run.playback.has_entries() {
+                                { self.view_log_notes(run, &frame) }
+                            }
                             { inspector::view(&frame, run.selected, &self.on) }
                         </div>
                     </div>
@@ -338,22 +342,25 @@ impl RunPlayer {
     }
 
     fn view_logs(&self, run: &Run, frame: &Frame) -> Html {
-        let incomplete =
-            Some(run.logs.may_have_more).filter(|servers| !servers.is_empty() && !self.playing.get());
         let reason = run.playback.reason_at(run.position);
         let mistake = run.playback.mistake_at(run.position).filter(|_| reason.is_none());
         let marked: Rc<[_]> = mistake.map(|mistake| mistake.cells[..].into()).unwrap_or_default();
-        let overlay = LogOverlay::of(reason.cloned().map(Rc::new), None, run.names.clone());
+        let overlay = LogOverlay::of(reason.cloned().map(Rc::new), None);
         html! {
-            <>
-                <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked} {overlay}
-                    selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}
-                    language={text::language()} names={run.names.clone()} on={self.on_select.clone()} />
-                <p class="hint">
-                    { Numbering::of(frame.trace).note() }{ " " }
-                    { incomplete.map(|servers| traces::may_have_more(frame.trace, servers)) }
-                </p>
-            </>
+            <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked} {overlay}
+                selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}
+                language={text::language()} names={run.names.clone()} on={self.on_select.clone()} />
+        }
+    }
+
+    fn view_log_notes(&self, run: &Run, frame: &Frame) -> Html {
+        let incomplete =
+            Some(run.logs.may_have_more).filter(|servers| !servers.is_empty() && !self.playing.get());
+        html! {
+            <p class="hint">
+                { Numbering::of(frame.trace).note() }{ " " }
+                { incomplete.map(|servers| traces::may_have_more(frame.trace, servers)) }
+            </p>
         }
     }
 }
@@ -374,8 +381,13 @@ fn server_mark(run: &Run) -> Option<Html> {
 /// Renders the operands of the wrong step that are not in the logs, while that step is shown.
 fn reason_on_ring(run: &Run) -> Option<Html> {
     let members = run.playback.members.iter().copied().collect();
-    let marks = run.playback.reason_at(run.position)?.ring_marks(&run.ring, members, &run.names);
+    let marks = run.playback.reason_at(run.position)?.ring_marks(&run.ring, members);
     Some(html! { <svg class="service operands" aria-hidden="true">{ shapes(&marks) }</svg> })
+}
+
+fn reason_words(run: &Run) -> Option<Html> {
+    let members = run.playback.members.iter().copied().collect();
+    Some(reason::words(run.playback.reason_at(run.position)?, members, &run.names))
 }
 
 /// Scrolls a part of the player into view. In a small window it may be out of sight.

@@ -78,7 +78,7 @@ function read(parts) {
     keep(told(element), box);
     if (outside(box)) faults.push(`${told(element)} is outside the window`);
     // Rows of the logs are as high as the servers leave room for, lanes of the diagram share what there is.
-    if (element.matches("button:not(.log-name, .dg-name), select, input[type=text]") && !HEIGHTS.some((height) => Math.abs(height - whole.height) < 0.1)) {
+    if (element.matches("button:not(.log-name *, .dg-name), select, input[type=text]") && !HEIGHTS.some((height) => Math.abs(height - whole.height) < 0.1)) {
       offGrid.add(`${told(element)} is ${whole.height} px high`);
     }
     for (const other of controls) {

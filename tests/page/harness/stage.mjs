@@ -42,7 +42,7 @@ export function counts(page) {
     const discs = [...document.querySelectorAll("main .timer-track")].filter(isVisible).map((disc) => disc.getBoundingClientRect());
     const extent = (from, to) => Math.max(...discs.map((disc) => disc[to])) - Math.min(...discs.map((disc) => disc[from]));
     // The labels inside the timeline and on messages are part of a drawing.
-    const body = texts.filter(({ parentElement }) => !parentElement.closest(".tl-strip, .flights, .disk"));
+    const body = texts.filter(({ parentElement }) => !parentElement.closest(".tl-strip, .flights"));
     return {
       controls: controls.filter((control) => isVisible(control) && !control.closest(".stage, .logs")).length,
       words: tokens.filter((token) => /\p{L}/u.test(token) && !token.includes("=")).length,

@@ -87,7 +87,7 @@ async function faults(page, look) {
   await front(page, "network");
   await page.locator(".matrix button").first().click();
   await look("a link that is cut");
-  await page.locator(".action-bar .repair").first().click();
+  await page.locator(".action-bar .repair:not([aria-disabled])").first().click();
 }
 
 async function dialogs(page, look) {

@@ -24,7 +24,7 @@ pub enum Subject {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Detail {
-    /// `votes`: each follower's votedFor.
+    /// `votes`: each server's votedFor.
     Votes,
     /// `values`: each server's key-value store.
     Values,
@@ -36,6 +36,8 @@ pub enum Detail {
     Client,
     /// `reason`: the values that the latest decision compared.
     Reason,
+    /// `conclusions`: what only an observer knows, such as "no majority", even while a question is open.
+    Conclusions,
 }
 
 impl Detail {
@@ -47,6 +49,7 @@ impl Detail {
         Detail::NextIndex,
         Detail::Client,
         Detail::Reason,
+        Detail::Conclusions,
     ];
 
     /// Returns the keyword in a script.
@@ -58,7 +61,7 @@ impl Detail {
 
 /// The words that can start an item. The first ones are in the order of [`Detail`].
 const KEYWORDS: &[&str] =
-    &["votes", "values", "commit-index", "next-index", "client", "reason", "entry", "message"];
+    &["votes", "values", "commit-index", "next-index", "client", "reason", "conclusions", "entry", "message"];
 
 impl Subject {
     /// Parses the items up to the end of the line.

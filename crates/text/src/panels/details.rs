@@ -133,7 +133,7 @@ pub fn cells(count: usize) -> String {
 }
 
 pub const FOLLOWERS_HEAD: [Label; 5] =
-    [FOLLOWER, label!("nextIndex"), label!("matchIndex"), label!("in flight"), label!("replied")];
+    [FOLLOWER, label!("nextIndex"), label!("matchIndex"), label!("in flight"), label!("last reply")];
 
 /// Summarizes the AppendEntries in flight to a follower.
 pub fn on_the_way(messages: usize, entries: usize) -> String {

@@ -49,6 +49,7 @@ pub const NO_LEADER: Label = label!("There is no leader now. Wait for an electio
 pub const ONE_SERVER: Label = label!("A partition needs at least two servers.");
 pub const NETWORK_IS_WHOLE: Label = label!("No link is cut or slow.");
 pub const NOT_RUNNING: Label = label!("This server is not running. Restart it first.");
+pub const ALL_RUNNING: Label = label!("All servers are running.");
 pub const STILL_RUNNING: Label = label!("This server is running. Crash it first.");
 pub const SUSPENDED: Label = label!("This server is suspended. Resume it first.");
 pub const NOT_LEADING: Label = label!("Only a leader can do this.");

@@ -1,8 +1,13 @@
-//! The reason for a decision: the labels of its drawing, and the sentences that tell several events as one.
+//! The reason for a decision: the sentences that tell several events as one.
 
+mod earlier_names;
+
+#[doc(hidden)]
+pub use earlier_names::*;
+
+use crate::Sentence;
 use crate::common::decisions::entry_range;
 use crate::common::servers::entry_id;
-use crate::{Label, Sentence};
 use raftglass_raft::{EntryId, Index, ServerId, Term};
 
 /// Returns the words that precede a log index in a sentence, and those between the ends of a range, with their spaces.
@@ -13,108 +18,6 @@ pub fn index_words() -> ([String; 3], String) {
         [entry_range(one, one), entry_range(one, two), entry_id(EntryId { index: one, term: Term(2) })];
     (examples.map(|example| piece(example, 0)), piece(entry_range(one, two), 1))
 }
-
-pub const SKIPPED: Label = label!("but this rule is off");
-pub const REQUIRED: Label = label!("Figure 2 requires:");
-
-// A vote
-pub const CANDIDATE: Label = label!("candidate");
-pub const VOTER: Label = label!("voter");
-pub const EMPTY: Label = label!("empty");
-pub const LAST_ENTRIES: Label = label!("last entries");
-pub const SAME_TERM: Label = label!("last entries: same term");
-pub const BOTH_EMPTY: Label = label!("both logs are empty");
-pub const OLDER_TERM: Label = label!("older: no vote");
-pub const NEWER_TERM: Label = label!("newer: vote");
-pub const SHORTER: Label = label!("shorter log: no vote");
-pub const LONGER: Label = label!("longer log: vote");
-pub const SAME_LOG: Label = label!("same log: vote");
-pub const NO_SECOND_VOTE: Label = label!("no second vote");
-
-pub fn term(term: Term) -> String {
-    t!("term {term}", term)
-}
-
-/// Compares the lengths of two logs that end in the same term.
-pub fn lengths(one: Index, sign: &str, other: Index) -> String {
-    t!("length {one} {sign} {other}", one, sign, other)
-}
-
-pub fn vote_given(voted_for: ServerId, term: Term) -> String {
-    t!("voted for {voted_for} in term {term}", voted_for, term)
-}
-
-// The consistency check
-pub const STEP_BACK: Label = label!("reject, try earlier");
-pub const COPY_REST: Label = label!("copy the rest");
-pub const COPY_ALL: Label = label!("copy all entries");
-pub const AT_START: Label = label!("back at the start");
-pub const DELETE_CONFLICTS: Label = label!("delete what conflicts");
-pub const ACCEPT: Label = label!("accept");
-pub const KEEP: Label = label!("no conflict: keep");
-pub const NOT_COMPARED: Label = label!("not compared with the leader's");
-
-pub fn no_entry(index: Index) -> String {
-    t!("no entry {index}", index)
-}
-
-pub fn agree_up_to(index: Index) -> String {
-    t!("logs agree up to {index}", index)
-}
-
-// A commit, a read, and other counts
-pub const ITSELF: Label = label!("itself");
-pub const REPLIED: Label = label!("replied");
-pub const SAVING: Label = label!("saving");
-pub const REPLY_IN_FLIGHT: Label = label!("reply on its way");
-pub const COMMITTED: Label = label!("committed");
-pub const NOT_COMMITTED: Label = label!("not committed");
-pub const NEVER_HAD_IT: Label = label!("counted without the entry");
-pub const STILL_LEADER: Label = label!("read: still the leader?");
-pub const ANSWER: Label = label!("answer");
-pub const AWAITS_OWN_COMMIT: Label = label!("needs a commit in its term");
-pub const HEARD_FROM: Label = label!("servers that replied");
-pub const VOTES: Label = label!("votes");
-pub const NOT_ELECTED: Label = label!("not elected");
-
-pub fn count(count: usize, all: usize) -> String {
-    t!("{servers} of {all}", servers = count, all)
-}
-
-pub fn needs(count: usize, majority: usize) -> String {
-    t!("{count} counted, needs {majority}", count, majority)
-}
-
-pub fn majority_but(count: &str) -> String {
-    t!("{count}, but", count)
-}
-
-pub fn needs_own_term(current: Term) -> String {
-    t!("needs an entry of term {current}", current)
-}
-
-pub fn not_own_term(term: Term, current: Term) -> String {
-    t!("term {term} ≠ leader's term {current}", term, current)
-}
-
-// Terms
-pub const STEPS_DOWN: Label = label!("leader steps down");
-pub const ADOPTS: Label = label!("adopt the higher term");
-pub const REJECTS: Label = label!("reject the older term");
-
-pub fn terms(own: Term, sign: &str, sender: ServerId, theirs: Term) -> String {
-    t!("term {own} {sign} {sender}'s term {theirs}", own, sign, sender, theirs)
-}
-
-// The disk
-pub const NOT_SAVED: Label = label!("not saved");
-pub const VOTE_NOT_SAVED: Label = label!("vote not saved");
-pub const TERM_NOT_SAVED: Label = label!("term not saved");
-pub const WAITS_FOR_DISK: Label = label!("wait for the disk");
-pub const SAVE_FIRST: Label = label!("save it first");
-pub const FROM_DISK: Label = label!("back from disk");
-pub const FROM_NOTHING: Label = label!("starts from nothing");
-pub const VOLATILE: Label = label!("commitIndex, values");
 
 /// Lists the persistent state. `last` is the log's last index.
 pub fn persistent(term: Term, vote: Option<ServerId>, last: Index) -> String {

@@ -22,6 +22,7 @@ pub const LOCAL_READS: Label = label!("Unsafe reads: any server answers");
 pub const UNCHECKED: Label = label!("Answers are not checked");
 
 // The outcomes of a client's request.
+pub const WAITING: Label = label!("waiting");
 pub const WILL_RETRY: Label = label!("waiting to retry");
 pub const DONE: Label = label!("done");
 pub const REFUSED: Label = label!("refused");
@@ -45,6 +46,16 @@ pub fn marked_wrong(outcome: &str) -> String {
 
 pub fn more_clients(count: usize) -> String {
     t!("+{count} waiting", count)
+}
+
+/// Joins two texts with the language's colon.
+pub fn with_colon(request: &str, outcome: &str) -> String {
+    t!("{request}: {outcome}", request, outcome)
+}
+
+/// Describes a server's state for screen readers.
+pub fn server_description(server: ServerId, state: Label, detail: Label) -> String {
+    t!("{server}: {state}, {detail}", server, state, detail)
 }
 
 /// Describes a client for screen readers.

@@ -12,7 +12,7 @@ pub const PLAYER: Label = label!("Playback");
 pub const BEGINS: Label = label!("The run begins.");
 pub const PRINTS: Label = label!("Prints");
 pub const EVENT: Label = label!("Event");
-pub const ANSWER: Label = label!("Answer");
+pub const ANSWER: Label = label!("Its answer");
 pub const NO_ACTIVITY: Label = label!("No event yet.");
 pub const NO_STEPS: Label = label!("The trace has no timers, answers or prints here.");
 

@@ -1,10 +1,12 @@
 //! View models: small values that describe what the page shows, so that a component renders only when its value changes.
 
+mod disk_view;
 mod kv_view;
 mod link_view;
 pub(crate) mod log_view;
 mod server_view;
 
+pub use disk_view::DiskView;
 pub use kv_view::KvView;
 pub use link_view::{LinkState, LinkView, SLOW};
 pub use log_view::{EntryState, LogView, Marks, common_prefix, term_colour};

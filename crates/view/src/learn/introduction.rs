@@ -202,8 +202,8 @@ impl FirstMinute {
 #[must_use]
 pub fn page_classes(moment: Moment) -> &'static str {
     match moment {
-        Moment::NoLeader => "introducing before-terms before-followers before-entries",
-        Moment::Election(..) => "introducing before-followers before-entries",
+        Moment::NoLeader => "introducing before-terms before-entries",
+        Moment::Election(..) => "introducing before-entries",
         Moment::Ready(_) => "introducing before-entries awaits-choice",
         Moment::Copies(_) | Moment::Crashed(_) => "introducing",
         Moment::Committed(_) | Moment::Kept(_) | Moment::Read => "introducing awaits-choice",

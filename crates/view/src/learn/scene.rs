@@ -1,6 +1,6 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
-use crate::common::views::LogView;
+use crate::common::views::{LogView, ServerView};
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_script::script::{Challenge, Condition, Detail, Fact, Line, Step, Subject};
@@ -10,7 +10,7 @@ use std::slice;
 /// The picture that goes with a task's text.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
-    /// Whether the task is about log entries. This is the same for all its steps.
+    /// Whether the task is about the disks: entries, votes or restarts. This is the same for all its steps.
     pub has_logs: bool,
     /// The optional parts that are drawn.
     pub details: Vec<Detail>,
@@ -31,7 +31,7 @@ impl Scene {
     pub fn of_challenge(challenge: &Challenge, goals_reached: usize) -> Scene {
         let goal = challenge.goals.get(goals_reached);
         Scene {
-            has_logs: has_commands(&challenge.script.lines),
+            has_logs: true,
             details: vec![Detail::Votes, Detail::Values],
             service: Parts::USED,
             servers: goal.iter().flat_map(|goal| named_servers(&goal.text)).collect(),
@@ -60,15 +60,15 @@ impl Scene {
         let is_shown = |detail: &Detail| match detail {
             Detail::Reason => false,
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
+            Detail::Conclusions => false,
             Detail::CommitIndex => mentions(lines, ["commitIndex", "lastApplied"]),
             Detail::NextIndex => mentions(lines, ["nextIndex", "matchIndex"]),
             _ => true,
         };
         let details: Vec<Detail> = Detail::ALL.iter().copied().filter(is_shown).collect();
         let values = if details.contains(&Detail::Values) { Values::OnceUsed } else { Values::Hidden };
-        let service =
-            Parts { key: only_key(lines), values, clients: Clients::Recent, explains_restarts: false };
-        Scene { has_logs: has_commands(lines), details, service, ..Scene::default() }
+        let service = Parts { key: only_key(lines), values, clients: Clients::Recent, ..Parts::default() };
+        Scene { has_logs: needs_disks(lines), details, service, ..Scene::default() }
     }
 
     /// Returns the picture of a lesson that waits at `text`, which begins at index `line`.
@@ -77,6 +77,8 @@ impl Scene {
         let mut scene = Scene::after(lines, line);
         scene.service.clients =
             if scene.details.contains(&Detail::Client) { Clients::Latest } else { Clients::Hidden };
+        scene.service.hides_conclusions = matches!(lines.get(line), Some(Line::Question(_)))
+            && !scene.details.contains(&Detail::Conclusions);
         let previous = same_moment(lines, line).find(|line| line.is_text() || matches!(line, Line::Show(_)));
         let is_first_text = matches!(previous, Some(Line::Show(_)));
         for subject in subjects(lines, line) {
@@ -111,7 +113,16 @@ impl Scene {
     pub fn class(&self) -> String {
         let mut class = String::from(if self.forbidden.is_some() { "guided challenge" } else { "guided" });
         class.extend(self.details.iter().flat_map(|detail| [" with-", detail.name()]));
+        if self.service.hides_conclusions {
+            class.push_str(" without-conclusions");
+        }
         class
+    }
+
+    /// Returns a server as the picture shows it.
+    #[must_use]
+    pub fn server(&self, view: &ServerView) -> ServerView {
+        ServerView { outdated: view.outdated && !self.service.hides_conclusions, ..*view }
     }
 }
 
@@ -171,12 +182,18 @@ fn has_show(lines: &[Line]) -> bool {
     lines.iter().any(|line| matches!(line, Line::Show(_)))
 }
 
-fn has_commands(lines: &[Line]) -> bool {
-    lines.iter().any(|line| match line {
-        Line::Step { step: Step::Act(Action::Propose { .. } | Action::Ask { .. }), .. } => true,
-        Line::Step { step: Step::Holds(_, disk), .. } => !disk.log.is_empty(),
-        _ => false,
-    })
+/// Returns whether a lesson has entries, votes or crashes to show. One without `show` lines has the votes.
+fn needs_disks(lines: &[Line]) -> bool {
+    !has_show(lines)
+        || lines.iter().any(|line| match line {
+            Line::Show(subjects) => subjects.contains(&Subject::Detail(Detail::Votes)),
+            Line::Step {
+                step: Step::Act(Action::Propose { .. } | Action::Ask { .. } | Action::Crash { .. }),
+                ..
+            } => true,
+            Line::Step { step: Step::Holds(_, disk), .. } => !disk.log.is_empty(),
+            _ => false,
+        })
 }
 
 fn named_servers(text: &str) -> impl Iterator<Item = ServerId> {
@@ -214,7 +231,7 @@ mod tests {
         let entries: Vec<_> =
             shown.entries.iter().map(|(server, index)| (server.number(), index.0)).collect();
         assert_eq!((entries, shown.messages.len()), (vec![(1, 1), (3, 2)], 1));
-        assert_eq!(shown.class(), "guided with-values");
+        assert_eq!(shown.class(), "guided with-values without-conclusions");
         assert_eq!(
             scene(&format!("{show}\nwait 1ms\n> y"), ""),
             Scene { has_logs: true, ..Scene::default() }

@@ -10,6 +10,7 @@ mod clip;
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod cost_tests;
+mod disks;
 mod interner;
 mod moment;
 mod printout;

@@ -146,20 +146,21 @@ pub fn subject_of(action: &Action) -> Option<Subject> {
 fn cluster_rows(world: &World) -> Vec<Offer> {
     let QuickActions { leader, stopped, has_faulty_link, partition } = QuickActions::of(world);
     let with_leader = |offer: Offer| offer.needs(leader.is_some(), text::NO_LEADER);
-    // The bar has room for two faults or repairs, and repairs come first.
+    // The bar's buttons keep their places: healing replaces the partition that it undoes.
     let in_bar = |is_in_bar: bool| if is_in_bar { Group::Main } else { Group::More };
-    let crash = in_bar(stopped.is_none() || !has_faulty_link)
-        .row(text::CRASH_LEADER, leader.map(|server| Action::Crash { server }));
-    let partition = in_bar(stopped.is_none() && !has_faulty_link).row(text::PARTITION, partition);
+    let crash = Group::Main.row(text::CRASH_LEADER, leader.map(|server| Action::Crash { server }));
+    let restart = Group::Main.row(text::RESTART, stopped.map(|server| Action::Restart { server }));
+    let partition = in_bar(!has_faulty_link).row(text::PARTITION, partition);
     let heal = in_bar(has_faulty_link).row(ActionText::new(HEAL, HEAL), [Action::HealAll]);
     let mut rows = vec![
         Group::Main.offer(text::SEND, Effect::Send(None)),
         Group::Main.offer(text::READ_VALUE, Effect::Read(None)),
         with_leader(crash),
+        match stopped {
+            Some(server) => restart.of(server),
+            None => restart.needs(false, text::ALL_RUNNING),
+        },
     ];
-    rows.extend(
-        stopped.map(|server| Group::Main.row(text::RESTART, [Action::Restart { server }]).of(server)),
-    );
     rows.push(with_leader(partition.needs(world.members().len() > 1, text::ONE_SERVER)));
     rows.push(heal.needs(has_faulty_link, text::NETWORK_IS_WHOLE));
     rows

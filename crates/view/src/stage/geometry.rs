@@ -16,59 +16,31 @@ impl Point {
     }
 }
 
-/// The side of a server on which its caption is placed, away from the center so that no message crosses it. A
-/// caption above or below has one line, one at the left or right has two.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Caption {
-    Above,
-    Below,
-    Left,
-    Right,
-    #[default]
-    Hidden,
-}
-
-/// The positions of the servers and their captions on an ellipse that fits the drawing area. Lengths are in
-/// CSS pixels.
+/// The positions of the servers on an ellipse that fits the drawing area. Lengths are in CSS pixels.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Ring {
     pub width: f64,
     pub height: f64,
+    /// The height of the heading above the servers.
+    pub heading: f64,
+    /// The height of the clients' row below the servers.
+    pub client_row: f64,
     /// The center of the ellipse on which the servers lie.
     pub center: Point,
     /// The radius of a server's disc, in CSS pixels.
     pub radius: f64,
     /// The servers' centers, clockwise from S1, which is at the top (at the left if there are two servers).
     pub servers: Vec<Point>,
-    pub captions: Vec<Caption>,
 }
 
 /// Space for the timer arc around a server's disc, in CSS pixels.
 pub const TIMER_GAP: f64 = 6.0;
 
-/// The gap between a server's timer arc and its caption, in CSS pixels.
-const CAPTION_GAP: f64 = 6.0;
-
-/// Returns the padding above and below the ring of servers, in CSS pixels: little in a short drawing area,
-/// more in a tall one.
-fn padding(height: f64) -> f64 {
-    ((height - 160.0) * 0.08).clamp(0.0, 24.0)
-}
-
-/// Maximum radius of a server's disc in a ring that fills its area, in CSS pixels.
-const MAX_RADIUS: f64 = 46.0;
-
-/// Desired minimum gap between two servers without captions, in CSS pixels.
-const MIN_GAP: f64 = 10.0;
-
-/// Width and height of a server's one-line caption, in CSS pixels.
-const ONE_LINE_CAPTION: Point = Point { x: 130.0, y: 18.0 };
-
-/// Width and height of a server's two-line caption, in CSS pixels.
-const TWO_LINE_CAPTION: Point = Point { x: 82.0, y: 32.0 };
+/// Minimum radius of a server's disc, in CSS pixels.
+const MIN_RADIUS: f64 = 16.0;
 
 /// Minimum distance from a server's disc to the side of the stage, in CSS pixels.
-pub const HALO: f64 = 26.0;
+pub const HALO: f64 = 20.0;
 
 /// Distance in CSS pixels from a server's timer arc to the center of a departing or arriving message, so that
 /// the message covers no text in the disc.
@@ -79,120 +51,72 @@ const MESSAGE_GAP: f64 = 13.0;
 const LANE_OFFSET: f64 = 7.0;
 
 impl Ring {
-    /// Lays out `count` servers (1 to 9) in an area of the given size in CSS pixels, with captions if they
-    /// fit.
+    /// Lays out `count` servers (1 to 9) in an area of the given size in CSS pixels.
     #[must_use]
     pub fn new(count: usize, width: f64, height: f64) -> Ring {
-        Ring::with_max_radius(count, width, height, MAX_RADIUS)
+        Ring { width, height, ..Ring::default() }.with_servers(count)
     }
 
-    /// Like [`Ring::new`], but for a ring that is the main thing on the screen: it stays nearly round, in the
-    /// middle of the area, and its servers grow with the area.
+    /// Like [`Ring::new`], but leaves room for the heading and the clients' row.
     #[must_use]
     pub fn round(count: usize, width: f64, height: f64) -> Ring {
-        let inner_width = width.min(height * 1.2 + 2.0 * TWO_LINE_CAPTION.x).floor();
-        let inner_height = height.min(width * 1.05).floor();
-        let share = if count > 7 { 0.075 } else { 0.092 };
-        let max_radius = (inner_height * share).clamp(MAX_RADIUS * 0.85, 76.0);
-        let mut ring = Ring::with_max_radius(count, inner_width, inner_height, max_radius);
-        for point in ring.servers.iter_mut().chain([&mut ring.center]) {
-            point.x += (width - inner_width) / 2.0;
-            point.y += (height - inner_height) / 2.0;
-        }
-        Ring { width, height, ..ring }
-    }
-
-    fn with_max_radius(count: usize, width: f64, height: f64, max_radius: f64) -> Ring {
-        let radius = radius(count, width, height).min(max_radius);
-        let with = |caption| Ring::layout(caption, count, width, height, radius, 1.0);
-        let (beside, in_line) = (with(outward), with(up_or_down));
-        // Captions at the sides are out of every message's way: use them unless they squeeze the ring.
-        match (beside.fits(), in_line.fits()) {
-            (true, true) if in_line.bounding_area() > 1.3 * beside.bounding_area() => in_line,
-            (true, _) => beside,
-            (false, true) => in_line,
-            (false, false) => Ring::without_captions(count, width, height, radius),
-        }
-    }
-
-    /// Lays out the ring without captions. Stretches it, and then shrinks the servers, until they are
-    /// `MIN_GAP` apart.
-    fn without_captions(count: usize, width: f64, height: f64, default_radius: f64) -> Ring {
-        let sizes =
-            [default_radius, 28.0, 24.0, 20.0, 16.0].into_iter().filter(|radius| *radius <= default_radius);
-        let hidden =
-            |radius, stretch| Ring::layout(|_| Caption::Hidden, count, width, height, radius, stretch);
-        let mut rings =
-            sizes.flat_map(|radius| [1.0, 1.5, 2.0, 3.0, 1_000.0].map(|stretch| hidden(radius, stretch)));
-        let first = rings.next().unwrap_or_default();
-        rings.fold(first, |ring, next| {
-            if ring.smallest_gap() >= MIN_GAP || ring.smallest_gap() >= next.smallest_gap() {
-                ring
-            } else {
-                next
-            }
-        })
-    }
-
-    /// Returns the area of the bounding box of the servers' centers.
-    fn bounding_area(&self) -> f64 {
-        let (left, right) = extent(&self.servers, |at| at.x);
-        let (top, bottom) = extent(&self.servers, |at| at.y);
-        (right - left) * (bottom - top)
-    }
-
-    /// Lays out servers of the given radius on the largest ellipse that fits. `caption` maps a server's
-    /// position on the unit circle to the side of its caption. `stretch` multiplies the maximum aspect ratio
-    /// of the ellipse.
-    fn layout(
-        caption: fn(&Point) -> Caption,
-        count: usize,
-        width: f64,
-        height: f64,
-        radius: f64,
-        stretch: f64,
-    ) -> Ring {
-        let unit_points = circle(count);
-        let captions: Vec<Caption> = unit_points.iter().map(caption).collect();
-        let edge = radius + TIMER_GAP + CAPTION_GAP;
-        let room = |caption: Caption, size: f64| if captions.contains(&caption) { edge + size } else { edge };
-        let (above, below) =
-            (room(Caption::Above, ONE_LINE_CAPTION.y), room(Caption::Below, ONE_LINE_CAPTION.y));
-        let beside = room(Caption::Right, TWO_LINE_CAPTION.x);
-        let in_line = if above + below > 2.0 * edge { ONE_LINE_CAPTION.x / 2.0 } else { 0.0 };
-        let (above, below) = (above + padding(height), below + padding(height));
-        let side = beside.max(radius + HALO).max(if beside > edge { 0.0 } else { in_line });
-        let (top, bottom) = extent(&unit_points, |at| at.y);
-        let half_height =
-            if bottom > top { ((height - above - below) / (bottom - top)).max(0.0) } else { height };
-        let half_width = (width / 2.0 - side)
-            .min(half_height.max(1.0) * stretch * if beside > edge { 2.2 } else { 2.6 })
-            .max(0.0);
-        let center = Point {
-            x: width / 2.0,
-            // A single server or a single row is centered vertically.
-            y: if bottom > top { above - top * half_height } else { (height + above - below) / 2.0 },
+        // A low stage has one line for each client, then no heading, and in the end only the clients' tokens.
+        let (heading, client_row) = match height as u32 {
+            300.. => (20.0, 48.0),
+            240.. => (20.0, 24.0),
+            100.. => (0.0, 24.0),
+            _ => (0.0, 0.0),
         };
-        let place = |at: &Point| Point { x: center.x + at.x * half_width, y: center.y + at.y * half_height };
-        let servers = unit_points.iter().map(place).collect();
-        Ring { width, height, center, radius, servers, captions }
+        Ring { width, height, heading, client_row, ..Ring::default() }.with_servers(count)
     }
 
-    /// Returns the top left and bottom right corners of a server's caption.
-    pub(super) fn caption(&self, server: &Point, caption: Caption) -> (Point, Point) {
-        let away = self.radius + TIMER_GAP + CAPTION_GAP;
-        let (left, top, size) = match caption {
-            Caption::Above => {
-                (server.x - ONE_LINE_CAPTION.x / 2.0, server.y - away - ONE_LINE_CAPTION.y, ONE_LINE_CAPTION)
+    /// Stretches the ellipse, and then shrinks the servers, until messages have room between them.
+    fn with_servers(mut self, count: usize) -> Ring {
+        let gap_per_radius = if count > 5 { 0.4 } else { 0.7 };
+        self.radius = (self.width.min(self.height) * 0.093).clamp(42.0, 76.0).round();
+        loop {
+            for stretch in [1.2, 1.6, 2.2, 3.0, 1_000.0] {
+                self.place(count, stretch);
+                let fits = 2.0 * (self.radius + TIMER_GAP) <= self.height - self.heading - self.client_row;
+                let is_flat = stretch > 2.5 && self.radius > 30.0;
+                if fits && !is_flat && self.smallest_gap() >= self.radius * gap_per_radius {
+                    return self;
+                }
             }
-            Caption::Below => (server.x - ONE_LINE_CAPTION.x / 2.0, server.y + away, ONE_LINE_CAPTION),
-            Caption::Right => (server.x + away, server.y - TWO_LINE_CAPTION.y / 2.0, TWO_LINE_CAPTION),
-            Caption::Left => {
-                (server.x - away - TWO_LINE_CAPTION.x, server.y - TWO_LINE_CAPTION.y / 2.0, TWO_LINE_CAPTION)
+            if self.radius <= MIN_RADIUS {
+                return self;
             }
-            Caption::Hidden => (server.x, server.y, Point::default()),
-        };
-        (Point { x: left, y: top }, Point { x: left + size.x, y: top + size.y })
+            self.radius -= 1.0;
+        }
+    }
+
+    /// Places the servers on the largest ellipse that fits, and whose aspect ratio is at most `stretch`.
+    fn place(&mut self, count: usize, stretch: f64) {
+        let height = self.height - self.heading - self.client_row;
+        // The value reaches beyond a very small disc.
+        let margin = self.radius.max(20.0) + TIMER_GAP + ((height - 200.0) * 0.07).clamp(3.0, 32.0);
+        let max_half_width = (self.width / 2.0 - self.radius - HALO.max(self.width * 0.05)).max(0.0);
+        let mut units = circle(count);
+        // Equal angles crowd the ends of an ellipse, so each round moves the servers towards equal distances.
+        for _ in 0..if count > 4 && stretch < 2.5 { 24 } else { 1 } {
+            let (top, bottom) = extent(&units, |at| at.y);
+            let span = (bottom - top).max(0.01);
+            let half_height = ((height - 2.0 * margin) / span).min(max_half_width * 1.1).max(0.0);
+            let half_width = max_half_width.min(half_height.max(1.0) * stretch);
+            let (x, y) = (self.width / 2.0, self.heading + (height - (top + bottom) * half_height) / 2.0);
+            self.center = Point { x, y };
+            self.servers = units
+                .iter()
+                .map(|at| Point { x: x + at.x * half_width, y: y + at.y * half_height })
+                .collect();
+            for (number, unit) in units.iter_mut().enumerate() {
+                let distance = |step| self.servers[number].distance(&self.servers[(number + step) % count]);
+                let angle = (distance(1) - distance(count - 1)) / (4.0 * half_width + 1.0);
+                let length = angle.hypot(1.0);
+                *unit =
+                    Point { x: (unit.x - angle * unit.y) / length, y: (unit.y + angle * unit.x) / length };
+            }
+        }
     }
 
     /// Returns the smallest gap between two servers in CSS pixels, which is negative if they overlap.
@@ -204,39 +128,10 @@ impl Ring {
         distances.fold(f64::INFINITY, f64::min) - 2.0 * reach
     }
 
-    /// Returns whether no two servers overlap.
-    fn servers_are_apart(&self) -> bool {
-        // Allow a tenth of a pixel for rounding.
-        self.smallest_gap() > -0.1
-    }
-
-    /// Returns whether all captions are within the drawing area, and no servers or captions overlap.
-    fn fits(&self) -> bool {
-        let reach = self.radius + TIMER_GAP;
-        let corners =
-            || self.servers.iter().zip(&self.captions).map(|(server, at)| self.caption(server, *at));
-        self.servers_are_apart()
-            && corners().enumerate().all(|(index, (from, to))| {
-                let inside =
-                    from.x > -1.0 && to.x < self.width + 1.0 && from.y > -1.0 && to.y < self.height + 1.0;
-                let clear_of_servers = self.servers.iter().all(|other| {
-                    let near = Point { x: other.x.max(from.x).min(to.x), y: other.y.max(from.y).min(to.y) };
-                    near.distance(other) >= reach
-                });
-                let clear_of_captions = corners().take(index).all(|(other_from, other_to)| {
-                    from.x >= other_to.x
-                        || other_from.x >= to.x
-                        || from.y >= other_to.y
-                        || other_from.y >= to.y
-                });
-                inside && clear_of_servers && clear_of_captions
-            })
-    }
-
     /// Returns the scale factor for icons: from 1 up to 1.7 if the servers are drawn large.
     #[must_use]
     pub fn scale(&self) -> f64 {
-        (self.radius / 36.0).clamp(1.0, 1.7)
+        (self.radius / 42.0).clamp(1.0, 1.7)
     }
 
     /// Returns the direction from one server to another, in radians clockwise from the positive x axis, or
@@ -262,39 +157,10 @@ impl Ring {
     }
 }
 
-fn radius(count: usize, width: f64, height: f64) -> f64 {
-    let (share, min) = match count {
-        0..=5 => (0.105, 28.0),
-        6..=7 => (0.095, 25.0),
-        _ => (0.085, 18.0),
-    };
-    (height.min(width * 0.9) * share).max(min)
-}
-
 /// Returns the minimum and maximum of one coordinate of the points.
 fn extent(points: &[Point], along: fn(&Point) -> f64) -> (f64, f64) {
     let start = points.first().map_or(0.0, along);
     points.iter().map(along).fold((start, start), |(min, max), at| (min.min(at), max.max(at)))
-}
-
-/// Places the caption above or below a server at the given point of the unit circle. Used in a narrow drawing
-/// area.
-fn up_or_down(at: &Point) -> Caption {
-    if at.y < 0.0 { Caption::Above } else { Caption::Below }
-}
-
-/// Places the caption on the outer side of a server at the given point of the unit circle. Used in a wide
-/// drawing area.
-fn outward(at: &Point) -> Caption {
-    if at.x > 0.1 {
-        Caption::Right
-    } else if at.x < -0.1 {
-        Caption::Left
-    } else if at.y < -0.1 {
-        Caption::Above
-    } else {
-        Caption::Below
-    }
 }
 
 /// Cosine and sine of 2π/n, for n from 1 to 9.
@@ -315,7 +181,7 @@ fn circle(count: usize) -> Vec<Point> {
     if count == 1 {
         return vec![Point::default()];
     }
-    // Two servers go side by side, and six start with two at the top, so that no caption hides a server.
+    // Two servers go side by side, and six start with two at the top.
     let first = match count {
         2 => Point { x: -1.0, y: 0.0 },
         6 => Point { x: -0.5, y: -0.866_025_404 },
@@ -325,6 +191,10 @@ fn circle(count: usize) -> Vec<Point> {
     let turn = |at: &Point| Point { x: at.x * cosine - at.y * sine, y: at.x * sine + at.y * cosine };
     std::iter::successors(Some(first), |at| Some(turn(at))).take(count).collect()
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use crate::earlier_names::Caption;
 
 #[cfg(test)]
 mod tests {
@@ -340,10 +210,12 @@ mod tests {
                 let (left, right) = extent(&ring.servers, |at| at.x);
                 let (top, bottom) = extent(&ring.servers, |at| at.y);
                 let size = format!("{count} in {width}×{height}");
-                assert!(ring.servers_are_apart(), "{size}");
+                assert!(ring.smallest_gap() >= 0.0, "{size}");
                 assert!((left + right - width).abs() < 1.0, "{size}");
                 assert!(
-                    left >= ring.radius && top >= ring.radius && bottom + ring.radius <= height,
+                    left >= ring.radius
+                        && top - ring.radius >= ring.heading
+                        && bottom + ring.radius <= height - ring.client_row,
                     "{size}"
                 );
                 assert!((0.6..1.7).contains(&((right - left) / (bottom - top))), "{size}");
@@ -373,39 +245,17 @@ mod tests {
         }
     }
 
-    #[test]
-    fn servers_and_captions_keep_the_vertical_padding() {
-        for (width, height, min) in [(524.0, 230.0, 5.0), (390.0, 320.0, 12.0), (950.0, 480.0, 23.0)] {
-            for count in 3..=9 {
-                let ring = Ring::new(count, width, height);
-                let reach = ring.radius + TIMER_GAP;
-                for (server, caption) in ring.servers.iter().zip(&ring.captions) {
-                    let (from, to) = ring.caption(server, *caption);
-                    let (top, bottom) = ((server.y - reach).min(from.y), (server.y + reach).max(to.y));
-                    assert!(top >= min && height - bottom >= min, "{count} on {width}×{height}");
-                }
-            }
-        }
-    }
-
     /// For example, in an iframe that is 300 pixels high.
     #[test]
     fn servers_do_not_overlap_on_a_short_stage() {
         for (width, height) in [(300.0, 100.0), (400.0, 120.0), (620.0, 100.0), (1000.0, 140.0)] {
             for count in 1..=if width < 600.0 { 5 } else { 7 } {
                 let ring = Ring::new(count, width, height);
-                assert!(ring.servers_are_apart(), "{count} on {width}×{height}: {ring:?}");
+                assert!(ring.smallest_gap() >= 0.0, "{count} on {width}×{height}: {ring:?}");
             }
         }
         // The space that a long question leaves for the stage.
-        assert!(Ring::new(5, 640.0, 60.0).servers_are_apart());
-    }
-
-    #[test]
-    fn five_servers_have_captions_on_every_stage() {
-        for (width, height) in STAGES {
-            assert!(!Ring::new(5, width, height).captions.contains(&Caption::Hidden), "{width}×{height}");
-        }
+        assert!(Ring::new(5, 640.0, 60.0).smallest_gap() >= 0.0);
     }
 
     #[test]

@@ -1,31 +1,13 @@
-//! Finds free places for labels around the ring, each on the side of a partition to which it belongs.
+//! Places the only two things on the ring that depend on their surroundings: clients' tokens and sides' counts.
 
-use crate::panels::network::partition::midpoint;
 use crate::stage::geometry::{Point, Ring, TIMER_GAP};
 use raftglass_raft::ServerSet;
 
-/// The distance between the places that are tried, in CSS pixels.
+/// Radius of a client's token, in CSS pixels.
+pub(super) const TOKEN_RADIUS: f64 = 12.0;
+
+/// The distance between the places that are tried for a count, in CSS pixels.
 const STEP: f64 = 8.0;
-
-/// Minimum distance of a label from other things, in CSS pixels.
-const GAP: f64 = 4.0;
-
-/// The preferred length of the line from a label to its server, in CSS pixels.
-const LINE_LENGTH: f64 = 26.0;
-
-/// The size of an entry in flight at scale 1, in CSS pixels.
-const ENTRY_SIZE: Point = Point { x: 48.0, y: 28.0 };
-
-// The costs of a place's flaws, in CSS pixels of distance from the preferred place.
-const COVERS_LINK: f64 = 20.0;
-const MEETS_ENTRIES: f64 = 200.0;
-const NEARER_TO_OTHERS: f64 = 45.0;
-const COVERS_SPARE_CAPTION: f64 = 120.0;
-const LINE_CROSSES_LABEL: f64 = 90.0;
-const LINE_CROSSES_SERVER: f64 = 600.0;
-const COVERS_CAPTION: f64 = 400.0;
-const TOUCHES_BOUNDARY: f64 = 250.0;
-const ON_OTHER_SIDE: f64 = 2_000.0;
 
 /// A rectangle, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -34,50 +16,45 @@ pub(super) struct Area {
     pub(super) size: Point,
 }
 
-/// The thing that a label should be near.
-#[derive(Clone, Copy)]
-pub(super) enum Anchor {
-    /// The server at this position on the ring, to which the label has a line.
-    Server(usize),
-    Point(Point),
-}
-
-/// The space on the stage, with the labels that have a place so far.
+/// The space between the heading and the clients' row.
 pub(super) struct Space<'a> {
     pub(super) ring: &'a Ring,
-    /// The servers' captions, each with whether it is always shown.
-    pub(super) captions: Vec<(Area, bool)>,
     /// The line between the two sides of a partition.
     pub(super) boundary: Option<(Point, Point)>,
-    /// The links on which a leader sends entries.
-    pub(super) busy_links: Vec<(Point, Point)>,
     pub(super) taken: Vec<Area>,
-    /// Whether a label may have a line across a server, rather than no place.
-    pub(super) allows_crossing: bool,
 }
 
 impl Space<'_> {
-    /// Returns the space around a ring without labels.
-    pub(super) fn empty(ring: &Ring) -> Space<'_> {
-        let (captions, busy_links, taken) = Default::default();
-        Space { ring, captions, boundary: None, busy_links, taken, allows_crossing: true }
+    /// Takes the outermost free place on the rim of the server at `server`.
+    pub(super) fn take_on_rim(&mut self, server: Point) -> Point {
+        let (ring, distance) = (self.ring, self.ring.radius + TOKEN_RADIUS);
+        // Steps of 15°.
+        let turn =
+            |at: &Point| Some(Point { x: at.x * 0.9659 - at.y * 0.2588, y: at.x * 0.2588 + at.y * 0.9659 });
+        let offsets = std::iter::successors(Some(Point { x: -distance, y: 0.0 }), turn).take(24);
+        let places = offsets.map(|at| Point { x: server.x + at.x, y: server.y + at.y });
+        let score = |at: &Point| {
+            let others = ring.servers.iter().filter(|other| **other != server);
+            let clearance = (others.map(|other| at.distance(other) - ring.radius - TIMER_GAP - 2.0))
+                .chain(self.taken.iter().map(|area| area.distance(at)))
+                .chain([at.x, ring.width - at.x, at.y - ring.heading, ring.height - ring.client_row - at.y])
+                .fold(TOKEN_RADIUS, f64::min);
+            1_000.0 * clearance + at.distance(&ring.center)
+        };
+        let centre = places.max_by(|one, other| score(one).total_cmp(&score(other))).unwrap_or(server);
+        self.taken.push(Area::square(centre, 2.0 * TOKEN_RADIUS));
+        centre
     }
 
-    /// Takes the best place for a label of this size, and returns its centre, or `None` if every place would cover
-    /// a server or a label, or belong to other servers than those of `side`.
-    pub(super) fn take(&mut self, size: Point, anchor: Anchor, side: ServerSet) -> Option<Point> {
-        let places = |length: f64, size: f64| places(length - 2.0 * GAP, size).map(|place| place + GAP);
-        let mut best: (f64, Option<Area>) =
-            (if self.allows_crossing { ON_OTHER_SIDE } else { LINE_CROSSES_SERVER }, None);
-        for y in places(self.ring.height, size.y) {
-            for x in places(self.ring.width, size.x) {
+    /// Takes the free place nearest to `anchor` whose nearest server belongs to `side`, if there is one.
+    pub(super) fn take_near(&mut self, size: Point, anchor: Point, side: ServerSet) -> Option<Point> {
+        let mut best = (f64::INFINITY, None);
+        for y in places(self.ring.heading, self.ring.height - self.ring.client_row, size.y) {
+            for x in places(0.0, self.ring.width, size.x) {
                 let area = Area { centre: Point { x, y }, size };
-                let distance = self.distance(&area, anchor);
-                if distance < best.0 && self.is_free(&area) {
-                    let cost = distance + self.flaws(&area, anchor, side);
-                    if cost < best.0 {
-                        best = (cost, Some(area));
-                    }
+                let distance = area.centre.distance(&anchor);
+                if distance < best.0 && self.is_free(&area, side) {
+                    best = (distance, Some(area));
                 }
             }
         }
@@ -85,122 +62,46 @@ impl Space<'_> {
         best.1.map(|area| area.centre)
     }
 
-    fn reach(&self) -> f64 {
-        self.ring.radius + TIMER_GAP
-    }
-
-    fn distance(&self, area: &Area, anchor: Anchor) -> f64 {
-        match anchor {
-            Anchor::Point(point) => area.centre.distance(&point),
-            Anchor::Server(position) => self.ring.servers.get(position).map_or(f64::INFINITY, |server| {
-                // A line that is too short cannot be seen.
-                let excess = area.distance(server) - self.reach() - LINE_LENGTH;
-                excess.max(-3.0 * excess) + area.centre.distance(server) / 8.0
-            }),
-        }
-    }
-
-    fn is_free(&self, area: &Area) -> bool {
-        self.ring.servers.iter().all(|server| area.distance(server) >= self.reach() + GAP)
-            && !self.taken.iter().any(|other| area.overlaps(other))
-    }
-
-    fn flaws(&self, area: &Area, anchor: Anchor, side: ServerSet) -> f64 {
+    fn is_free(&self, area: &Area, side: ServerSet) -> bool {
         let servers = &self.ring.servers;
-        let mut cost = 0.0;
-        let mut add = |is_flawed: bool, flaw: f64| cost += if is_flawed { flaw } else { 0.0 };
-        for (number, server) in servers.iter().enumerate() {
-            servers.iter().take(number).for_each(|other| add(area.is_crossed(server, other), COVERS_LINK));
-        }
-        let [x, y] = [(area.size.x, ENTRY_SIZE.x), (area.size.y, ENTRY_SIZE.y)]
-            .map(|(own, entry)| own + entry * self.ring.scale());
-        let reached_by_entries = Area { size: Point { x, y }, ..*area };
-        for (from, to) in &self.busy_links {
-            add(reached_by_entries.is_crossed(from, to), MEETS_ENTRIES);
-        }
-        for (caption, is_shown) in &self.captions {
-            add(area.overlaps(caption), if *is_shown { COVERS_CAPTION } else { COVERS_SPARE_CAPTION });
-        }
-        if let Anchor::Server(position) = anchor
-            && let Some(own) = servers.get(position)
-        {
-            let size = Point { x: 1.7 * self.reach(), y: 1.7 * self.reach() };
-            for server in servers.iter().filter(|server| *server != own) {
-                add(Area { centre: *server, size }.is_crossed(&area.centre, own), LINE_CROSSES_SERVER);
-            }
-            let captions = self.captions.iter().filter(|(_, is_shown)| *is_shown).map(|(caption, _)| caption);
-            for label in captions.chain(&self.taken) {
-                add(label.is_crossed(&area.centre, own), LINE_CROSSES_LABEL);
-            }
-        }
-        if side.len() < servers.len() {
-            let is_own = |position: usize| side.iter().any(|server| server.position() == position);
-            let distance = |position: &usize| area.distance(&servers[*position]);
-            let nearest = (0..servers.len()).min_by(|one, other| distance(one).total_cmp(&distance(other)));
-            let own = side.iter().next().and_then(|server| servers.get(server.position()));
-            match self.boundary.zip(own) {
-                Some(((from, to), own)) => {
-                    add(offset(&from, &to, &area.centre) * offset(&from, &to, own) < 0.0, ON_OTHER_SIDE);
-                    add(area.straddles(&from, &to), TOUCHES_BOUNDARY);
-                    add(!nearest.is_some_and(is_own), NEARER_TO_OTHERS);
-                }
-                None => add(!nearest.is_some_and(is_own), ON_OTHER_SIDE),
-            }
-        }
-        cost
+        let gap = servers.iter().map(|server| area.distance(server)).fold(f64::INFINITY, f64::min);
+        let mut own = side.iter().filter_map(|server| servers.get(server.position()));
+        gap >= self.ring.radius + TIMER_GAP + 4.0
+            && !self.taken.iter().any(|other| area.overlaps(other))
+            && own.any(|own| {
+                area.distance(own) <= gap && self.boundary.is_none_or(|line| area.is_beside(line, own))
+            })
     }
 }
 
 impl Area {
-    pub(super) fn between(from: &Point, to: &Point) -> Area {
-        Area {
-            centre: midpoint(from, to),
-            size: Point { x: (to.x - from.x).abs(), y: (to.y - from.y).abs() },
-        }
+    pub(super) fn square(centre: Point, size: f64) -> Area {
+        Area { centre, size: Point { x: size, y: size } }
     }
 
     /// Returns the distance from the area's edge to a point, or 0 for a point inside it.
-    pub(super) fn distance(&self, point: &Point) -> f64 {
+    fn distance(&self, point: &Point) -> f64 {
         let x = ((point.x - self.centre.x).abs() - self.size.x / 2.0).max(0.0);
         let y = ((point.y - self.centre.y).abs() - self.size.y / 2.0).max(0.0);
         (x * x + y * y).sqrt()
     }
 
-    pub(super) fn overlaps(&self, other: &Area) -> bool {
-        (self.centre.x - other.centre.x).abs() < self.size.x.midpoint(other.size.x) + GAP
-            && (self.centre.y - other.centre.y).abs() < self.size.y.midpoint(other.size.y) + GAP
+    fn overlaps(&self, other: &Area) -> bool {
+        (self.centre.x - other.centre.x).abs() < self.size.x.midpoint(other.size.x) + 2.0
+            && (self.centre.y - other.centre.y).abs() < self.size.y.midpoint(other.size.y) + 2.0
     }
 
-    /// Returns the size of the intersection with another area, in square pixels.
-    pub(super) fn overlap(&self, other: &Area) -> f64 {
-        let along = |one: f64, other: f64, distance: f64| {
-            (one.midpoint(other) - distance.abs()).min(one).min(other).max(0.0)
-        };
-        along(self.size.x, other.size.x, self.centre.x - other.centre.x)
-            * along(self.size.y, other.size.y, self.centre.y - other.centre.y)
-    }
-
-    /// Returns whether the area has corners on both sides of the line through two points.
-    fn straddles(&self, from: &Point, to: &Point) -> bool {
-        let extent = ((to.x - from.x).abs() * self.size.y).midpoint((to.y - from.y).abs() * self.size.x);
-        offset(from, to, &self.centre).abs() < extent
-    }
-
-    fn is_crossed(&self, from: &Point, to: &Point) -> bool {
-        self.straddles(from, to) && self.overlaps(&Area::between(from, to))
+    /// Returns whether the whole area is on the same side of a line as `point`.
+    fn is_beside(&self, (from, to): (Point, Point), point: &Point) -> bool {
+        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let offset = |at: &Point| dx * (at.y - from.y) - dy * (at.x - from.x);
+        offset(&self.centre) * offset(point).signum()
+            >= (dx.abs() * self.size.y).midpoint(dy.abs() * self.size.x)
     }
 }
 
-/// Returns the centres that are tried for a label of this size between 0 and `length`.
-pub(super) fn places(length: f64, size: f64) -> impl Iterator<Item = f64> {
-    let spare = length - size;
-    let steps = (spare / STEP).ceil().max(1.0);
-    (0..=steps as u32)
-        .filter(move |_| spare >= 0.0)
-        .map(move |step| size / 2.0 + spare * f64::from(step) / steps)
-}
-
-/// Returns the signed distance of `point` from the line through `from` and `to`, times the distance between them.
-fn offset(from: &Point, to: &Point, point: &Point) -> f64 {
-    (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x)
+/// Returns the centres that are tried for a label of this size between two coordinates.
+fn places(from: f64, to: f64, size: f64) -> impl Iterator<Item = f64> {
+    let centres = (0_u16..1_000).map(move |step| from + 2.0 + size / 2.0 + STEP * f64::from(step));
+    centres.take_while(move |centre| centre + size / 2.0 <= to)
 }

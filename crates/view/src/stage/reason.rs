@@ -1,25 +1,26 @@
-//! The reason for a decision, as the values that the server compared. The sentence, the marks in the logs and the
-//! marks on the ring are all made from it.
+//! The reason for a decision, as the values that the server compared. The sentence, the words below the logs, and
+//! the marks in the logs and on the ring are all made from it.
 
-mod canvas;
 mod from_fault;
 mod from_world;
-mod label;
+mod grid;
 mod log_marks;
 mod mentions;
 #[cfg(test)]
 mod property_tests;
 mod repair;
 mod ring_marks;
+mod signs;
 #[cfg(test)]
 pub(super) mod tests;
 mod wording;
 
-pub use canvas::Grid;
 pub(super) use from_world::has_slow_disk;
+pub use grid::Grid;
 pub use log_marks::LogMarks;
 pub use mentions::{Mention, Part, mentions};
 pub(super) use repair::{earlier_rejections, truncation_before};
+pub use wording::ReasonWords;
 
 use raftglass_raft::{Decision, EntryId, Index, ServerId, ServerSet, Term, VoteRefusal};
 
@@ -94,6 +95,8 @@ pub struct Pending {
     pub saving: ServerSet,
     /// The followers whose acknowledgement is in flight.
     pub replying: ServerSet,
+    /// The other uncounted servers that are stopped or cut off from the leader.
+    pub unreachable: ServerSet,
 }
 
 /// A part of the persistent state.

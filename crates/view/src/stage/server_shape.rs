@@ -1,20 +1,20 @@
-//! The shapes of a server on the ring: disc, crown, vote dots, badges and caption.
+//! The shapes of a server on the ring: a disc with the contents of its memory, and badges on its rim.
 
 use crate::common::server_names::Names;
 use crate::common::shape::Shape;
 use crate::common::views::{RoleView, ServerView, term_colour};
-use crate::stage::geometry::{Caption, TIMER_GAP};
+use crate::stage::geometry::TIMER_GAP;
+use crate::stage::outlines::width;
 use raftglass_raft::Term;
-use raftglass_text as text;
+use raftglass_text::{self as text, Label};
 
 /// The drawing of a server, relative to its position on the ring. A leader has a filled disc and a crown, a
-/// candidate has a dashed edge, and a stopped server has a cross and its disk on its rim.
+/// candidate has a dashed edge, and a stopped server has only a cross and its name.
 #[derive(Clone, Copy)]
 pub struct ServerShape<'a> {
     pub view: &'a ServerView,
     /// Radius of the server's disc, in pixels.
     pub radius: i32,
-    pub caption: Caption,
     pub names: &'a Names,
 }
 
@@ -28,7 +28,8 @@ pub(super) const CROWN: &str = "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z";
 #[doc(hidden)]
 pub const SHADES: &str = "";
 
-/// SVG path of the icon for a disk that loses writes that it has reported as durable.
+/// SVG path of a crossed-out disk, which is no longer drawn.
+#[doc(hidden)]
 pub const LIES: &str = "M-4-4.5H2.5L4.5-2.5V4.5H-4.5V-4.5ZM-6.5 6.5 6.5-6.5";
 
 /// SVG path of the icon for a server that is disconnected or cut off from all others.
@@ -37,16 +38,33 @@ pub const UNPLUGGED: &str = "M-6 0H-2.5M-2.5-3V3M2.5-3V3M2.5 0H6";
 /// SVG path of the icon for a stopped server.
 pub const CROSS: &str = "M-3.5-3.5 3.5 3.5M-3.5 3.5 3.5-3.5";
 
-/// Radius in pixels below which a disc has a short label for its term, and a smaller cross.
-const SMALL_RADIUS: i32 = 27;
+/// SVG paths of the icons for a suspended server, and for one whose timers are frozen.
+pub const SUSPENDED: &str = "M-2-4V4M2-4V4";
+pub const FROZEN: &str = "M0-5.5V5.5M-4.8-2.8 4.8 2.8M-4.8 2.8 4.8-2.8";
 
-/// Radius in pixels from which a disc has larger labels.
-const LARGE_RADIUS: i32 = 47;
+/// The fixed places in a disc, as distances in pixels down from its centre, and the font sizes of `ring.css`.
+pub(super) struct Lettering {
+    class: &'static str,
+    emblem: i32,
+    /// The baseline of the name, if one line follows it.
+    name: i32,
+    line_height: i32,
+    /// The number of lines between the name and the value.
+    lines: usize,
+    line_font: f64,
+    pub(super) value: i32,
+    pub(super) value_font: f64,
+}
 
-/// Returns the distance in pixels from the centre of a disc of this radius down to the middle of its value, which
-/// is below its term.
-pub(super) fn value_offset(radius: i32) -> i32 {
-    if radius >= LARGE_RADIUS { 39 } else { 33 }
+impl Lettering {
+    #[rustfmt::skip]
+    pub(super) fn of(radius: i32) -> Lettering {
+        match radius {
+            56.. => Lettering { class: " large", emblem: -44, name: -9, line_height: 17, lines: 2, line_font: 14.0, value: 38, value_font: 18.0 },
+            40.. => Lettering { class: "", emblem: -32, name: -6, line_height: 13, lines: 2, line_font: 12.0, value: 29, value_font: 14.0 },
+            _ => Lettering { class: " small", emblem: -25, name: -7, line_height: 12, lines: 1, line_font: 12.0, value: 20, value_font: 12.0 },
+        }
+    }
 }
 
 impl ServerShape<'_> {
@@ -56,9 +74,9 @@ impl ServerShape<'_> {
         let view = self.view;
         let cut = if view.cut_off { " cut" } else { "" };
         let still = if view.paused || view.frozen { " still" } else { "" };
-        let large = if self.radius >= LARGE_RADIUS { " large" } else { "" };
+        let size = Lettering::of(self.radius).class;
         let outdated = if view.outdated { " outdated" } else { "" };
-        format!("server {} term-{}{cut}{still}{large}{outdated}", view.class(), term_colour(view.term))
+        format!("server {} term-{}{cut}{still}{size}{outdated}", view.class(), term_colour(view.term))
     }
 
     /// Returns the radius of the server's timer arc, in pixels.
@@ -77,51 +95,72 @@ impl ServerShape<'_> {
         ]
     }
 
-    /// Returns the shapes of the server's labels, emblem and badges.
+    /// Returns the shapes of the server's labels, emblem and badges. The service draws its value.
     #[must_use]
     pub fn words(&self) -> Vec<Shape> {
-        let (view, ring, line) = (self.view, self.ring(), self.name_baseline());
-        let mut shapes: Vec<Shape> = self.emblem().into_iter().collect();
-        shapes.extend(self.votes());
-        shapes.push(Shape::words("server-name", 0, line, self.names.substitute(view.id.to_string())));
-        let line_height = if self.radius >= LARGE_RADIUS { 19 } else { 15 };
-        shapes.push(Shape::words("server-term", 0, line + line_height, self.term()));
-        let diagonal = ring * 7 / 10;
-        if view.disk_lies {
-            shapes.push(badge("lies", LIES, (diagonal, -diagonal), "1.35"));
+        let (view, lettering) = (self.view, Lettering::of(self.radius));
+        let half_width = |words: &str| (width(words) * lettering.line_font / 32.0) as i32;
+        // The disc's colour or a badge also shows each state, so a small disc may omit the word.
+        let role = Some(view.role()).filter(|_| view.standing != RoleView::Follower);
+        let has_term = view.standing != RoleView::Stopped;
+        let fits = |word: &Label| half_width(word) <= self.radius;
+        let mut states: Vec<Label> = self.states().filter(|state| has_term && fits(state)).collect();
+        if states.is_empty() && (lettering.lines > 1 || !has_term) {
+            states.extend(role.filter(fits));
         }
-        if view.writes > 0 || view.standing == RoleView::Stopped {
-            shapes.push(self.disk());
+        states.truncate(lettering.lines);
+        let has_term = has_term && states.len() < lettering.lines;
+
+        let is_full = states.len() + usize::from(has_term) > 1;
+        let mut y = lettering.name - if is_full { lettering.line_height / 2 } else { 0 };
+        let mut shapes = self.emblem(lettering.emblem);
+        shapes.push(Shape::words("server-name", 0, y, self.names.substitute(view.id.to_string())));
+        y += if is_full { 0 } else { lettering.line_height - 11 }.min(3);
+        for state in states {
+            y += lettering.line_height;
+            shapes.push(Shape::words("server-state", 0, y, state.to_string()));
         }
+        if has_term {
+            y += lettering.line_height;
+            let term = match text::term_badge(view.term) {
+                _ if view.standing == RoleView::Unknown && view.term == Term::ZERO => String::from("?"),
+                term if half_width(&term) < self.radius => term,
+                _ => text::term_in_short(view.term),
+            };
+            // The icon says that the term is a copy of the disk's.
+            let disk = view.disk.filter(|_| half_width(&term) + 10 < self.radius);
+            let class = if disk.is_some_and(|disk| disk.has_term) { "disk" } else { "disk unsaved" };
+            shapes.extend(disk.map(|_| icon(class, CYLINDER, (-half_width(&term) - 4, y - 4), "0.45")));
+            shapes.push(Shape::words("server-term", if disk.is_some() { 7 } else { 0 }, y, term));
+        }
+        let diagonal = self.ring() * 3 / 4;
         if view.cut_off {
-            shapes.push(badge("unplugged", UNPLUGGED, (-diagonal, -diagonal), "1.35"));
+            shapes.push(badge(UNPLUGGED, -diagonal, -diagonal));
         }
-        // The service has a label for an outdated leader.
-        if !view.outdated {
-            self.push_caption(ring, &mut shapes);
+        if view.paused || view.frozen {
+            shapes.push(badge(if view.paused { SUSPENDED } else { FROZEN }, diagonal, -diagonal));
         }
         shapes
     }
 
-    /// Returns the server's disk, a cylinder on its rim. It is drawn during a write, and when nothing else is left.
-    #[must_use]
-    pub fn disk(&self) -> Shape {
-        let offset = self.ring() * 4 / 5;
-        let size = if self.radius < SMALL_RADIUS { "0.8" } else { "1.1" };
-        let transform = Some(format!("translate({offset} {offset}) scale({size})"));
-        Shape::Path { class: "disk".into(), d: CYLINDER.into(), transform }
+    fn states(&self) -> impl Iterator<Item = Label> {
+        let states = [
+            (self.view.outdated, text::stage::disk::OUTDATED),
+            (self.view.paused, text::PAUSED),
+            (self.view.cut_off, text::DISCONNECTED),
+            (self.view.frozen, text::FROZEN),
+        ];
+        states.into_iter().filter(|(holds, _)| *holds).map(|(_, state)| state)
     }
 
-    /// Returns the status that follows the role in the server's caption, such as that it is paused or whom it
-    /// voted for; may be empty.
+    /// Returns the server's states and disk faults for screen readers, or else its votes; may be empty.
     #[must_use]
     pub fn status(&self) -> String {
         let view = self.view;
+        let mut states: Vec<&str> = self.states().map(Label::as_str).collect();
+        states.extend(view.disk.map(|disk| disk.faults()).unwrap_or_default());
         match (view.standing, view.vote) {
-            _ if view.cut_off => text::DISCONNECTED.to_string(),
-            _ if view.paused => text::PAUSED.to_string(),
-            _ if view.frozen => text::FROZEN.to_string(),
-            _ if view.disk_lies => text::DISK_LIES.to_string(),
+            _ if !states.is_empty() => text::stage::disk::list(&states),
             // A candidate counts its own vote once that is on disk.
             (RoleView::Candidate { votes }, _) if votes.is_empty() => text::SAVING_VOTE.to_string(),
             (RoleView::Candidate { votes }, _) => text::votes_of(votes.len(), view.majority),
@@ -130,80 +169,34 @@ impl ServerShape<'_> {
         }
     }
 
-    fn term(&self) -> String {
-        if self.view.standing == RoleView::Unknown && self.view.term == Term::ZERO {
-            return String::from("?");
-        }
-        if self.radius < SMALL_RADIUS {
-            text::term_in_short(self.view.term)
-        } else {
-            text::term_badge(self.view.term)
-        }
-    }
-
-    /// Returns a candidate's vote dots: one for each vote needed to win, filled for each vote received.
-    fn votes(&self) -> Vec<Shape> {
-        let RoleView::Candidate { votes } = self.view.standing else { return Vec::new() };
-        let needed = i32::try_from(self.view.majority).unwrap_or(0);
-        let (y, spacing) = (-self.radius * 7 / 10, 9);
-        let dot = |number: i32| Shape::Circle {
-            class: if (number as usize) < votes.len() { "vote-dot got" } else { "vote-dot" },
-            at: (number * spacing - (needed - 1) * spacing / 2, y),
-            radius: 3,
-        };
-        (0..needed).map(dot).collect()
-    }
-
-    /// Returns the y offset of the server's name in pixels, which leaves space for a leader's crown or a
-    /// candidate's votes above it.
-    fn name_baseline(&self) -> i32 {
+    /// Returns a leader's crown, a stopped server's cross, or a dot for each vote that a candidate needs.
+    fn emblem(&self, y: i32) -> Vec<Shape> {
+        let is_large = y < -40;
         match self.view.standing {
-            RoleView::Leader | RoleView::Candidate { .. } => 3,
-            RoleView::Follower | RoleView::Stopped | RoleView::Unknown => 0,
-        }
-    }
-
-    fn emblem(&self) -> Option<Shape> {
-        match self.view.standing {
-            RoleView::Leader => Some(Shape::Path {
-                class: "crown".into(),
-                d: CROWN.into(),
-                transform: Some(format!("translate(0 {})", -self.radius - 3)),
-            }),
-            RoleView::Stopped => {
-                // On a small disc, the cross is smaller and further out, so that it does not cover the name.
-                let (lift, size) = if self.radius < SMALL_RADIUS { (5, "0.9") } else { (2, "1.15") };
-                Some(badge("halted", CROSS, (0, -self.radius - lift), size))
+            RoleView::Leader => vec![icon("crown", CROWN, (0, y), if is_large { "1" } else { "0.7" })],
+            RoleView::Stopped => vec![icon("halted", CROSS, (0, y), if is_large { "1.6" } else { "1.1" })],
+            RoleView::Candidate { votes } => {
+                let (needed, radius) = (self.view.majority as i32, if is_large { 4 } else { 3 });
+                let dot = |number: i32| Shape::Circle {
+                    class: if (number as usize) < votes.len() { "vote-dot got" } else { "vote-dot" },
+                    at: ((2 * number + 1 - needed) * 3 * radius / 2, y),
+                    radius,
+                };
+                (0..needed).map(dot).collect()
             }
-            RoleView::Follower | RoleView::Candidate { .. } | RoleView::Unknown => None,
-        }
-    }
-
-    fn push_caption(&self, ring: i32, shapes: &mut Vec<Shape>) {
-        let (role, status) = (self.view.role(), self.names.substitute(self.status()));
-        let (class, x, y) = match self.caption {
-            Caption::Hidden => return,
-            Caption::Above => ("caption", 0, -ring - 11),
-            Caption::Below => ("caption", 0, (ring + 20).max(value_offset(self.radius) + 23)),
-            Caption::Right => ("caption right", ring + 10, 0),
-            Caption::Left => ("caption left", -ring - 10, 0),
-        };
-        if x == 0 {
-            return shapes.push(Shape::words(class, x, y, text::role_and(role, &status)));
-        }
-        let first = if status.is_empty() { 4 } else { -3 };
-        shapes.push(Shape::words(class, x, first, role.to_string()));
-        if !status.is_empty() {
-            shapes.push(Shape::words(class, x, 13, status));
+            RoleView::Follower | RoleView::Unknown => Vec::new(),
         }
     }
 }
 
-/// Returns a badge (small icon) at `(x, y)` from a server's centre. `size` is an SVG scale factor.
-fn badge(class: &'static str, path: &'static str, (x, y): (i32, i32), size: &str) -> Shape {
-    Shape::Group {
-        class,
-        transform: format!("translate({x} {y}) scale({size})"),
-        shapes: vec![Shape::circle("", 9), Shape::path("", path)],
-    }
+/// Returns an icon at `(x, y)`. `size` is an SVG scale factor.
+pub(crate) fn icon(class: &'static str, path: &'static str, (x, y): (i32, i32), size: &str) -> Shape {
+    let transform = Some(format!("translate({x} {y}) scale({size})"));
+    Shape::Path { class: class.into(), d: path.into(), transform }
+}
+
+/// Returns an icon in a circle, at `(x, y)` from a server's centre.
+fn badge(path: &'static str, x: i32, y: i32) -> Shape {
+    let shapes = vec![Shape::circle("", 10), Shape::path("", path)];
+    Shape::Group { class: "fault-badge", transform: format!("translate({x} {y})"), shapes }
 }

@@ -1,5 +1,6 @@
 //! The replicated service as the stage shows it: each server's value, the clients, and who can commit.
 
+mod client_row;
 mod clients;
 mod drawing;
 mod sides;
@@ -14,7 +15,7 @@ pub use sides::Side;
 pub use values::{DEFAULT_KEY, ValueState, ValueView, earlier_values};
 pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
 
-use crate::common::views::{self, RoleView, ServerView};
+use crate::common::views::{self, ServerView};
 use crate::panels::network::partition::Groups;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::World;
@@ -30,6 +31,8 @@ pub struct Parts {
     pub clients: Clients,
     /// Whether a restarted server says what it waits for. A lesson may ask that.
     pub explains_restarts: bool,
+    /// Whether the observer's conclusions are omitted, because they could answer an open question.
+    pub hides_conclusions: bool,
 }
 
 /// Determines when the servers show their values.
@@ -45,11 +48,21 @@ pub enum Values {
 
 impl Parts {
     /// The parts of the default screen and of the introduction.
-    pub const ALL: Parts =
-        Parts { key: None, values: Values::Always, clients: Clients::Recent, explains_restarts: true };
+    pub const ALL: Parts = Parts {
+        key: None,
+        values: Values::Always,
+        clients: Clients::Recent,
+        explains_restarts: true,
+        hides_conclusions: false,
+    };
     /// The parts of a challenge and of an exported picture, which need not be about values.
-    pub const USED: Parts =
-        Parts { key: None, values: Values::OnceUsed, clients: Clients::Recent, explains_restarts: true };
+    pub const USED: Parts = Parts {
+        key: None,
+        values: Values::OnceUsed,
+        clients: Clients::Recent,
+        explains_restarts: true,
+        hides_conclusions: false,
+    };
 }
 
 /// The view model of the service.
@@ -69,15 +82,11 @@ pub struct ServiceView {
     pub rebuilding: Option<(ServerId, Label)>,
     /// Short remarks on the reads.
     pub notes: Vec<Label>,
-    /// The groups of servers that reach each other.
-    groups: Groups,
     /// The groups between which a boundary is drawn.
     drawn_groups: Groups,
-    leaders: ServerSet,
-    /// The servers that have a caption even outside an election.
-    captioned: ServerSet,
-    /// The servers whose caption names a fault after their role.
-    long_captions: ServerSet,
+    /// The servers that have a badge on their rim.
+    badged: ServerSet,
+    concludes: bool,
 }
 
 impl ServiceView {
@@ -86,42 +95,35 @@ impl ServiceView {
         let key = values::latest_key(world);
         let has_values = parts.values == Values::Always || parts.values == Values::OnceUsed && key.is_some();
         let key = parts.key.or(key).unwrap_or_else(|| DEFAULT_KEY.to_owned());
-        let values = if has_values { values::of(world, &key) } else { Vec::new() };
-        let (clients, more_clients) = clients::of(world, parts.clients);
+        let concludes = !parts.hides_conclusions;
+        let values = if has_values { values::of(world, &key, concludes) } else { Vec::new() };
+        let (clients, more_clients) = clients::of(world, parts.clients, concludes);
         let is_unchecked = || world.check_client_history().unchecked.is_some();
         let notes = [
             (has_values && world.setup().clients.local_reads).then_some(text::LOCAL_READS),
             (clients.iter().any(|client| client.has_read) && is_unchecked()).then_some(text::UNCHECKED),
         ];
         let (groups, servers) = (Groups::of(world), || views::on_the_ring(world));
-        let has_fault = |view: &ServerView| view.cut_off || view.paused || view.frozen || view.disk_lies;
+        let has_fault = |view: &ServerView| view.cut_off || view.paused || view.frozen;
         ServiceView {
             key,
             rebuilding: values::rebuilding(world, &values).filter(|_| parts.explains_restarts),
             values,
             clients,
             more_clients,
-            sides: sides::of(world, &groups),
-            outdated: servers().filter(|view| view.outdated).map(|view| view.id).collect(),
+            sides: if concludes { sides::of(world, &groups) } else { Vec::new() },
+            outdated: servers().filter(|view| view.outdated && concludes).map(|view| view.id).collect(),
             notes: notes.into_iter().flatten().collect(),
             drawn_groups: groups.drawn(views::cut_off(world)),
-            groups,
-            leaders: servers().filter(|view| view.standing == RoleView::Leader).map(|view| view.id).collect(),
-            long_captions: servers().filter(has_fault).map(|view| view.id).collect(),
-            captioned: (servers().filter(|view| view.standing != RoleView::Follower || has_fault(view)))
-                .map(|view| view.id)
-                .collect(),
+            badged: servers().filter(has_fault).map(|view| view.id).collect(),
+            concludes,
         }
-    }
-
-    fn members(&self) -> ServerSet {
-        self.groups.iter().flat_map(ServerSet::iter).collect()
     }
 
     /// Updates only the values, which is cheap enough for each frame in which a server applies an entry.
     pub fn refresh_values(&mut self, world: &World) {
         if !self.values.is_empty() {
-            self.values = values::of(world, &self.key);
+            self.values = values::of(world, &self.key, self.concludes);
             self.rebuilding = self.rebuilding.and_then(|_| values::rebuilding(world, &self.values));
         }
     }
@@ -129,17 +131,19 @@ impl ServiceView {
     /// Describes everything but the values for screen readers, one item per line.
     #[must_use]
     pub fn description(&self) -> Vec<String> {
-        let outdated = |server: ServerId| format!("{server}: {}, {}", text::OUTDATED, text::UNAWARE);
+        let outdated = |server: ServerId| text::server_description(server, text::OUTDATED, text::UNAWARE);
         (self
             .clients
             .iter()
-            .map(|client| text::client_description(&client.request, client.server, &client.outcome)))
+            .map(|client| text::client_description(&client.request(), client.server, &client.outcome)))
         .chain((self.more_clients > 0).then(|| text::more_clients(self.more_clients)))
         .chain(
             self.sides.iter().map(|side| text::side_description(side.servers, &side.count, side.is_majority)),
         )
         .chain(self.outdated.iter().map(outdated))
-        .chain(self.rebuilding.map(|(server, reason)| format!("{server}: {}, {reason}", text::RESTARTED)))
+        .chain(
+            self.rebuilding.map(|(server, reason)| text::server_description(server, text::RESTARTED, reason)),
+        )
         .chain(self.notes.iter().map(Label::to_string))
         .collect()
     }

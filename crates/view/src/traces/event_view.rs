@@ -46,7 +46,7 @@ impl Moment {
             crashed: false,
             paused: false,
             frozen: false,
-            disk_lies: false,
+            disk: None,
             writes: 0,
             waiting: 0,
         });

@@ -1,9 +1,10 @@
 //! One animation frame: advances the simulation, refreshes panels and paints messages and timers.
 
 use super::OpenRun;
+use crate::page::app::lazy::Level;
 use crate::page::app::tools::{self, RunEvent};
 use crate::page::common::dom::measure::SizeObserver;
-use crate::page::common::dom::query::find;
+use crate::page::common::dom::query::{find, scroll_to};
 use crate::page::common::message::{Msg, Selection};
 use crate::page::panels::dock::resize_handle;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
@@ -86,7 +87,7 @@ impl OpenRun {
         } else if servers_before
             .iter()
             .zip(self.snapshot.servers.iter())
-            .any(|(before, now)| before.commit_index != now.commit_index)
+            .any(|(before, now)| before.commit_index != now.commit_index || before.standing != now.standing)
         {
             self.notify(RunEvent::Applied);
         }
@@ -103,7 +104,8 @@ impl OpenRun {
             omits_staging: self.task_kind().is_some_and(TaskKind::is_staged),
             scene: self.tools.as_ref().and_then(|tools| tools.scene()).filter(|_| !self.panels_open),
             is_explained: self.reason().is_some(),
-            is_replaced: self.is_introducing() || self.wrong_answer().is_some(),
+            is_replaced: self.wrong_answer().is_some(),
+            is_introducing: self.is_introducing(),
             is_due,
         };
         self.narration.as_mut().is_some_and(|narration| narration.refresh(&input))
@@ -150,9 +152,11 @@ impl OpenRun {
         if std::mem::take(&mut self.docks_changed) {
             resize_handle::update_aria_values(&page);
         }
-        if let Some(panel) = self.revealed_panel.take().filter(|_| !docks_are_beside_stage()) {
-            find(&format!(".page:not(.figure) .shows-{}", panel.name()))
-                .inspect(|dock| dock.scroll_into_view_with_bool(false));
+        // A panel has its height only once it is loaded.
+        if let Some(panel) =
+            self.revealed_panel.take_if(|_| self.level >= Level::Panels).filter(|_| !docks_are_beside_stage())
+        {
+            find(&format!(".page:not(.figure) .shows-{}", panel.name())).inspect(scroll_to);
         }
     }
 

@@ -8,7 +8,6 @@ use crate::page::common::opening;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::introduction::IntroductionCard;
 use crate::page::learn::next_task::{FinishedTask, next_button};
-use raftglass_raft::{Index, ServerId};
 use raftglass_sim::Micros;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
@@ -201,12 +200,6 @@ impl OpenRun {
             Pace::Pass(speed) => speed,
         };
         elapsed_ms * f64::from(speed) / f64::from(self.playback.speed.millionths())
-    }
-
-    /// Returns the log entry of the introduction's command, whose replicas are highlighted.
-    pub(super) fn introduced_entry(&self) -> Option<(ServerId, Index)> {
-        let request = self.world().requests().last().filter(|_| self.is_introducing())?;
-        Some((request.server, request.entry.index))
     }
 
     pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {

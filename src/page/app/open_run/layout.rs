@@ -19,6 +19,7 @@ use crate::page::stage::narration::Marks;
 use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Index;
+use raftglass_run::Persistence;
 use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::common::quorum::Quorum;
@@ -61,6 +62,9 @@ impl OpenRun {
                         <div class="column">
                             <div class="texts">{ self.texts(shows(embed::Part::Narration)) }</div>
                             { self.logs(marks) }
+                            if shows(embed::Part::Narration) {
+                                <div class="reason-slot">{ marks.map(|marks| marks.words.clone()) }</div>
+                            }
                             { self.card() }
                             { self.view_brief_notice() }
                         </div>
@@ -119,7 +123,10 @@ impl OpenRun {
         Stage {
             node_ref: self.stage.clone(),
             ring: self.ring.clone(),
-            servers: self.snapshot.servers.clone(),
+            servers: match self.scene() {
+                Some(scene) => self.snapshot.servers.iter().map(|view| scene.server(view)).collect(),
+                None => self.snapshot.servers.clone(),
+            },
             selected: self.selection.server(),
             quorum: self.quorum().filter(|_| !self.is_introducing()),
             overlay: tools.map(|tools| tools.overlay(&self.ring, self.selection, &self.on)),
@@ -236,14 +243,13 @@ impl OpenRun {
         }
     }
 
-    /// Returns the replication status of the hovered log entry, or else of the selected one, or else of the
-    /// introduction's command.
+    /// Returns the replication status of the hovered log entry, or else of the selected one.
     fn quorum(&self) -> Option<Rc<Quorum>> {
         let chosen = match self.selection {
             Selection::Entry(server, index) => Some((server, index)),
             _ => None,
         };
-        let (server, index) = self.hovered.or(chosen).or_else(|| self.introduced_entry())?;
+        let (server, index) = self.hovered.or(chosen)?;
         Quorum::of(&self.snapshot.logs, server, index).map(Rc::new)
     }
 
@@ -255,10 +261,13 @@ impl OpenRun {
             true => self.layout.in_sight(Panel::Logs),
             false => self.scene().is_none_or(|scene| scene.has_logs || has_entries()),
         };
+        // After a reload, a task is played again instead of being read from the disks.
+        let survives_reload =
+            self.save_status == Persistence::Saved && self.scene().is_none() && self.task_kind().is_none();
         let marked: Rc<[_]> = self.scene().map(|scene| scene.entries[..].into()).unwrap_or_default();
         html! {
             if is_shown {
-                <Logs logs={snapshot.logs.clone()} has_legend=true
+                <Logs logs={snapshot.logs.clone()} has_legend=true {survives_reload}
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                     {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()} in_task={self.scene().is_some()}
                     language={text::language()} on={self.on.clone()} />

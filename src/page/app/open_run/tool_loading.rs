@@ -56,6 +56,8 @@ impl OpenRun {
             },
             Msg::Key(Command::Present | Command::TimeOut | Command::CrashOrRestart | Command::Reload)
             | Msg::Key(Command::Drop | Command::Hold | Command::Duplicate) => Level::Stage,
+            Msg::Key(Command::Undo | Command::Redo | Command::Back | Command::PreviousEvent)
+            | Msg::Key(Command::PreviousMark | Command::NextMark) => Level::Stage,
             Msg::StepToNarration | Msg::Key(Command::Step) => Level::Stage,
             Msg::Key(Command::PreviousDecision | Command::NextDecision) => Level::Panels,
             // While no tools can be loaded, a typing error is still reported.

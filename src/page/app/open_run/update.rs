@@ -6,7 +6,7 @@ use crate::page::common::message::{Msg, Selection, ToolMsg};
 use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::refusal_message;
 use crate::page::stage::narration::Request;
-use raftglass_embed::{Layout, Panel};
+use raftglass_embed::{Dock, Layout, Panel};
 use raftglass_raft::ServerId;
 use raftglass_run::Refused;
 use raftglass_sim::{Action, Micros, Outcome, Place};
@@ -71,7 +71,10 @@ impl OpenRun {
                 self.set_panels(self.layout.with(panel), true);
             }
             Msg::RaisePanel(panel) => self.set_panels(self.layout.with(panel), self.panels_open),
-            Msg::TogglePanels => self.set_panels(self.layout, !self.panels_open),
+            Msg::TogglePanels => {
+                self.revealed_panel = self.layout.front(Dock::Side).or(self.layout.front(Dock::Bottom));
+                self.set_panels(self.layout, !self.panels_open);
+            }
             Msg::SetLayout(layout) => self.set_panels(layout, true),
             Msg::Tool(msg) => return self.forward_to_tools(&msg),
             Msg::Key(command) | Msg::Command(command) => self.handle_key(command),
@@ -212,7 +215,6 @@ impl OpenRun {
         if self.notify(RunEvent::Key(command)) {
             return;
         }
-        self.with_context(|context, _| context.timeline.handle_key(context.run, command));
         match command {
             Command::PlayPause => self.play_pause(),
             Command::Step => self.step_to_narration(),

@@ -34,3 +34,6 @@ pub const SHARE: &str = "M10 2 5.8 6.2l1.2 1.2 2.1-2.1V13h1.8V5.3L13 7.4l1.2-1.2
 pub const MORE: &str = "M3.2 8.4h3.2v3.2H3.2zM8.4 8.4h3.2v3.2H8.4zM13.6 8.4h3.2v3.2h-3.2z";
 pub const PALETTE: &str = "M8.5 2.5a6 6 0 1 1 0 12 6 6 0 0 1 0-12zm0 1.8a4.2 4.2 0 1 0 0 8.4 4.2 4.2 0 0 0 0-8.4zM12.6 13.9l1.3-1.3 4 4-1.3 1.3z";
 pub const KEYS: &str = "M2 5h16v10.5H2zm1.7 1.7v7.1h12.6V6.7zM5 8h1.8v1.6H5zm3 0h1.8v1.6H8zm3 0h1.8v1.6H11zm3 0h1.2v1.6H14zM6.5 11.2h7v1.5h-7z";
+/// A question mark.
+pub const LEGEND: &str =
+    "M5.5 7a4.5 4.5 0 1 1 6.7 3.9Q11 11.6 11 13H9q0-2.6 2.2-3.8A2.5 2.5 0 1 0 7.5 7zM8.8 15h2.4v2.4H8.8z";

@@ -43,6 +43,7 @@ impl Loading {
             Dialog::Share => text::SHARE_TITLE,
             Dialog::Palette => palette::PALETTE,
             Dialog::Panels => text::PANELS,
+            Dialog::Legend => text::LEGEND,
             Dialog::Help => text::KEYS_TITLE,
             Dialog::Picture | Dialog::Storyboard | Dialog::File | Dialog::Embed | Dialog::Debug => text::NAME,
         };

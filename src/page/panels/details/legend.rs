@@ -5,7 +5,7 @@ use crate::page::common::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT
 use crate::page::common::widgets::memoized_component::Part;
 use raftglass_text::{self as text, Label};
 use raftglass_view::stage::message_icons::Glyph;
-use raftglass_view::stage::server_shape::{CROSS, CYLINDER, LIES, UNPLUGGED};
+use raftglass_view::stage::server_shape::{CROSS, CYLINDER, FROZEN, SUSPENDED, UNPLUGGED};
 use yew::{Html, html};
 
 #[derive(PartialEq)]
@@ -13,43 +13,50 @@ pub struct Legend;
 
 impl Part for Legend {
     fn view(&self) -> Html {
-        let servers = vec![
-            (role("leader"), text::LEADER),
-            (role("candidate"), text::CANDIDATE),
-            (role("follower"), text::FOLLOWER),
-            (role("stopped"), text::CRASHED),
-            (badge("unplugged", UNPLUGGED), text::DISCONNECTED),
-            (badge("lies", LIES), text::DISK_LIES),
-            (
-                symbol(
-                    html! { <path class="disk term-1" transform="translate(14 12) scale(0.9)" d={CYLINDER} /> },
-                ),
-                text::LEGEND_DISK,
-            ),
-            (timer(), text::LEGEND_TIMER),
-            (term(), text::LEGEND_TERM),
-        ];
-        let messages = Glyph::ALL.into_iter().map(|glyph| (message(glyph), glyph_name(glyph))).collect();
-        let logs = vec![
-            (entry("committed"), text::LEGEND_COMMITTED),
-            (entry("on-disk"), text::LEGEND_ON_DISK),
-            (entry("in-memory"), text::LEGEND_IN_MEMORY),
-            (conflict(), text::LEGEND_CONFLICTS),
-        ];
-        let mark = |mark: Mark| {
-            html! { <li>{ mark.icon() }<span><b>{ mark.name }</b>{": "}{ mark.description }</span></li> }
-        };
         html! {
             // In an iframe, a panel that scrolls would catch the wheel of the page around it.
             <details class="panel legend" open={!url::options().embed}>
                 <summary><h2>{ text::LEGEND }</h2></summary>
-                { list(text::LEGEND_SERVERS, servers) }
-                { list(text::LEGEND_MESSAGES, messages) }
-                { list(text::LEGEND_LOG, logs) }
-                <h3>{ text::MARKS }</h3>
-                <ul class="marks-told">{ for [COMMIT, APPLIED, MATCH, NEXT].into_iter().map(mark) }</ul>
+                { symbols() }
             </details>
         }
+    }
+}
+
+pub fn symbols() -> Html {
+    let servers = vec![
+        (role("leader"), text::LEADER),
+        (role("candidate"), text::CANDIDATE),
+        (role("follower"), text::FOLLOWER),
+        (role("stopped"), text::CRASHED),
+        (badge(UNPLUGGED), text::DISCONNECTED),
+        (badge(SUSPENDED), text::PAUSED),
+        (badge(FROZEN), text::FROZEN),
+        (
+            symbol(html! { <path class="disk" transform="translate(14 12) scale(0.7)" d={CYLINDER} /> }),
+            text::stage::disk::TERM_IS_COPY,
+        ),
+        (timer(), text::LEGEND_TIMER),
+        (term(), text::LEGEND_TERM),
+    ];
+    let messages = Glyph::ALL.into_iter().map(|glyph| (message(glyph), glyph_name(glyph))).collect();
+    let logs = vec![
+        (entry("committed"), text::LEGEND_COMMITTED),
+        (entry("on-disk"), text::LEGEND_ON_DISK),
+        (entry("in-memory"), text::stage::disk::UNSAVED),
+        (conflict(), text::LEGEND_CONFLICTS),
+    ];
+    let mark = |mark: Mark| {
+        html! { <li>{ mark.icon() }<span><b>{ mark.name }</b>{": "}{ mark.description }</span></li> }
+    };
+    html! {
+        <>
+            { list(text::LEGEND_SERVERS, servers) }
+            { list(text::LEGEND_MESSAGES, messages) }
+            { list(text::LEGEND_LOG, logs) }
+            <h3>{ text::MARKS }</h3>
+            <ul class="marks-told">{ for [COMMIT, APPLIED, MATCH, NEXT].into_iter().map(mark) }</ul>
+        </>
     }
 }
 
@@ -68,18 +75,18 @@ fn role(role: &'static str) -> Html {
         <g {class} transform="translate(14 13)">
             <circle class="disc" r="8" />
             if role == "leader" {
-                <path class="crown" transform="translate(0 -8) scale(0.6)" d="M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z" />
+                <path class="crown" transform="scale(0.5)" d="M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z" />
             }
             if role == "stopped" {
-                <g class="halted" transform="translate(0 -6) scale(0.65)"><circle r="9" /><path d={CROSS} /></g>
+                <path class="halted" d={CROSS} />
             }
         </g>
     })
 }
 
-fn badge(class: &'static str, path: &'static str) -> Html {
+fn badge(path: &'static str) -> Html {
     symbol(html! {
-        <g {class} transform="translate(14 12)"><circle r="9" /><path d={path} /></g>
+        <g class="fault-badge" transform="translate(14 12)"><circle r="9" /><path d={path} /></g>
     })
 }
 

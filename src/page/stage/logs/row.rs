@@ -8,6 +8,7 @@ use raftglass_raft::Index;
 use raftglass_text as text;
 use raftglass_view::common::quorum::EntryPresence;
 use raftglass_view::common::server_names::Names;
+use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::{EntryState, LogView};
 use raftglass_view::stage::logs::cell::{self, Cell, GAP};
 use raftglass_view::stage::logs::window::{ColumnKeys, Window};
@@ -19,15 +20,19 @@ pub struct LogRow {
     pub view: LogView,
     pub window: Window,
     pub column_keys: ColumnKeys,
-    /// Width of one character of a command. This and the row's size are in pixels.
-    pub char_width: f64,
+    pub cell: Cell,
+    /// The row's size, in pixels.
     pub width: i32,
     pub height: i32,
     pub inspected: Option<InspectedEntry>,
     /// The indexes of the highlighted cells.
     pub marked: Vec<Index>,
+    /// The indexes of the entries that a crash has dropped.
+    pub dropped: Range<u64>,
     /// The indexes of the entries that can never commit.
     pub doomed: Range<u64>,
+    /// Whether a reason is drawn over the logs. A note then stays within one column.
+    pub has_marks: bool,
     pub names: Names,
 }
 
@@ -41,32 +46,34 @@ pub struct InspectedEntry {
     pub in_this_row: bool,
 }
 
-/// Height of the space below a row's entries, for the index markers and between two rows, in pixels.
-pub const MARK_AREA_HEIGHT: i32 = 8;
-
-/// Distance of the marks from the row's lower edge, in pixels. They touch their own row's entries.
-const MARK_OFFSET: i32 = 4;
-
 impl Part for LogRow {
     fn view(&self) -> Html {
-        let LogRow { view, window, column_keys, width, height, inspected, names, char_width, .. } = self;
+        let LogRow { view, window, column_keys, width, height, inspected, names, .. } = self;
         let last = view.last().index;
         let newest = view.log.get(last).map_or(String::new(), |entry| text::command(&entry.payload));
         let summary = names.substitute(text::log_summary(view.id, last, view.commit_index, &newest));
         let columns = window.first..window.first + window.columns;
         let class = if column_keys.reused { "log-row jumped" } else { "log-row" };
-        let cell = Cell { column: window.column, height: height - MARK_AREA_HEIGHT, letter: *char_width };
+        let cell = self.cell;
+        let dropped = self.dropped.start.max(columns.start)..self.dropped.end.min(columns.end);
+        let lacking = inspected.filter(|inspected| inspected.presence == EntryPresence::Nothing);
+        let outlines = (dropped.map(|index| ("dropped-entry", index)))
+            .chain(self.marked.iter().map(|index| ("highlight", index.0)))
+            .chain(lacking.map(|inspected| ("nothing-there", inspected.index.0)));
+        let outlines: Vec<Shape> =
+            outlines.map(|(class, index)| outline(class, index, window, cell)).collect();
         let entry = |index| self.entry(Index(index), cell);
         html! {
             <svg {class} data-log={view.id.to_string()} width={width.to_string()} height={height.to_string()} role="group" aria-label={summary}>
-                <>{ for self.marked.iter().map(|index| highlight(*index, window, cell)) }</>
+                { shapes(&outlines) }
                 { for columns.filter_map(entry) }
                 if window.first > last.0.max(1) {
-                    <text class="log-end" x="4" y={(cell.height / 2 + 5).to_string()}>{ text::stage::log_ends_at(last) }</text>
+                    <text class="log-end" x="4" y={((cell.height + cell.band()) / 2 + 5).to_string()}>
+                        { if self.has_marks { format!("←{last}") } else { text::stage::log_ends_at(last) } }
+                    </text>
                 }
-                { inspected.map(|inspected| empty_cell(&inspected, window, *height)).unwrap_or_default() }
-                { commit_mark(view, window, *height) }
-                { follower_marks(view, window, *height) }
+                { commit_mark(view, window, cell) }
+                { follower_marks(view, window, cell) }
             </svg>
         }
     }
@@ -101,7 +108,7 @@ impl LogRow {
         let before = view.log.term_at(index.previous()).filter(|_| !is_first);
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
-                aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} 1)")}>
+                aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} {})", 1 + cell.band())}>
                 { shapes(&cell::shapes_after(before, entry, view.conflicts(index), cell)) }
                 <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
             </g>
@@ -120,61 +127,45 @@ impl InspectedEntry {
     }
 }
 
-/// Renders a box around the cell at `index`.
-fn highlight(index: Index, window: &Window, cell: Cell) -> Html {
-    let (x, width) = (column_x(window, index.0), window.column as i32 - GAP);
-    html! { <path class="highlight" d={format!("M{x} 1h{width}v{}H{x}z", cell.height - 1)} /> }
-}
-
-/// Renders the outline of a missing entry if the log has none at the hovered or selected index.
-fn empty_cell(inspected: &InspectedEntry, window: &Window, height: i32) -> Html {
-    if !window.shows(inspected.index) || inspected.presence != EntryPresence::Nothing {
-        return Html::default();
-    }
-    let (x, width) = (column_x(window, inspected.index.0), window.column as i32 - GAP);
-    html! {
-        <rect class="nothing-there" x={(x + 1).to_string()} y="1.5" width={(width - 2).to_string()}
-            height={(height - MARK_AREA_HEIGHT - 2).to_string()} rx="4" />
-    }
+/// Returns a box around the cell at `index`, which may be empty.
+fn outline(class: &'static str, index: u64, window: &Window, cell: Cell) -> Shape {
+    let (x, width) = (column_x(window, index), window.column as i32 - GAP);
+    Shape::path(class, format!("M{x} {}h{width}V{}H{x}z", 1 + cell.band(), cell.height))
 }
 
 /// Renders commitIndex as a bar after the last committed entry, together with the lastApplied mark.
-fn commit_mark(view: &LogView, window: &Window, height: i32) -> Html {
+fn commit_mark(view: &LogView, window: &Window, cell: Cell) -> Html {
     if view.commit_index == Index::ZERO || view.commit_index.0 + 1 < window.first {
         return Html::default();
     }
     let x = column_x(window, view.commit_index.0 + 1) - GAP / 2 - 1;
     html! {
         <>
-            <path class="commit-mark" d={format!("M{} 0V{}", x + 1, height - MARK_OFFSET)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
-            { applied_mark(view, window, height) }
+            <path class="commit-mark" d={format!("M{} {}V{}", x + 1, cell.band(), cell.height + 3)}>{ log_marks::COMMIT.title(view.commit_index) }</path>
+            { applied_mark(view, window, cell) }
         </>
     }
 }
 
 /// Renders lastApplied as a short line under the last applied entry. It meets the commitIndex bar when all
 /// committed entries are applied.
-fn applied_mark(view: &LogView, window: &Window, height: i32) -> Html {
+fn applied_mark(view: &LogView, window: &Window, cell: Cell) -> Html {
     if !window.shows(view.last_applied) {
         return Html::default();
     }
     let x = column_x(window, view.last_applied.0 + 1) - GAP / 2;
     html! {
-        <path class="applied-mark" d={format!("M{} {}h-14", x, height - MARK_OFFSET - 1)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
+        <path class="applied-mark" d={format!("M{} {}h-14", x, cell.height + 2)}>{ log_marks::APPLIED.title(view.last_applied) }</path>
     }
 }
 
 /// Renders matchIndex as a dot on the edge of its entry, and nextIndex as a triangle that points into its cell.
-fn follower_marks(view: &LogView, window: &Window, height: i32) -> Html {
+fn follower_marks(view: &LogView, window: &Window, cell: Cell) -> Html {
     let Some(marks) = view.marks else { return Html::default() };
     let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
         let x = column_x(window, index.0) + (window.column as i32 - GAP) / 2;
         // Beside no entry, a mark on the edge would lie between two rows.
-        let y = if index > view.last().index {
-            (height - MARK_AREA_HEIGHT) / 2 + 2
-        } else {
-            height - MARK_OFFSET
-        };
+        let y = if index > view.last().index { (cell.height + cell.band()) / 2 + 2 } else { cell.height + 2 };
         window.shows(index).then(|| {
             html! {
                 <g transform={format!("translate({x} {y})")}>

@@ -26,7 +26,7 @@ pub struct Run {
 
 /// Lays out the ring for a stage of this size in CSS pixels.
 pub fn layout_ring(playback: &Playback, (width, height): (f64, f64)) -> Rc<Ring> {
-    Rc::new(Ring::round(playback.members.len(), width, height))
+    Rc::new(Ring::new(playback.members.len(), width, height))
 }
 
 impl Run {

@@ -96,6 +96,12 @@ impl LogView {
         if is_superseded { shared.max(self.commit_index).0 + 1..self.last().index.0 + 1 } else { 0..0 }
     }
 
+    /// Returns the indexes of the entries that a crash would lose.
+    #[must_use]
+    pub fn unsaved(&self) -> Range<u64> {
+        self.on_disk.map_or(0..0, |saved| saved.0 + 1..self.last().index.0 + 1)
+    }
+
     #[must_use]
     pub fn state(&self, index: Index) -> EntryState {
         match self.on_disk {

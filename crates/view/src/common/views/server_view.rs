@@ -1,5 +1,6 @@
 //! The view model of a server on the ring.
 
+use super::DiskView;
 use raftglass_raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use raftglass_sim::{Server, State, StopReason};
 use raftglass_text::{self as text, Label};
@@ -45,8 +46,8 @@ pub struct ServerView {
     pub paused: bool,
     /// Whether the server's timers are frozen.
     pub frozen: bool,
-    /// Whether the disk reports writes as durable that a crash would lose.
-    pub disk_lies: bool,
+    /// `None` in the trace of another Raft, which does not show the disk.
+    pub disk: Option<DiskView>,
     /// Number of pending disk writes.
     pub writes: usize,
     /// Number of outgoing messages that wait for pending disk writes.
@@ -72,7 +73,7 @@ impl ServerView {
             crashed: matches!(server.state(), State::Stopped(StopReason::Crashed)),
             paused: server.paused(),
             frozen: server.frozen().is_some(),
-            disk_lies: server.disk().cells_after_crash().is_some(),
+            disk: Some(DiskView::new(server)),
             writes: server.disk().pending().len(),
             waiting: server.waiting().len(),
         };
@@ -95,6 +96,17 @@ impl ServerView {
     #[must_use]
     pub fn is_candidate_in(&self, term: Term) -> bool {
         matches!(self.standing, RoleView::Candidate { .. }) && self.term == term
+    }
+
+    /// Returns the term and the vote as the server's row shows them, each with whether it is saved.
+    #[must_use]
+    pub fn term_and_vote(&self) -> Option<[(String, bool); 2]> {
+        let disk = self.disk?;
+        let vote = self.vote.map_or("–".to_owned(), |vote| vote.to_string());
+        Some(match disk.is_damaged {
+            true => [("?".to_owned(), true), ("?".to_owned(), true)],
+            false => [(self.term.to_string(), disk.has_term), (vote, disk.has_vote)],
+        })
     }
 
     /// Returns the CSS class of the server's role.

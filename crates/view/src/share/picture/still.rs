@@ -1,11 +1,11 @@
 //! Lays out a still picture for slides and paper: the sentence above, and the ring beside the logs.
 
+use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::recording::{Flight, Frame};
 use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
 use super::{Picture, attributes, scene_marks};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
-use crate::common::views::LogView;
 use crate::learn::scene::Scene;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
@@ -25,10 +25,9 @@ use std::fmt::Write as _;
 const STYLE: &str = include_str!("still.css");
 
 /// Height of a log, including the gap below it. This and the following lengths are in CSS pixels.
-const ROW_HEIGHT: i32 = 42;
-const CELL: Cell = Cell { column: 0.0, height: 37, letter: cell::LETTER };
-const NAMES_WIDTH: i32 = 28;
-const MIN_LOGS_WIDTH: i32 = 260;
+const ROW_HEIGHT: i32 = 46;
+const CELL: Cell = Cell { column: 0.0, height: 39, letter: cell::LETTER };
+const MIN_LOGS_WIDTH: i32 = 200;
 const MAX_LOGS_WIDTH: i32 = 420;
 const MIN_COLUMN: i32 = 32;
 /// Number of characters to which a long command is shortened.
@@ -45,8 +44,12 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
     // The sentence about a wrong answer takes the place of the story.
     let story = story.filter(|_| current_wrong_answer(world).is_none());
     let reason = story.and_then(|story| story.current_reason(world));
-    let cluster =
-        Cluster::draw(world, &frame, reason.as_ref(), &Scene { has_logs: true, ..Scene::default() });
+    let cluster = Drawn::cluster(
+        world,
+        &frame,
+        reason.as_ref(),
+        &Scene { has_logs: true, details: vec![Detail::Votes], ..Scene::default() },
+    );
     let width = cluster.width;
 
     let sentence = frame.sentence_or_default();
@@ -74,10 +77,15 @@ pub fn still(world: &World, title: Option<String>) -> Picture {
 /// Renders a step of a lesson like [`still`], with the parts and highlights of `scene`. It has no sentence and
 /// no reason of its own, which could give away an answer.
 pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
-    let frame = Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
+    let mut frame =
+        Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
+    frame.servers.iter_mut().for_each(|view| *view = scene.server(view));
+    if scene.service.hides_conclusions {
+        frame.logs.iter_mut().for_each(|log| log.agrees = log.last().index);
+    }
     let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();
     let reason = story.and_then(|story| story.current_reason(world));
-    let Cluster { markup, width, height } = Cluster::draw(world, &frame, reason.as_ref(), scene);
+    let Drawn { markup, width, height } = Drawn::cluster(world, &frame, reason.as_ref(), scene);
     let title = text::still_title(frame.servers.len(), world.now());
     let header = svg::header(width, height, &title, &frame.service.description().join(" "));
     finish(&format!("{header}{markup}</svg>\n"), title)
@@ -87,43 +95,45 @@ fn finish(markup: &str, title: String) -> Picture {
     Picture { svg: attributes::apply(&[svg::STYLE, STYLE].concat(), markup), title, millis: 0 }
 }
 
-/// The drawing of the ring beside the logs.
-struct Cluster {
+/// Markup with its size.
+#[derive(Default)]
+struct Drawn {
     markup: String,
     width: i32,
     height: i32,
 }
 
-impl Cluster {
-    fn draw(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Cluster {
+impl Drawn {
+    /// Draws the ring beside the logs.
+    fn cluster(world: &World, frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         let count = frame.servers.len();
         let (ring_width, height) = match count {
-            // Clients, counts and reasons need room between the servers.
-            ..=5 if frame.service.clients.is_empty()
-                && frame.service.sides.is_empty()
-                && !reason.is_some_and(Reason::is_on_ring) =>
-            {
-                (440, 320)
-            }
-            ..=7 => (530, 410),
-            _ => (600, 480),
+            ..=5 => (440, 400),
+            6..=7 => (530, 470),
+            _ => (600, 530),
         };
         let ring = Ring::round(count, f64::from(ring_width), f64::from(height));
-        let has_logs = scene.has_logs || frame.logs.iter().any(|log| log.last().index > Index::ZERO);
-        let (logs, logs_width) = if has_logs { logs(&frame.logs, reason, scene) } else { (String::new(), 0) };
+        let has_logs =
+            scene.has_logs || reason.is_some() || frame.logs.iter().any(|log| log.last().index > Index::ZERO);
+        let logs = if has_logs { logs(frame, reason, scene) } else { Drawn::default() };
+        let height = height.max(HEADING_HEIGHT + logs.height + 8);
         let logs_left = ring_width + SIDE_MARGIN;
         let flights = world.in_flight().take(MAX_MESSAGES).filter_map(|flight| {
             message(&ring, &Flight::new(flight, 0, world), scene.messages.contains(&flight.id))
         });
-        let [behind, in_front] = svg::service(&ring, frame, reason).map(|shapes| markup(&shapes));
+        let [behind, in_front] =
+            svg::service(&ring, frame, !scene.service.hides_conclusions).map(|parts| parts.concat());
+        let marks =
+            markup(&reason.map(|reason| reason.ring_marks(&ring, world.members())).unwrap_or_default());
         let markup = format!(
-            "{behind}{}{}{}{in_front}<g transform=\"translate({logs_left} {})\">{logs}</g>",
+            "{behind}{}{}{}{marks}{in_front}<g transform=\"translate({logs_left} {})\">{}</g>",
             markup(&svg::lines(&ring, frame)),
             flights.collect::<String>(),
             servers(&ring, frame, scene.servers),
-            (height - HEADER_HEIGHT - ROW_HEIGHT * count as i32) / 2,
+            (height + HEADING_HEIGHT - logs.height) / 2,
+            logs.markup,
         );
-        Cluster { markup, width: logs_left + logs_width + SIDE_MARGIN, height }
+        Drawn { markup, width: logs_left + logs.width + SIDE_MARGIN, height }
     }
 }
 
@@ -133,10 +143,8 @@ fn markup(shapes: &[Shape]) -> String {
 
 fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
     let (names, mut svg) = (Names::default(), String::new());
-    let places = ring.servers.iter().zip(&ring.captions);
-    for ((view, timer), (at, caption)) in frame.servers.iter().zip(&frame.timers).zip(places) {
-        let shape =
-            ServerShape { view, radius: ring.radius.round() as i32, caption: *caption, names: &names };
+    for ((view, timer), at) in frame.servers.iter().zip(&frame.timers).zip(&ring.servers) {
+        let shape = ServerShape { view, radius: ring.radius.round() as i32, names: &names };
         let highlight = highlighted.contains(view.id).then(|| Shape::circle("highlight", shape.ring() + 5));
         let shapes =
             [Vec::from_iter(highlight), shape.disc(), vec![timer_arc(shape.ring(), *timer)], shape.words()]
@@ -181,8 +189,9 @@ fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String>
 }
 
 /// Renders as many of the newest entries as fit, or the entries that `reason` or `scene` is about, with their
-/// marks. Returns the markup and its width.
-fn logs(logs: &[LogView], reason: Option<&Reason>, scene: &Scene) -> (String, i32) {
+/// marks.
+fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
+    let logs = &frame.logs;
     let last = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
     let highlighted =
         scene.entries.iter().map(|(_, index)| *index).filter(|index| *index > Index::ZERO).min();
@@ -198,42 +207,43 @@ fn logs(logs: &[LogView], reason: Option<&Reason>, scene: &Scene) -> (String, i3
     let column = entries
         .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
         .fold(MIN_COLUMN.max(index_width), i32::max);
-    let min_width = if reason.is_some() { MAX_LOGS_WIDTH } else { MIN_LOGS_WIDTH };
-    // nextIndex may be beyond the last entry.
-    let spare = i32::from(scene.details.contains(&Detail::NextIndex));
-    let columns = (newest(column).count() as i32 + spare).max(min_width / column);
+    // nextIndex and the marks of a reason may be beyond the last entry.
+    let spare = i32::from(scene.details.contains(&Detail::NextIndex) || reason.is_some());
+    let columns = (newest(column).count() as i32 + spare).max(MIN_LOGS_WIDTH / column);
     let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
     let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
 
-    let mut svg = String::new();
-    for (y, log) in rows() {
-        let _ = write!(
-            svg,
-            "{}<rect class=\"lanes\" x=\"{NAMES_WIDTH}\" y=\"{y}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>",
-            Shape::words("log-owner", 0, y + CELL.height / 2 + 5, log.id.to_string()),
-            CELL.height - 1
-        );
+    let (band, cell_height) = (CELL.band(), CELL.height - CELL.band() - 1);
+    let has_votes = scene.details.contains(&Detail::Votes);
+    let mut height = HEADER_HEIGHT + ROW_HEIGHT * logs.len() as i32;
+    let mut svg = disks::panel(NAMES_WIDTH + width, height, has_votes, !scene.service.hides_conclusions);
+    for ((y, _), view) in rows().zip(&frame.servers) {
+        svg += &disks::row_head(view, y + band + cell_height / 2, has_votes);
     }
     for (number, index) in (0..columns).zip(*newest(column).start()..) {
         let x = f64::from(NAMES_WIDTH + number * column);
-        svg::log_column(Index(index), x, cell, rows(), &mut |class, part| {
+        svg::log_column(Index(index), number == 0, x, cell, rows(), &mut |class, part| {
             let _ = write!(svg, "<g class=\"{class}\">{part}</g>");
         });
     }
     let first = *newest(column).start();
     for (y, log) in rows() {
         let indexes = first..=first + columns as u64 - 1;
-        let row = scene_marks::Row { at: (NAMES_WIDTH, y), indexes, column, height: CELL.height - 1 };
+        let row = scene_marks::Row { at: (NAMES_WIDTH, y + band), indexes, column, height: cell_height };
         svg += &markup(&scene_marks::in_log(scene, log, &row));
     }
-    let below = HEADER_HEIGHT + ROW_HEIGHT * logs.len() as i32 + 12;
-    svg += &markup(&scene_marks::legend(scene, (NAMES_WIDTH, below)));
     if let Some(reason) = reason {
+        let words = reason.words(logs.iter().map(|log| log.id).collect());
+        let (words, words_height) = disks::reason(&words, NAMES_WIDTH + width, height + 16);
         let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
-        let [width, top, row, cell_height] =
-            [width, HEADER_HEIGHT, ROW_HEIGHT, CELL.height - 1].map(f64::from);
-        let marks = reason.log_marks(&Grid { window, width, top, row, cell_height }, logs, &Names::default());
-        let _ = write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>", markup(&marks.shapes));
+        let [width, top, row, band, cell_height] =
+            [width, HEADER_HEIGHT, ROW_HEIGHT, band, cell_height].map(f64::from);
+        let marks = reason.log_marks(&Grid { window, width, top, row, band, cell_height }, logs);
+        let _ =
+            write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>{words}", markup(&marks.shapes));
+        height += 16 + words_height;
     }
-    (svg, NAMES_WIDTH + width)
+    let legend = markup(&scene_marks::legend(scene, (0, height + 22)));
+    height += if legend.is_empty() { 4 } else { 56 };
+    Drawn { markup: svg + &legend, width: NAMES_WIDTH + width, height }
 }

@@ -3,6 +3,7 @@
 use super::Picture;
 use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
+use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::recording::{Flight, Frame, Recording};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, escaped, lines_of, one_decimal};
@@ -10,10 +11,9 @@ use crate::common::views::{LogView, term_colour};
 use crate::stage::geometry::Ring;
 use crate::stage::lines_between_servers;
 use crate::stage::logs::cell::{self, Cell};
-use crate::stage::logs::window::{COLUMN, Extent, Window};
+use crate::stage::logs::window::{Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
-use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::Drawing;
 use raftglass_raft::{Index, Term};
@@ -28,16 +28,15 @@ const WIDTH: i32 = 640;
 pub const SIDE_MARGIN: i32 = 20;
 /// Height of the narration above the cluster. This and the following heights are in CSS pixels.
 const SENTENCE_HEIGHT: i32 = 60;
-const STAGE_HEIGHT: i32 = 290;
+const STAGE_HEIGHT: i32 = 370;
 /// Height of the cluster's drawing with more than five servers, in CSS pixels.
-const LARGE_STAGE_HEIGHT: i32 = 340;
+const LARGE_STAGE_HEIGHT: i32 = 420;
 pub const LINE_HEIGHT: i32 = 20;
 pub const HEADER_HEIGHT: i32 = 22;
-const ROW_HEIGHT: i32 = 24;
-const CELL: Cell = Cell { column: COLUMN, height: 21, letter: cell::LETTER };
+const ROW_HEIGHT: i32 = 38;
+const COLUMN: f64 = 64.0;
+const CELL: Cell = Cell { column: COLUMN, height: 34, letter: cell::LETTER };
 const PROGRESS_HEIGHT: i32 = 34;
-/// The width of the servers' names beside their logs, in CSS pixels.
-const NAMES_WIDTH: i32 = 36;
 /// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
 const MAX_LINE_WIDTH: usize = 152;
 /// Length of the pause at the end, in frames, which leaves time to read the last sentence.
@@ -51,9 +50,10 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
     let mut writer = SvgWriter {
         recording,
         last,
-        ring: Ring::new(servers, f64::from(WIDTH), f64::from(stage)),
+        ring: Ring::round(servers, f64::from(WIDTH), f64::from(stage)),
         animations: Animations::new(last, PAUSE_FRAMES, recording.still),
     };
+    let logs_top = SENTENCE_HEIGHT + stage + HEADING_HEIGHT + 8;
     let [behind, in_front] = writer.service();
     let parts = [
         writer.sentence(),
@@ -64,18 +64,14 @@ pub fn draw(recording: &Recording, clip: &Clip) -> Picture {
             writer.flights(),
             writer.servers()
         ),
+        format!("<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>", logs_top, writer.logs(logs)),
         format!(
             "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
-            SENTENCE_HEIGHT + stage,
-            writer.logs(logs)
-        ),
-        format!(
-            "<g transform=\"translate({SIDE_MARGIN} {})\">{}</g>",
-            SENTENCE_HEIGHT + stage + logs,
+            logs_top + logs + 6,
             writer.progress_bar(clip)
         ),
     ];
-    let height = SENTENCE_HEIGHT + stage + logs + PROGRESS_HEIGHT;
+    let height = logs_top + logs + 6 + PROGRESS_HEIGHT;
     let millis = (last + PAUSE_FRAMES) as u64 * 1_000 / FPS;
     let title = clip.title.clone().unwrap_or_else(|| picture::title(servers, clip.from, clip.to));
     let svg = format!(
@@ -185,10 +181,10 @@ impl SvgWriter<'_> {
     fn service(&mut self) -> [String; 2] {
         let (mut layers, mut number) = ([Layer::default(), Layer::default()], 0);
         for frames in self.recording.frames.chunk_by(|one, other| one.service == other.service) {
-            let parts = frames.first().map(|frame| service(&self.ring, frame, None)).unwrap_or_default();
+            let parts = frames.first().map(|frame| service(&self.ring, frame, true)).unwrap_or_default();
             for _ in frames {
                 for (layer, shapes) in layers.iter_mut().zip(&parts) {
-                    shapes.iter().for_each(|shape| layer.show(number, "", shape.to_string()));
+                    shapes.iter().for_each(|shape| layer.show(number, "", shape.clone()));
                 }
                 number += 1;
             }
@@ -199,11 +195,11 @@ impl SvgWriter<'_> {
     fn servers(&mut self) -> String {
         let (ring, names, mut svg) = (self.ring.clone(), Names::default(), String::new());
         let radius = ring.radius.round() as i32;
-        for (server, (at, caption)) in ring.servers.iter().zip(&ring.captions).enumerate() {
+        for (server, at) in ring.servers.iter().enumerate() {
             let layer = |writer: &mut SvgWriter, pieces: &dyn Fn(&ServerShape) -> Vec<String>| {
                 writer.layer(|frame, show| {
                     let Some(view) = frame.servers.get(server) else { return };
-                    let shape = ServerShape { view, radius, caption: *caption, names: &names };
+                    let shape = ServerShape { view, radius, names: &names };
                     pieces(&shape).into_iter().for_each(|piece| show(&shape.class(), piece));
                 })
             };
@@ -308,12 +304,19 @@ impl SvgWriter<'_> {
     fn logs(&mut self, height: i32) -> String {
         let width = WIDTH - 2 * SIDE_MARGIN - NAMES_WIDTH;
         let window_of = |frame: &Frame| window(&frame.logs, width);
-        let mut svg = String::new();
-        let servers = self.recording.frames.first().map_or(&[][..], |frame| &frame.logs[..]);
-        for (row, log) in servers.iter().enumerate() {
-            let y = HEADER_HEIGHT + ROW_HEIGHT * row as i32 + 15;
-            let _ = write!(svg, "<text class=\"log-owner\" y=\"{y}\">{}</text>", log.id);
-        }
+        let mut svg = disks::panel(NAMES_WIDTH + width, height, true, true);
+        svg += &self.layer(|frame, show| {
+            for (row, view) in (0..).zip(&frame.servers) {
+                show(
+                    "",
+                    disks::row_head(
+                        view,
+                        HEADER_HEIGHT + ROW_HEIGHT * row + (CELL.height + CELL.band()) / 2,
+                        true,
+                    ),
+                );
+            }
+        });
         let offsets: Vec<f64> =
             self.recording.frames.iter().map(|frame| -scroll_offset(&window_of(frame))).collect();
         let shifted = if offsets.iter().any(|x| *x < 0.0) {
@@ -330,15 +333,12 @@ impl SvgWriter<'_> {
             for index in (visible.first..visible.first + visible.columns).map(Index) {
                 let x = (index.0 as f64 - 1.0) * COLUMN;
                 let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
-                log_column(index, x, CELL, rows, show);
+                log_column(index, index.0 == visible.first, x, CELL, rows, show);
             }
         });
         let _ = write!(
             svg,
-            "<rect class=\"lanes\" x=\"{NAMES_WIDTH}\" y=\"{}\" width=\"{width}\" height=\"{}\" rx=\"4\"/>\
-             <svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>",
-            HEADER_HEIGHT - 1,
-            height - HEADER_HEIGHT
+            "<svg x=\"{NAMES_WIDTH}\" width=\"{width}\" height=\"{height}\"><g{shifted}>{cells}</g></svg>"
         );
         svg
     }
@@ -380,12 +380,14 @@ pub fn lines(ring: &Ring, frame: &Frame) -> Vec<Shape> {
     links.into_iter().chain(lines_between_servers::following(ring, &frame.servers)).collect()
 }
 
-/// Returns the shapes of the service and the reason that are behind the ring, and those in front of it.
-pub fn service(ring: &Ring, frame: &Frame, reason: Option<&Reason>) -> [Vec<Shape>; 2] {
-    let Drawing { tints, boundaries, values, labels, clients, reason } =
-        Drawing::with_reason(&frame.service, ring, reason);
+/// Renders the parts of the service that are behind the ring, and those in front of it. A note replaces the heading.
+pub fn service(ring: &Ring, frame: &Frame, explains: bool) -> [Vec<String>; 2] {
+    let Drawing { tints, boundaries, values, labels, clients, has_note } = Drawing::new(&frame.service, ring);
     let clients = clients.into_iter().map(|(_, shape)| shape).collect();
-    [[tints, boundaries].concat(), [values, clients, labels, reason].concat()]
+    let mut layers = [[tints, boundaries].concat(), [values, clients, labels].concat()]
+        .map(|shapes| shapes.iter().map(Shape::to_string).collect::<Vec<_>>());
+    layers[1].extend((!has_note).then(|| disks::memory_heading(explains)));
+    layers
 }
 
 /// Returns the label of a message that carries several entries.
@@ -397,6 +399,7 @@ pub fn entry_count(flight: &Flight) -> Option<Shape> {
 /// each SVG fragment with its CSS class.
 pub fn log_column<'a>(
     index: Index,
+    is_leftmost: bool,
     x: f64,
     size: Cell,
     rows: impl Iterator<Item = (i32, &'a LogView)>,
@@ -406,8 +409,11 @@ pub fn log_column<'a>(
     show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
     for (y, log) in rows {
         let Some(entry) = log.log.get(index) else { continue };
-        let inside: String =
-            cell::shapes(entry, log.conflicts(index), size).iter().map(Shape::to_string).collect();
+        let (y, before) = (y + size.band(), log.log.term_at(index.previous()).filter(|_| !is_leftmost));
+        let inside: String = cell::shapes_after(before, entry, log.conflicts(index), size)
+            .iter()
+            .map(Shape::to_string)
+            .collect();
         show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
     }
 }

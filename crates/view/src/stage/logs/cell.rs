@@ -1,4 +1,4 @@
-//! The cell of a log entry: its term, and its command beside or below it.
+//! The cell of a log entry: its command, and its part of the band that names its term.
 
 use crate::common::shape::Shape;
 use crate::common::views::{EntryState, LogView, term_colour};
@@ -12,9 +12,9 @@ pub const GAP: i32 = 4;
 pub const LETTER: f64 = 7.3;
 
 /// The horizontal padding around an entry's term or command, in CSS pixels.
-const PADDING: f64 = 8.0;
+const PADDING: f64 = 4.0;
 
-/// The size of a cell (the box that shows one log entry), in CSS pixels.
+/// The size of a cell (the box that shows one log entry) with its band, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Cell {
     pub column: f64,
@@ -24,34 +24,32 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Returns whether the entry's box is tall enough for two lines, with the command below the term as in
-    /// the paper.
+    /// Returns the height of the band above the box. A low row has none, and names a term in its first box.
     #[must_use]
-    pub fn is_high(&self) -> bool {
-        f64::from(self.height) >= 3.8 * self.letter
+    pub fn band(&self) -> i32 {
+        if f64::from(self.height) >= 3.6 * self.letter {
+            (self.letter * 1.7).max(0.37 * f64::from(self.height)) as i32
+        } else {
+            0
+        }
     }
 
     /// Returns the column width in CSS pixels that a log entry needs for its term and a command of `letters`
     /// characters.
     #[must_use]
     pub fn column_for(&self, letters: usize, term: Term) -> f64 {
-        let command = letters as f64 * self.letter + PADDING;
-        let inside = match self.is_high() {
-            true if letters > 1 => command.max(self.label_width(&text::term_badge(term))),
-            true => command.max(self.term_width(term)),
-            false => self.term_width(term) + command,
-        };
-        (inside + f64::from(GAP)).ceil()
+        let (command, term) = (letters as f64 * self.letter + PADDING, self.head_width(term));
+        (if self.band() > 0 { command.max(term) } else { term + command } + f64::from(GAP)).ceil()
     }
 
-    /// Returns the width of a term's short label in CSS pixels.
-    fn term_width(&self, term: Term) -> f64 {
-        self.label_width(&text::term_in_short(term)) + PADDING / 2.0
+    /// Returns the width of a term's short label, whose digits are as wide as a command's letters.
+    fn head_width(&self, term: Term) -> f64 {
+        text::term_in_short(term).len() as f64 * self.letter + PADDING
     }
 
     /// Returns the width of a label in CSS pixels. Its letters are narrower than those of a command.
     fn label_width(&self, label: &str) -> f64 {
-        text::display_width(label) as f64 * self.letter * 0.9 + PADDING / 2.0
+        text::display_width(label) as f64 * self.letter * 0.84 + PADDING
     }
 
     /// Returns the longest label of `term` that fits into `width` pixels. A bare number looks like an index, so it
@@ -62,14 +60,6 @@ impl Cell {
             .into_iter()
             .find(fits)
             .unwrap_or_else(|| term.to_string())
-    }
-
-    /// Returns the number of command characters that fit beside or below the term.
-    fn max_letters(&self, term: Term) -> usize {
-        let taken = if self.is_high() { 0.0 } else { self.term_width(term) };
-        // Use only half the padding, so that a single character still fits in a narrow cell.
-        let remaining = self.column - f64::from(GAP) - taken;
-        ((remaining - PADDING / 2.0) / self.letter) as usize
     }
 }
 
@@ -90,46 +80,56 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     };
     let conflicts = if view.conflicts(index) { " conflicts" } else { "" };
     let noop = if entry.payload == Payload::Noop { " noop" } else { "" };
-    format!("entry {state} term-{}{conflicts}{noop}", term_colour(entry.term))
+    // Even a committed entry may be missing from this server's disk.
+    let unsaved = if view.unsaved().contains(&index.0) { " unsaved" } else { "" };
+    format!("entry {state} term-{}{conflicts}{noop}{unsaved}", term_colour(entry.term))
 }
 
-/// Returns the shapes that draw a log entry, underlined if it `conflicts` with the leader's log. If the
-/// command does not fit, only the term is drawn.
+/// Returns the shapes that draw a log entry, underlined if it `conflicts` with the leader's log. The origin is the
+/// corner of its box, so the band is above it.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
     shapes_after(None, entry, conflicts, cell)
 }
 
-/// Like [`shapes`], for an entry that is drawn after one of the term `before`. Only the first entry of a term says
-/// that its number is a term.
+/// Like [`shapes`], for an entry that is drawn after one of the term `before`, whose band it may continue.
 #[must_use]
 pub fn shapes_after(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
-    let label = |width| {
-        if before == Some(entry.term) { entry.term.to_string() } else { cell.term_label(entry.term, width) }
-    };
-    let (width, height) = (cell.column as i32 - GAP, cell.height - 2);
+    let (band, is_first) = (cell.band(), before != Some(entry.term));
+    let (width, height) = (cell.column as i32 - GAP, cell.height - band - 2);
+    let baseline = |middle: i32| middle + (cell.letter * 0.62).round() as i32;
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
-    let term = label(width);
-    let command = text::command_in_short(&entry.payload, cell.max_letters(entry.term));
-    let baseline = |from: i32, to: i32| (from + to) / 2 + (cell.letter * 0.68).round() as i32;
-    if command.is_empty() {
-        shapes.push(Shape::words("entry-term", width / 2, baseline(0, height), term));
-    } else if cell.is_high() {
-        let (half, right) = (height / 2, width - 1);
-        let path = format!("M.5 {half}V4.5A4 4 0 0 1 4.5.5H{}A4 4 0 0 1 {right}.5 4.5V{half}Z", right - 4);
-        shapes.extend([
-            Shape::path("entry-head", path),
-            Shape::words("entry-term", width / 2, baseline(0, half), term),
-            Shape::words("entry-command", width / 2, baseline(half, height) - 1, command),
-        ]);
-    } else {
-        let head = cell.term_width(entry.term) as i32;
-        let path = format!("M{head} .5V{height}.5H4.5A4 4 0 0 1 .5 {}V4.5A4 4 0 0 1 4.5.5Z", height - 4);
-        shapes.extend([
-            Shape::path("entry-head", path),
-            Shape::words("entry-term", head / 2, baseline(0, height), label(head)),
-            Shape::words("entry-command", (head + width) / 2, baseline(0, height), command),
-        ]);
+    // The width that the term takes from the box.
+    let mut head = 0;
+    if band > 0 {
+        // A later part fills the round corner of the one before it.
+        let start = if is_first { "a4 4 0 0 0-4 4" } else { "h-12a4 4 0 0 1 4 4" };
+        shapes.push(Shape::path("term-band", format!("M{width} 0V{}a4 4 0 0 0-4-4H4{start}V0Z", 4 - band)));
+        if is_first {
+            shapes.push(Shape::words(
+                "entry-term banded",
+                width / 2,
+                baseline(-band / 2) - 1,
+                cell.term_label(entry.term, width),
+            ));
+        }
+    } else if is_first {
+        head = cell.head_width(entry.term) as i32;
+        if f64::from(width - head) < cell.letter + PADDING {
+            head = width;
+        }
+        shapes.push(Shape::path("term-band", format!("M1 1H{head}V{height}H1Z")));
+        shapes.push(Shape::words(
+            "entry-term",
+            head / 2 + 1,
+            baseline(height / 2),
+            cell.term_label(entry.term, head),
+        ));
+    }
+    let command =
+        text::command_in_short(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
+    if !command.is_empty() {
+        shapes.push(Shape::words("entry-command", (head + width) / 2, baseline(height / 2), command));
     }
     if conflicts {
         shapes.push(Shape::path("conflict-mark", format!("M3 {height}H{}", width - 3)));

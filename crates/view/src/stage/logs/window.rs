@@ -4,7 +4,7 @@ use crate::common::virtual_scrolling::Rows;
 use raftglass_raft::Index;
 
 /// Default width of an entry's column, in CSS pixels.
-pub const COLUMN: f64 = 72.0;
+pub const COLUMN: f64 = 52.0;
 
 /// Minimum width of a log entry's column in CSS pixels, which fits only the term.
 const MIN_COLUMN: f64 = 22.0;
@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     /// The column width when not all entries fit.
-    const NARROW: f64 = 56.0;
+    const NARROW: f64 = 48.0;
 
     fn extent(view: f64, last_index: u64) -> Extent {
         Extent { view, last_index, column: column(view, last_index, (COLUMN, NARROW), false) }
@@ -154,13 +154,13 @@ mod tests {
     fn short_log_is_fully_visible() {
         let extent = extent(600.0, 4);
         assert_eq!(extent.end(), 0.0);
-        assert_eq!(extent.window(0.0), Window { first: 1, columns: 9, cut: 0.0, column: COLUMN });
+        assert_eq!(extent.window(0.0), Window { first: 1, columns: 12, cut: 0.0, column: COLUMN });
     }
 
     #[test]
     fn the_end_shows_the_newest_entry_at_any_length() {
         for last_index in [11, 100, 100_000, 10_000_000] {
-            let extent = extent(600.0, last_index);
+            let extent = extent(520.0, last_index);
             let window = extent.window(extent.end());
             assert_eq!(window.first + window.columns - 1, last_index + SPARE_COLUMNS, "{last_index}");
             assert!(last_index > 100_000 || window.cut == 0.0, "{last_index}: the first entry is cut off");
@@ -170,22 +170,22 @@ mod tests {
 
     #[test]
     fn columns_narrow_when_not_all_entries_fit() {
-        let extent = extent(210.0, 10);
+        let extent = extent(180.0, 10);
         let window = extent.window(extent.end());
         assert_eq!((window.first, window.columns, window.cut, window.column), (8, 4, 0.0, NARROW));
     }
 
     #[test]
     fn the_logs_of_figure_7_fit_on_a_phone() {
-        let widths = |letters| [3, 4, 7, 12].map(|last| column(290.0, last, (COLUMN, NARROW), letters));
-        assert_eq!(widths(true), [COLUMN, 63.0, 38.0, 23.0]);
+        let widths = |letters| [3, 5, 7, 12].map(|last| column(290.0, last, (COLUMN, NARROW), letters));
+        assert_eq!(widths(true), [COLUMN, 51.0, 38.0, 23.0]);
         assert_eq!(widths(false), [COLUMN, NARROW, NARROW, NARROW], "a longer command stays legible");
     }
 
     #[test]
     fn long_commands_are_shown_in_full_if_they_fit() {
         assert_eq!(
-            [3, 7, 12].map(|last| column(700.0, last, (120.0, NARROW), false)),
+            [3, 7, 14].map(|last| column(700.0, last, (120.0, NARROW), false)),
             [120.0, COLUMN, NARROW]
         );
     }

@@ -1,6 +1,7 @@
 //! Derives the reason for a notification from the decision and from the state of the simulated cluster.
 
 use super::{Check, Operands, Pending, Purpose, Reason, Unsaved, repair};
+use crate::common::views::hears;
 use crate::stage::narration::retained::{after, before, decision_of};
 use raftglass_raft::{
     AppendReply, Body, Decision, EntryId, Kind, Leader, Raft, Role, ServerId, ServerSet, VoteRefusal,
@@ -43,6 +44,14 @@ impl Reason {
             _ => return None,
         };
         Some(Reason { server, operands, check })
+    }
+
+    /// Returns the tally of the latest proposal, for as long as its server leads.
+    #[must_use]
+    pub fn of_latest_proposal(world: &World) -> Option<Reason> {
+        let request = world.requests().last()?;
+        let operands = running_tally(request.server, request.entry, world)?;
+        Some(Reason { server: request.server, operands, check: Check::Made })
     }
 }
 
@@ -129,8 +138,13 @@ fn running_tally(id: ServerId, entry: EntryId, world: &World) -> Option<Operands
         })
         .map(|message| message.from)
         .collect();
-    let saving = world.servers().filter(is_saving).map(Server::id).collect();
-    let pending = (raft.commit_index() < entry.index).then_some(Pending { saving, replying });
+    let saving: ServerSet = world.servers().filter(is_saving).map(Server::id).collect();
+    let is_unreachable = |other: &ServerId| {
+        let is_known = *other == id || [counted, saving, replying].iter().any(|known| known.contains(*other));
+        !(is_known || hears(world, id, *other) && hears(world, *other, id))
+    };
+    let unreachable = world.members().iter().filter(is_unreachable).collect();
+    let pending = (raft.commit_index() < entry.index).then_some(Pending { saving, replying, unreachable });
     Some(Operands::Tally { entry, current: entry.term, counted, pending })
 }
 

@@ -1,239 +1,226 @@
-//! Draws a reason over the logs.
+//! Draws a reason over the logs. Lines run in the gaps between columns, and signs stand below the last row or in empty
+//! space, so that no mark covers an index or a command.
 
-use super::canvas::{Canvas, Grid, STAND_IN_WIDTH, edge_towards, right_end};
-use super::label::{self, BADGE_RADIUS, Tone, arrow};
-use super::{Check, Deleted, Operands, Pending, Probe, Reason, Span, Unsaved};
-use crate::common::server_names::Names;
+use super::signs::{self, BADGE_RADIUS, Tone, arrow, badge};
+use super::{Check, Deleted, Grid, Operands, Pending, Probe, Reason, Span, Unsaved};
 use crate::common::shape::Shape;
 use crate::common::views::LogView;
 use crate::stage::geometry::Point;
 use crate::stage::lines_between_servers::px;
-use crate::stage::outlines::{group, outline, pair, width};
-use crate::stage::placement::Area;
+use crate::stage::outlines::{group, pair, rounded};
+use crate::stage::server_shape::CROSS;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
-use raftglass_text::stage::reason as text;
-use std::ops::Range;
 
-/// The space beside a label in which indexes are hidden, too, in CSS pixels. A reader's settings may widen its text.
-const LABEL_MARGIN: f64 = 14.0;
+const FRAME: &str = "operand-frame";
+const DASHED_FRAME: &str = "operand-frame dashed";
+const DOTTED_FRAME: &str = "operand-frame dotted";
+
+/// The length of the line from the last row towards the reason's words, which cover its end, in CSS pixels.
+const STEM: i32 = 32;
 
 /// The marks of a reason in the logs.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LogMarks {
     pub shapes: Vec<Shape>,
-    /// The part of the row of indexes that the label covers, in CSS pixels.
-    pub covered: Option<Range<i32>>,
 }
 
 impl Reason {
     /// Returns the marks in the logs. There are none if the reason is drawn on the ring.
     #[must_use]
-    pub fn log_marks(&self, grid: &Grid, logs: &[LogView], names: &Names) -> LogMarks {
-        // The logs have no width until they have been measured.
-        if grid.width < STAND_IN_WIDTH {
-            return LogMarks::default();
-        }
-        let mut canvas = Canvas::new(grid, logs);
-        let placed = canvas.draw(self).and_then(|anchor| {
-            let label = self.label(logs.iter().map(|log| log.id).collect(), names);
-            let free = (label.0.len() > 1).then(|| canvas.place(&label, anchor)).flatten();
-            let in_header = |line| Some((canvas.place_in_header(&line, anchor)?, line));
-            let lines = label.in_one_line();
-            free.map(|area| (area, label)).or_else(|| lines.into_iter().find_map(in_header))
-        });
-        let in_header =
-            placed.as_ref().filter(|(area, _)| area.centre.y - area.size.y / 2.0 < grid.top - 8.0);
-        let covered = in_header.map(|(Area { centre, size }, _)| {
-            let reach = size.x / 2.0 + LABEL_MARGIN;
-            px(centre.x - reach)..px(centre.x + reach)
-        });
-        let label = placed.map(|(area, label)| label.shape(area.centre, area.size.y / label.size().y));
-        LogMarks { shapes: canvas.lines.into_iter().chain(canvas.shapes).chain(label).collect(), covered }
+    pub fn log_marks(&self, grid: &Grid, logs: &[LogView]) -> LogMarks {
+        let mut canvas = Canvas { grid, logs, shapes: Vec::new() };
+        canvas.draw(self);
+        LogMarks { shapes: canvas.shapes }
     }
 }
 
+struct Canvas<'a> {
+    grid: &'a Grid,
+    logs: &'a [LogView],
+    shapes: Vec<Shape>,
+}
+
 impl Canvas<'_> {
-    /// Draws the operands. Returns the point that the label should be near, or `None` if it is not in the logs.
-    fn draw(&mut self, reason: &Reason) -> Option<Point> {
+    fn draw(&mut self, reason: &Reason) -> Option<()> {
         let server = reason.server;
         match reason.operands {
             Operands::LastEntries { candidate, mine, theirs } => {
-                self.last_entries((candidate, theirs), (server, mine))
+                self.last_entries([(candidate, theirs), (server, mine)])
             }
-            Operands::Mismatch { leader, ref probes, next } => self.mismatch(leader, server, probes, next),
+            Operands::Mismatch { leader, ref probes, next } => self.mismatch([leader, server], probes, next),
             Operands::Match { leader, agreed, deleted, appended } => {
                 // In a trace, the follower has refused these entries.
                 let appended = Some(appended).filter(|_| reason.check != Check::Violated);
-                self.matched((leader, server), agreed, deleted, appended)
+                self.matched([leader, server], agreed.index, deleted, appended)
             }
             Operands::Tally { entry, current, counted, pending } => {
+                self.column(reason.words(self.logs.iter().map(|log| log.id).collect()).tone, entry.index)?;
                 // The copies of an older entry are no success.
                 let tone = if entry.term == current { Tone::Yes } else { Tone::Plain };
-                self.tally(server, entry, (tone, counted), pending)
+                let Pending { saving, replying, .. } = pending.unwrap_or_default();
+                self.copies(entry.index, counted, tone, signs::TICK);
+                self.copies(entry.index, saving, Tone::Open, signs::DISK);
+                self.copies(entry.index, replying, Tone::Open, signs::REPLY);
+                Some(())
             }
-            Operands::Unmatched(span) | Operands::Unsaved(Unsaved::Entries(span)) => {
-                self.fade_all_but([server; 2]);
-                let tone = if reason.check == Check::Made { Tone::Open } else { Tone::No };
-                let area = self.frame(tone, "operand-frame dashed", server, span)?;
-                if matches!(reason.operands, Operands::Unsaved(_)) {
-                    self.badge(tone, label::DISK, right_end(&area));
-                }
-                Some(area.centre)
-            }
-            Operands::Restart { last, .. } => {
-                self.fade_all_but([server; 2]);
-                let Some(area) = self.frame(Tone::Yes, "operand-frame", server, (Index(1), last.index))
-                else {
-                    return Some(self.grid.area(self.row(server)?, 0.0, 0.0).centre);
-                };
-                self.badge(Tone::Yes, label::DISK, right_end(&area));
-                Some(right_end(&area))
-            }
+            Operands::Unmatched(span) | Operands::Unsaved(Unsaved::Entries(span)) => self.frame(
+                if reason.check == Check::Made { Tone::Open } else { Tone::No },
+                FRAME,
+                server,
+                span,
+            ),
+            Operands::Restart { last, .. } => self.frame(Tone::Yes, FRAME, server, (Index(1), last.index)),
             _ => None,
         }
     }
 
-    fn last_entries(&mut self, theirs: (ServerId, EntryId), mine: (ServerId, EntryId)) -> Option<Point> {
-        self.fade_all_but([theirs.0, mine.0]);
-        let (one, other) = (self.entry(Tone::Plain, theirs)?, self.entry(Tone::Plain, mine)?);
+    fn last_entries(&mut self, [one, other]: [(ServerId, EntryId); 2]) -> Option<()> {
+        self.fade_all_but([one.0, other.0]);
+        for (server, entry) in [one, other] {
+            self.entry(Tone::Plain, server, EntryId { index: entry.index.max(Index(1)), ..entry });
+        }
+        let ((shorter, end), (_, last)) =
+            if one.1.index <= other.1.index { (one, other) } else { (other, one) };
+        let [end, last] = [end, last].map(|entry| entry.index.max(Index(1)));
         // The line leaves the shorter log at its end, where the row is empty.
-        let (left, right) = if one.centre.x <= other.centre.x { (one, other) } else { (other, one) };
-        let end = edge_towards(&right, &left.centre);
-        let start = Point { x: left.centre.x + left.size.x / 2.0, ..left.centre };
-        let bend = Point { x: end.x, y: start.y };
-        let path = match start.x < end.x {
-            true => format!("M{}Q{} {}", pair(&start), pair(&bend), pair(&end)),
-            false => format!("M{}L{}", pair(&edge_towards(&left, &right.centre)), pair(&end)),
-        };
-        self.lines.push(Tone::Plain.path("operand-line", path));
-        self.taken
-            .push(Area { size: Point { x: 6.0, y: (end.y - bend.y).abs() }, ..Area::between(&bend, &end) });
-        let x = right.centre.x + right.size.x / 2.0;
-        self.notes(x, &[(theirs.0, Tone::Plain, text::CANDIDATE), (mine.0, Tone::Plain, text::VOTER)]);
-        Some(Area::between(&bend, &end).centre)
+        let (row, grid) = (self.row(shorter)?, self.grid);
+        if grid.window.shows(end) && self.logs[row].last().index <= end {
+            let [from, to] = [end, last].map(|index| px(grid.gap_after(index).min(grid.width)));
+            self.shapes
+                .push(Tone::Plain.path("operand-line", format!("M{from} {}H{to}", px(grid.middle(row)))));
+        }
+        self.connect(Tone::Plain, [one.0, other.0], last, false)
     }
 
     fn mismatch(
         &mut self,
-        leader: ServerId,
-        follower: ServerId,
+        servers @ [leader, follower]: [ServerId; 2],
         probes: &[Probe],
         next: Option<Index>,
-    ) -> Option<Point> {
-        self.fade_all_but([leader, follower]);
-        let latest = probes.last()?;
-        self.entry(Tone::No, (leader, latest.theirs));
-        match latest.mine {
-            Some(term) => self.entry(Tone::No, (follower, EntryId { term, ..latest.theirs })),
-            None => self.frame(
-                Tone::No,
-                "operand-frame dashed",
-                follower,
-                (latest.theirs.index, latest.theirs.index),
-            ),
-        };
-        let failed = probes.iter().map(|probe| (probe.theirs.index, Tone::No, label::UNEQUAL));
-        let mut previous: Option<Point> = None;
-        for (index, tone, sign) in failed.chain(next.map(|next| (next, Tone::Open, label::UNKNOWN))) {
-            let at = self.probe((leader, follower), index, tone, sign)?;
-            let gap = BADGE_RADIUS * self.scale + 2.0;
-            if let Some(previous) = previous.filter(|previous| previous.x - at.x > 2.0 * gap + 6.0) {
-                let path = arrow(
-                    Point { x: (previous.x - gap).min(self.grid.width), ..at },
-                    Point { x: at.x + gap, ..at },
-                );
-                self.lines
-                    .extend((at.x + gap < self.grid.width).then(|| Tone::No.path("operand-line", path)));
+    ) -> Option<()> {
+        self.fade_all_but(servers);
+        let Probe { theirs, mine } = *probes.last()?;
+        self.entry(Tone::No, leader, theirs);
+        self.entry(Tone::No, follower, EntryId { term: mine.unwrap_or_default(), ..theirs });
+        self.connect(Tone::No, servers, theirs.index, false);
+        let failed = probes.iter().map(|probe| (probe.theirs.index, Tone::No, signs::UNEQUAL));
+        let (mut previous, gap) = (None::<Point>, BADGE_RADIUS + 2.0);
+        for (index, tone, sign) in failed.chain(next.map(|next| (next, Tone::Open, signs::UNKNOWN))) {
+            let Some(at) = self.sign(tone, sign, index) else { continue };
+            if let Some(from) = previous.replace(at).filter(|from| from.x - at.x > 3.0 * gap) {
+                let path = arrow(Point { x: from.x - gap, ..at }, Point { x: at.x + gap, ..at }, 4.0);
+                self.shapes.push(Tone::No.path("operand-line", path));
             }
-            previous = Some(at);
         }
-        previous.map(|at| Point { x: self.grid.left(latest.theirs.index.next()), ..at })
+        Some(())
     }
 
     fn matched(
         &mut self,
-        (leader, follower): (ServerId, ServerId),
-        agreed: EntryId,
+        servers: [ServerId; 2],
+        agreed: Index,
         deleted: Option<Deleted>,
         appended: Option<Span>,
-    ) -> Option<Point> {
-        self.fade_all_but([leader, follower]);
-        if agreed.index > Index::ZERO {
-            self.entry(Tone::Yes, (leader, agreed));
-            self.entry(Tone::Yes, (follower, agreed));
+    ) -> Option<()> {
+        self.fade_all_but(servers);
+        for server in servers {
+            self.frame(Tone::Yes, FRAME, server, (agreed, agreed));
         }
-        let at = self.probe((leader, follower), agreed.index, Tone::Yes, label::EQUAL)?;
-        let Some(appended) = appended else { return Some(at) };
-        self.frame(Tone::Plain, "operand-frame", follower, appended);
-        let (from, to) = (self.row(leader)?, self.row(follower)?);
-        for index in self.visible(appended) {
-            let (Some(from), Some(to)) =
-                (self.grid.cells(from, (index, index)), self.grid.cells(to, (index, index)))
-            else {
-                continue;
-            };
-            let (start, end) = (edge_towards(&from, &to.centre), edge_towards(&to, &from.centre));
-            self.lines.push(Tone::Plain.path("operand-line copy", arrow(start, end)));
-            self.taken.push(from);
+        self.connect(Tone::Yes, servers, agreed, false);
+        self.sign(Tone::Yes, signs::EQUAL, agreed);
+        let appended = appended?;
+        self.frame(Tone::Plain, FRAME, servers[1], appended);
+        self.connect(Tone::Plain, servers, appended.1, true);
+        let ((first, last), window) = (deleted?.span, self.grid.window);
+        for index in first.0.max(window.first)..=last.0.min(window.first + window.columns) {
+            self.sign(Tone::No, CROSS, Index(index));
         }
-        if let Some(deleted) = deleted {
-            self.deleted(follower, deleted, to > from);
-        }
-        Some(at)
-    }
-
-    /// Draws the deleted entries as they leave a row, on the side that is away from the leader's.
-    fn deleted(&mut self, follower: ServerId, deleted: Deleted, is_below: bool) -> Option<()> {
-        let row = self.row(follower)?;
-        let cells = self.grid.cells(row, deleted.span)?;
-        let is_inside = if is_below { row + 1 < self.logs.len() } else { row > 0 };
-        let offset = self.grid.cell_height / 2.0 + if is_inside { 12.0 } else { 6.0 } * self.scale;
-        let y = cells.centre.y + if is_below { offset } else { -offset };
-        let words = format!("✕ {follower}: {}", text::term(deleted.term));
-        let size = Point { x: cells.size.x.max(width(&words) + 14.0), y: 20.0 };
-        let x = (cells.centre.x + (size.x - cells.size.x) / 2.0).min(self.grid.width - size.x / 2.0);
-        let ghost = vec![outline(size, 4), Shape::words(Tone::No.class(), 0, 5, words)];
-        let class = if is_below { "operand-label deleted" } else { "operand-label deleted upwards" };
-        self.shapes.push(group(
-            Tone::No.class(),
-            Point { x, y },
-            vec![group(class, Point::default(), ghost)],
-        ));
-        self.taken.push(Area { centre: Point { x, y }, size });
         Some(())
     }
 
-    fn tally(
-        &mut self,
-        leader: ServerId,
-        entry: EntryId,
-        (tone, counted): (Tone, ServerSet),
-        pending: Option<Pending>,
-    ) -> Option<Point> {
-        let (mut notes, span) = (Vec::new(), (entry.index, entry.index));
-        let Pending { saving, replying } = pending.unwrap_or_default();
-        for server in self.logs.iter().map(|log| log.id) {
-            let (tone, class, sign, note) = match server {
-                _ if counted.contains(server) => (
+    /// Draws a frame around a column and its index, with a stem to the reason's words.
+    fn column(&mut self, tone: Tone, index: Index) -> Option<()> {
+        let (x, bottom) = (self.grid.column(index)?, self.bottom() - 1.0);
+        let frame = rounded(Point { x: self.grid.window.column, y: bottom - 2.0 }, 6);
+        let stem = format!("M0 {}v{STEM}", px(bottom / 2.0 - 1.0));
+        let shapes = vec![tone.path("operand-line counted", frame), tone.path("operand-line stem", stem)];
+        self.shapes.push(group("", Point { x, y: bottom / 2.0 + 1.0 }, shapes));
+        Some(())
+    }
+
+    /// Marks the servers' copies of an entry with a sign beside or above them, or else with a frame.
+    fn copies(&mut self, index: Index, servers: ServerSet, tone: Tone, sign: &'static str) {
+        let (grid, x) = (self.grid, self.grid.gap_after(index));
+        for (row, view) in self.logs.iter().enumerate().filter(|(_, view)| servers.contains(view.id)) {
+            let continues_band = index.0 > grid.window.first + 1
+                && view.log.term_at(index.previous()) == view.log.term_at(index);
+            if view.last().index <= index {
+                self.shapes.push(badge(
                     tone,
-                    "operand-frame",
-                    label::TICK,
-                    if server == leader { text::ITSELF } else { text::REPLIED },
-                ),
-                _ if saving.contains(server) => {
-                    (Tone::Open, "operand-frame dashed", label::DISK, text::SAVING)
-                }
-                _ if replying.contains(server) => {
-                    (Tone::Open, "operand-frame dashed", label::REPLY, text::REPLY_IN_FLIGHT)
-                }
-                _ => continue,
-            };
-            let area = self.frame(tone, class, server, span)?;
-            self.badge(tone, sign, right_end(&area));
-            notes.push((server, tone, note));
+                    sign,
+                    Point { x: x + BADGE_RADIUS - 1.0, y: grid.middle(row) },
+                    1.0,
+                ));
+            } else if continues_band && grid.band > 0.0 {
+                let y = grid.middle(row) - grid.cell_height.midpoint(grid.band) - 1.0;
+                self.shapes.push(badge(tone, sign, Point { x: x - grid.window.column / 2.0, y }, 0.7));
+            } else {
+                self.frame(
+                    tone,
+                    if sign == signs::TICK { FRAME } else { DOTTED_FRAME },
+                    view.id,
+                    (index, index),
+                );
+            }
         }
-        let column = self.grid.cells(self.row(leader)?, span)?;
-        self.notes(column.centre.x + column.size.x / 2.0 + BADGE_RADIUS * self.scale, &notes);
-        Some(column.centre)
+    }
+
+    fn row(&self, server: ServerId) -> Option<usize> {
+        self.logs.iter().position(|log| log.id == server)
+    }
+
+    fn bottom(&self) -> f64 {
+        self.grid.top + self.grid.row * self.logs.len() as f64
+    }
+
+    fn fade_all_but(&mut self, servers: [ServerId; 2]) {
+        let Grid { top, row: height, width, .. } = *self.grid;
+        for (row, _) in self.logs.iter().enumerate().filter(|(_, log)| !servers.contains(&log.id)) {
+            let path =
+                format!("M-1 {}H{}v{}H-1Z", px(top + height * row as f64 - 1.0), px(width), px(height));
+            self.shapes.push(Shape::path("operand-veil", path));
+        }
+    }
+
+    fn frame(&mut self, tone: Tone, class: &'static str, server: ServerId, span: Span) -> Option<()> {
+        let row = self.row(server)?;
+        // The frame lies on the cell's border, and must not hide that it is dashed.
+        let class = if self.logs[row].unsaved().contains(&span.0.0) { DASHED_FRAME } else { class };
+        let outline = self.grid.outline(class, row, span)?;
+        self.shapes.push(group(tone.class(), Point::default(), vec![outline]));
+        Some(())
+    }
+
+    /// Draws a frame around an entry's cell, which is dotted if the log does not have that entry.
+    fn entry(&mut self, tone: Tone, server: ServerId, entry: EntryId) -> Option<()> {
+        let class = if self.logs[self.row(server)?].log.contains(entry) { FRAME } else { DOTTED_FRAME };
+        self.frame(tone, class, server, (entry.index, entry.index))
+    }
+
+    /// Draws a line or an arrow between two rows, in the gap after `index`.
+    fn connect(&mut self, tone: Tone, [from, to]: [ServerId; 2], index: Index, has_head: bool) -> Option<()> {
+        let x = Some(self.grid.gap_after(index)).filter(|x| self.grid.shows(*x))?;
+        let [from, to] = [self.row(from)?, self.row(to)?].map(|row| Point { x, y: self.grid.middle(row) });
+        let edge = Point { x, y: to.y + (self.grid.cell_height / 2.0).copysign(from.y - to.y) };
+        let path = if has_head { arrow(from, edge, 4.0) } else { format!("M{}L{}", pair(&from), pair(&to)) };
+        self.shapes.push(tone.path("operand-line", path));
+        Some(())
+    }
+
+    /// Draws a sign below a column. Returns its centre, or `None` if the column is out of view.
+    fn sign(&mut self, tone: Tone, sign: &'static str, index: Index) -> Option<Point> {
+        let at = Point { x: self.grid.column(index)?, y: self.bottom() + 5.0 };
+        self.shapes.push(badge(tone, sign, at, 1.0));
+        Some(at)
     }
 }

@@ -2,7 +2,6 @@
 //! it decided on. The decision itself is not consulted for any operand.
 
 use super::*;
-use crate::common::server_names::Names;
 use crate::common::views::LogView;
 use crate::common::why::Card;
 use crate::stage::geometry::Ring;
@@ -72,9 +71,12 @@ fn check(
             );
             let card = Card::of(&notification.what).expect("a card");
             let decisive = card.compared.iter().find(|row| row.decides).expect("a row");
-            let label = reason.label(now.members(), &Names::default());
-            let comparison = label.0[1].1.replace("term ", "").replace("empty", "0");
-            let expected = format!("{} {} {}", decisive.one, decisive.sign, decisive.other);
+            let comparison = reason.words(now.members()).detail.replace("term ", "");
+            // An empty log has no last term to name.
+            let expected = match mine.min(theirs).index {
+                Index::ZERO => format!("length {} {} {}", theirs.index, decisive.sign, mine.index),
+                _ => format!("{} {} {}", decisive.one, decisive.sign, decisive.other),
+            };
             assert!(
                 comparison.ends_with(&expected) || mine.max(theirs).index == Index::ZERO,
                 "{comparison}: {expected}"
@@ -205,12 +207,9 @@ fn draw(reason: &Reason, world: &World, seed: u64) {
     let logs: Vec<_> = world.servers().map(|server| LogView::new(server, world, None)).collect();
     let width = (seed % 4 * 110) as f64;
     let window = Window { first: 1 + seed % 7, columns: seed % 4 * 2, cut: 0.0, column: 55.0 };
-    let grid = Grid { window, width, top: 25.0, row: 22.0, cell_height: 13.0 };
+    let grid = Grid { window, width, top: 25.0, row: 22.0, band: 0.0, cell_height: 13.0 };
     let ring = Ring::round(logs.len(), width, width / 2.0);
-    let marks = [
-        reason.log_marks(&grid, &logs, &Names::default()).shapes,
-        reason.ring_marks(&ring, world.members(), &Names::default()),
-    ];
+    let marks = [reason.log_marks(&grid, &logs).shapes, reason.ring_marks(&ring, world.members())];
     let markup: String = marks.concat().iter().map(ToString::to_string).collect();
     assert!(!markup.contains("NaN") && !markup.contains("--"), "{markup}");
 }

@@ -1,12 +1,12 @@
 //! Tests of single reasons, and of where their marks are. `property_tests.rs` has those over random runs.
 
 use super::*;
-use crate::common::server_names::Names;
 use crate::common::shape::Shape;
 use crate::common::views::LogView;
 use crate::share::picture::still;
 use crate::stage::logs::window::Window;
 use crate::stage::narration::Story;
+use crate::stage::server_shape::CROSS;
 use raftglass_script::script::{Script, run};
 use raftglass_sim::World;
 
@@ -37,10 +37,10 @@ fn logs(world: &World) -> Vec<LogView> {
 /// Returns a grid whose cells are 100 px apart in both directions, so that a position names its cell.
 fn grid(first: u64, columns: u64) -> Grid {
     let window = Window { first, columns, cut: 0.0, column: 100.0 };
-    Grid { window, width: 100.0 * columns as f64, top: 100.0, row: 100.0, cell_height: 90.0 }
+    Grid { window, width: 100.0 * columns as f64, top: 100.0, row: 100.0, band: 0.0, cell_height: 90.0 }
 }
 
-/// Lists the frames, signs and words of some marks. A frame or a sign has the row and the column of its centre.
+/// Lists the frames and signs of some marks. A frame or a sign has the row and the column of its centre.
 fn describe(shapes: &[Shape], (x, y): (i32, i32), found: &mut Vec<String>) {
     for shape in shapes {
         match shape {
@@ -54,8 +54,12 @@ fn describe(shapes: &[Shape], (x, y): (i32, i32), found: &mut Vec<String>) {
             Shape::Path { class, .. } if class.contains("operand-frame") => {
                 found.push(format!("S{}@{}", y / 100, x / 100 + 1))
             }
+            Shape::Path { class, .. } if class.ends_with("counted") => {
+                found.push(format!("column {}", x / 100 + 1))
+            }
+            Shape::Path { d, .. } if d == signs::TICK => found.push(format!("S{}✓", y / 100)),
             Shape::Path { d, .. } => {
-                let signs = [(label::EQUAL, "="), (label::UNEQUAL, "≠"), (label::UNKNOWN, "?")];
+                let signs = [(signs::EQUAL, "="), (signs::UNEQUAL, "≠"), (signs::UNKNOWN, "?"), (CROSS, "✕")];
                 found.extend(
                     signs
                         .iter()
@@ -63,7 +67,6 @@ fn describe(shapes: &[Shape], (x, y): (i32, i32), found: &mut Vec<String>) {
                         .map(|(_, sign)| format!("{sign}{}", x / 100 + 1)),
                 );
             }
-            Shape::Words { words, .. } => found.push(words.clone()),
             _ => {}
         }
     }
@@ -71,20 +74,22 @@ fn describe(shapes: &[Shape], (x, y): (i32, i32), found: &mut Vec<String>) {
 
 fn log_marks(reason: &Reason, world: &World, grid: &Grid) -> Vec<String> {
     let mut found = Vec::new();
-    describe(&reason.log_marks(grid, &logs(world), &Names::default()).shapes, (0, 0), &mut found);
+    describe(&reason.log_marks(grid, &logs(world)).shapes, (0, 0), &mut found);
     found
 }
 
-/// Returns the sentence at the end of a script, and its marks in the logs or else the lines of its label.
+fn marks_and_words(reason: &Reason, world: &World) -> String {
+    let ReasonWords { dots, title, detail, .. } = reason.words(world.members());
+    [log_marks(reason, world, &grid(1, 9)), vec![dots + &title, detail]].concat().join(" | ")
+}
+
+/// Returns the sentence at the end of a script, and the marks and words of its reason.
 fn told(script: &str) -> (String, String) {
     let world = world(script);
     let story = Story::of_moment(&world).expect("a story");
     let reason = story.current_reason(&world).unwrap_or_else(|| panic!("no reason for {story:?}"));
-    let mut marks = log_marks(&reason, &world, &grid(1, 9));
-    if marks.is_empty() {
-        marks.extend(reason.label(world.members(), &Names::default()).0.into_iter().map(|(_, line)| line));
-    }
-    (story.sentence().sentence, marks.join(" | "))
+    let marks = marks_and_words(&reason, &world);
+    (story.sentence().sentence, marks)
 }
 
 #[track_caller]
@@ -98,17 +103,17 @@ fn a_refused_vote_shows_whether_term_or_length_decides() {
     assert_told(
         &format!("{DIVERGED}timeout S4\nwait until S1 term 4"),
         "S1 does not vote for S4, whose log ends in an older term.",
-        "S4@3 | S1@4 | candidate | voter | last entries | term 2 < term 3 | ✕ older: no vote",
+        "S4@3 | S1@4 | Vote refused, since S4's log is older | Last entries of S4 and S1: term 2 < term 3",
     );
     assert_told(
         &format!("{DIVERGED}timeout S5\nwait until S1 term 4"),
         "S1 does not vote for S5, whose log ends in the same term but is shorter.",
-        "S5@3 | S1@4 | candidate | voter | last entries: same term | length 3 < 4 | ✕ shorter log: no vote",
+        "S5@3 | S1@4 | Vote refused, since S5's log is shorter | S5 and S1 end in term 3; length 3 < 4",
     );
     assert_told(
         "servers=3\ndisk S2 holds term 1 vote S3\ntimeout S1\nwait for delivered RequestVote S1 S2",
         "S2 does not vote for S1: it has already voted for S3 in term 1.",
-        "voted for S3 in term 1 | ✕ no second vote",
+        "S2 does not vote twice | It voted for S3 in term 1",
     );
 }
 
@@ -118,12 +123,12 @@ fn the_probe_moves_left_until_the_logs_agree() {
     assert_told(
         &format!("{repair}wait until S1 next S4 3\nwait 1ms"),
         "S4's entry 3 is from another term, so S1 steps back until their logs agree.",
-        "S1@3 | S4@3 | ≠4 | ≠3 | ?2 | term 3 ≠ term 2 | ✕ reject, try earlier",
+        "S1@3 | S4@3 | ≠4 | ≠3 | ?2 | S4 rejects, since its entry 3 differs | It is from term 2, not 3 · S1 tries entry 2 next",
     );
     assert_told(
         &format!("{repair}wait until S4 last 4"),
         "S1 and S4 agree up to entry 2. S4 deletes what conflicts, and appends entries 3 to 4.",
-        "S1@2 | S4@2 | =2 | S4@3 | ✕ S4: term 2 | logs agree up to 2 | delete what conflicts | ✓ copy the rest",
+        "S1@2 | S4@2 | =2 | S4@3 | ✕3 | S4 accepts, since entry 2 matches | It deletes its entry 3 · It copies entries 3 to 4",
     );
 }
 
@@ -132,11 +137,11 @@ fn the_tally_counts_replies_and_not_disks() {
     let proposed = "servers=3 noop=off\nelect S1\nwait 30ms\ncrash S3\npropose S1 \"a\"\n";
     assert_eq!(
         told(&format!("{proposed}wait until S2 durable 1\nwait 1ms")).1,
-        "S1@1 | S2@1 | itself | reply on its way | ●○ 1 counted, needs 2"
+        "column 1 | S1✓ | ●○Entry 1 needs one more confirmation | S1 saved · S2 replying · S3 unreachable"
     );
     assert_eq!(
         told(&format!("{proposed}wait until S1 commit 1")).1,
-        "S1@1 | S2@1 | itself | replied | ●● 2 of 3: committed"
+        "column 1 | S1✓ | S2✓ | ●●Entry 1 is committed | S1 saved · S2 replied"
     );
 }
 
@@ -150,11 +155,11 @@ wait until S1 match S2 1";
 
 #[test]
 fn a_full_tally_of_an_old_term_is_not_committed() {
-    let marks = "S1@1 | S2@1 | itself | replied | ●● 2 of 3, but | term 2 ≠ leader's term 4 | ✕ not committed | needs an entry of term 4";
+    let marks = "column 1 | S1✓ | S2✓ | ●●Entry 1 waits for an entry of term 4 | A majority has it, but term 2 ≠ leader's term 4";
     assert_eq!(told(OLD_ENTRY).1, marks);
     assert_eq!(
         told(&format!("commit-only-current-term=off {OLD_ENTRY}")).1,
-        format!("{marks} | but this rule is off")
+        marks.replace("Entry", "This rule is off. With it: Entry")
     );
 }
 
@@ -163,7 +168,7 @@ fn only_a_leader_steps_down() {
     assert_told(
         "servers=3\nelect S1\nwait 30ms\ntimeout S2\nwait until S1 term 2",
         "S1 steps down: it led term 1, and S2's message shows that term 2 has begun.",
-        "term 1 < S2's term 2 | leader steps down",
+        "S1 steps down | Its term 1 < S2's term 2",
     );
     let follower = told(
         "servers=3\nelect S1\nwait 30ms\ncrash S1\ncrash S3\ntimeout S2\nrestart S3\nwait until S3 term 2",
@@ -176,11 +181,11 @@ fn the_disk_holds_a_reply_back_and_restores_a_part_of_the_state() {
     assert_told(
         "servers=2 disk=30..30ms noop=off\nelect S1\nwait 50ms\npropose S1 \"a\"\nwait until S2 last 1\nwait 5ms",
         "S2 has not saved entry 1 yet, so its reply waits for the disk.",
-        "S2@1 | not saved | wait for the disk",
+        "S2@1 | S2 waits for its disk | It has not saved entry 1 yet",
     );
     assert_eq!(
         told("servers=3\nelect S1\nwait 200ms\nreload S2").1,
-        "S2@1 | ✓ back from disk | term 1, vote S1, log up to 1 | starts from nothing | commitIndex, values"
+        "S2@1 | S2 has restarted from its disk | term 1, vote S1, log up to 1"
     );
 }
 
@@ -190,7 +195,7 @@ fn a_read_waits_for_confirmations() {
     assert_told(
         &format!("{read}wait 100ms"),
         "S1 answers a read only once a majority confirms that it still leads.",
-        "read: still the leader? | ●●○ 2 counted, needs 3",
+        "●●○The read needs one more reply | S1 and S5 confirmed that S1 leads",
     );
 }
 
@@ -198,14 +203,14 @@ fn a_read_waits_for_confirmations() {
 fn a_skipped_check_is_drawn_with_the_result_that_it_would_have_had() {
     assert_eq!(
         told(&format!("up-to-date=unchecked {DIVERGED}timeout S4\nwait until S1 term 4")).1,
-        "S4@3 | S1@4 | candidate | voter | last entries | term 2 < term 3 | ✕ older: no vote | but this rule is off"
+        "S4@3 | S1@4 | This rule is off. With it: Vote refused, since S4's log is older | Last entries of S4 and S1: term 2 < term 3"
     );
     assert_told(
         &format!(
             "check-prev-log=except-heartbeats {DIVERGED}disconnect S5\nelect S1\nwait for delivered AppendEntries S1 S4"
         ),
         "S4 goes on with S1's AppendEntries although their logs differ at index 4, because that rule is off.",
-        "S1@4 | S4@4 | ≠4 | no entry 4 | ✕ reject, try earlier | but this rule is off",
+        "S1@4 | S4@4 | ≠4 | This rule is off. With it: S4 rejects, since it has no entry 4 | S1 must try earlier",
     );
 }
 
@@ -218,7 +223,7 @@ fn marks_are_removed_once_the_decision_is_in_the_past() {
 }
 
 #[test]
-fn an_entry_out_of_view_has_a_stand_in() {
+fn an_entry_out_of_view_is_named_in_the_words() {
     let log = |count| vec!["1:a"; count].join(" ");
     let world = world(&format!(
         "servers=2\ndisk S1 holds term 1 log {}\ndisk S2 holds term 1 log {}\ntimeout S2\nwait until S1 term 2",
@@ -226,27 +231,15 @@ fn an_entry_out_of_view_has_a_stand_in() {
         log(13)
     ));
     let reason = Story::latest_reason(&world).expect("a refusal");
-    assert_eq!(log_marks(&reason, &world, &grid(198, 4))[..2], ["← 13: term 1", "S1@3"]);
-    assert_eq!(log_marks(&reason, &world, &grid(12, 4))[..2], ["S2@2", "200: term 1 →"]);
-}
-
-#[test]
-fn a_label_without_room_is_reduced_to_its_comparison() {
-    let world = world(OLD_ENTRY);
-    let reason = Story::latest_reason(&world).expect("a tally");
-    let low = Grid { top: 25.0, row: 22.0, cell_height: 13.0, ..grid(1, 3) };
-    assert_eq!(log_marks(&reason, &world, &low)[2..], ["itself", "replied", "term 2 ≠ leader's term 4"]);
-    assert_eq!(
-        log_marks(&reason, &world, &Grid { width: 150.0, ..low }).len(),
-        2,
-        "only the frames are left"
-    );
+    assert_eq!(log_marks(&reason, &world, &grid(198, 4)), ["S1@3"]);
+    assert_eq!(log_marks(&reason, &world, &grid(12, 4)), ["S2@2"]);
+    assert_eq!(reason.words(world.members()).detail, "S2 and S1 end in term 1; length 13 < 200");
 }
 
 #[test]
 fn a_still_picture_has_the_sentence_and_its_marks() {
     let svg = still(&world(&format!("{DIVERGED}timeout S4\nwait until S1 term 4")), None).svg;
-    for text in ["whose log ends in an older term", ">term 2 &lt; term 3<", ">candidate<"] {
+    for text in ["whose log ends in an older term", "Vote refused", "term 2 &lt;", ">On disk<"] {
         assert!(svg.contains(text), "{text}");
     }
 }
@@ -284,6 +277,6 @@ fn an_unsaved_entry_of_a_trace_is_marked() {
     let step = DependentStep::Apply(3);
     let fault =
         Fault::UnsavedState { server: id(2), term: Term::ZERO, step, disk_line: 1, is_in_handler: false };
-    let marks = log_marks(&Reason::of_fault(&fault).expect("a reason"), &world(DIVERGED), &grid(1, 9));
-    assert_eq!(marks, ["S2@3", "not saved", "Figure 2 requires:", "save it first"]);
+    let marks = marks_and_words(&Reason::of_fault(&fault).expect("a reason"), &world(DIVERGED));
+    assert_eq!(marks, "S2@3 | Figure 2 requires: S2 waits for its disk | It has not saved entry 3 yet");
 }

@@ -1,32 +1,30 @@
-//! The words of a reason: the label that states the comparison and its result, and the sentence.
+//! The words of a reason: its result and comparison for the slot below the logs, and its sentence.
 
-use super::label::{Label, Tone};
-use super::{Check, Operands, Probe, Purpose, Reason, Unsaved};
-use crate::common::server_names::Names;
+use super::signs::Tone;
+use super::{Check, Operands, Pending, Probe, Purpose, Reason, Unsaved};
 use crate::common::why::{comparison_sign, term_decides};
-use raftglass_raft::{EntryId, Index, ServerSet};
+use raftglass_raft::ServerSet;
 use raftglass_text::Sentence;
-use raftglass_text::stage::reason as text;
-use std::cmp::Ordering;
-use std::fmt::Display;
+use raftglass_text::stage::{reason as text, reason_words as words};
 
-type Line = (Tone, String);
-
-fn plain(words: impl Display) -> Line {
-    (Tone::Plain, words.to_string())
+/// The contents of the slot below the logs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReasonWords {
+    pub(super) tone: Tone,
+    /// A dot for each server that a count needs, filled for each that it has; empty without a count.
+    pub dots: String,
+    /// The result, which is a complete statement without the detail.
+    pub title: String,
+    /// The values that lead to the result.
+    pub detail: String,
 }
 
-fn yes(words: impl Display) -> Line {
-    (Tone::Yes, format!("✓ {words}"))
-}
-
-fn no(words: impl Display) -> Line {
-    (Tone::No, format!("✕ {words}"))
-}
-
-/// Returns a line about something that is lost or lacking. With a cross, it would read as its opposite.
-fn loss(words: impl Display) -> Line {
-    (Tone::No, words.to_string())
+impl ReasonWords {
+    /// Returns the CSS classes that set the colour.
+    #[must_use]
+    pub fn class(&self) -> &'static str {
+        self.tone.class()
+    }
 }
 
 impl Reason {
@@ -62,141 +60,80 @@ impl Reason {
         })
     }
 
-    /// Returns the comparison, and the result that Raft gives it.
-    pub(super) fn label(&self, members: ServerSet, names: &Names) -> Label {
-        let mut lines = self.lines(members);
-        match self.check {
-            Check::Made => {}
-            Check::Skipped => lines.push((Tone::Warning, text::SKIPPED.to_string())),
-            Check::Violated => {
-                let result = lines.iter().position(|(tone, _)| matches!(tone, Tone::Yes | Tone::No));
-                lines.insert(result.unwrap_or_default(), (Tone::Warning, text::REQUIRED.to_string()));
+    /// Returns the result that Raft gives the comparison, and the comparison.
+    #[must_use]
+    pub fn words(&self, members: ServerSet) -> ReasonWords {
+        let (dots, missing) = match self.operands {
+            Operands::Tally { counted, .. } | Operands::Replies { counted, .. } => {
+                let missing = members.majority().saturating_sub(counted.len());
+                ("●".repeat(counted.len()) + &"○".repeat(missing), missing)
             }
-        }
-        Label(lines.into_iter().map(|(tone, line)| (tone, names.substitute(line))).collect())
+            _ => (String::new(), 0),
+        };
+        let (tone, [title, detail]) = self.result(missing);
+        let (tone, title) = match self.check {
+            Check::Made => (tone, title),
+            Check::Skipped => (Tone::Warning, words::rule_is_off(&title)),
+            Check::Violated => (Tone::Warning, words::required(&title)),
+        };
+        ReasonWords { tone, dots, title, detail }
     }
 
-    fn lines(&self, members: ServerSet) -> Vec<Line> {
-        let is_skipped = self.check == Check::Skipped;
-        let dots = |count: usize| "●".repeat(count) + &"○".repeat(members.majority().saturating_sub(count));
-        let count = |counted: ServerSet| {
-            format!("{} {}", dots(counted.len()), text::count(counted.len(), members.len()))
-        };
-        let needs = |counted: ServerSet| {
-            (
-                Tone::Open,
-                format!("{} {}", dots(counted.len()), text::needs(counted.len(), members.majority())),
-            )
-        };
+    /// Returns the title and the detail. `missing` is the number of servers that a count lacks.
+    fn result(&self, missing: usize) -> (Tone, [String; 2]) {
+        let (server, is_skipped) = (self.server, self.check == Check::Skipped);
         match self.operands {
-            Operands::LastEntries { mine, theirs, .. } => last_entries(theirs, mine),
+            Operands::LastEntries { candidate, mine, theirs } => (
+                if theirs < mine { Tone::No } else { Tone::Yes },
+                words::vote((candidate, theirs), comparison_sign(theirs, mine), (server, mine)),
+            ),
             Operands::GivenVote { voted_for, term, .. } => {
-                vec![plain(text::vote_given(voted_for, term)), no(text::NO_SECOND_VOTE)]
+                (Tone::No, words::second_vote(server, voted_for, term))
             }
-            Operands::Mismatch { ref probes, .. } => {
-                probes.last().map(failed_check).into_iter().chain([no(text::STEP_BACK)]).collect()
+            Operands::Mismatch { leader, ref probes, next } => {
+                let told =
+                    |probe: &Probe| words::mismatch((leader, probe.theirs), (server, probe.mine), next);
+                (Tone::No, probes.last().map(told).unwrap_or_default())
             }
             Operands::Match { deleted: Some(deleted), .. } if is_skipped => {
-                vec![plain(format!("{0} = {0}", text::term(deleted.term))), yes(text::KEEP)]
+                (Tone::Yes, words::no_conflict(server, deleted.span))
             }
-            Operands::Match { agreed, deleted, .. } => {
-                let (check, result) = match agreed.index {
-                    Index::ZERO => (plain(text::AT_START), text::COPY_ALL),
-                    index => (plain(text::agree_up_to(index)), text::COPY_REST),
+            Operands::Match { agreed, deleted, appended, .. } => (
+                Tone::Yes,
+                words::matched(server, agreed.index, deleted.map(|deleted| deleted.span), appended),
+            ),
+            Operands::Unmatched(span) => (Tone::No, words::unmatched(server, span)),
+            Operands::Tally { entry, current, .. } if entry.term != current => {
+                (Tone::No, words::old_term(entry, current))
+            }
+            Operands::Tally { entry, .. } if is_skipped => (Tone::No, words::miscounted(server, entry.index)),
+            Operands::Tally { entry, counted, pending, .. } => {
+                let Pending { saving, replying, unreachable } = pending.unwrap_or_default();
+                let title = words::tally(entry.index, pending.map(|_| missing));
+                let detail = words::copies(server, counted, saving, replying, unreachable);
+                (if pending.is_some() { Tone::Open } else { Tone::Yes }, [title, detail])
+            }
+            Operands::Terms { own, sender, theirs, was_leader } => (
+                if own < theirs && !was_leader { Tone::Plain } else { Tone::No },
+                words::terms((server, own), comparison_sign(own, theirs), (sender, theirs), was_leader),
+            ),
+            Operands::Unsaved(state) => {
+                let detail = match state {
+                    Unsaved::Entries(span) => words::unsaved_entries(span),
+                    Unsaved::Vote => words::UNSAVED_VOTE.to_string(),
+                    Unsaved::Term => words::UNSAVED_TERM.to_string(),
                 };
-                let result = yes(if self.check == Check::Violated { text::ACCEPT } else { result });
-                [Some(check), deleted.map(|_| loss(text::DELETE_CONFLICTS)), Some(result)]
-                    .into_iter()
-                    .flatten()
-                    .collect()
+                (Tone::Open, [words::waits_for_disk(server), detail])
             }
-            Operands::Unmatched(_) => vec![plain(text::NOT_COMPARED), no(text::NOT_COMMITTED)],
-            Operands::Tally { entry, current, counted, .. } if entry.term != current => vec![
-                plain(text::majority_but(&count(counted))),
-                plain(text::not_own_term(entry.term, current)),
-                no(text::NOT_COMMITTED),
-                loss(text::needs_own_term(current)),
-            ],
-            Operands::Tally { counted, .. } if is_skipped => {
-                vec![plain(count(counted)), no(text::NEVER_HAD_IT)]
+            Operands::Restart { term, vote, last } => {
+                (Tone::Yes, [words::restarted(server), text::persistent(term, vote, last.index)])
             }
-            Operands::Tally { counted, pending: Some(_), .. } => vec![needs(counted)],
-            Operands::Tally { counted, .. } => {
-                vec![(Tone::Yes, format!("{}: {}", count(counted), text::COMMITTED))]
-            }
-            Operands::Terms { own, sender, theirs, was_leader } => vec![
-                plain(text::terms(own, comparison_sign(own, theirs), sender, theirs)),
-                match own < theirs {
-                    true if was_leader => loss(text::STEPS_DOWN),
-                    true => plain(text::ADOPTS),
-                    false => no(text::REJECTS),
-                },
-            ],
-            Operands::Unsaved(state) => vec![
-                plain(match state {
-                    Unsaved::Entries(_) => text::NOT_SAVED,
-                    Unsaved::Vote => text::VOTE_NOT_SAVED,
-                    Unsaved::Term => text::TERM_NOT_SAVED,
-                }),
-                if self.check == Check::Made {
-                    (Tone::Open, text::WAITS_FOR_DISK.to_string())
-                } else {
-                    loss(text::SAVE_FIRST)
-                },
-            ],
-            Operands::Restart { term, vote, last } => vec![
-                yes(text::FROM_DISK),
-                plain(text::persistent(term, vote, last.index)),
-                loss(text::FROM_NOTHING),
-                plain(text::VOLATILE),
-            ],
             Operands::Replies { purpose, counted } => match purpose {
-                Purpose::PendingRead if counted.len() < members.majority() => {
-                    vec![plain(text::STILL_LEADER), needs(counted)]
-                }
-                Purpose::PendingRead => {
-                    vec![plain(count(counted)), (Tone::Open, text::AWAITS_OWN_COMMIT.to_string())]
-                }
-                Purpose::ServedRead => {
-                    vec![
-                        plain(text::STILL_LEADER),
-                        (Tone::Yes, format!("{}: {}", count(counted), text::ANSWER)),
-                    ]
-                }
-                Purpose::Leadership => vec![plain(text::HEARD_FROM), needs(counted), loss(text::STEPS_DOWN)],
-                Purpose::Election => vec![plain(text::VOTES), needs(counted), no(text::NOT_ELECTED)],
+                Purpose::PendingRead => (Tone::Open, words::read(server, counted, Some(missing))),
+                Purpose::ServedRead => (Tone::Yes, words::read(server, counted, None)),
+                Purpose::Leadership => (Tone::No, words::lost_majority(server, counted)),
+                Purpose::Election => (Tone::No, words::not_elected(server, counted)),
             },
         }
     }
-}
-
-/// Compares a candidate's last entry with a voter's (§5.4.1).
-fn last_entries(theirs: EntryId, mine: EntryId) -> Vec<Line> {
-    let term = |entry: EntryId| {
-        if entry.index == Index::ZERO { text::EMPTY.to_string() } else { text::term(entry.term) }
-    };
-    if term_decides(theirs, mine) {
-        return vec![
-            plain(text::LAST_ENTRIES),
-            plain(format!("{} {} {}", term(theirs), comparison_sign(theirs.term, mine.term), term(mine))),
-            if theirs < mine { no(text::OLDER_TERM) } else { yes(text::NEWER_TERM) },
-        ];
-    }
-    let result = match theirs.index.cmp(&mine.index) {
-        Ordering::Less => no(text::SHORTER),
-        Ordering::Equal if mine.index == Index::ZERO => {
-            return vec![plain(text::BOTH_EMPTY), yes(text::SAME_LOG)];
-        }
-        Ordering::Equal => yes(text::SAME_LOG),
-        Ordering::Greater => yes(text::LONGER),
-    };
-    let lengths = text::lengths(theirs.index, comparison_sign(theirs.index, mine.index), mine.index);
-    vec![plain(text::SAME_TERM), plain(lengths), result]
-}
-
-fn failed_check(probe: &Probe) -> Line {
-    plain(match probe.mine {
-        Some(mine) => format!("{} ≠ {}", text::term(probe.theirs.term), text::term(mine)),
-        None => text::no_entry(probe.theirs.index),
-    })
 }

@@ -35,19 +35,26 @@ pub enum Clients {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientView {
     pub origin: Origin,
-    /// The client's name and its command, such as `c1: set x 5`.
-    pub request: String,
+    /// The client's name, such as `c1` or `c1#3`, if it has one.
+    pub name: Option<String>,
+    pub command: String,
     /// The server that the client talks to.
     pub server: ServerId,
     pub state: CommandState,
     /// The outcome in a few words.
     pub outcome: String,
-    /// Whether the server has replied that it is not the leader.
-    pub is_redirected: bool,
     /// Whether the outcome is a value that was read.
     pub has_read: bool,
     /// Whether no order of the clients' requests explains the answer.
     pub is_wrong: bool,
+}
+
+impl ClientView {
+    /// Returns the name and the command, such as `c1: set x 5`.
+    #[must_use]
+    pub fn request(&self) -> String {
+        text::with_colon(&self.name.clone().unwrap_or_else(|| client_name(None)), &self.command)
+    }
 }
 
 /// A request that may be drawn.
@@ -59,7 +66,7 @@ enum Source<'a> {
 }
 
 /// Returns the clients to draw in the order in which they have sent, and the number of further waiting ones.
-pub(super) fn of(world: &World, clients: Clients) -> (Vec<ClientView>, usize) {
+pub(super) fn of(world: &World, clients: Clients, marks_wrong: bool) -> (Vec<ClientView>, usize) {
     if clients == Clients::Hidden {
         return (Vec::new(), 0);
     }
@@ -97,7 +104,7 @@ pub(super) fn of(world: &World, clients: Clients) -> (Vec<ClientView>, usize) {
     let without_journey = world.clients().iter().filter(|client| client.call().is_some()).count()
         - world.journeys().filter(|journey| journey.end.is_none()).count();
     let more = ranked.iter().filter(|(_, source)| source.ended().is_none()).count() + without_journey;
-    (drawn.into_iter().filter_map(|source| source.view(world)).collect(), more)
+    (drawn.into_iter().filter_map(|source| source.view(world, marks_wrong)).collect(), more)
 }
 
 impl Source<'_> {
@@ -134,20 +141,18 @@ impl Source<'_> {
     }
 
     /// Returns the client's name, its command and its current server.
-    fn request(self) -> Option<(String, String, ServerId)> {
+    fn request(self) -> Option<(Option<String>, String, ServerId)> {
         Some(match self {
             Source::Journey(Journey { tag, command, legs, .. }) => {
-                (client_name(Some(tag.client)), command.clone(), legs.last()?.server)
+                (Some(tag.client.to_string()), command.clone(), legs.last()?.server)
             }
             Source::Proposal(Request { command, server, .. }) => match command.split_once(' ') {
                 Some((tag, command)) if tag.parse::<RequestTag>().is_ok() => {
-                    (tag.to_owned(), command.to_owned(), *server)
+                    (Some(tag.to_owned()), command.to_owned(), *server)
                 }
-                _ => (client_name(None), command.clone(), *server),
+                _ => (None, command.clone(), *server),
             },
-            Source::Read(read) => {
-                (client_name(None), Command::Get { key: read.key.clone() }.to_string(), read.server)
-            }
+            Source::Read(read) => (None, Command::Get { key: read.key.clone() }.to_string(), read.server),
         })
     }
 
@@ -175,7 +180,7 @@ impl Source<'_> {
         }
     }
 
-    fn view(self, world: &World) -> Option<ClientView> {
+    fn view(self, world: &World, marks_wrong: bool) -> Option<ClientView> {
         let ((name, command, server), answer, origin) = (self.request()?, self.answer(), self.origin());
         let is_redirected = matches!(self, Source::Journey(Journey { legs, end: None, .. })
             if legs.last().is_some_and(|leg| leg.heard && matches!(leg.fate, LegOutcome::Redirected { .. })));
@@ -183,7 +188,7 @@ impl Source<'_> {
         let outcome = match &answer {
             Ok(Answer::Value(value)) if has_read => text::value_read(Some(&shortened(value, MAX_ANSWER))),
             Ok(Answer::NotFound) => text::value_read(None),
-            Ok(Answer::Value(value)) => format!("{}: {}", text::DONE, shortened(value, MAX_ANSWER)),
+            Ok(Answer::Value(value)) => text::with_colon(&text::DONE, &shortened(value, MAX_ANSWER)),
             // The paper's figures have commands that are only letters.
             Ok(Answer::Ok | Answer::Invalid(_)) => text::DONE.to_string(),
             Err(CommandState::Waiting) if is_redirected => text::WILL_RETRY.to_string(),
@@ -193,11 +198,13 @@ impl Source<'_> {
             Err(_) if matches!(self, Source::Read(_)) => text::answer(None),
             Ok(_) | Err(_) => text::REFUSED.to_string(),
         };
-        let is_wrong = answer.is_ok()
+        let is_wrong = marks_wrong
+            && answer.is_ok()
             && world.check_client_history().wrong.iter().any(|wrong| wrong.request.origin == origin);
         Some(ClientView {
             origin,
-            request: format!("{name}: {}", shortened(&command, MAX_COMMAND)),
+            name,
+            command: shortened(&command, MAX_COMMAND),
             server,
             state: match answer {
                 Ok(Answer::Ok | Answer::Value(_) | Answer::NotFound | Answer::Invalid(_)) => {
@@ -208,7 +215,6 @@ impl Source<'_> {
                 Err(state) => state,
             },
             outcome: if is_wrong { text::marked_wrong(&outcome) } else { outcome },
-            is_redirected,
             has_read,
             is_wrong,
         })

@@ -24,7 +24,7 @@ fn values(view: &ServiceView) -> Vec<(&str, ValueState)> {
 }
 
 fn clients(lines: &str) -> Vec<String> {
-    view(lines).clients.iter().map(|client| format!("{} ({})", client.request, client.outcome)).collect()
+    view(lines).clients.iter().map(|client| format!("{} ({})", client.request(), client.outcome)).collect()
 }
 
 fn sides(lines: &str) -> Vec<(String, bool)> {
@@ -152,7 +152,12 @@ fn a_client_is_drawn_on_the_side_of_its_server_and_changes_sides() {
             let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
             let (_, client) = drawing.clients.iter().find(|(key, _)| key == "c1").expect("c1 is drawn");
             assert_eq!(is_left(position(client)), is_left(ring.servers[server]), "{width}×{height} {more}");
-            assert_eq!(drawing.labels.len(), 3, "two counts and the outdated leader in {width}×{height}");
+            assert!(
+                position(client).distance(&ring.servers[server]) < ring.radius + 14.0,
+                "it is on the rim"
+            );
+            let counts = drawing.labels.iter().filter(|label| label.to_string().contains("side-count"));
+            assert_eq!(counts.count(), 2, "{width}×{height}");
         }
     }
 }
@@ -196,9 +201,7 @@ fn a_stale_read_is_told_in_the_clients_terms_until_the_next_action() {
     assert_eq!(current_wrong_answer(&self::world(&format!("{stale}wait 1ms\nheal-all"))), None);
 
     let svg = still(&world, None).svg;
-    for text in
-        ["c2 read 5, but", ">x = 5 old<", ">x = 7<", ">read 5: wrong<", ">4 of 5<", ">outdated leader<"]
-    {
+    for text in ["c2 read 5, but", ">x = 5 old<", ">x = 7<", ">read 5: wrong<", ">4 of 5<", ">outdated<"] {
         assert!(svg.contains(text), "{text}");
     }
 }

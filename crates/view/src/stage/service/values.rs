@@ -3,7 +3,7 @@
 use super::shortened;
 use crate::common::views;
 use raftglass_node::kv::{Command, KvStore, Proposal};
-use raftglass_raft::{Apply, Entry, EntryId, Index, Log, Payload, ServerId};
+use raftglass_raft::{Apply, Entry, EntryId, Index, Log, Payload, Role, ServerId};
 use raftglass_sim::{Micros, Server, World};
 use raftglass_text::Label;
 use raftglass_text::stage::service as text;
@@ -40,6 +40,8 @@ pub enum ValueState {
 pub struct ValueView {
     pub server: ServerId,
     pub state: ValueState,
+    /// Whether the value is written on a leader's filled disc.
+    pub on_leader: bool,
     /// The key and its value, such as `x = 5`; empty for a stopped server.
     pub label: String,
     /// The labels that an animation shows first, oldest first; see [`earlier_values`].
@@ -79,7 +81,7 @@ fn key_of(entry: &Entry) -> Option<String> {
     Some(str::from_utf8(bytes).ok()?.parse::<Proposal>().ok()?.command.key().to_owned())
 }
 
-pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
+pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
     let newest = world.servers().filter_map(Server::kv).max_by_key(|kv| kv.last_applied());
     let is_old = |kv: &KvStore| {
         newest
@@ -92,10 +94,11 @@ pub(super) fn of(world: &World, key: &str) -> Vec<ValueView> {
             Some(kv) if has_restarted && kv.last_applied() == Index::ZERO => {
                 (ValueState::Rebuilding, label(key, Some("?")))
             }
-            Some(kv) if is_old(kv) => (ValueState::Old, label(key, kv.get(key))),
+            Some(kv) if marks_old && is_old(kv) => (ValueState::Old, label(key, kv.get(key))),
             Some(kv) => (ValueState::Current, label(key, kv.get(key))),
         };
-        ValueView { server: server.id(), state, label, earlier: Vec::new() }
+        let on_leader = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
+        ValueView { server: server.id(), state, on_leader, label, earlier: Vec::new() }
     };
     world.servers().map(view).collect()
 }

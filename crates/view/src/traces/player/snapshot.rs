@@ -167,7 +167,7 @@ impl Rules {
             crashed: false,
             paused: false,
             frozen: false,
-            disk_lies: false,
+            disk: None,
             writes: 0,
             waiting: 0,
         };

@@ -1,0 +1,116 @@
+//! Draws the clients: a token on each one's server, and its words in the row below the ring.
+
+use super::{ClientView, ServiceView};
+use crate::common::shape::Shape;
+use crate::stage::geometry::{Point, Ring};
+use crate::stage::lines_between_servers::px;
+use crate::stage::outlines::{fitted, group, outline, width};
+use crate::stage::placement::{Space, TOKEN_RADIUS};
+use raftglass_sim::Origin;
+use raftglass_text::CommandState;
+use raftglass_text::stage::service as text;
+
+/// SVG path of a person, for a client without a short name.
+const PERSON: &str = "M-3-3a3 3 0 1 0 6 0a3 3 0 1 0-6 0M-6 6a6 5 0 0 1 12 0Z";
+
+/// The space between two cards, and the width of the count of further clients, in CSS pixels.
+const GAP: f64 = 6.0;
+const COUNT_WIDTH: f64 = 54.0;
+
+/// Minimum width of a stage whose labels have their full size, in CSS pixels, as in `service.css`.
+const WIDE_STAGE: f64 = 520.0;
+
+/// Returns the size of the labels around `ring`, relative to the size that [`width`] assumes.
+pub(super) fn font_scale(ring: &Ring) -> f64 {
+    if ring.width < WIDE_STAGE { 12.0 / 14.0 } else { 1.0 }
+}
+
+/// Returns the tokens with their keys, and the row. Waiting clients for which the row has no room are counted.
+pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Shape)>, Vec<Shape>) {
+    let ring = space.ring;
+    let (is_low, scale) = (ring.client_row < 40.0, font_scale(ring));
+    let min_width = if is_low { 290.0 } else { 180.0 } * scale;
+    let room = ring.width - COUNT_WIDTH - 2.0 * GAP;
+    let places = (room / min_width).floor().clamp(1.0, 3.0);
+    let size = Point {
+        x: (room / places).min(1.3 * min_width).max(60.0) - GAP,
+        y: ring.client_row - if is_low { 2.0 } else { GAP },
+    };
+
+    let (mut shown, mut more): (Vec<&ClientView>, usize) =
+        (service.clients.iter().collect(), service.more_clients);
+    while shown.len() > places as usize {
+        // An answer is visible only briefly, whereas a waiting client can be counted.
+        let last = |state| shown.iter().rposition(|client| client.state == state);
+        let oldest = shown.iter().position(|client| !client.is_wrong);
+        let left_out =
+            last(CommandState::Unknown).or(last(CommandState::Waiting)).or(oldest).unwrap_or_default();
+        more += usize::from(shown.remove(left_out).state == CommandState::Waiting);
+    }
+    let (mut tokens, mut row) = (Vec::new(), Vec::new());
+    let mut at = Point { x: 2.0 * GAP, y: ring.height - ring.client_row / 2.0 };
+    for client in shown {
+        let Some(server) = ring.servers.get(client.server.position()) else { continue };
+        let [token_class, card_class] = classes(client);
+        tokens.push((key(client.origin), group(token_class, space.take_on_rim(*server), token(client))));
+        row.push(group(card_class, Point { x: at.x + size.x / 2.0, ..at }, card(client, size, scale)));
+        at.x += size.x + GAP;
+    }
+    if more > 0 {
+        let mut words = vec![Shape::words("", 0, if is_low { 4 } else { -3 }, format!("+{more}"))];
+        words.extend((!is_low).then(|| Shape::words("", 0, 13, text::WAITING.to_string())));
+        row.push(group("more-clients", at, words));
+    }
+    (tokens, if ring.client_row > 0.0 { row } else { Vec::new() })
+}
+
+fn classes(client: &ClientView) -> [&'static str; 2] {
+    match client.state {
+        _ if client.is_wrong => ["client-token incorrect", "sender incorrect"],
+        CommandState::Waiting => ["client-token", "sender waiting"],
+        CommandState::Done => ["client-token done", "sender done"],
+        CommandState::Failed => ["client-token failed", "sender failed"],
+        CommandState::Unknown => ["client-token unknown", "sender unknown"],
+    }
+}
+
+fn short_name(client: &ClientView) -> Option<&str> {
+    client.name.as_deref()?.split('#').next().filter(|name| name.len() <= 2)
+}
+
+fn token(client: &ClientView) -> Vec<Shape> {
+    let name = short_name(client).map(|name| Shape::words("client-name", 0, 4, name.to_owned()));
+    vec![
+        Shape::circle("client-disc", px(TOKEN_RADIUS) - 1),
+        name.unwrap_or(Shape::path("client-name", PERSON)),
+    ]
+}
+
+fn card(client: &ClientView, size: Point, scale: f64) -> Vec<Shape> {
+    let title =
+        if short_name(client) == client.name.as_deref() { client.command.clone() } else { client.request() };
+    let (left, room) = (34.0 - size.x / 2.0, (size.x - 36.0) / scale);
+    let is_low = size.y < 30.0;
+    let title = fitted(&title, if is_low { room / 2.0 } else { room });
+    let (indent, first, second) = if is_low { (1.25 * width(&title) + 12.0, 4, 4) } else { (0.0, -3, 13) };
+    vec![
+        outline(size, 9),
+        group("", Point { x: left - 17.0, y: 0.0 }, token(client)),
+        Shape::words("client-command", px(left), first, title),
+        // Regular text is narrower than bold text.
+        Shape::words(
+            "client-outcome",
+            px(left + indent * scale),
+            second,
+            fitted(&client.outcome, 1.05 * (room - indent)),
+        ),
+    ]
+}
+
+fn key(origin: Origin) -> String {
+    match origin {
+        Origin::Proposal(request) => request.to_string(),
+        Origin::Read(read) => read.0.to_string(),
+        Origin::Client(tag) => tag.client.to_string(),
+    }
+}
