@@ -4,6 +4,7 @@
 pub mod action_bar;
 pub mod annotations;
 pub mod announcements;
+mod beat;
 pub mod card;
 pub mod controls;
 pub mod effects;

@@ -1,4 +1,4 @@
-// The introduction of a first visit: an election, a command, a crash, a read, and what is left to try.
+// The introduction of a first visit: an election, a command, a crash, a read, a reload, and what is left to try.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -73,15 +73,19 @@ test("Next leads to a question that the run answers, and then to the stage with 
   assert.match(answers.at(-2), new RegExp(`^${second.id} is the new leader`));
   assert.match(answers.at(-1), /^You said it is lost\. The client still reads 5/);
   assert.equal(await page.locator(".sender.done .client-outcome").last().textContent(), "read 5");
-  assert.equal(await introduction(page).getByText("8 of 8").count(), 1);
+  assert.equal(await introduction(page).getByText("8 of 11").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
-  await read(page);
+  await until(page, /reload this page.*localStorage/);
+  await Promise.all([page.waitForEvent("load"), cluster.button("Reload this page").click()]);
+  await introduction(page).getByText("Power cut").waitFor();
+  await advance(page, 15_000, 100);
+  assert.match(await sentence(page, "nothing yet"), /^x is 5 again/);
+  assert.deepEqual(await cluster.states(), Array(5).fill("x=5"));
   await introduction(page).getByRole("button", { name: "Try it yourself" }).click();
   await free(page, cluster);
   const { x, y, width } = await page.locator(".ring").boundingBox();
   assert.deepEqual([x, y, width], [ring.x, ring.y, ring.width], "the bar takes room only below the ring");
   await advanceUntil(page.getByText("Click a server, or draw a line"));
-  await page.getByRole("button", { name: /^Restart S/ }).click();
   await cluster.button("Partition the network").click();
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2, "a second leader");
 });
@@ -161,7 +165,7 @@ test("each part appears with the sentence that names it, and the tally is at the
   ];
   for (const [index, [says, expected]] of steps.entries()) {
     await until(page, says);
-    assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${index + 1} of 8`);
+    assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${index + 1} of 11`);
     assert.equal(await shown(), expected, `${says}`);
   }
   assert.match(await page.locator(".reason-words b").textContent(), /^●{3,5}Entry 2 is committed$/);
@@ -173,7 +177,7 @@ test("each part appears with the sentence that names it, and the tally is at the
 for (const input of ["keyboard", "touch"]) {
   test(`the question waits for an answer by ${input}, and the end leads to lesson 1`, async (t) => {
     const touch = input === "touch";
-    const { page } = await openCluster(t, { context: touch ? { viewport: { width: 390, height: 844 }, hasTouch: true } : {} });
+    const { page, cluster } = await openCluster(t, { context: touch ? { viewport: { width: 390, height: 844 }, hasTouch: true } : {} });
     const says = (text) => introduction(page).locator(".says", { hasText: text });
     const goOn = async (key = "Enter") => {
       await read(page);
@@ -202,9 +206,12 @@ for (const input of ["keyboard", "touch"]) {
     assert.equal(await says("Is the value lost").count(), 1);
     assert.deepEqual(await violations(page), []);
     await (touch ? introduction(page).getByRole("button", { name: "No", exact: true }).tap() : page.keyboard.press("2"));
-    await advanceUntil(introduction(page).getByText("6 of 8"));
+    await advanceUntil(introduction(page).getByText("6 of 11"));
     await act("Ask it", "Read x");
-    await goOnTo("You are right");
+    await act("You are right", "Next");
+    await (touch ? cluster.button("Next").tap() : cluster.button("Next").press("Enter"));
+    await advanceUntil(says("Power cut"));
+    await goOnTo("x is 5 again");
     await advance(page, 20_000, 100);
     assert.deepEqual(await violations(page), []);
     await (touch ? next(page).tap() : page.keyboard.press("Enter"));
@@ -264,3 +271,12 @@ for (const [name, viewport] of [["a phone", { width: 390, height: 844 }], ["a sm
     assert.ok(y >= 0 && y + height <= viewport.height, `what to try is at ${y}`);
   });
 }
+
+test("without storage, it ends before the reload", async (t) => {
+  const before = (page) => page.addInitScript(() => Object.defineProperty(window, "localStorage", { get() { throw new DOMException("", "SecurityError"); } }));
+  const { page, cluster } = await openCluster(t, { before });
+  await until(page, /still reads 5/);
+  await introduction(page).getByText("8 of 8").waitFor();
+  await cluster.button("Try it yourself").click();
+  await free(page, cluster);
+});

@@ -41,7 +41,7 @@ test("a command waits through an election, is read back, and is rebuilt after a 
   const hasCommitted = async () => (await cluster.view()).servers.every(({ commitIndex }) => commitIndex > 0);
   await soon(hasCommitted, true, () => advance(page, 20));
   await soon(values(page), Array(5).fill("x = 2"));
-  assert.deepEqual(await texts(page, ".stored .earlier")(), Array(5).fill("x = 1"));
+  await advanceUntil(page.locator(".narration", { hasText: "x is 2 again" }));
 });
 
 test("a partition shows who can commit, and a client that retries changes sides", async (t) => {

@@ -1,4 +1,4 @@
-// Films the default screen for the README: a client writes a value, the leader crashes, and a read still gets the value.
+// Films the default screen for the README: a client writes a value, the leader crashes, and the value survives even a reload.
 
 import gifenc from "gifenc";
 import { PNG } from "pngjs";
@@ -13,15 +13,16 @@ export const FILM = "stage.gif";
 
 const SIZE = { width: 1024, height: 600 };
 const QUERY = "?servers=5&seed=5&at=600&theme=light";
+const RELOAD = "the reload";
 const FRAME_MS = 80;
 /** The palette index of a pixel that has not changed since the last frame. */
 const UNCHANGED = 255;
 
 /**
- * The buttons that are pressed, each with a selector and the text that ends its scene.
+ * The buttons that are pressed and the reload, each with a selector and the text that ends its scene.
  * @type {[name: string, selector: string, text: string][]}
  */
-const SCENES = [["Send a command", ".sender", "done"], ["Crash the leader", ".narration", "is leader of term"], ["Read", ".sender", "read 1"]];
+const SCENES = [["Send a command", ".sender", "done"], ["Crash the leader", ".narration", "is leader of term"], [RELOAD, ".narration", "x is 1 again"]];
 /** The number of frames for which the film runs on after a scene. */
 const FRAMES_AFTER_SCENE = 32;
 const MAX_FRAMES = 600;
@@ -80,7 +81,9 @@ export async function film(browser, url) {
     await fontsAreThere(page);
     const frames = [];
     for (const [name, selector, text] of SCENES) {
-      await page.getByRole("button", { name, exact: true }).click();
+      await (name === RELOAD ? page.reload() : page.getByRole("button", { name, exact: true }).click());
+      await page.locator(".tl-strip").waitFor();
+      await fontsAreThere(page);
       do {
         if (frames.push(await nextFrame(page)) > MAX_FRAMES) throw new Error(`“${text}” did not follow “${name}”`);
       } while (await page.locator(selector, { hasText: text }).count() === 0);

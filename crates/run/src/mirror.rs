@@ -1,6 +1,7 @@
 //! Writes a run to storage in an order that is safe to interrupt between any two `set` calls.
 
 mod branches;
+mod edits;
 mod switch;
 
 pub use switch::Rewritten;
@@ -8,6 +9,7 @@ pub use switch::Rewritten;
 use super::catalog::{RunId, delete};
 use super::header::Header;
 use super::record_blocks::RecordBlocks;
+use super::saved_run::{FoundCells, read_cells};
 use raftglass_node::store::{Change, Storage, StorageError};
 use raftglass_sim::{DiskChange, Micros, Place, World};
 
@@ -21,6 +23,8 @@ pub struct Mirror<S> {
     storage: S,
     run: RunId,
     record: RecordBlocks,
+    /// The disks as this mirror last wrote or read them. Any difference in storage is somebody else's edit.
+    written: FoundCells,
     /// Disk changes not yet written to storage. They precede those still queued in the world.
     unwritten: Vec<DiskChange>,
     /// Run position and action count in the last header written, or `None` before the first write.
@@ -49,6 +53,7 @@ impl<S: Storage> Mirror<S> {
     /// that storage lacks.
     pub(super) fn new(storage: S, run: RunId, record: RecordBlocks, unwritten: Vec<DiskChange>) -> Mirror<S> {
         Mirror {
+            written: read_cells(&storage, &run),
             storage,
             run,
             record,
@@ -86,7 +91,11 @@ impl<S: Storage> Mirror<S> {
     /// Returns whether it did so.
     pub(super) fn discard_if_headerless(&mut self) -> bool {
         // Keys that cannot be removed appear in the list of runs, where the user can delete them.
-        !self.is_stored() && delete(&mut self.storage, &self.run).is_ok()
+        let is_discarded = !self.is_stored() && delete(&mut self.storage, &self.run).is_ok();
+        if is_discarded {
+            self.written.clear();
+        }
+        is_discarded
     }
 
     /// Writes the new actions, then the collected disk changes.
@@ -100,8 +109,14 @@ impl<S: Storage> Mirror<S> {
     fn write_cells(&mut self) -> Result<(), StorageError> {
         for DiskChange { server, change } in std::mem::take(&mut self.unwritten) {
             match change {
-                Change::Set { key, value } => self.storage.set(&self.run.cell_key(server, &key), &value)?,
-                Change::Remove { key } => self.storage.remove(&self.run.cell_key(server, &key))?,
+                Change::Set { key, value } => {
+                    self.storage.set(&self.run.cell_key(server, &key), &value)?;
+                    self.written.insert((server, key.to_string()), value.to_string());
+                }
+                Change::Remove { key } => {
+                    self.storage.remove(&self.run.cell_key(server, &key))?;
+                    self.written.remove(&(server, key.to_string()));
+                }
             }
         }
         Ok(())

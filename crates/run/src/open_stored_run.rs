@@ -9,7 +9,7 @@ use super::saved_run::{FoundCells, Saved, Unreadable};
 use super::session::{AlwaysPermit, MemoryOnlyReason, OpenResult, Permit, Session, all_cells_as_changes};
 use super::share::MAX_EVENTS;
 use raftglass_node::store::{STATE, Storage};
-use raftglass_raft::ServerId;
+use raftglass_raft::{ServerId, ServerSet};
 use raftglass_sim::{Action, DiskChange, ENGINE, Record, Replay, ReplayError, Setup, SetupError, World};
 use std::mem;
 use std::sync::Arc;
@@ -123,10 +123,11 @@ impl<S: Storage> Opening<S> {
         setup.servers = setup.servers.max(found.min(Setup::MAX_SERVERS));
         let mut world = World::new(setup).map_err(OpenError::Setup)?;
         world.watch_disks(true);
-        restore_cells_and_reload(
+        restore_cells(
             &mut world,
             disks.iter().map(|((server, key), value)| (*server, &**key, Some(&**value))),
         );
+        reload(&mut world);
         let unwritten = world.take_disk_changes();
         let target = Target { storage, run, permit };
         Ok(target.open(world, OpenResult::FromDisks, RecordBlocks::default(), unwritten))
@@ -258,9 +259,11 @@ fn open_copy<S: Storage>(world: World, target: Option<Target<S>>) -> Session<S> 
 impl<S: Storage> Target<S> {
     fn resume(mut self, found: RecordMatch, saved: &Saved) -> Session<S> {
         let record = self.stored_record(saved);
-        match found {
+        let (RecordMatch::Matched { world, .. } | RecordMatch::Mismatched { world, .. }) = &found;
+        let violations = world.violations().len();
+        let mut session = match found {
             RecordMatch::Matched { mut world, unwritten } => {
-                restore_cells_and_reload(&mut world, std::iter::empty());
+                reload(&mut world);
                 self.open(world, OpenResult::Resumed, record, unwritten)
             }
             RecordMatch::Mismatched { mut world, found } => {
@@ -270,13 +273,23 @@ impl<S: Storage> Target<S> {
                 // the server refuses to start.
                 let lost = diff.lost_disks(&world);
                 let empty = lost.iter().map(|server| (server, STATE, Some("")));
-                restore_cells_and_reload(&mut world, diff.iter().chain(empty));
+                // Only a stopped server's disk is decoded after each change, and so forgets its log.
+                let crashed: ServerSet =
+                    lost.iter().filter(|&server| world.act(Action::Crash { server }).is_ok()).collect();
+                restore_cells(&mut world, diff.iter().chain(empty));
+                for server in crashed.iter() {
+                    // It is stopped, and refuses to start.
+                    let _ = world.act(Action::Restart { server });
+                }
+                reload(&mut world);
                 // All other cells were read from storage and need not be written back.
                 let mut unwritten = world.take_disk_changes();
                 unwritten.retain(|changed| lost.contains(changed.server));
                 self.open(world, OpenResult::Changed { cells }, record, unwritten)
             }
-        }
+        };
+        session.violations_before_opening = violations;
+        session
     }
 
     /// Completes an interrupted branch switch and opens the new branch.
@@ -284,7 +297,7 @@ impl<S: Storage> Target<S> {
         let record = self.stored_record(saved);
         let unwritten = DiskDiff::new(mem::take(&mut saved.cells), &world).changes_to_match(&world);
         world.watch_disks(true);
-        restore_cells_and_reload(&mut world, std::iter::empty());
+        reload(&mut world);
         self.open(world, OpenResult::Resumed, record, unwritten)
     }
 
@@ -307,18 +320,18 @@ impl<S: Storage> Target<S> {
     }
 }
 
-/// Writes `cells` (server, key, and value or `None` to remove the key) to the simulated disks, then restarts
-/// the running servers from them.
-fn restore_cells_and_reload<'a>(
-    world: &mut World,
-    cells: impl Iterator<Item = (ServerId, &'a str, Option<&'a str>)>,
-) {
+/// Writes `cells` (server, key, and value or `None` to remove the key) to the simulated disks.
+fn restore_cells<'a>(world: &mut World, cells: impl Iterator<Item = (ServerId, &'a str, Option<&'a str>)>) {
     for (server, key, value) in cells {
         let action = Action::SetCell { server, key: key.to_owned(), value: value.map(str::to_owned) };
         // Fails only for a server that does not exist, when there are more disks than the maximum cluster
         // size.
         let _ = world.act(action);
     }
+}
+
+/// Restarts the running servers from their disks.
+fn reload(world: &mut World) {
     // This action cannot fail.
     let _ = world.act(Action::ReloadAll);
 }

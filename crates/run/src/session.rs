@@ -4,6 +4,7 @@ mod driven_by_script;
 mod imported;
 mod random_faults;
 mod saving;
+mod stored_disks;
 
 pub use imported::ImportMetadata;
 pub(super) use imported::all_cells_as_changes;
@@ -17,7 +18,9 @@ use super::record_blocks::RecordBlocks;
 use super::share::Agreement;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_raft::ServerId;
-use raftglass_sim::{Action, ActionError, Micros, Outcome, Place, Placed, Setup, SetupError, World};
+use raftglass_sim::{
+    Action, ActionError, Micros, Outcome, Place, Placed, Setup, SetupError, Violation, World,
+};
 use std::fmt;
 use std::sync::Arc;
 
@@ -122,6 +125,8 @@ pub struct Session<S> {
     pub(super) out_of_space: bool,
     /// Number of invariant violations that no longer pause the run.
     ignored_violations: usize,
+    /// Number of invariant violations before opening the run restarted its servers.
+    pub(super) violations_before_opening: usize,
     /// Whether `world` is a past state, which is never written to storage.
     pub(super) past: bool,
     /// Metadata of an imported run, until it is taken.
@@ -183,6 +188,7 @@ impl<S: Storage> Session<S> {
             budget: Budget::default(),
             out_of_space: false,
             ignored_violations,
+            violations_before_opening: ignored_violations,
             past: false,
             import_metadata: None,
             copied_branches: None,
@@ -294,6 +300,17 @@ impl<S: Storage> Session<S> {
     #[must_use]
     pub fn has_new_violations(&self) -> bool {
         self.world.violations().len() > self.ignored_violations
+    }
+
+    /// Returns the violations that pause the run.
+    #[must_use]
+    pub fn new_violations(&self) -> &[Violation] {
+        self.world.violations().get(self.ignored_violations..).unwrap_or_default()
+    }
+
+    /// Pauses a reopened run if restarting its servers has violated an invariant. Call it before time advances.
+    pub fn stop_at_opening_violations(&mut self) {
+        self.ignored_violations = self.violations_before_opening;
     }
 
     /// Lets the run continue despite the invariant violations so far. The next violation pauses it again.

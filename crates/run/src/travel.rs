@@ -147,6 +147,7 @@ impl Travel {
     /// effect while viewing the past.
     fn sync_head<S: Storage>(&mut self, session: &mut Session<S>) {
         if !session.past {
+            session.record_edits_of_stopped_servers();
             session.save();
             self.track_live_world(session);
             self.history.set_head(&session.world);

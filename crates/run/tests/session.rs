@@ -11,6 +11,7 @@ mod quota;
 mod random_faults;
 mod random_walk;
 mod saved_branches;
+mod stored_disks;
 mod support;
 mod travel;
 mod undo;

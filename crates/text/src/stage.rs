@@ -12,6 +12,7 @@ pub mod narration;
 pub mod reason;
 pub mod reason_words;
 pub mod service;
+pub mod statement;
 
 use super::Label;
 use raftglass_raft::{Index, ServerId};

@@ -255,6 +255,8 @@ impl App {
         run.extend_tools(script);
         if starts_introduction {
             run.start_introduction();
+        } else if matches!(request.source, RunSource::Visit) {
+            run.resume_introduction();
         }
         self.run_notices = run.opening_notices().map(AttrValue::from).collect();
         for notice in self.run_notices.clone() {

@@ -135,6 +135,12 @@ impl OpenRun {
         mut panels_open: bool,
         on: Callback<Msg>,
     ) -> OpenRun {
+        let may_have_task = tool_loading::may_have_task(&session);
+        if !may_have_task && matches!(session.open_result(), OpenResult::Resumed | OpenResult::Changed { .. })
+        {
+            session.stop_at_opening_violations();
+        }
+        playback.playing &= !session.has_new_violations();
         // A shared run starts at the position at which it was shared.
         if playback.playing && !matches!(session.open_result(), OpenResult::Shared(_)) {
             opening::skip_idle_time(&mut session, opening::LEAD_TIME);
@@ -158,9 +164,11 @@ impl OpenRun {
         };
         metadata.iter().for_each(|metadata| restore_shared_view(metadata, &mut run));
         let timeline = Timeline::new(&mut run, metadata);
+        let mut safety = SafetyStop::default();
+        safety.after_change(&mut run);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
-            may_have_task: tool_loading::may_have_task(&session),
+            may_have_task,
             save_status: session.persistence(),
             continues_unsaved: false,
             session,
@@ -180,7 +188,7 @@ impl OpenRun {
             target: None,
             last_command: LastCommand::Nothing,
             timeline,
-            safety: SafetyStop::default(),
+            safety,
             source_script,
             tools: None,
             level: Level::Nothing,

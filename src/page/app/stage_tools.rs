@@ -125,8 +125,8 @@ impl StageTools {
                 .unwrap_or_default(),
             Slot::OnStage(ring, marks) => html! {
                 <>
-                    { self.service.view(ring, marks.and_then(|marks| marks.reason.as_ref())) }
-                    { self.annotations.view(ring, scene, prompted, marks.and_then(|marks| marks.pointed)) }
+                    { self.service.view(ring, marks.map(|marks| &marks.subjects)) }
+                    { self.annotations.view(ring, scene, prompted, marks.and_then(|marks| marks.subjects.pointed)) }
                 </>
             },
             Slot::TopLayer => html! {

@@ -201,12 +201,13 @@ impl From<TraceMsg> for Msg {
     }
 }
 
-/// The selected server, message, link or log entry, which the inspector shows.
+/// The selected server, disk, message, link or log entry, which the inspector shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Selection {
     #[default]
     Nothing,
     Server(ServerId),
+    Disk(ServerId),
     Message(MessageId),
     /// A link between two servers, with the lower ID first.
     Link(ServerId, ServerId),
@@ -219,7 +220,7 @@ impl Selection {
     /// `None` for a log entry or no selection.
     pub fn selector(self) -> Option<String> {
         match self {
-            Selection::Server(server) => Some(format!("[data-server={server}]")),
+            Selection::Server(server) | Selection::Disk(server) => Some(format!("[data-server={server}]")),
             Selection::Message(MessageId(id)) => Some(format!("[{MESSAGE_ID}=\"{id}\"]")),
             Selection::Link(one, other) => Some(format!("[data-link={one}-{other}]")),
             Selection::Entry(..) | Selection::Nothing => None,
@@ -229,7 +230,7 @@ impl Selection {
     pub fn subject(self) -> Option<Subject> {
         Some(match self {
             Selection::Nothing => return None,
-            Selection::Server(server) => Subject::Server(server),
+            Selection::Server(server) | Selection::Disk(server) => Subject::Server(server),
             Selection::Message(message) => Subject::Message(message),
             Selection::Link(one, other) => Subject::Link(one, other),
             Selection::Entry(server, index) => Subject::Entry(server, index),
@@ -238,7 +239,7 @@ impl Selection {
 
     pub fn server(self) -> Option<ServerId> {
         match self {
-            Selection::Server(server) => Some(server),
+            Selection::Server(server) | Selection::Disk(server) => Some(server),
             _ => None,
         }
     }

@@ -15,8 +15,8 @@ pub struct Playback {
     pub speed: Speed,
     /// Whether the pace is automatic: quick through waiting, slow at decisions.
     pub automatic: bool,
-    /// The speed that the automatic pace has chosen, while a frame is played.
-    pub frame_speed: Option<Speed>,
+    /// The speed that the automatic pace has chosen in millionths of real time, while a frame is played.
+    pub frame_speed: Option<u32>,
 }
 
 impl Playback {
@@ -42,7 +42,7 @@ impl Playback {
 
     /// Returns the speed of the frame that is being played, in millionths of real time.
     pub fn millionths(self) -> u32 {
-        self.frame_speed.unwrap_or(self.speed).millionths()
+        self.frame_speed.unwrap_or(self.speed.millionths())
     }
 }
 

@@ -68,7 +68,7 @@ impl Host {
             follower: if is_new {
                 EventFollower::from_the_beginning()
             } else {
-                EventFollower::from_now_on(world)
+                EventFollower::from_now_on(world).with_latest_violations(run.session.new_violations().len())
             },
             expectations: Default::default(),
             last_score: None,

@@ -20,8 +20,12 @@ pub fn restart_msg() -> Msg {
 #[derive(PartialEq)]
 pub struct IntroductionCard {
     pub moment: Moment,
+    /// The step with which the introduction ends.
+    pub last: Moment,
+    /// The sentence of a beat of the reload, which takes the place of the step's text.
+    pub beat: Option<String>,
     pub can_go_back: bool,
-    /// The reader's answer, at the last step.
+    /// The reader's answer, at the step that tells whether it was right.
     pub guess: Option<bool>,
     /// The label of the button that opens the first lesson, at the last step.
     pub lesson: Option<AttrValue>,
@@ -30,7 +34,7 @@ pub struct IntroductionCard {
 
 impl Part for IntroductionCard {
     fn view(&self) -> Html {
-        let IntroductionCard { moment, can_go_back, guess, lesson, on } = self;
+        let IntroductionCard { moment, last, beat, can_go_back, guess, lesson, on } = self;
         let button = |class: &'static str, label: AttrValue, key: Option<&'static str>, msg: Msg| {
             html! {
                 <button type="button" {class} aria-keyshortcuts={key} onclick={on_click(on, msg)}>
@@ -42,25 +46,30 @@ impl Part for IntroductionCard {
             }
         };
         // The first button keeps its element, and so the keyboard focus, through all steps.
+        let next = if moment == last { Moment::Rebuilt.next() } else { moment.next() };
         let (first, second) = match (moment, lesson) {
             (Moment::Committed(..), _) => (
                 button("main", text::LOST.into(), Some("1"), Msg::IntroductionAnswer(true)),
                 button("main", text::NOT_LOST.into(), Some("2"), Msg::IntroductionAnswer(false)),
             ),
+            (Moment::PowerCut, _) => (
+                button("main", text::RELOAD.into(), None, Msg::Reload),
+                button("alternative", next.into(), None, Msg::IntroductionNext),
+            ),
             (_, Some(lesson)) => (
                 button("main", lesson.clone(), None, Msg::IntroductionNext),
-                button("alternative", moment.next().into(), None, Msg::EndIntroduction),
+                button("alternative", next.into(), None, Msg::EndIntroduction),
             ),
-            _ => (button("main", moment.next().into(), None, Msg::IntroductionNext), Html::default()),
+            _ => (button("main", next.into(), None, Msg::IntroductionNext), Html::default()),
         };
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
-                <p class="lesson-place"><b>{ text::PITCH }</b><span>{ text::progress(moment.step(), Moment::STEPS) }</span></p>
+                <p class="lesson-place"><b>{ text::PITCH }</b><span>{ text::progress(moment.step(), last.step()) }</span></p>
                 <p class="says" aria-live="polite">
                     if let Some(lost) = *guess {
                         { if lost { text::WRONG } else { text::RIGHT } }{ " " }
                     }
-                    { moment.text() }
+                    { beat.clone().unwrap_or_else(|| moment.text()) }
                 </p>
                 <footer>
                     <button type="button" disabled={!can_go_back} onclick={on_click(on, Msg::IntroductionBack)}>{ text::BACK }</button>

@@ -108,7 +108,7 @@ impl Player {
 
     /// Creates a player at the script's first line.
     pub fn begin(session: &PageSession, requested: &ScriptStart) -> Player {
-        let mut start = requested.clone();
+        let mut start = ScriptStart { is_resumed: false, ..requested.clone() };
         // An embed has only one run, so there is none to go back to.
         start.previous_run.take_if(|before| session.run() == Some(before));
         let mut player = Player::new(ScriptPlayer::new(&start.script), start);

@@ -143,9 +143,10 @@ impl StoredTask {
 
     async fn load(&self) -> Result<Option<OpenRequest>, Problems> {
         Ok(match &self.note {
-            TaskNote::Lesson(mark) => {
-                Some(self.replay(script_loading::fetch_lesson(mark.clone(), None).await?))
-            }
+            TaskNote::Lesson(mark) => Some(self.replay(ScriptStart {
+                is_resumed: true,
+                ..script_loading::fetch_lesson(mark.clone(), None).await?
+            })),
             TaskNote::Challenge(Some(card)) | TaskNote::Solution(Some(card), _) => {
                 self.resume_challenge(&script_loading::fetch_challenge(card).await?)
             }

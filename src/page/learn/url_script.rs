@@ -203,5 +203,6 @@ fn resume_at(start: &mut ScriptStart, position: &TaskNote) -> bool {
         }
         _ => return false,
     }
+    start.is_resumed = true;
     true
 }

@@ -260,7 +260,9 @@ fn banner_text(session: &PageSession) -> Option<BannerText> {
 fn current_view(run: &RunState) -> View {
     let selected = match *run.selection {
         Selection::Nothing | Selection::Link(..) => None,
-        Selection::Server(server) | Selection::Entry(server, _) => Some(Selected::Server(server)),
+        Selection::Server(server) | Selection::Disk(server) | Selection::Entry(server, _) => {
+            Some(Selected::Server(server))
+        }
         Selection::Message(message) => Some(Selected::Message(message)),
     };
     View {

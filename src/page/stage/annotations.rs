@@ -1,9 +1,11 @@
-//! Additions to the ring: highlights, and a hint for newcomers.
+//! Additions to the ring: highlights, and the hints for newcomers.
 
 use super::ring::view_box;
+use crate::page::common::browser::WebStorage;
 use crate::page::common::message::Selection;
 use crate::page::common::run_state::RunState;
 use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::{Action, Server};
 use raftglass_text::stage as text;
 use raftglass_view::learn::prompt::{PromptedAction, Target};
 use raftglass_view::learn::scene::Scene;
@@ -21,6 +23,11 @@ pub struct Annotations {
     has_interacted: bool,
     /// The number of actions that the introduction has applied.
     introduced_actions: usize,
+    has_reloaded: bool,
+    /// The number of actions that were searched for a reload.
+    searched_actions: usize,
+    /// The name of the storage that has the disks, while the hint invites a reload.
+    storage: Option<&'static str>,
 }
 
 impl Annotations {
@@ -28,6 +35,16 @@ impl Annotations {
         let world = run.session.world();
         self.has_interacted |=
             *run.selection != Selection::Nothing || world.record().actions().len() > self.introduced_actions;
+        let actions = world.record().actions();
+        let searched = std::mem::replace(&mut self.searched_actions, actions.len());
+        self.has_reloaded |=
+            actions.iter_from(searched.min(actions.len())).any(|placed| placed.action == Action::ReloadAll);
+        let has_value = world.servers().filter_map(Server::kv).any(|kv| kv.pairs().len() > 0);
+        self.storage = run
+            .session
+            .disk_storage()
+            .filter(|_| has_value && !self.has_reloaded && run.task.is_none())
+            .map(WebStorage::name);
     }
 
     /// Brings back the hint, since none of the actions so far was the user's.
@@ -50,7 +67,9 @@ impl Annotations {
             } else if let Some(scene) = scene {
                 { highlights(scene.servers, prompted.map(|prompted| prompted.target), ring) }
             }
-            if scene.is_none() && !self.has_interacted {
+            if let Some(storage) = self.storage.filter(|_| scene.is_none()) {
+                <p class="first-hint">{ text::disk::reload_hint(storage) }</p>
+            } else if scene.is_none() && !self.has_interacted {
                 <p class="first-hint">{ text::HINT }</p>
             }
             </>

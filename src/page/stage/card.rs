@@ -1,6 +1,7 @@
-//! The card below the logs, which shows the selected server, message, link or log entry, or the rule behind a
+//! The card below the logs, which shows the selected server, disk, message, link or log entry, or the rule behind a
 //! decision. The Details panel shows the same parts, and more.
 
+pub mod disk;
 pub mod entry;
 pub mod forms;
 pub mod link;
@@ -73,6 +74,7 @@ impl SelectionCard {
                     { server::state_table(&[&[detail.data()], &detail.lines[..]].concat(), changes) }
                 </>
             },
+            InspectorContent::Disk(contents, storage) => disk::view(contents, *storage, actions, on),
             InspectorContent::Message(detail) => message::view(detail, main_actions, on),
             InspectorContent::Entry(detail) => entry::view(detail, on),
             InspectorContent::Link(view) => link::view(view, actions, on),
@@ -80,7 +82,7 @@ impl SelectionCard {
         html! {
             <section class="stage-card inspector" aria-label={text::CARD} tabindex="-1" ref={self.node.clone()}>
                 { content }
-                if !matches!(self.selection, Selection::Link(..)) {
+                if !matches!(self.selection, Selection::Link(..) | Selection::Disk(_)) {
                     { Button { class: "quiet", ..Button::new(text::ALL_DETAILS, Msg::ShowPanel(Panel::Details)) }.view(on) }
                 }
             </section>
@@ -95,7 +97,9 @@ impl SelectionCard {
             return (focused()?.tag_name() == "BODY").then(|| focus(&button));
         };
         let is_new = self.rendered.replace(self.selection) != Some(self.selection);
-        (is_new && is_in(&focused()?, ".stage")).then(|| focus(&card))
+        // The button that opens a disk has disappeared with the server's card.
+        let has_lost_focus = matches!(self.selection, Selection::Disk(_)) && focused()?.tag_name() == "BODY";
+        (is_new && (has_lost_focus || is_in(&focused()?, ".stage"))).then(|| focus(&card))
     }
 }
 

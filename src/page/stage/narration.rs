@@ -3,24 +3,24 @@
 mod sentence;
 
 use super::logs::Overlay;
-use super::reason::{self, LogOverlay};
+use super::reason::Subjects;
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::message::Msg;
 use crate::page::common::run_state::Playback;
 use crate::page::common::widgets::memoized_component::part;
-use raftglass_embed::Speed;
 use raftglass_raft::Term;
 use raftglass_script::script::Detail;
 use raftglass_sim::{Notification, NotificationKind, World};
 use raftglass_text::Sentence;
-use raftglass_view::common::server_names::Names;
+use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::views::ServerView;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::staging::is_staging;
 use raftglass_view::stage::leadership::Leadership;
-use raftglass_view::stage::narration::{Narrator, Story, is_stop};
+use raftglass_view::stage::narration::{Beat, Narrator, Story, is_stop};
 use raftglass_view::stage::pace::AutomaticPace;
 use raftglass_view::stage::reason::{Part, Reason};
+use raftglass_view::stage::service::{LostWrite, is_violation_news};
 use sentence::{SentenceView, Words, warning};
 use std::rc::Rc;
 use yew::{Callback, Html};
@@ -37,17 +37,19 @@ pub trait Narrate {
     /// Handles a request of the open run. Returns the result documented on its variant, or `false` if there is none.
     fn handle(&mut self, request: Request) -> bool;
 
-    /// Returns the speed for a frame of `frame_ms` real time, or `None` unless the pace is automatic.
+    /// Returns the speed for a frame of `frame_ms` real time in millionths, or `None` unless the pace is automatic.
     fn speed(
         &mut self,
         world: &World,
         servers: &[ServerView],
         frame_ms: f64,
         reduced_motion: bool,
-    ) -> Option<Speed>;
+    ) -> Option<u32>;
 
     /// Returns the notification that the sentence is about.
     fn event(&self) -> Option<&Notification>;
+
+    fn sentence(&self) -> Option<String>;
 
     fn marks(&self) -> &Marks;
 
@@ -77,8 +79,8 @@ pub struct Input<'a> {
     pub is_explained: bool,
     /// Whether the sentence is about something else, which has no marks.
     pub is_replaced: bool,
-    /// Whether the introduction is open, whose only reason is the tally of its command.
-    pub is_introducing: bool,
+    /// The step of the introduction, which shows only the tally of its command and the beats of its reload.
+    pub introduction: Option<Moment>,
     /// Whether the marks are updated even if nothing has happened.
     pub is_due: bool,
 }
@@ -92,6 +94,8 @@ pub enum Request<'a> {
     Forget,
     /// The current sentence stays until a new event occurs.
     Stay,
+    /// The reader has read the sentence.
+    Hurry,
     /// Returns `true` if the latest event had another sentence, which is now shown.
     TellNext,
     /// Returns `true` if *Step* stops at a notification after the one with this number.
@@ -103,11 +107,9 @@ pub enum Request<'a> {
 /// The narration's marks on the ring and in the logs.
 #[derive(Default)]
 pub struct Marks {
-    pub reason: Option<Rc<Reason>>,
-    /// The part whose name is under the pointer.
-    pub pointed: Option<Part>,
+    pub subjects: Subjects,
     pub in_logs: Option<Overlay>,
-    /// The words of the reason.
+    /// The contents of the slot below the logs.
     pub words: Html,
 }
 
@@ -115,8 +117,11 @@ pub struct Marks {
 struct Narration {
     narrator: Narrator,
     pace: AutomaticPace,
-    /// The sentence, with the number of its notification.
-    words: Option<(u64, Rc<Words>)>,
+    words: Option<Rc<Words>>,
+    /// The narrator's revision from which `words` was made.
+    revision: Option<u64>,
+    /// The sentence about a lost write, which takes the place of `words`.
+    loss: Option<Sentence>,
     marks: Marks,
     /// The number of notifications when the marks were updated.
     marked_at: u64,
@@ -129,40 +134,56 @@ pub fn create() -> Box<dyn Narrate> {
 impl Narrate for Narration {
     fn refresh(&mut self, input: &Input) -> bool {
         let Input { world, playback, .. } = *input;
-        self.narrator.paced = playback.automatic && !input.is_guided;
+        self.narrator.paced =
+            playback.automatic && !input.is_guided || input.introduction == Some(Moment::Restarted);
         let omits = |notification: &Notification| input.omits_staging && is_staging(notification);
         self.narrator.listen(input.elapsed_ms, playback.playing, world, &omits);
-        let story = self.narrator.story();
-        let is_new =
-            story.map(|story| story.notification.number) != self.words.as_ref().map(|(number, _)| *number);
-        if is_new {
-            self.words = story.map(|story| (story.notification.number, Rc::new(Words::of(story, world))));
-        }
         let has_happened =
             std::mem::replace(&mut self.marked_at, world.notification_count()) != self.marked_at;
-        if !(is_new || has_happened || input.is_due) {
+        let shows_beats =
+            input.introduction.is_none_or(|moment| moment == Moment::Restarted) && input.scene.is_none();
+        let beat = self.narrator.beat().filter(|_| shows_beats);
+        let is_new = self.revision.replace(self.narrator.revision()) != self.revision;
+        if !(is_new || has_happened || input.is_due || beat != self.marks.subjects.beat) {
             return false;
         }
-        // Words that have disappeared get no event when the pointer leaves them.
-        let pointed = self.marks.pointed.filter(|_| !is_new);
-        let reason = self.reason(input).map(Rc::new);
-        if is_new || reason != self.marks.reason {
-            let words =
-                reason.as_ref().map(|reason| reason::words(reason, world.members(), &Names::default()));
-            self.marks.words = words.unwrap_or_default();
+        if is_new {
+            self.words = self
+                .narrator
+                .sentence()
+                .map(|sentence| Rc::new(Words::of(sentence, self.narrator.story(), world)));
         }
-        self.mark(reason, pointed) || is_new
+        let lost_writes = match input.scene {
+            Some(scene) if scene.service.hides_conclusions => Vec::new(),
+            _ if input.is_due => LostWrite::all(world),
+            _ => self.marks.subjects.lost_writes.clone(),
+        };
+        self.loss = lost_writes.last().filter(|_| is_violation_news(world)).map(LostWrite::sentence);
+        let subjects = Subjects {
+            reason: self.reason(input).filter(|_| self.loss.is_none() || input.scene.is_some()).map(Rc::new),
+            // Words that have disappeared get no event when the pointer leaves them.
+            pointed: self.marks.subjects.pointed.filter(|_| !is_new),
+            beat,
+            lost_writes,
+        };
+        if is_new || subjects != self.marks.subjects {
+            self.marks.words = subjects.words(world.members());
+        }
+        self.mark(subjects) || is_new
     }
 
     fn handle(&mut self, request: Request) -> bool {
         match request {
             Request::Reset => *self = Narration::default(),
-            Request::Retranslate => self.words = None,
+            Request::Retranslate => self.revision = None,
+            Request::Hurry => self.narrator.hurry(),
             Request::Forget => self.narrator.forget(),
             Request::Stay => self.narrator.stay(),
             Request::TellNext => return self.narrator.tell_next(),
             Request::HasStop(world, number) => return world.since(number).any(|fresh| is_stop(fresh, world)),
-            Request::PointAt(part) => return self.mark(self.marks.reason.clone(), part),
+            Request::PointAt(pointed) => {
+                return self.mark(Subjects { pointed, ..self.marks.subjects.clone() });
+            }
         }
         false
     }
@@ -173,12 +194,16 @@ impl Narrate for Narration {
         servers: &[ServerView],
         frame_ms: f64,
         reduced_motion: bool,
-    ) -> Option<Speed> {
+    ) -> Option<u32> {
         self.narrator.paced.then(|| self.pace.speed(world, servers, &self.narrator, frame_ms, reduced_motion))
     }
 
     fn event(&self) -> Option<&Notification> {
-        self.narrator.current()
+        self.narrator.current().filter(|_| self.loss.is_none())
+    }
+
+    fn sentence(&self) -> Option<String> {
+        Some(self.loss.clone().or_else(|| self.narrator.sentence())?.sentence)
     }
 
     fn marks(&self) -> &Marks {
@@ -195,15 +220,22 @@ impl Narrate for Narration {
         let is_decision = |event: &Notification| {
             matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
         };
-        let words = match wrong_answer {
+        let failure = wrong_answer.map(|sentence| &**sentence).or(self.loss.as_ref());
+        let words = match failure {
             Some(sentence) => Some(Rc::new(Words::plain(sentence))),
-            None => self.words.as_ref().map(|(_, words)| words.clone()),
+            None => self.words.clone(),
         };
         part(SentenceView {
             classes: words.as_ref().map(|words| words.classes(snapshot)).unwrap_or_default(),
             words,
-            is_wrong_answer: wrong_answer.is_some(),
-            warning: warning(Leadership::of(&snapshot.servers)),
+            is_wrong_answer: failure.is_some(),
+            warning: warning(Leadership::of(&snapshot.servers)).filter(|_| {
+                self.marks
+                    .subjects
+                    .beat
+                    .as_ref()
+                    .is_none_or(|view| matches!(view.beat, Beat::Blocked | Beat::Result))
+            }),
             had_election: snapshot.term > Term::ZERO,
             reason_expanded: (wrong_answer.is_some() || self.event().is_some_and(is_decision))
                 .then_some(is_explained),
@@ -216,7 +248,7 @@ impl Narration {
     fn reason(&self, input: &Input) -> Option<Reason> {
         let Input { world, playback, .. } = *input;
         match input.scene {
-            _ if input.is_introducing => Reason::of_latest_proposal(world),
+            _ if input.introduction.is_some() => Reason::of_latest_proposal(world),
             _ if input.is_replaced || playback.playing && playback.speed.millionths() > MAX_SPEED => None,
             // A lesson chooses its marks, since they could give an answer away.
             Some(scene) if scene.forbidden.is_none() => {
@@ -228,11 +260,10 @@ impl Narration {
     }
 
     /// Replaces the marks. Returns whether they have changed.
-    fn mark(&mut self, reason: Option<Rc<Reason>>, pointed: Option<Part>) -> bool {
-        let has_changed = (&reason, pointed) != (&self.marks.reason, self.marks.pointed);
+    fn mark(&mut self, subjects: Subjects) -> bool {
+        let has_changed = subjects != self.marks.subjects;
         if has_changed {
-            self.marks.in_logs = LogOverlay::of(reason.clone(), pointed);
-            (self.marks.reason, self.marks.pointed) = (reason, pointed);
+            (self.marks.in_logs, self.marks.subjects) = (subjects.overlay(), subjects);
         }
         has_changed
     }

@@ -1,17 +1,23 @@
-//! The words of a reason, and the marks in the logs: its operands, and the part whose name is under the pointer.
+//! The narration's marks in the logs, and its words below them.
 
+use super::beat;
 use super::logs::{DrawOverLogs, Overlay};
 use crate::page::common::widgets::shapes::shapes;
 use raftglass_raft::{Index, ServerSet};
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::LogView;
-use raftglass_view::stage::reason::{Grid, Part, Reason};
+use raftglass_view::stage::narration::BeatView;
+use raftglass_view::stage::reason::{Grid, Part, Reason, ReasonWords};
+use raftglass_view::stage::service::LostWrite;
 use std::rc::Rc;
 use yew::{Html, html};
 
-/// Renders the contents of the slot below the logs.
+/// Renders a reason for the slot below the logs.
 pub fn words(reason: &Reason, members: ServerSet, names: &Names) -> Html {
-    let words = reason.words(members);
+    slot(reason.words(members), names)
+}
+
+fn slot(words: ReasonWords, names: &Names) -> Html {
     html! {
         <p class={format!("reason-words {}", words.class())}>
             <b><span class="dots" aria-hidden="true">{ words.dots }</span>{ names.substitute(words.title) }</b>
@@ -20,24 +26,41 @@ pub fn words(reason: &Reason, members: ServerSet, names: &Names) -> Html {
     }
 }
 
-pub struct LogOverlay {
-    reason: Option<Rc<Reason>>,
-    pointed: Option<Part>,
+/// Everything that the narration marks in the picture.
+#[derive(Clone, PartialEq, Default)]
+pub struct Subjects {
+    pub reason: Option<Rc<Reason>>,
+    /// The part whose name is under the pointer.
+    pub pointed: Option<Part>,
+    pub beat: Option<BeatView>,
+    pub lost_writes: Vec<LostWrite>,
 }
 
-impl LogOverlay {
-    /// Returns the marks as an overlay, or `None` if there are none.
-    pub fn of(reason: Option<Rc<Reason>>, pointed: Option<Part>) -> Option<Overlay> {
-        let focus = match pointed {
-            Some(Part::Entries(_, (first, _))) => Some(first),
-            _ => reason.as_deref().and_then(Reason::focus),
+impl Subjects {
+    /// Renders the contents of the slot below the logs.
+    pub fn words(&self, members: ServerSet) -> Html {
+        if let Some(view) = &self.beat {
+            return beat::caption(view).unwrap_or_default();
+        }
+        let words = self
+            .reason
+            .as_ref()
+            .map(|reason| reason.words(members))
+            .or_else(|| self.lost_writes.last().map(LostWrite::words));
+        words.map(|words| slot(words, &Names::default())).unwrap_or_default()
+    }
+
+    /// Returns the marks in the logs, or `None` if there are none.
+    pub fn overlay(&self) -> Option<Overlay> {
+        let focus = match (self.pointed, self.beat.as_ref().and_then(BeatView::entry)) {
+            (Some(Part::Entries(_, (index, _))), _) | (_, Some((_, index))) => Some(index),
+            _ => self.reason.as_deref().and_then(Reason::focus),
         };
-        (reason.is_some() || pointed.is_some())
-            .then(|| Overlay { focus, marks: Rc::new(LogOverlay { reason, pointed }) })
+        (*self != Subjects::default()).then(|| Overlay { focus, marks: Rc::new(self.clone()) })
     }
 }
 
-impl DrawOverLogs for LogOverlay {
+impl DrawOverLogs for Subjects {
     fn draw(&self, grid: &Grid, logs: &[LogView]) -> Html {
         let mut marks =
             self.reason.as_ref().map(|reason| reason.log_marks(grid, logs).shapes).unwrap_or_default();
@@ -48,6 +71,16 @@ impl DrawOverLogs for LogOverlay {
             };
             grid.outline("highlight", server.position(), span)
         }));
-        html! { <svg class="operands" aria-hidden="true">{ shapes(&marks) }</svg> }
+        marks.extend(self.lost_writes.iter().filter_map(|write| write.outline(grid, logs)));
+        let cursor = self.beat.as_ref().and_then(BeatView::entry);
+        marks.extend(cursor.and_then(|(server, index)| {
+            grid.outline("beat-frame cursor", server.position(), (index, index))
+        }));
+        html! {
+            <>
+                <svg class="operands" aria-hidden="true">{ shapes(&marks) }</svg>
+                { self.beat.as_ref().and_then(|view| beat::row_frames(view, grid)) }
+            </>
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! The replicated service on the ring: values, clients and the sides of a partition.
 
+use super::reason::Subjects;
 use super::ring::view_box;
 use crate::page::common::widgets::memoized_component::{Part, part};
 use crate::page::common::widgets::shapes::shapes;
@@ -10,10 +11,8 @@ use raftglass_text::stage::{disk, service as text};
 use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::KvView;
 use raftglass_view::stage::geometry::Ring;
-use raftglass_view::stage::reason::Reason;
 use raftglass_view::stage::service::{
     DEFAULT_KEY, Drawing, Parts, ServiceView, ValueState, ValueView, WrongAnswerView, current_wrong_answer,
-    earlier_values,
 };
 use std::rc::Rc;
 use std::{mem, slice};
@@ -44,17 +43,7 @@ impl Service {
         }
     }
 
-    fn show(&mut self, mut view: ServiceView, world: &World) {
-        let before = self.view.as_ref().map_or(&[][..], |before| &before.values);
-        for (value, before) in view.values.iter_mut().zip(before) {
-            value.earlier = match (before.state, value.state) {
-                (ValueState::Rebuilding, ValueState::Current | ValueState::Old) => {
-                    earlier_values(world, value.server, &view.key)
-                }
-                _ if value.label == before.label => before.earlier.clone(),
-                _ => Vec::new(),
-            };
-        }
+    fn show(&mut self, view: ServiceView, world: &World) {
         self.summaries = world.servers().map(|server| KvView::summary(server.kv()).into()).collect();
         self.view = Some(Rc::new(view));
     }
@@ -68,15 +57,20 @@ impl Service {
         self.view.as_ref().map_or(DEFAULT_KEY, |view| &view.key)
     }
 
-    /// Renders the service, with the marks of `reason`.
-    pub fn view(&self, ring: &Rc<Ring>, reason: Option<&Rc<Reason>>) -> Html {
-        let reason = reason
+    /// Renders the service, with the narration's marks.
+    pub fn view(&self, ring: &Rc<Ring>, marked: Option<&Subjects>) -> Html {
+        let mut reason = (marked.and_then(|marked| marked.reason.as_ref()))
             .map(|reason| reason.ring_marks(ring, ServerSet::up_to(ring.servers.len() as u8)))
             .unwrap_or_default();
         let Some(view) = self.view.clone() else { return Html::default() };
+        let mut drawn = view.clone();
+        if let Some(beat) = marked.and_then(|marked| marked.beat.as_ref()) {
+            beat.retell(&mut Rc::make_mut(&mut drawn).values);
+            reason = beat.ring_marks(ring);
+        }
         html! {
             <>
-                { part(Picture { view: view.clone(), ring: ring.clone(), reason }) }
+                { part(Picture { view: drawn, ring: ring.clone(), reason }) }
                 { part(Description { view, summaries: self.summaries.clone() }) }
             </>
         }

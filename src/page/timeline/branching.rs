@@ -17,7 +17,11 @@ impl Timeline {
     /// # Errors
     /// Returns [`Refused`] if the action is rejected, in which case nothing has changed.
     pub fn act(&mut self, run: &mut RunState, action: Action) -> Result<Outcome, Refused> {
+        let before = run.session.world().record().actions().len();
         let (outcome, switch) = self.access.act(run.session, action)?;
+        if run.session.world().record().actions().len() > before + 1 {
+            run.brief_notice(raftglass_text::stage::disk::EDIT_FOUND);
+        }
         self.on_switch(run, switch);
         self.report_jumps(run);
         Ok(outcome)

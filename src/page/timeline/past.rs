@@ -154,7 +154,7 @@ impl PastAccess {
         action: Action,
     ) -> Result<(Outcome, Option<BranchSwitch>), Refused> {
         match self {
-            PastAccess::Rebuilding(_) => session.act(action).map(|outcome| (outcome, None)),
+            PastAccess::Rebuilding(_) => session.act_on_stored_disks(action).map(|outcome| (outcome, None)),
             PastAccess::Ready(travel) => travel.act(session, action),
         }
     }

@@ -13,7 +13,7 @@ use crate::page::common::widgets::memoized_component::part;
 use crate::page::common::widgets::shapes::shapes;
 use crate::page::stage::logs::Logs;
 use crate::page::stage::motion::Painter;
-use crate::page::stage::reason::{self, LogOverlay};
+use crate::page::stage::reason::{self, Subjects};
 use crate::page::stage::ring::Stage;
 use raftglass_raft::ServerId;
 use raftglass_sim::MessageId;
@@ -345,7 +345,7 @@ impl RunPlayer {
         let reason = run.playback.reason_at(run.position);
         let mistake = run.playback.mistake_at(run.position).filter(|_| reason.is_none());
         let marked: Rc<[_]> = mistake.map(|mistake| mistake.cells[..].into()).unwrap_or_default();
-        let overlay = LogOverlay::of(reason.cloned().map(Rc::new), None);
+        let overlay = Subjects { reason: reason.cloned().map(Rc::new), ..Subjects::default() }.overlay();
         html! {
             <Logs logs={run.logs.views.clone()} servers={run.servers.clone()} {marked} {overlay}
                 selected={run.selected} quorum={None} at={frame.visible_index(self.playing.get())}

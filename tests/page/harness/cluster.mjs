@@ -199,7 +199,8 @@ export class Cluster {
     const folded = this.frame.locator("details:not([open])", { has: this.frame.getByRole("button", { name, exact: true, includeHidden: true }) });
     if (await folded.isVisible()) await folded.locator("summary").click();
     const button = this.frame.locator(".inspector").getByRole("button", { name, exact: true });
-    if (await button.isVisible() || await this.frame.locator(".details").isVisible()) return button.click();
+    if (await button.isVisible()) return button.click();
+    if (await this.frame.locator(".details").isVisible() && !/disk|fsync/.test(name)) return button.click();
     await this.frame.locator(`[data-server="${id}"]`).click({ button: "right" });
     await this.frame.getByRole("menuitem", { name, exact: true }).click();
   }

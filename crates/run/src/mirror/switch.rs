@@ -6,7 +6,7 @@ use crate::catalog;
 use crate::disk_diff::DiskDiff;
 use crate::header::Header;
 use crate::record_blocks::RecordBlocks;
-use crate::saved_run::{FoundCells, read_cells};
+use crate::saved_run::read_cells;
 use raftglass_node::store::{Storage, StorageError};
 use raftglass_script::script;
 use raftglass_sim::{Actions, Place, World};
@@ -30,13 +30,14 @@ impl<S: Storage> Mirror<S> {
     /// The record, the disks and an ordinary header follow.
     pub(crate) fn switch(&mut self, from: Option<&World>, to: &World) -> Result<Rewritten, StorageError> {
         let actions = to.record().actions();
-        let (stored_cells, same) = match from {
-            Some(from) => {
-                (disk_cells(from), from.record().actions().first_difference(actions).unwrap_or(actions.len()))
+        let same = match from {
+            Some(from) => from.record().actions().first_difference(actions).unwrap_or(actions.len()),
+            None => {
+                self.written = read_cells(&self.storage, &self.run);
+                self.count_stored_actions(actions)
             }
-            None => (read_cells(&self.storage, &self.run), self.count_stored_actions(actions)),
         };
-        self.unwritten = DiskDiff::new(stored_cells, to).changes_to_match(to);
+        self.unwritten = DiskDiff::new(self.written.clone(), to).changes_to_match(to);
         let cells = self.unwritten.len();
         let record = self.common_record_blocks(actions, same);
         self.storage.set(&self.run.header_key(), &RedoHeader::print(to, record.actions()).into())?;
@@ -86,13 +87,4 @@ impl<S: Storage> Mirror<S> {
         }
         Ok(blocks.len() + surplus.count())
     }
-}
-
-/// Returns all key-value pairs on the servers' disks in `world`.
-fn disk_cells(world: &World) -> FoundCells {
-    let cells = world.servers().flat_map(|server| {
-        let cells = server.disk().cells().iter();
-        cells.map(|(key, value)| ((server.id(), key.to_owned()), value.to_string()))
-    });
-    cells.collect()
 }

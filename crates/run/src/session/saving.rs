@@ -46,6 +46,7 @@ impl<S: Storage> Session<S> {
     /// Has no effect while the session shows the past.
     pub fn resume_saving(&mut self) {
         if !self.past && std::mem::take(&mut self.out_of_space) {
+            self.record_edits_of_stopped_servers();
             self.world.watch_disks(true);
             self.rewrite(None);
         }

@@ -18,7 +18,7 @@ enum Relation {
 
 impl Travel {
     /// Applies an action, and returns its outcome and any resulting branch switch. In the past, this starts a
-    /// new branch, and the old one keeps what followed.
+    /// new branch, and the old one keeps what followed. See also [`Session::act_on_stored_disks`].
     ///
     /// # Errors
     /// Returns [`Refused`] if the action is rejected. The cluster is unchanged.
@@ -31,7 +31,7 @@ impl Travel {
         if session.past {
             session.text.replace(session.world.record());
         }
-        let outcome = session.act(action);
+        let outcome = session.act_on_stored_disks(action);
         if let (Err(_), true, Some(active)) =
             (&outcome, session.past, self.history.branch(self.history.active()))
         {

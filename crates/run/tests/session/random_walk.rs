@@ -4,7 +4,7 @@
 use super::support::{TestStorage, assert_mirrored, assert_replays, id, leader, open, play, try_open};
 use super::travel::rebuild_history;
 use raftglass_run::travel::Stride;
-use raftglass_run::{OpenResult, Session, Travel};
+use raftglass_run::{OpenResult, Persistence, Session, Travel};
 use raftglass_sim::{Action, BranchId, Digest, Generator, Micros, Place, Record, ReplayEnd};
 
 /// A session driven by random seeks, actions, undos and branch switches.
@@ -155,4 +155,43 @@ fn random_walk_loses_no_state_and_mirrors_active_branch() {
         max_branches = max_branches.max(walk.travel.history().branches().len());
     }
     assert!(max_branches > 5, "{max_branches} branches are too few for this test");
+}
+
+#[test]
+fn ordinary_use_never_records_a_disk_edit() {
+    let (mut saved_restarts, mut unsaved_restarts) = (0, 0);
+    for seed in 0..24 {
+        let mut walk = RandomWalk::new(seed);
+        walk.session.set_headroom(500);
+        for _ in 0..100 {
+            walk.step();
+            let RandomWalk { storage, session, travel, random, .. } = &mut walk;
+            // Without a flush, writes are pending at the restart.
+            match random.below(12) {
+                0 => storage.set_capacity(Some(storage.characters() + random.below(300) as usize)),
+                1 | 2 => {
+                    storage.set_capacity(None);
+                    session.resume_saving();
+                }
+                3..=5 => session.flush(),
+                6..=8 => {
+                    let server = id(1 + random.below(3) as u8);
+                    let restart = travel.act(session, Action::Restart { server });
+                    restart.or_else(|_| travel.act(session, Action::Reload { server })).expect("it starts");
+                    let is_saved = session.persistence() == Persistence::Saved;
+                    *if is_saved { &mut saved_restarts } else { &mut unsaved_restarts } += 1;
+                }
+                _ => {}
+            }
+            let records =
+                travel.history().branches().map(|branch| branch.record()).chain([session.world().record()]);
+            let mut actions = records.flat_map(|record| record.actions().iter());
+            assert_eq!(
+                actions.find(|placed| matches!(placed.action, Action::SetCell { .. })),
+                None,
+                "seed {seed}"
+            );
+        }
+    }
+    assert!(saved_restarts > 200 && unsaved_restarts > 50, "{saved_restarts} and {unsaved_restarts}");
 }

@@ -1,4 +1,4 @@
-//! The introduction shown on a first visit: one text for each step from the first election to the read after the second.
+//! The introduction shown on a first visit: one text for each step from the first election to the reload.
 
 use crate::Label;
 use raftglass_raft::{ServerId, Term};
@@ -20,12 +20,18 @@ pub enum Moment {
     Crashed(ServerId),
     /// This server is the new leader, and the reader sends it a read.
     Kept(ServerId),
-    /// The read has returned the value.
+    /// The read has returned the value. This is the last step in a run that is not saved.
     Read,
+    /// The crashed server runs again, and the reader reloads the page.
+    PowerCut,
+    /// All servers have restarted. The beats of the restart take the place of the text.
+    Restarted,
+    /// All servers have the value again.
+    Rebuilt,
 }
 
 impl Moment {
-    pub const STEPS: usize = 8;
+    pub const STEPS: usize = 11;
 
     /// Returns the number of this step of the first-visit introduction, from 1 to [`Moment::STEPS`].
     pub fn step(self) -> usize {
@@ -37,7 +43,10 @@ impl Moment {
             Moment::Committed(_) => 5,
             Moment::Crashed(_) => 6,
             Moment::Kept(_) => 7,
-            Moment::Read => Moment::STEPS,
+            Moment::Read => 8,
+            Moment::PowerCut => 9,
+            Moment::Restarted => 10,
+            Moment::Rebuilt => Moment::STEPS,
         }
     }
 
@@ -70,6 +79,9 @@ impl Moment {
                 "The client still reads 5. A majority had x=5 in their logs, and they vote only for a server whose log has it, too."
             )
             .to_string(),
+            Moment::PowerCut => t!("All five run again. Now cut their power: reload this page. Their disks are real, in this browser's localStorage.").to_string(),
+            Moment::Restarted => t!("The servers have restarted from their disks.").to_string(),
+            Moment::Rebuilt => t!("x is 5 again. It survived as an entry in the logs on disk, and returned once a new leader knew that it is committed.").to_string(),
         }
     }
 
@@ -78,7 +90,7 @@ impl Moment {
         match self {
             Moment::Ready(_) => crate::stage::SEND_A_COMMAND,
             Moment::Kept(_) => label!("Read x"),
-            Moment::Read => label!("Try it yourself"),
+            Moment::Rebuilt => label!("Try it yourself"),
             _ => NEXT,
         }
     }
@@ -102,6 +114,7 @@ pub const PITCH: Label =
     label!("How do servers agree, even when some crash? Watch a real Raft cluster, live in this page.");
 pub const INTRODUCTION: Label = label!("Introduction");
 pub const NEXT: Label = label!("Next");
+pub const RELOAD: Label = label!("Reload this page");
 pub const BACK: Label = label!("Back");
 /// The answer “Yes” to the introduction's question whether a committed command is lost in a crash.
 pub const LOST: Label = label!("Yes");

@@ -454,6 +454,15 @@ pub const QUESTIONS: &[Question] = &[
         ),
     ),
     question(
+        "page-reload",
+        "forgotten-vote",
+        "Figure 2",
+        label!("What does a reload of this page do, and what is in localStorage?"),
+        label!(
+            "In a saved run, the disks are keys in this browser's localStorage, so a reload is a power cut: all servers restart from them. Click a row's name to see its keys. Lessons resume at their step instead."
+        ),
+    ),
+    question(
         "when-to-save",
         "saved-too-late",
         "Figure 2",

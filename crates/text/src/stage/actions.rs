@@ -54,6 +54,7 @@ pub const STILL_RUNNING: Label = label!("This server is running. Crash it first.
 pub const SUSPENDED: Label = label!("This server is suspended. Resume it first.");
 pub const NOT_LEADING: Label = label!("Only a leader can do this.");
 pub const DISK_IS_FAILING: Label = label!("This disk is already failing.");
+pub const NO_INTACT_ENTRY: Label = label!("This disk is damaged, or has no entry.");
 pub const NOT_IN_FLIGHT: Label = label!("This message is no longer in flight.");
 pub const LINK_UNCHANGED: Label = label!("This would not change the link.");
 pub const FORBIDDEN: Label = label!("This challenge does not allow that action.");
@@ -95,6 +96,12 @@ pub const REPAIR: ActionText = ActionText::new(
     label!("Keep its term and vote, and its log up to the first damaged entry"),
 )
 .with_name(label!("Repair disk of {server}"));
+pub const DAMAGE: ActionText = ActionText::new(label!("Damage"), label!("Change one character of this line"));
+pub const LOSE_ENTRY: ActionText = ActionText::new(
+    label!("Lose last entry"),
+    label!("Remove the last entry without a trace, as an old backup would"),
+)
+.with_name(label!("Lose last entry of {server}"));
 pub const DROP: ActionText = ActionText::new(label!("Drop"), label!("Discard this message"));
 pub const HOLD: ActionText =
     ActionText::new(label!("Hold"), label!("Hold this message back until you release it"));

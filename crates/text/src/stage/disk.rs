@@ -1,7 +1,8 @@
-//! The headings that say what is in memory and what is on disk, and the states that they show.
+//! The headings that say what is in memory and what is on disk, and the texts about a disk's contents.
 
 use crate::Label;
 use crate::common::servers::LIST_SEPARATOR;
+use raftglass_raft::ServerId;
 
 pub const IN_MEMORY: Label = label!("In memory");
 /// Followed by a filled cell.
@@ -23,4 +24,46 @@ pub const SLOW: Label = label!("slow disk");
 
 pub fn list(states: &[&str]) -> String {
     states.join(LIST_SEPARATOR.as_str())
+}
+
+// The captions of a restart's beats.
+pub const POWER_CUT: Label = label!("Slow motion: the memory is lost");
+pub const BOOT: Label = label!("Slow motion: the disk is read");
+pub const INSTANT: Label = label!("The restart took only an instant.");
+
+pub fn replays(server: ServerId) -> String {
+    t!("Slow motion: {server} replays its log", server)
+}
+
+/// Invites a reload. `storage` is localStorage or sessionStorage.
+pub fn reload_hint(storage: &str) -> String {
+    t!("Try reloading this page: the disks are in your {storage}.", storage)
+}
+
+pub const EDIT_FOUND: Label =
+    label!("The disk was edited in this browser’s storage. The edit is now part of the run.");
+pub const LESSON_RESUMED: Label = label!("Lesson resumed. No server was restarted.");
+
+pub const SHOW: Label = label!("Show its disk");
+pub const NO_KEYS: Label = label!("The disk is empty.");
+pub const CRASH_FIRST: Label = label!("Crash the server to damage its disk.");
+
+pub fn title(server: ServerId) -> String {
+    t!("Disk of {server}", server)
+}
+
+/// Says where a disk's keys are: in this `storage` of the browser, or in none.
+pub fn location(storage: Option<&str>) -> String {
+    match storage {
+        Some(storage) => t!("in {storage}", storage),
+        None => t!("simulated").to_owned(),
+    }
+}
+
+pub fn other_keys(count: usize) -> String {
+    t!("Keys not shown: {count}", count)
+}
+
+pub fn damage_line(number: usize, key: &str) -> String {
+    t!("Damage line {number} of {key}", number, key)
 }

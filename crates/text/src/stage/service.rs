@@ -3,7 +3,7 @@
 use super::command_status::reply;
 use crate::common::servers::server_list;
 use crate::{Label, Sentence};
-use raftglass_node::kv::{Answer, Command};
+use raftglass_node::kv::{Answer, ClientId, Command};
 use raftglass_raft::{Index, ServerId, ServerSet};
 use raftglass_sim::{Exchange, HistoryVerdict, WhyUnchecked, WrongAnswer};
 
@@ -132,6 +132,25 @@ pub fn wrong_answer(WrongAnswer { request, before, .. }: &WrongAnswer) -> Senten
         ),
     };
     Sentence::new("§8", sentence)
+}
+
+/// Tells that a confirmed write is in no log any more. Its `value` is `None` if it deleted the key.
+pub fn lost_write(client: Option<ClientId>, key: &str, value: Option<&str>) -> Sentence {
+    let client = client.map_or_else(|| t!("A client").to_owned(), |client| client.to_string());
+    Sentence::new(
+        "",
+        match value {
+            Some(value) => {
+                t!("{client} was told that {key} is {value}, and that write is gone.", client, key, value)
+            }
+            None => t!("{client} was told that {key} is deleted, and that write is gone.", client, key),
+        },
+    )
+}
+
+/// Returns the title and the detail that explain the outline of a lost write.
+pub fn lost_entry(command: &str, server: ServerId, index: Index) -> [String; 2] {
+    [t!("{command} is lost", command), t!("{server} had confirmed it as entry {index}", server, index)]
 }
 
 /// Formats the answer to a request, which is `None` if there was none.

@@ -41,6 +41,13 @@ impl EventFollower {
         EventFollower { start: Position::end_of(world), ..EventFollower::from_the_beginning() }
     }
 
+    /// Also reports the last `count` violations before the start.
+    #[must_use]
+    pub fn with_latest_violations(mut self, count: usize) -> EventFollower {
+        self.start.violations = self.start.violations.saturating_sub(count);
+        self
+    }
+
     #[must_use]
     pub fn from_the_beginning() -> EventFollower {
         EventFollower {

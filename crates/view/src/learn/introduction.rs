@@ -6,8 +6,9 @@ mod single_candidate;
 pub use single_candidate::with_single_candidate;
 
 use crate::common::views;
+use crate::stage::quick_actions::stopped_servers;
 use raftglass_raft::{AppendReply, Body, Decision, ServerId};
-use raftglass_sim::{Action, InFlight, Micros, NotificationKind, ReadResult, Server, World};
+use raftglass_sim::{Action, InFlight, Micros, NotificationKind, ReadResult, World};
 use raftglass_text::COMMAND_HINT;
 use raftglass_text::learn::introduction::Moment;
 
@@ -81,10 +82,18 @@ impl FirstMinute {
         self.shown_for < REACTION_MS && (self.automatic || matches!(self.moment, Moment::Committed(..)))
     }
 
-    /// Returns whether the step stays until the reader makes a choice: the write, the question, the read and the last step.
+    /// Returns whether the step stays until the reader makes a choice: the write, the question, the read, the reload and the results.
     #[must_use]
     pub fn awaits_choice(&self) -> bool {
-        matches!(self.moment, Moment::Ready(_) | Moment::Committed(_) | Moment::Kept(_) | Moment::Read)
+        matches!(
+            self.moment,
+            Moment::Ready(_)
+                | Moment::Committed(_)
+                | Moment::Kept(_)
+                | Moment::Read
+                | Moment::PowerCut
+                | Moment::Rebuilt
+        )
     }
 
     /// Records a press of *Next* or an answer, which marks the sentence as read. Returns `false` if it was already marked.
@@ -129,7 +138,7 @@ impl FirstMinute {
         world.in_flight().filter(counts).map(|flight| flight.arrives.since(world.now())).min()
     }
 
-    /// Returns the action (a command, a crash or a read) that leads to the introduction's next step, or `None` if
+    /// Returns the action (a command, a crash, a read or a restart) that leads to the introduction's next step, or `None` if
     /// none is needed or it has been applied. The crash waits for a moment at which it leads to an election
     /// with a single candidate.
     #[must_use]
@@ -147,6 +156,8 @@ impl FirstMinute {
             Moment::Kept(server) if world.reads().is_empty() => {
                 Some(Action::Read { server, key: "x".into() })
             }
+            Moment::Read => stopped_servers(world).next().map(|server| Action::Restart { server }),
+            Moment::PowerCut if !has_reloaded(world) => Some(Action::ReloadAll),
             _ => None,
         }
     }
@@ -179,12 +190,7 @@ impl FirstMinute {
                 };
                 message_past_halfway(world, carries).map(|message| Moment::Copies(message.message.from))
             }
-            Moment::Copies(leader) => {
-                let entry = world.requests().last()?.entry;
-                let has_applied =
-                    |server: &Server| server.kv().is_some_and(|kv| kv.last_applied() >= entry.index);
-                world.servers().all(has_applied).then_some(Moment::Committed(leader))
-            }
+            Moment::Copies(leader) => has_applied_command(world).then_some(Moment::Committed(leader)),
             Moment::Committed(leader) => {
                 world.server(leader)?.running().is_none().then_some(Moment::Crashed(leader))
             }
@@ -192,7 +198,10 @@ impl FirstMinute {
             Moment::Kept(_) => {
                 matches!(world.reads().back()?.result, ReadResult::Answered { .. }).then_some(Moment::Read)
             }
-            Moment::Read => None,
+            Moment::Read => stopped_servers(world).next().is_none().then_some(Moment::PowerCut),
+            Moment::PowerCut => has_reloaded(world).then_some(Moment::Restarted),
+            Moment::Restarted => has_applied_command(world).then_some(Moment::Rebuilt),
+            Moment::Rebuilt => None,
         }
     }
 }
@@ -205,9 +214,19 @@ pub fn page_classes(moment: Moment) -> &'static str {
         Moment::NoLeader => "introducing before-terms before-entries",
         Moment::Election(..) => "introducing before-entries",
         Moment::Ready(_) => "introducing before-entries awaits-choice",
-        Moment::Copies(_) | Moment::Crashed(_) => "introducing",
-        Moment::Committed(_) | Moment::Kept(_) | Moment::Read => "introducing awaits-choice",
+        Moment::Copies(_) | Moment::Crashed(_) | Moment::Restarted => "introducing",
+        Moment::Committed(_) | Moment::Kept(_) | Moment::Read | Moment::PowerCut | Moment::Rebuilt => {
+            "introducing awaits-choice"
+        }
     }
+}
+
+fn has_applied_command(world: &World) -> bool {
+    world.servers().all(|server| server.kv().is_some_and(|kv| kv.get("x").is_some()))
+}
+
+fn has_reloaded(world: &World) -> bool {
+    world.record().actions().last().is_some_and(|last| last.action == Action::ReloadAll)
 }
 
 /// Returns the current leader, once its election is visible.

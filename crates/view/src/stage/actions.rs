@@ -13,9 +13,10 @@ use crate::common::keys::Command;
 use crate::common::views::{LinkState, LinkView};
 use crate::panels::details::MessageDetail;
 use raftglass_node::kv;
-use raftglass_raft::{Index, Payload, Role, ServerId};
+use raftglass_node::store::{self, Change, STATE};
+use raftglass_raft::{Index, Payload, Role, ServerId, Write};
 use raftglass_script::script::print_action;
-use raftglass_sim::{Action, MessageId, Micros, Server, Span, State, StopReason, World};
+use raftglass_sim::{Action, MessageId, Micros, Server, Span, World};
 use raftglass_text::search::palette::page_commands::HEAL;
 use raftglass_text::stage::actions::{self as text, ActionText};
 use raftglass_text::stage::menu::PROPOSE_AGAIN;
@@ -175,7 +176,7 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
     let connected = !world.disconnected().contains(server);
     let (is_broken, is_slow) = (disk.full() || disk.failing(), disk.extra_latency() != Span::NONE);
     let lies = disk.cells_after_crash().is_some();
-    let is_corrupt = matches!(state.state(), State::Stopped(StopReason::Corrupt(_)));
+    let is_corrupt = !runs && disk.is_corrupt();
     let running = |offer: Offer| offer.needs(runs, text::NOT_RUNNING);
     let active = |offer: Offer| running(offer).needs(!paused, text::SUSPENDED);
     let leading = |offer: Offer| active(offer).needs(leads, text::NOT_LEADING);
@@ -205,10 +206,39 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
         (is_slow,     DiskRepair.row(text::QUICK_DISK, [Action::SlowDisk { server, extra: Span::NONE }])),
         (!lies,       DiskFault.row(text::LIE, [Action::Lie { server }])),
         (lies,        DiskRepair.row(text::SYNC, [Action::Sync { server }])),
+        (!runs,       lose_last_entry(state)),
         (true,        DiskFault.row(text::WIPE, [Action::Wipe { server }]).needs(!runs, text::STILL_RUNNING)),
         (is_corrupt,  DiskRepair.row(text::REPAIR, [Action::Repair { server }])),
     ];
     rows.into_iter().filter(|(exists, _)| *exists).map(|(_, offer)| offer.of(server)).collect()
+}
+
+/// Returns the row that replaces the value of a key on a disk with a damaged one.
+pub(super) fn damage(server: ServerId, key: &str, value: String) -> Offer {
+    Group::DiskFault.row(text::DAMAGE, [Action::SetCell { server, key: key.to_owned(), value: Some(value) }])
+}
+
+/// Returns the row that makes a disk what it was without its last entry. Setting `state` is enough for that.
+fn lose_last_entry(server: &Server) -> Offer {
+    let (disk, durable) = (server.disk(), server.disk().durable());
+    let (mut log, last) = (durable.log().clone(), durable.log().last_index());
+    let is_possible = server.running().is_none() && !disk.is_corrupt() && last > Index::ZERO;
+    let changes = is_possible.then(|| {
+        log.truncate_from(last);
+        store::changes(
+            disk.cells(),
+            &Write { term: durable.term(), vote: durable.vote(), log, changed_from: last },
+        )
+    });
+    let edit = changes.into_iter().flatten().rev().find_map(|change| match change {
+        Change::Set { key, value } if &*key == STATE => Some(Action::SetCell {
+            server: server.id(),
+            key: STATE.to_owned(),
+            value: Some(value.to_string()),
+        }),
+        _ => None,
+    });
+    Group::DiskFault.row(text::LOSE_ENTRY, edit).needs(is_possible, text::NO_INTACT_ENTRY)
 }
 
 fn message_rows(message: MessageId, held: bool) -> Vec<Offer> {

@@ -93,8 +93,10 @@ impl Ring {
     /// Places the servers on the largest ellipse that fits, and whose aspect ratio is at most `stretch`.
     fn place(&mut self, count: usize, stretch: f64) {
         let height = self.height - self.heading - self.client_row;
-        // The value reaches beyond a very small disc.
-        let margin = self.radius.max(20.0) + TIMER_GAP + ((height - 200.0) * 0.07).clamp(3.0, 32.0);
+        // The value reaches beyond a very small disc, and must stay clear of the clients' row.
+        let margin = self.radius.max(self.client_row.min(20.0))
+            + TIMER_GAP
+            + ((height - 200.0) * 0.07).clamp(3.0, 32.0);
         let max_half_width = (self.width / 2.0 - self.radius - HALO.max(self.width * 0.05)).max(0.0);
         let mut units = circle(count);
         // Equal angles crowd the ends of an ellipse, so each round moves the servers towards equal distances.

@@ -1,12 +1,15 @@
 //! Chooses the notification that the narration shows: the most important recent one, for long enough to be
 //! read.
 
+mod beat;
+mod restart;
 pub(super) mod retained;
 mod story;
 #[cfg(test)]
 mod tests;
 mod topic;
 
+pub use beat::{Beat, BeatView};
 pub use story::Story;
 pub(super) use topic::Topic;
 pub use topic::is_stop;
@@ -15,8 +18,11 @@ use super::reason::Reason;
 use raftglass_raft::{Decision, Gated, Kind};
 use raftglass_sim::{Micros, Notification, NotificationKind, Server, World};
 pub use raftglass_sim::{Weight, weight};
+use raftglass_text::Sentence;
+use raftglass_text::stage::statement::Statement;
+use restart::Restart;
 use retained::newest_first;
-use story::commits_noop;
+use story::{commits_noop, reading_ms};
 
 /// Returns whether a notification is worth a sentence whatever has happened before it: an election, a vote, a
 /// crash, a commit, or an action from outside. See also [`is_stop`].
@@ -59,6 +65,10 @@ const REPETITION: Micros = Micros::from_millis(300);
 pub struct Narrator {
     last_number: u64,
     current: Option<Story>,
+    /// The beats of the last action, if that was a restart. Their sentence takes the place of `current`.
+    pub(super) restart: Option<Restart>,
+    /// The number of times that the sentence has changed.
+    revision: u64,
     /// The story that is told next.
     next: Option<Story>,
     /// Whether `next` is a refusal that waits for the result of its election. It is told only if nobody wins.
@@ -92,9 +102,31 @@ enum Urgency {
 }
 
 impl Narrator {
+    /// Returns the story that the sentence tells, or `None` if there is none or it tells a beat.
     #[must_use]
     pub fn story(&self) -> Option<&Story> {
-        self.current.as_ref()
+        self.current.as_ref().filter(|_| self.beat_statement().is_none())
+    }
+
+    #[must_use]
+    pub fn sentence(&self) -> Option<Sentence> {
+        self.beat_statement().map(Statement::sentence).or_else(|| self.story().map(Story::sentence))
+    }
+
+    /// Returns a number that changes whenever the sentence does.
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Returns the beat of a restart that the sentence tells, if any.
+    #[must_use]
+    pub fn beat(&self) -> Option<BeatView> {
+        self.restart.as_ref()?.view(self.shown_ms / self.reading_ms)
+    }
+
+    fn beat_statement(&self) -> Option<&Statement> {
+        self.restart.as_ref()?.statement.as_ref()
     }
 
     #[must_use]
@@ -104,7 +136,7 @@ impl Narrator {
 
     /// Returns the number of the notification that is told last of those that have been heard.
     pub(super) fn latest_number(&self) -> Option<u64> {
-        self.next.as_ref().or(self.story()).map(|latest| latest.notification.number)
+        self.next.as_ref().or(self.current.as_ref()).map(|latest| latest.notification.number)
     }
 
     /// Returns the operands to draw with the sentence: while it is being read, and while it is about the present.
@@ -130,6 +162,9 @@ impl Narrator {
     /// Classifies a notification at the automatic pace, and notes its topic. Returns `None` if it is not told.
     fn urgency(&mut self, notification: &Notification, world: &World) -> Option<Urgency> {
         let topic = Topic::of(notification, world)?;
+        if self.restart.as_ref().is_some_and(|restart| restart.omits(topic, world)) {
+            return None;
+        }
         let last_seen =
             topic.repetition_slot().and_then(|slot| self.last_seen[slot].replace(notification.at));
         let latest = self.next.as_ref().or(self.current.as_ref());
@@ -169,7 +204,13 @@ impl Narrator {
 
     /// Clears the narration.
     pub fn forget(&mut self) {
-        (self.current, self.next) = (None, None);
+        (self.current, self.next, self.restart) = (None, None, None);
+        self.revision += 1;
+    }
+
+    /// Counts the sentence as read.
+    pub fn hurry(&mut self) {
+        self.shown_ms = self.shown_ms.max(self.reading_ms);
     }
 
     /// Discards the queued sentence, so that the current one stays until a new event occurs.
@@ -183,6 +224,8 @@ impl Narrator {
     }
 
     fn tell(&mut self, story: Story) {
+        self.restart.take_if(|restart| restart.statement.is_some());
+        self.revision += 1;
         self.reading_ms = story.reading_ms();
         (self.current, self.shown_ms) = (Some(story), 0.0);
     }
@@ -201,9 +244,50 @@ impl Narrator {
     ) {
         self.shown_ms += elapsed_ms;
         let start = std::mem::replace(&mut self.last_number, world.notification_count());
-        if std::mem::replace(&mut self.actions, world.record().actions().len()) != self.actions {
+        let has_acted = std::mem::replace(&mut self.actions, world.record().actions().len()) != self.actions;
+        if has_acted {
             self.last_seen = Default::default();
         }
+        // An action or a step ends the beats.
+        if (has_acted || !running && start != self.last_number)
+            && self.restart.take().is_some_and(|restart| restart.statement.is_some())
+        {
+            self.revision += 1;
+            self.hurry();
+        }
+        self.hear_events(start, running, world, omits);
+        if has_acted {
+            let is_new = world.record().actions().last().is_some_and(|last| last.after == world.events());
+            self.restart = Restart::begin(world, if running { Beat::PowerCut } else { Beat::Boot })
+                .filter(|_| running || is_new);
+        }
+        self.follow_restart(running && !has_acted && self.is_read(), world);
+    }
+
+    fn is_read(&self) -> bool {
+        self.shown_ms >= if self.paced { self.reading_ms } else { MIN_DISPLAY_MS }
+    }
+
+    fn follow_restart(&mut self, is_read: bool, world: &World) {
+        let Some(restart) = &mut self.restart else { return };
+        let (beat, before) = (restart.beat(), restart.statement.clone());
+        restart.update(world, is_read, self.paced);
+        self.revision += u64::from(restart.statement != before);
+        if let Some(statement) =
+            restart.statement.as_ref().filter(|_| before.is_none() || restart.beat() != beat)
+        {
+            (self.next, self.shown_ms, self.reading_ms) = (None, 0.0, reading_ms(&statement.sentence()));
+        }
+    }
+
+    /// Chooses among the notifications after the number `start`.
+    fn hear_events(
+        &mut self,
+        start: u64,
+        running: bool,
+        world: &World,
+        omits: &dyn Fn(&Notification) -> bool,
+    ) {
         let before = self.current().map(|current| current.number);
         if !running || start == 0 {
             let mut stories = Story::latest(world, start, omits).into_iter();
@@ -228,10 +312,10 @@ impl Narrator {
         }
         let has_rival = |next: &Story| next.topic == Some(Topic::Refusal { has_rival: true });
         self.is_next_held = self.paced && self.next.as_ref().is_some_and(has_rival) && is_voting(world);
-        let is_read = self.shown_ms >= if self.paced { self.reading_ms } else { MIN_DISPLAY_MS };
-        let is_outweighed =
-            |next: &Story| self.story().is_none_or(|current| !self.paced && next.weight() > current.weight());
-        if is_read && !self.is_next_held || self.next.as_ref().is_some_and(is_outweighed) {
+        let is_outweighed = |next: &Story| {
+            self.current.as_ref().is_none_or(|current| !self.paced && next.weight() > current.weight())
+        };
+        if self.is_read() && !self.is_next_held || self.next.as_ref().is_some_and(is_outweighed) {
             self.tell_next();
         }
         self.has_played |= self.current().map(|current| current.number) != before;

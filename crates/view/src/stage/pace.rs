@@ -39,7 +39,8 @@ pub struct AutomaticPace {
 }
 
 impl AutomaticPace {
-    /// Returns the speed for a frame of `frame_ms` real time. With `reduced_motion`, messages never rush.
+    /// Returns the speed for a frame of `frame_ms` real time, in millionths of real time. It is 0 while a beat
+    /// holds the cluster still. With `reduced_motion`, messages never rush.
     pub fn speed(
         &mut self,
         world: &World,
@@ -47,7 +48,7 @@ impl AutomaticPace {
         narrator: &Narrator,
         frame_ms: f64,
         reduced_motion: bool,
-    ) -> Speed {
+    ) -> u32 {
         let dials = world.dials();
         // Speeds are in microseconds of virtual time per millisecond of real time.
         let over = |virtual_time: Micros, real_ms: f64| virtual_time.0 as f64 / real_ms;
@@ -77,13 +78,19 @@ impl AutomaticPace {
             speed = speed.max(over(end.since(world.now().plus(latency).plus(latency)), BACK_OFF_MS));
         }
         let unread_ms = narrator.unread_ms();
-        if unread_ms > 0.0
+        if let Some(end) = narrator.restart.as_ref().and_then(|restart| restart.end_of_beat(world)) {
+            let even = over(end.since(world.now()), unread_ms.max(frame_ms).max(1.0));
+            let awaits_timeout =
+                is_quiet && !is_saving && world.now().plus(until_next_event).plus(latency) < end;
+            speed = if awaits_timeout && !has_working_leader(servers) { speed.max(even) } else { even };
+        } else if unread_ms > 0.0
             && let Some(at) = self.next_sentence(world, narrator).filter(|at| *at > world.now())
         {
             speed = speed.min(over(at.since(world.now()), unread_ms));
         }
-        let millionths = ((speed * 1_000.0) as u32).clamp(Speed::MIN.millionths(), Speed::MAX.millionths());
-        Speed::from_millionths(millionths).unwrap_or(Speed::START)
+        // Once the sentence has been read, the run goes on even if its latencies are zero.
+        let slowest = if unread_ms > 0.0 { 0 } else { Speed::MIN.millionths() };
+        ((speed * 1_000.0).ceil() as u32).clamp(slowest, Speed::MAX.millionths())
     }
 
     /// Returns the virtual time at which the next sentence is due, by running a copy of the cluster.
@@ -140,5 +147,9 @@ fn is_decisive(world: &World, flight: &InFlight) -> bool {
     }
 }
 
+#[cfg(test)]
+mod playing;
+#[cfg(test)]
+mod restart_tests;
 #[cfg(test)]
 mod tests;

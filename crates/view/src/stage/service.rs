@@ -3,6 +3,7 @@
 mod client_row;
 mod clients;
 mod drawing;
+mod lost_write;
 mod sides;
 #[cfg(test)]
 mod tests;
@@ -11,8 +12,10 @@ mod wrong_answer;
 
 pub use clients::{ClientView, Clients};
 pub use drawing::Drawing;
+pub use lost_write::{LostWrite, is_violation_news};
 pub use sides::Side;
 pub use values::{DEFAULT_KEY, ValueState, ValueView, earlier_values};
+pub(super) use values::{latest_values, shown_key, shown_value};
 pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
 
 use crate::common::views::{self, ServerView};

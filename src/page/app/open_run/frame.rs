@@ -105,7 +105,7 @@ impl OpenRun {
             scene: self.tools.as_ref().and_then(|tools| tools.scene()).filter(|_| !self.panels_open),
             is_explained: self.reason().is_some(),
             is_replaced: self.wrong_answer().is_some(),
-            is_introducing: self.is_introducing(),
+            introduction: self.introduction_moment(),
             is_due,
         };
         self.narration.as_mut().is_some_and(|narration| narration.refresh(&input))

@@ -4,14 +4,17 @@ use super::OpenRun;
 use crate::page::app::lazy;
 use crate::page::app::tools::RunEvent;
 use crate::page::common::message::{Msg, Selection};
-use crate::page::common::opening;
 use crate::page::common::widgets::buttons::Button;
+use crate::page::common::{browser, opening};
 use crate::page::learn::introduction::IntroductionCard;
 use crate::page::learn::next_task::{FinishedTask, next_button};
+use crate::page::stage::narration::Request;
+use raftglass_run::Persistence;
 use raftglass_sim::Micros;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::keys::Command;
 use raftglass_view::learn::introduction::{FOLLOWED_BY_EYE, FirstMinute, LEAD, Pace, page_classes};
+use raftglass_view::stage::narration::Beat;
 
 /// The state of the introduction that a first visit shows.
 pub struct Introduction {
@@ -29,6 +32,9 @@ pub struct Introduction {
 /// Maximum virtual time to fast-forward in search of the next step, in milliseconds.
 const MAX_FAST_FORWARD_MS: u32 = 3_000;
 
+/// The note of a run whose introduction waits for a reload. It holds the number of actions after that reload.
+const RELOAD_NOTE: &str = "introduction";
+
 /// Returns the button that opens the first lesson, or `None` while no tools can be loaded.
 fn lesson_button() -> Option<Button> {
     lazy::loaded().stage.and(next_button(FinishedTask::Introduction))
@@ -44,11 +50,23 @@ impl Introduction {
 impl OpenRun {
     pub fn start_introduction(&mut self) {
         opening::skip_idle_time(&mut self.session, LEAD);
+        self.open_introduction(FirstMinute::default());
+    }
+
+    /// Continues the introduction if the run was opened by the reload that it had asked for.
+    pub fn resume_introduction(&mut self) {
+        let note = self.session.run().and_then(|run| browser::run_note(run, RELOAD_NOTE));
+        if note == Some(self.world().record().actions().len().to_string()) {
+            self.open_introduction(FirstMinute::at(Moment::Restarted, true));
+        }
+    }
+
+    fn open_introduction(&mut self, progress: FirstMinute) {
         self.playback.playing = true;
         let reduced_motion = web_sys::window()
             .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
         self.introduction = Some(Introduction {
-            progress: FirstMinute::default(),
+            progress,
             history: Vec::new(),
             step_start: self.session.now(),
             guess: None,
@@ -62,6 +80,22 @@ impl OpenRun {
 
     pub(super) fn introduction_moment(&self) -> Option<Moment> {
         self.introduction.as_ref().map(|introduction| introduction.progress.moment())
+    }
+
+    /// Returns the last step. Only a saved run survives a reload.
+    fn last_moment(&self) -> Moment {
+        let has_invited = matches!(
+            self.introduction_moment(),
+            Some(Moment::PowerCut | Moment::Restarted | Moment::Rebuilt)
+        );
+        if has_invited || self.save_status == Persistence::Saved { Moment::Rebuilt } else { Moment::Read }
+    }
+
+    /// Returns the sentence of the reload's current beat, unless that is the result.
+    fn beat_sentence(&self) -> Option<String> {
+        let narration = self.narration.as_ref()?;
+        narration.marks().subjects.beat.as_ref().filter(|view| view.beat != Beat::Result)?;
+        narration.sentence()
     }
 
     fn is_asking(&self) -> bool {
@@ -103,6 +137,10 @@ impl OpenRun {
             if self.session.is_past() {
                 self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
+            if let Some(run) = self.session.run().filter(|run| browser::run_note(run, RELOAD_NOTE).is_some())
+            {
+                browser::set_run_note(run, RELOAD_NOTE, "");
+            }
             self.notify(RunEvent::IntroductionEnded);
             self.playback.playing = true;
         }
@@ -115,7 +153,10 @@ impl OpenRun {
         match progress.moment() {
             _ if progress.is_unseen() => {}
             Moment::Committed(..) => {}
-            Moment::Read => self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg)),
+            Moment::Restarted if self.beat_sentence().is_some() => drop(self.narrate(Request::Hurry)),
+            moment if moment == self.last_moment() => {
+                self.on.emit(lesson_button().map_or(Msg::EndIntroduction, |button| button.msg))
+            }
             _ => self.hurry_introduction(false),
         }
     }
@@ -151,12 +192,24 @@ impl OpenRun {
         if introduction.progress.advance(automatic) {
             introduction.history.push((from, introduction.step_start));
             introduction.step_start = world.now();
+            if let Some(run) = self.session.run().filter(|_| from == Moment::Read) {
+                browser::set_run_note(run, RELOAD_NOTE, &(world.record().actions().len() + 1).to_string());
+            }
+            if from == Moment::PowerCut {
+                // The beats begin with this step.
+                self.narrate(Request::Reset);
+            }
             return true;
         }
         // In the past, the recorded action is replayed instead.
         match introduction.progress.action(world).filter(|_| !past) {
             Some(action) => self.act(action),
             None => return false,
+        }
+        // A restart takes no time.
+        if matches!(from, Moment::Read | Moment::PowerCut) {
+            self.check_introduction();
+            self.next_introduction_step(automatic);
         }
         true
     }
@@ -191,10 +244,16 @@ impl OpenRun {
     /// Returns a frame's elapsed time scaled to the introduction's pace, and advances to the next step when
     /// that is due. Outside the introduction, returns `elapsed_ms` unchanged.
     pub(super) fn pace_introduction(&mut self, elapsed_ms: f64) -> f64 {
+        let has_beat = self.beat_sentence().is_some();
         let Some(Introduction { progress, reduced_motion, .. }) = &mut self.introduction else {
             return elapsed_ms;
         };
-        let speed = match progress.pass(elapsed_ms, self.session.world(), *reduced_motion) {
+        let pace = progress.pass(elapsed_ms, self.session.world(), *reduced_motion);
+        // The beats have their own pace.
+        if progress.moment() == Moment::Restarted {
+            return if !has_beat && self.next_introduction_step(true) { 0.0 } else { elapsed_ms };
+        }
+        let speed = match pace {
             Pace::GoOn if self.next_introduction_step(true) => 0,
             Pace::GoOn => FOLLOWED_BY_EYE,
             Pace::Pass(speed) => speed,
@@ -204,12 +263,14 @@ impl OpenRun {
 
     pub(super) fn introduction_card(&self) -> Option<IntroductionCard> {
         let Introduction { progress, history, guess, .. } = self.introduction.as_ref()?;
-        let is_last = progress.moment() == Moment::Read;
+        let is_last = progress.moment() == self.last_moment();
         let on = self.on.clone();
         Some(IntroductionCard {
             moment: progress.moment(),
             can_go_back: !history.is_empty(),
-            guess: guess.filter(|_| is_last),
+            guess: guess.filter(|_| progress.moment() == Moment::Read),
+            last: self.last_moment(),
+            beat: self.beat_sentence(),
             lesson: is_last.then(lesson_button).flatten().map(|button| button.label),
             on,
         })

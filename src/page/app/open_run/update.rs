@@ -127,8 +127,13 @@ impl OpenRun {
 
     /// Applies an action, or shows a notice with the reason why it was rejected.
     pub(super) fn act(&mut self, action: Action) {
-        if let Err(error) = self.try_act(action) {
-            self.on.emit(Msg::BriefNotice(refusal_message(&error).into()));
+        match (self.try_act(action.clone()), action) {
+            (Err(error), _) => self.on.emit(Msg::BriefNotice(refusal_message(&error).into())),
+            // The disk's card says why, and offers a repair.
+            (Ok(Outcome::RefusedToStart), Action::Restart { server } | Action::Reload { server }) => {
+                self.select(Selection::Disk(server))
+            }
+            _ => {}
         }
     }
 
@@ -208,6 +213,8 @@ impl OpenRun {
         if matches!(selection, Selection::Message(_)) {
             self.resumes_after_card |= std::mem::take(&mut self.playback.playing);
         }
+        // The lines of a disk get no event for the pointer when they disappear.
+        self.hovered.take_if(|_| matches!(self.selection, Selection::Disk(_)));
         self.selection = selection;
     }
 

@@ -42,6 +42,15 @@ pub(crate) fn storage_change(event: &Event) -> Option<&StorageEvent> {
 }
 
 impl WebStorage {
+    /// Returns the name under which the browser's developer tools list this storage.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        match self.area {
+            Area::Local => "localStorage",
+            Area::Session => "sessionStorage",
+        }
+    }
+
     /// Opens localStorage.
     ///
     /// # Errors

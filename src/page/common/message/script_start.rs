@@ -21,6 +21,8 @@ pub struct ScriptStart {
     pub at: Micros,
     /// The index of the line at which fast-forwarding stops, if that comes before `at`.
     pub until: Option<usize>,
+    /// Whether the script is a lesson that continues where it was before the page was loaded.
+    pub is_resumed: bool,
     /// Whether the run plays after fast-forwarding.
     pub autoplay: bool,
     pub shows_panel: bool,
@@ -47,6 +49,7 @@ impl ScriptStart {
             mode: PlayMode::Watch,
             at: Micros::ZERO,
             until: None,
+            is_resumed: false,
             autoplay: true,
             shows_panel: true,
             previous_run,

@@ -5,7 +5,7 @@ use super::{Learning, OpenTask};
 use crate::page::common::dom::url::options;
 use crate::page::common::message::Msg;
 use crate::page::common::message::panels::RulesMsg;
-use crate::page::common::message::script_start::{ScriptStart, Task};
+use crate::page::common::message::script_start::{ScriptStart, Task, resume_point};
 use crate::page::common::opening::{self, STORAGE_FULL};
 use crate::page::common::run_state::RunState;
 use crate::page::learn::challenge::ChallengeTask;
@@ -80,6 +80,9 @@ impl Learning {
                 run.on.emit(RulesMsg::Write.into());
             }
             _ => {
+                if start.is_resumed && resume_point(start).is_some_and(|(step, _)| step > 1) {
+                    run.brief_notice(raftglass_text::stage::disk::LESSON_RESUMED);
+                }
                 run.playback.playing = start.autoplay || start.at > Micros::ZERO;
                 self.start(Player::begin(run.session, start), run);
             }

@@ -7,7 +7,7 @@ use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::memoized_component::Part;
 use crate::page::common::widgets::table::{Row, table};
 use crate::page::stage::card::selected::{InspectorContent, Selected};
-use crate::page::stage::card::{link, message};
+use crate::page::stage::card::{disk, link, message};
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::panels::details::MessageDetail;
 use raftglass_view::stage::actions::Group;
@@ -25,6 +25,7 @@ impl Part for Inspector {
         let content = match content {
             InspectorContent::Nothing => html! { <p class="hint">{ text::NOTHING_CHOSEN }</p> },
             InspectorContent::Server(detail, changes) => server::view(detail, changes, actions, on),
+            InspectorContent::Disk(contents, storage) => disk::view(contents, *storage, actions, on),
             InspectorContent::Message(detail) => html! {
                 <>{ message::view(detail, action_row(actions, &[Group::Main], on), on) }{ delivery_preview(detail) }</>
             },

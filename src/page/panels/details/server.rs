@@ -8,7 +8,7 @@ use crate::page::stage::card::server::{header, state_table};
 use raftglass_raft::Replication;
 use raftglass_text::{self as text, Label};
 use raftglass_view::common::views::KvView;
-use raftglass_view::panels::details::{Cell, Changes, FollowerLine, ServerDetail};
+use raftglass_view::panels::details::{Changes, FollowerLine, ServerDetail};
 use raftglass_view::stage::actions::{Group, Offer};
 use yew::{AttrValue, Callback, Html, html};
 
@@ -37,23 +37,7 @@ pub fn view(detail: &ServerDetail, changes: &Changes, actions: &[Offer], on: &Ca
             { list(text::WAITING, &detail.waiting) }
             { followers(&detail.followers, changes) }
             { key_values(&detail.state) }
-            { disk_contents(detail) }
-            <details class="more">
-                <summary>{ text::DISK_FAULTS }</summary>
-                { action_row(actions, &[Group::DiskFault], on) }
-            </details>
         </>
-    }
-}
-
-/// Renders the contents of the server's disk: each storage key with its value, as stored in the browser.
-fn disk_contents(detail: &ServerDetail) -> Html {
-    let cell = |cell: &Cell| html! { <><h4>{ &cell.key }</h4><pre tabindex="0">{ &*cell.text }</pre></> };
-    html! {
-        <details class="cells">
-            <summary>{ text::cells(detail.cell_count) }</summary>
-            { for detail.cells.iter().map(cell) }
-        </details>
     }
 }
 

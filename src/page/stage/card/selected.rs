@@ -1,11 +1,13 @@
 //! The view model of the selected server, message, link or log entry.
 
+use crate::page::common::browser::{PageSession, WebStorage};
 use crate::page::common::message::Selection;
 use crate::page::common::run_state::RunState;
-use raftglass_sim::World;
+use raftglass_node::store::Storage;
 use raftglass_view::common::views::{self, KvView, LinkView, LogView};
 use raftglass_view::panels::details::{Changes, EntryDetail, MessageDetail, ServerDetail};
 use raftglass_view::stage::actions::{self, Offer};
+use raftglass_view::stage::disk_contents::DiskContents;
 use std::rc::Rc;
 
 #[derive(Clone, PartialEq, Default)]
@@ -13,6 +15,8 @@ pub enum InspectorContent {
     #[default]
     Nothing,
     Server(Rc<ServerDetail>, Rc<Changes>),
+    /// A disk, with the name of the browser's storage if it is there.
+    Disk(Rc<DiskContents>, Option<&'static str>),
     Message(Rc<MessageDetail>),
     Entry(Rc<EntryDetail>),
     Link(LinkView),
@@ -27,7 +31,7 @@ pub struct Selected {
 
 impl Selected {
     pub fn refresh(&mut self, run: &RunState, selection: Selection) {
-        self.content = self.content.updated(run.session.world(), selection).unwrap_or_default();
+        self.content = self.content.updated(run.session, selection).unwrap_or_default();
         self.actions = match &self.content {
             InspectorContent::Message(detail) => actions::on_message(detail, run.forbidden),
             _ => run.actions_on(selection),
@@ -36,8 +40,9 @@ impl Selected {
 }
 
 impl InspectorContent {
-    /// Returns the updated content for `selection`, or `None` if the selected item does not exist in `world`.
-    fn updated(&self, world: &World, selection: Selection) -> Option<Self> {
+    /// Returns the updated content for `selection`, or `None` if the selected item does not exist.
+    fn updated(&self, session: &PageSession, selection: Selection) -> Option<Self> {
+        let world = session.world();
         Some(match selection {
             Selection::Nothing => Self::Nothing,
             Selection::Server(id) => {
@@ -50,6 +55,14 @@ impl InspectorContent {
                     _ => Changes::new(world),
                 };
                 Self::Server(Rc::new(detail), Rc::new(changes))
+            }
+            Selection::Disk(id) => {
+                let storage = session.disk_storage();
+                let stored = session.run().zip(storage.map(|storage| storage as &dyn Storage));
+                Self::Disk(
+                    Rc::new(DiskContents::new(world.server(id)?, stored)),
+                    storage.map(WebStorage::name),
+                )
             }
             Selection::Message(id) => Self::Message(Rc::new(match self {
                 // A message stays in the inspector after it was delivered or lost. Before it was sent, an action

@@ -1,14 +1,17 @@
 //! The parts of a server's card: its header, and its state in memory and on disk.
 
 use crate::page::common::message::{Msg, Selection};
-use crate::page::common::widgets::buttons::close_button;
+use crate::page::common::widgets::buttons::{close_button, icon_button};
 use crate::page::common::widgets::table::{Row, table};
 use raftglass_text as text;
 use raftglass_view::common::views::{ServerView, term_colour};
 use raftglass_view::panels::details::{Changes, MemoryAndDisk};
 use yew::{AttrValue, Callback, Html, html};
 
-/// Renders a server's name and role, and the button that closes its details.
+/// A cylinder.
+const DISK_ICON: &str = "M3 5a7 3 0 0 1 14 0A7 3 0 0 1 3 5zm0 2a7 3 0 0 0 14 0v8a7 3 0 0 1-14 0z";
+
+/// Renders a server's name and role, and the buttons that open its disk and close its details.
 pub fn header(view: &ServerView, on: &Callback<Msg>) -> Html {
     html! {
         <header>
@@ -16,6 +19,9 @@ pub fn header(view: &ServerView, on: &Callback<Msg>) -> Html {
             <p class={format!("badge {} term-{}", view.class(), term_colour(view.term))}>
                 { text::role_in_term(view.role(), view.term) }
             </p>
+            if view.disk.is_some() {
+                { icon_button("quiet bare show-disk", text::stage::disk::SHOW, DISK_ICON, None, on, Msg::Select(Selection::Disk(view.id))) }
+            }
             { close_button(on, Msg::Select(Selection::Nothing)) }
         </header>
     }

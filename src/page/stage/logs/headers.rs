@@ -61,9 +61,13 @@ fn row_header(view: &ServerView, Props { selected, names, on, .. }: &Props) -> H
     let faults = view.disk.map(|disk| disk::list(&disk.faults())).filter(|faults| !faults.is_empty());
     let faulty = if faults.is_some() { " faulty" } else { "" };
     let class = format!("log-name {} term-{}{selected}{faulty}", view.class(), term_colour(view.term));
+    let (selection, name) = match view.disk {
+        Some(_) => (Selection::Disk(view.id), disk::title(view.id)),
+        None => (Selection::Server(view.id), text::inspect(view.id)),
+    };
     html! {
-        <div {class} title={faults.clone()} onclick={on_click(on, Msg::Select(Selection::Server(view.id)))}>
-            <button type="button" tabindex="-1" aria-label={names.substitute(text::inspect(view.id))}>
+        <div {class} title={faults.clone()} onclick={on_click(on, Msg::Select(selection))}>
+            <button type="button" tabindex="-1" aria-label={names.substitute(name)}>
                 { names.substitute(view.id.to_string()) }
             </button>
             if let Some([(term, has_term), (vote, has_vote)]) = view.term_and_vote() {

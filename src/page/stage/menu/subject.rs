@@ -39,7 +39,7 @@ pub fn title_and_buttons(subject: Selection, run: &RunState) -> Option<(String, 
     let group = |heading, groups: &[_]| Group { heading, buttons: action_buttons(&offers, groups) };
     Some(match subject {
         Selection::Nothing => return None,
-        Selection::Server(id) => {
+        Selection::Server(id) | Selection::Disk(id) => {
             let view =
                 ServerView::new(world.server(id)?, world.members(), !world.disconnected().contains(id));
             let groups =

@@ -27,9 +27,12 @@ pub struct Words {
 }
 
 impl Words {
-    pub fn of(story: &Story, world: &World) -> Words {
-        let Sentence { sentence, section } = story.sentence();
-        let pieces = mentions(&sentence, story.subject(), story.reason(world).as_ref());
+    pub fn of(Sentence { sentence, section }: Sentence, story: Option<&Story>, world: &World) -> Words {
+        let pieces = mentions(
+            &sentence,
+            story.and_then(Story::subject),
+            story.and_then(|story| story.reason(world)).as_ref(),
+        );
         Words { pieces: pieces.into_iter().map(|(words, part)| (words.to_owned(), part)).collect(), section }
     }
 
@@ -64,7 +67,7 @@ pub struct SentenceView {
     pub classes: Vec<Option<(&'static str, u64)>>,
     /// The cluster's status, if it explains more than the last event does. It precedes the sentence.
     pub warning: Option<Leadership>,
-    /// Whether the sentence is about a wrong answer to a client.
+    /// Whether the sentence is about a wrong answer to a client, or a lost write.
     pub is_wrong_answer: bool,
     /// Whether there has been an election.
     pub had_election: bool,

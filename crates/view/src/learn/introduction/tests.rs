@@ -86,11 +86,15 @@ fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
         // The moment of the crash depends on the reader.
         visit.wait(visit_number % 40);
         visit.introduction.hurry();
-        visit.play_to(Moment::STEPS, false);
+        visit.play_to(READ + 1, false);
         visit.wait(100);
-        let Visit { world, moments, candidates, .. } = visit;
+        let candidates = visit.candidates.clone();
+        visit.play_to(Moment::STEPS, false);
+        let Visit { world, moments, .. } = visit;
+        assert!(world.servers().all(|server| server.incarnation() > 1 && server.kv().and_then(|kv| kv.get("x")) == Some("5")));
         assert!(moments.iter().map(|moment| moment.step()).eq(1..=Moment::STEPS), "{moments:?}");
-        let [_, Moment::Election(first, _), Moment::Ready(leader), .., Moment::Kept(second), _] = moments[..]
+        let [_, Moment::Election(first, _), Moment::Ready(leader), .., Moment::Kept(second)] =
+            moments[..READ]
         else {
             panic!("{moments:?}")
         };

@@ -25,7 +25,8 @@ impl MemoryAndDisk {
     }
 }
 
-/// A key of the simulated disk, with its raw value.
+/// A key of the simulated disk, with its raw value. Only earlier releases use it.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cell {
     pub key: String,
@@ -60,11 +61,6 @@ pub struct ServerDetail {
     pub waiting: Vec<String>,
     pub followers: Vec<FollowerLine>,
     pub state: KvView,
-    /// The key-value pairs shown of the server's disk: the first (`state`) and the last, usually the newest
-    /// block of log entries.
-    pub cells: Vec<Cell>,
-    /// Total number of key-value pairs on the server's disk.
-    pub cell_count: usize,
     pub others: Vec<ServerId>,
     /// Status text of the latest read request to the server.
     pub read: Option<String>,
@@ -91,8 +87,6 @@ impl ServerDetail {
             waiting: server.waiting().iter().map(|gated| text::waiting_message(gated.message())).collect(),
             followers: followers(server, world),
             state,
-            cells: cells(server),
-            cell_count: server.disk().cells().iter().len(),
             others: world.members().iter().filter(|id| *id != server.id()).collect(),
             read: world.reads().iter().rfind(|read| read.server == server.id()).map(text::read_so_far),
         }
@@ -118,13 +112,6 @@ impl ServerDetail {
     pub fn leads(&self) -> bool {
         self.view.standing == RoleView::Leader
     }
-}
-
-fn cells(server: &Server) -> Vec<Cell> {
-    let all = server.disk().cells().iter();
-    let last = all.len().saturating_sub(1);
-    let shown = all.enumerate().filter(|(index, _)| *index == 0 || *index == last);
-    shown.map(|(_, (key, text))| Cell { key: key.to_string(), text: text.clone() }).collect()
 }
 
 fn state_rows(server: &Server) -> Vec<MemoryAndDisk> {

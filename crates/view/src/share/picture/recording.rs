@@ -5,10 +5,10 @@ use super::interner::Interner;
 use crate::common::views::{self, LinkState, LinkView, LogView, ServerView};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving;
-use crate::stage::narration::{Narrator, Story};
-use crate::stage::service::{Parts, ServiceView, current_wrong_answer};
+use crate::stage::narration::Narrator;
+use crate::stage::service::{LostWrite, Parts, ServiceView, current_wrong_answer, is_violation_news};
 use raftglass_raft::{ServerId, Term};
-use raftglass_sim::{InFlight, Micros, Record, ReplayEnd, Weight, World, weight};
+use raftglass_sim::{InFlight, Micros, Record, ReplayEnd, Violation, Weight, World, weight};
 use raftglass_text::{self as text, Sentence};
 
 /// The view models of all frames of a clip (the part of a run that is exported as an animated SVG).
@@ -28,6 +28,7 @@ pub struct Frame {
     pub timers: Vec<u64>,
     pub logs: Vec<LogView>,
     pub service: ServiceView,
+    pub lost_writes: Vec<LostWrite>,
     /// The pairs of servers between which no message passes.
     pub cut_links: Vec<(ServerId, ServerId)>,
     pub leader: Option<(ServerId, Term)>,
@@ -49,8 +50,8 @@ pub struct Flight {
 }
 
 impl Frame {
-    /// Captures the current state of `world`, with the sentence about a wrong answer or else about `narrated`.
-    pub fn new(world: &World, narrated: Option<&Story>) -> Frame {
+    /// Captures the current state of `world`.
+    pub fn new(world: &World, sentence: Option<Sentence>) -> Frame {
         let leader = views::leader(world);
         let leader_id = leader.map(|(leader, _)| leader);
         Frame {
@@ -63,14 +64,23 @@ impl Frame {
                 .map(|link| (link.one, link.other))
                 .collect(),
             leader,
-            sentence: (current_wrong_answer(world).map(text::stage::service::wrong_answer))
-                .or_else(|| narrated.map(Story::sentence)),
+            lost_writes: LostWrite::all(world),
+            sentence,
         }
     }
 
     pub fn sentence_or_default(&self) -> Sentence {
         self.sentence.clone().unwrap_or_else(|| Sentence::new("", text::NOTHING_YET.to_string()))
     }
+}
+
+/// Returns the sentence about a wrong answer, a lost write or a violation, which takes the place of the story. If the
+/// picture `ends` here, it tells a violation of any age.
+pub fn failure(world: &World, ends: bool) -> Option<Sentence> {
+    current_wrong_answer(world).map(text::stage::service::wrong_answer).or_else(|| {
+        let latest = Violation::gravest(world.violations()).filter(|_| ends || is_violation_news(world))?;
+        Some(LostWrite::all(world).last().map_or_else(|| text::violation(latest), LostWrite::sentence))
+    })
 }
 
 impl Flight {
@@ -115,7 +125,12 @@ impl Recording {
                     None => recording.flights.push(Flight::new(flight, number, &world)),
                 }
             }
-            recording.frames.push(Frame::new(&world, narrator.story()));
+            recording
+                .frames
+                .push(Frame::new(&world, failure(&world, moment == clip.to).or_else(|| narrator.sentence())));
+        }
+        if !world.violations().is_empty() {
+            recording.still = recording.frames.len() - 1;
         }
         Ok(recording)
     }

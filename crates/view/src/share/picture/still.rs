@@ -1,7 +1,7 @@
 //! Lays out a still picture for slides and paper: the sentence above, and the ring beside the logs.
 
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
-use super::recording::{Flight, Frame};
+use super::recording::{Flight, Frame, failure};
 use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
 use super::{Picture, attributes, scene_marks};
 use crate::common::server_names::Names;
@@ -12,9 +12,9 @@ use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::Window;
 use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
-use crate::stage::reason::{Grid, Reason};
+use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
-use crate::stage::service::{ServiceView, current_wrong_answer};
+use crate::stage::service::{LostWrite, ServiceView};
 use raftglass_raft::{Index, ServerSet};
 use raftglass_script::script::Detail;
 use raftglass_sim::World;
@@ -39,10 +39,9 @@ const MAX_MESSAGES: usize = 200;
 /// for screen readers; `None` generates one.
 #[must_use]
 pub fn still(world: &World, title: Option<String>) -> Picture {
-    let story = Story::of_moment(world);
-    let frame = Frame::new(world, story.as_ref());
-    // The sentence about a wrong answer takes the place of the story.
-    let story = story.filter(|_| current_wrong_answer(world).is_none());
+    let failure = failure(world, true);
+    let story = Story::of_moment(world).filter(|_| failure.is_none());
+    let frame = Frame::new(world, failure.or_else(|| story.as_ref().map(Story::sentence)));
     let reason = story.and_then(|story| story.current_reason(world));
     let cluster = Drawn::cluster(
         world,
@@ -82,6 +81,7 @@ pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
     frame.servers.iter_mut().for_each(|view| *view = scene.server(view));
     if scene.service.hides_conclusions {
         frame.logs.iter_mut().for_each(|log| log.agrees = log.last().index);
+        frame.lost_writes.clear();
     }
     let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();
     let reason = story.and_then(|story| story.current_reason(world));
@@ -192,7 +192,12 @@ fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String>
 /// marks.
 fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let logs = &frame.logs;
-    let last = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
+    let last = logs
+        .iter()
+        .map(|log| log.last().index.0)
+        .chain(frame.lost_writes.last().map(|write| write.index.0))
+        .max()
+        .unwrap_or_default();
     let highlighted =
         scene.entries.iter().map(|(_, index)| *index).filter(|index| *index > Index::ZERO).min();
     let focus = reason.and_then(Reason::focus).or(highlighted).map_or(u64::MAX, |index| index.0);
@@ -232,15 +237,14 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         let row = scene_marks::Row { at: (NAMES_WIDTH, y + band), indexes, column, height: cell_height };
         svg += &markup(&scene_marks::in_log(scene, log, &row));
     }
-    if let Some(reason) = reason {
-        let words = reason.words(logs.iter().map(|log| log.id).collect());
+    let words = reason.map(|reason| reason.words(logs.iter().map(|log| log.id).collect()));
+    if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
         let (words, words_height) = disks::reason(&words, NAMES_WIDTH + width, height + 16);
         let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
-        let [width, top, row, band, cell_height] =
-            [width, HEADER_HEIGHT, ROW_HEIGHT, band, cell_height].map(f64::from);
-        let marks = reason.log_marks(&Grid { window, width, top, row, band, cell_height }, logs);
-        let _ =
-            write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>{words}", markup(&marks.shapes));
+        let grid = svg::grid(window, f64::from(width), ROW_HEIGHT, CELL);
+        let mut marks = reason.map(|reason| reason.log_marks(&grid, logs).shapes).unwrap_or_default();
+        marks.extend(frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)));
+        let _ = write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>{words}", markup(&marks));
         height += 16 + words_height;
     }
     let legend = markup(&scene_marks::legend(scene, (0, height + 22)));

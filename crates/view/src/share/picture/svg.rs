@@ -14,6 +14,7 @@ use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::{Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
+use crate::stage::reason::Grid;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::Drawing;
 use raftglass_raft::{Index, Term};
@@ -335,6 +336,10 @@ impl SvgWriter<'_> {
                 let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
                 log_column(index, index.0 == visible.first, x, CELL, rows, show);
             }
+            let grid = grid(Window { first: 1, cut: 0.0, ..visible }, f64::INFINITY, ROW_HEIGHT, CELL);
+            for outline in frame.lost_writes.iter().filter_map(|write| write.outline(&grid, &frame.logs)) {
+                show("", outline.to_string());
+            }
         });
         let _ = write!(
             svg,
@@ -416,6 +421,13 @@ pub fn log_column<'a>(
             .collect();
         show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
     }
+}
+
+/// Returns the positions of the cells in rows of this height.
+pub fn grid(window: Window, width: f64, row: i32, cell: Cell) -> Grid {
+    let [top, row, band, cell_height] =
+        [HEADER_HEIGHT, row, cell.band(), cell.height - cell.band() - 1].map(f64::from);
+    Grid { window, width, top, row, band, cell_height }
 }
 
 /// Returns the visible columns of the logs, scrolled to the newest entries.

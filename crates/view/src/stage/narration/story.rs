@@ -6,6 +6,7 @@ use super::topic::Topic;
 use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Payload, ServerId};
 use raftglass_sim::{ClientStep, Micros, Notification, NotificationKind, Weight, World, weight};
+use raftglass_text::stage::statement::Statement;
 use raftglass_text::{self as text, Sentence};
 
 /// The age up to which a decision is a part of the moment on the screen: about a round trip and a heartbeat.
@@ -101,6 +102,10 @@ impl Story {
             (NotificationKind::Decided { server, decision: Decision::Commit { from, to, .. } }, _) => {
                 Some(text::stage::reason::commits(*server, from.next(), *to))
             }
+            (NotificationKind::Started { server, incarnation: 2.., .. }, _) => {
+                Some(Statement::DiskRead { server: Some(*server) }.sentence())
+            }
+            (NotificationKind::Reloaded, _) => Some(Statement::DiskRead { server: None }.sentence()),
             (_, reason) => reason.as_ref().and_then(Reason::sentence),
         };
         own.unwrap_or_else(|| text::notification(what))
@@ -143,12 +148,17 @@ impl Story {
         self.topic.map_or_else(|| weight(what), |topic| topic.weight(what))
     }
 
-    /// Returns the time that the sentence takes to read, in milliseconds: about 300 words a minute. It counts bytes,
-    /// of which a Chinese character has three.
+    /// Returns the time that the sentence takes to read, in milliseconds.
     #[must_use]
     pub fn reading_ms(&self) -> f64 {
-        (700.0 + 35.0 * self.sentence().sentence.len() as f64).min(4_200.0)
+        reading_ms(&self.sentence())
     }
+}
+
+/// Returns the time that a sentence takes to read, in milliseconds: about 300 words a minute. It counts bytes, of
+/// which a Chinese character has three.
+pub(super) fn reading_ms(sentence: &Sentence) -> f64 {
+    (700.0 + 35.0 * sentence.sentence.len() as f64).min(4_200.0)
 }
 
 /// Returns whether a notification is the commit of a new leader's no-op, which says less than its victory.

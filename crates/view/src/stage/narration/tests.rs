@@ -52,7 +52,7 @@ fn after_a_jump_the_sentence_is_about_the_moment() {
         let idle = after(&format!("seed={seed} servers=9 latency=1..30ms\nelect S1\nwait 200ms"));
         assert!(idle.contains("is leader"), "{seed}: {idle}");
     }
-    assert!(after("\nelect S1\nwait 200ms\nreload-all").starts_with("The page was reloaded"));
+    assert!(after("\nelect S1\nwait 200ms\nreload-all").starts_with("The servers restart"));
 }
 
 #[test]

@@ -1,86 +1,8 @@
+use super::playing::{Playing, reading_ms};
 use super::*;
 use crate::common::views;
-use crate::stage::narration::Story;
 use crate::stage::quick_actions::QuickActions;
 use crate::stage::reason::tests::{DIVERGED, world};
-use raftglass_raft::Decision;
-use raftglass_sim::{Action, NotificationKind, Setup};
-
-const FRAME_MS: f64 = 1_000.0 / 60.0;
-
-/// A cluster that plays at the automatic pace.
-struct Playing {
-    world: World,
-    narrator: Narrator,
-    pace: AutomaticPace,
-    real_ms: f64,
-    /// Each sentence's story, and the real time at which it appeared.
-    sentences: Vec<(Story, f64)>,
-}
-
-impl Playing {
-    /// Starts with a leader that has been working for a while.
-    fn new(seed: u64, servers: u8) -> Playing {
-        let mut world = World::new(Setup::new(seed, servers)).expect("a world");
-        world.advance_to(Micros::from_millis(1_500 + seed % 50));
-        Playing::of(world)
-    }
-
-    fn of(world: World) -> Playing {
-        let mut narrator = Narrator::default();
-        narrator.paced = true;
-        narrator.listen(0.0, true, &world, &|_| false);
-        Playing { world, narrator, pace: AutomaticPace::default(), real_ms: 0.0, sentences: Vec::new() }
-    }
-
-    fn listen(&mut self, elapsed_ms: f64) {
-        let before = self.narrator.current().map(|notification| notification.number);
-        self.narrator.listen(elapsed_ms, true, &self.world, &|_| false);
-        if let Some(current) = self.narrator.story().filter(|story| Some(story.notification.number) != before)
-        {
-            self.sentences.push((current.clone(), self.real_ms));
-        }
-    }
-
-    fn act(&mut self, action: Action) {
-        self.world.act(action).expect("it is accepted");
-        self.listen(0.0);
-    }
-
-    fn frame(&mut self) {
-        let servers: Vec<ServerView> = views::on_the_ring(&self.world).collect();
-        let speed = self.pace.speed(&self.world, &servers, &self.narrator, FRAME_MS, false);
-        let time = Micros((FRAME_MS * f64::from(speed.millionths()) / 1_000.0) as u64);
-        self.world.advance_to(self.world.now().plus(time));
-        self.real_ms += FRAME_MS;
-        self.listen(FRAME_MS);
-    }
-
-    /// Plays until `holds`, and returns the real time that this took.
-    fn until(&mut self, holds: impl Fn(&World) -> bool) -> f64 {
-        let start = self.real_ms;
-        while !holds(&self.world) {
-            assert!(self.real_ms - start < 120_000.0, "it does not happen");
-            self.frame();
-        }
-        self.real_ms - start
-    }
-
-    /// Plays for some virtual milliseconds. Returns the sentences so far, each of which must have had time to be read.
-    fn told_after(&mut self, millis: u64) -> Vec<String> {
-        let end = self.world.now().plus(Micros::from_millis(millis));
-        self.until(|world| world.now() >= end);
-        for pair in self.sentences.windows(2) {
-            assert!(pair[1].1 - pair[0].1 + FRAME_MS >= pair[0].0.reading_ms(), "{pair:?}");
-        }
-        self.sentences.iter().map(|(story, _)| story.sentence().sentence).collect()
-    }
-
-    fn crash_leader(&mut self) {
-        let (server, _) = views::leader(&self.world).expect("a leader");
-        self.act(Action::Crash { server });
-    }
-}
 
 fn has_candidate(world: &World) -> bool {
     views::on_the_ring(world).any(|server| matches!(server.standing, RoleView::Candidate { .. }))
@@ -114,16 +36,13 @@ fn each_sentence_stays_until_it_is_read_and_the_winner_stays() {
         for pair in playing.sentences.windows(2) {
             let shown_ms = pair[1].1 - pair[0].1;
             assert!(
-                shown_ms + 1.0 >= pair[0].0.reading_ms(),
+                shown_ms + 1.0 >= reading_ms(&pair[0].0),
                 "seed {seed}: {shown_ms} ms for {:?}",
                 pair[0].0
             );
         }
         let (last, _) = playing.sentences.last().expect("a sentence");
-        assert!(matches!(
-            last.notification.what,
-            NotificationKind::Decided { decision: Decision::BecomeLeader { .. }, .. }
-        ));
+        assert!(last.contains("is leader of term"), "{last}");
     }
 }
 
@@ -162,7 +81,7 @@ fn the_pace_does_not_change_the_run() {
 }
 
 #[track_caller]
-fn assert_sentences(told: &[String], expected: &[&str]) {
+pub(super) fn assert_sentences(told: &[String], expected: &[&str]) {
     let fits =
         told.len() == expected.len() && told.iter().zip(expected).all(|(told, part)| told.contains(part));
     assert!(fits, "{told:#?}");

@@ -20,6 +20,10 @@ pub struct ReasonWords {
 }
 
 impl ReasonWords {
+    pub(in crate::stage) fn failure([title, detail]: [String; 2]) -> ReasonWords {
+        ReasonWords { tone: Tone::No, dots: String::new(), title, detail }
+    }
+
     /// Returns the CSS classes that set the colour.
     #[must_use]
     pub fn class(&self) -> &'static str {

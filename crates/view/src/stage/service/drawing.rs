@@ -100,13 +100,13 @@ fn value(view: &ValueView, space: &mut Space) -> Option<Shape> {
     };
     let is_old = view.state == ValueState::Old && !view.label.ends_with(ABSENT);
     let label = shorten(&view.label, &if is_old { format!(" {}", text::OLD) } else { String::new() });
-    let earlier: Vec<String> = view.earlier.iter().map(|label| shorten(label, "")).collect();
-    let widest = earlier.iter().chain([&label]).map(|label| scale * width(label)).fold(0.0, f64::max);
+    let widest = scale * width(&label);
     let overflows =
         ring.radius < MIN_RADIUS_WITH_VALUE || (widest / 2.0).hypot(f64::from(lettering.value)) > ring.radius;
     let class = match view.state {
         ValueState::Empty => return None,
         ValueState::Old => "stored old",
+        ValueState::Replayed => "stored replayed",
         _ if overflows => "stored plated",
         _ if view.on_leader => "stored on-leader",
         ValueState::Rebuilding => "stored rebuilding",
@@ -119,10 +119,7 @@ fn value(view: &ValueView, space: &mut Space) -> Option<Shape> {
     };
     let (size, baseline) = (Point { x: widest + 8.0, y: lettering.value_font + 2.0 }, px(5.0 * scale));
     let centre = Point { x: server.x, y: server.y + f64::from(lettering.value - baseline) };
-    let pill = |label: String| vec![outline(size, 7), Shape::words(font, 0, baseline, label)];
-    let mut shapes = pill(label);
-    // The oldest is on top, and disappears first.
-    shapes.extend(earlier.into_iter().rev().map(|label| group("earlier", Point::default(), pill(label))));
+    let shapes = vec![outline(size, 7), Shape::words(font, 0, baseline, label)];
     space.taken.extend(overflows.then_some(Area { centre, size }));
     Some(group(class, centre, shapes))
 }

@@ -17,12 +17,15 @@ pub(super) const ABSENT: &str = "–";
 /// Maximum number of entries that are searched for the latest key.
 const MAX_ENTRIES_SEARCHED: usize = 32;
 
-/// Maximum number of values that the rebuilding of a state shows before the final one.
-const MAX_EARLIER_VALUES: usize = 4;
+/// Maximum number of changes that the replay of a log shows.
+const MAX_CHANGES: usize = 4;
 
 /// Maximum lengths of a shown key and value, in characters.
 const MAX_KEY: usize = 6;
 const MAX_VALUE: usize = 6;
+
+/// Maximum length of a key or value in a sentence, in characters.
+pub(super) const MAX_IN_SENTENCE: usize = 24;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueState {
@@ -31,6 +34,8 @@ pub enum ValueState {
     Old,
     /// The server has restarted, and does not know yet which of its entries are committed.
     Rebuilding,
+    /// The value is one that the server went through when it applied its log.
+    Replayed,
     /// The server is stopped, and has no state.
     Empty,
 }
@@ -44,8 +49,6 @@ pub struct ValueView {
     pub on_leader: bool,
     /// The key and its value, such as `x = 5`; empty for a stopped server.
     pub label: String,
-    /// The labels that an animation shows first, oldest first; see [`earlier_values`].
-    pub earlier: Vec<String>,
 }
 
 /// Returns the key that was last changed or read. Before the first commit, returns that of the latest entry.
@@ -62,6 +65,16 @@ pub(super) fn latest_key(world: &World) -> Option<String> {
         let logs = world.servers().map(Server::log);
         logs.filter_map(|log| newest_first(log, log.last_index()).find_map(|(_, entry)| key_of(entry))).next()
     })
+}
+
+/// Returns the key that the default screen shows.
+pub(in crate::stage) fn shown_key(world: &World) -> String {
+    latest_key(world).unwrap_or_else(|| DEFAULT_KEY.to_owned())
+}
+
+/// Returns a server's value for use in a sentence.
+pub(in crate::stage) fn shown_value(world: &World, server: ServerId, key: &str) -> Option<String> {
+    Some(shortened(world.server(server)?.kv()?.get(key)?, MAX_IN_SENTENCE))
 }
 
 /// Returns the key of the last committed command in `log`, with the time of its commit.
@@ -98,7 +111,7 @@ pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
             Some(kv) => (ValueState::Current, label(key, kv.get(key))),
         };
         let on_leader = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
-        ValueView { server: server.id(), state, on_leader, label, earlier: Vec::new() }
+        ValueView { server: server.id(), state, on_leader, label }
     };
     world.servers().map(view).collect()
 }
@@ -117,23 +130,29 @@ pub(super) fn rebuilding(world: &World, values: &[ValueView]) -> Option<(ServerI
     Some((server, if is_stalled { text::AWAITS_COMMIT } else { text::REBUILDING }))
 }
 
-/// Returns the labels of the last values that `key` had on a server before its current one, oldest first. It
-/// applies the server's log again.
-#[must_use]
-pub fn earlier_values(world: &World, server: ServerId, key: &str) -> Vec<String> {
+/// Returns the labels of the last values that `key` has had on a server since it started, oldest first, each with the
+/// entry that led to it. It applies the server's log again.
+pub(in crate::stage) fn latest_values(world: &World, server: ServerId, key: &str) -> Vec<(Index, String)> {
     let Some(raft) = world.server(server).and_then(Server::raft) else { return Vec::new() };
     let mut kv =
         if world.setup().clients.duplicate_table { KvStore::default() } else { KvStore::without_sessions() };
-    let mut values: Vec<Option<String>> = Vec::new();
+    let (mut labels, mut value) = (vec![(Index::ZERO, label(key, Some("?")))], None);
     for (index, entry) in
         raft.log().iter_from(Index(1)).take_while(|(index, _)| *index <= raft.last_applied())
     {
         let _ = kv.apply(&Apply { index, entry: entry.clone() });
-        if values.last().and_then(Option::as_deref) != kv.get(key) {
-            values.push(kv.get(key).map(str::to_owned));
+        if value.as_deref() != kv.get(key) {
+            value = kv.get(key).map(str::to_owned);
+            labels.push((index, label(key, kv.get(key))));
         }
     }
+    labels.split_off(labels.len().saturating_sub(MAX_CHANGES + 1))
+}
+
+/// Returns the labels of the last values that `key` had on a server before its current one, oldest first.
+#[must_use]
+pub fn earlier_values(world: &World, server: ServerId, key: &str) -> Vec<String> {
+    let mut values = latest_values(world, server, key);
     values.pop();
-    let skipped = values.len().saturating_sub(MAX_EARLIER_VALUES);
-    values.iter().skip(skipped).map(|value| label(key, value.as_deref())).collect()
+    values.into_iter().filter(|(index, _)| *index > Index::ZERO).map(|(_, label)| label).collect()
 }

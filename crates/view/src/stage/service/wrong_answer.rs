@@ -8,8 +8,8 @@ use raftglass_text::learn::introduction::CLIENT;
 use raftglass_text::stage::service as text;
 use std::rc::Rc;
 
-/// Virtual time after which a wrong answer is no longer news.
-const NEWS_FOR: Micros = Micros::from_millis(1_000);
+/// Virtual time after which a wrong answer or a violation is no longer news.
+pub(super) const NEWS_FOR: Micros = Micros::from_millis(1_000);
 
 /// The view model of a wrong answer.
 #[derive(Clone, PartialEq, Debug)]

@@ -1,0 +1,91 @@
+//! A cluster that plays frame by frame, for tests.
+
+use super::AutomaticPace;
+use crate::common::views::{self, ServerView};
+use crate::stage::narration::Narrator;
+use raftglass_sim::{Action, Micros, Setup, World};
+
+pub const FRAME_MS: f64 = 1_000.0 / 60.0;
+
+/// Returns the time that a reader needs for a sentence, in milliseconds.
+pub fn reading_ms(sentence: &str) -> f64 {
+    (700.0 + 35.0 * sentence.len() as f64).min(4_200.0)
+}
+
+/// A cluster that plays at the automatic pace.
+pub struct Playing {
+    pub world: World,
+    pub narrator: Narrator,
+    pace: AutomaticPace,
+    pub real_ms: f64,
+    /// Each sentence, and the real time at which it appeared.
+    pub sentences: Vec<(String, f64)>,
+}
+
+impl Playing {
+    /// Starts with a leader that has been working for a while.
+    pub fn new(seed: u64, servers: u8) -> Playing {
+        let mut world = World::new(Setup::new(seed, servers)).expect("a world");
+        world.advance_to(Micros::from_millis(1_500 + seed % 50));
+        Playing::of(world)
+    }
+
+    pub fn of(world: World) -> Playing {
+        let mut narrator = Narrator::default();
+        narrator.paced = true;
+        narrator.listen(0.0, true, &world, &|_| false);
+        Playing { world, narrator, pace: AutomaticPace::default(), real_ms: 0.0, sentences: Vec::new() }
+    }
+
+    pub fn listen(&mut self, elapsed_ms: f64) {
+        let (revision, before) = (self.narrator.revision(), self.sentence());
+        self.narrator.listen(elapsed_ms, true, &self.world, &|_| false);
+        if self.sentence() != before {
+            assert_ne!(self.narrator.revision(), revision);
+            self.sentences.push((self.sentence(), self.real_ms));
+        }
+    }
+
+    pub fn act(&mut self, action: Action) {
+        self.world.act(action).expect("it is accepted");
+        self.listen(0.0);
+    }
+
+    pub fn frame(&mut self) {
+        let servers: Vec<ServerView> = views::on_the_ring(&self.world).collect();
+        let speed = self.pace.speed(&self.world, &servers, &self.narrator, FRAME_MS, false);
+        let time = Micros((FRAME_MS * f64::from(speed) / 1_000.0) as u64);
+        self.world.advance_to(self.world.now().plus(time));
+        self.real_ms += FRAME_MS;
+        self.listen(FRAME_MS);
+    }
+
+    /// Plays until `holds`, and returns the real time that this took.
+    pub fn until(&mut self, holds: impl Fn(&World) -> bool) -> f64 {
+        let start = self.real_ms;
+        while !holds(&self.world) {
+            assert!(self.real_ms - start < 120_000.0, "it does not happen");
+            self.frame();
+        }
+        self.real_ms - start
+    }
+
+    /// Plays for some virtual milliseconds. Returns the sentences so far, each of which must have had time to be read.
+    pub fn told_after(&mut self, millis: u64) -> Vec<String> {
+        let end = self.world.now().plus(Micros::from_millis(millis));
+        self.until(|world| world.now() >= end);
+        for pair in self.sentences.windows(2) {
+            assert!(pair[1].1 - pair[0].1 + FRAME_MS >= reading_ms(&pair[0].0), "{pair:?}");
+        }
+        self.sentences.iter().map(|(sentence, _)| sentence.clone()).collect()
+    }
+
+    pub fn sentence(&self) -> String {
+        self.narrator.sentence().map(|sentence| sentence.sentence).unwrap_or_default()
+    }
+
+    pub fn crash_leader(&mut self) {
+        let (server, _) = views::leader(&self.world).expect("a leader");
+        self.act(Action::Crash { server });
+    }
+}
