@@ -90,7 +90,7 @@ impl PictureArgs {
         };
         // Some challenges start at time 0, so there is nothing to animate.
         let is_still = self.still || is_built_in && self.to.is_none() && end.now() == Micros::ZERO;
-        let drawn = if is_still { self.draw_still(end) } else { self.draw(end, is_built_in) };
+        let drawn = if is_still { self.draw_still(end) } else { self.draw(end) };
         match drawn.and_then(|picture| self.write(&picture, host)) {
             Ok(()) => Outcome::Passed,
             Err(message) => fail_at(name, &message, host),
@@ -105,10 +105,9 @@ impl PictureArgs {
 
     /// Draws an animated SVG of the run that led to the cluster state `end`, and extends the run if the
     /// picture ends later.
-    fn draw(&self, mut end: World, is_built_in: bool) -> Result<Picture, String> {
+    fn draw(&self, mut end: World) -> Result<Picture, String> {
         let (from, to) = (self.from, self.to.unwrap_or(end.now()));
-        let speed =
-            self.speed.unwrap_or(if is_built_in { Clip::speed_for(to.since(from)) } else { Speed::START });
+        let speed = self.speed.unwrap_or(Clip::speed_for(to.since(from)));
         let clip = Clip { from, to, speed, title: self.title.clone() };
         clip.frames().map_err(|error| error.message())?;
         let record = end.record().clone();

@@ -16,7 +16,7 @@ for (const persist of ["", "&persist=named&id=mine"]) {
     const kept = page.getByRole("alert").filter({ hasText: "saved as a separate run" });
     await scriptHasEnded();
     await reload(page);
-    await page.locator(".narration").getByText("The page was reloaded").waitFor();
+    await page.locator(".narration").getByText(/Power cut|The servers restart/).waitFor();
 
     servers = 4;
     await reload(page);

@@ -12,7 +12,7 @@ wait 200ms
 expect S2 commit >= 1`;
 
 /** The narration of a run that continues from its saved disks. */
-const restartNarration = (page) => page.locator(".narration", { hasText: "every running server restarts from its disk" });
+const restartNarration = (page) => page.locator(".narration", { hasText: /Power cut|The servers restart/ });
 
 const query = (parameters) => `?${new URLSearchParams(parameters)}`;
 

@@ -72,7 +72,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   assert.notEqual(second.id, leader.id);
   assert.match(answers.at(-2), new RegExp(`^${second.id} is the new leader`));
   assert.match(answers.at(-1), /^You said it is lost\. The client still reads 5/);
-  assert.equal(await page.locator(".sender.done .client-outcome").last().textContent(), "read 5");
+  assert.match(await page.locator(".sender.done .client-outcome").last().textContent(), /^read 5 · \d+ ms$/);
   assert.equal(await introduction(page).getByText("8 of 11").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
   await until(page, /reload this page.*localStorage/);

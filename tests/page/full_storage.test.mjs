@@ -114,7 +114,7 @@ test("Play saves the run again once another application has made space", async (
   await cluster.play();
   await fullBanner(page).waitFor({ state: "detached" });
   await reload(page);
-  await page.locator(".narration").getByText("The page was reloaded").waitFor();
+  await page.locator(".narration").getByText(/Power cut|The servers restart/).waitFor();
   assert.ok((await cluster.drawn()).servers.every(({ lastIndex }) => lastIndex >= index));
 });
 

@@ -95,7 +95,7 @@ test("the accessibility tree says what the picture says", async (t) => {
   const tree = await stage.ariaSnapshot();
   for (const server of view.servers) {
     const name = `${server.id}: ${server.role}, term ${server.term}, commit index ${server.commitIndex}`;
-    const vote = await page.locator(".log-name", { has: cluster.button(`Inspect ${server.id}`) }).locator(".disk-vote").innerText();
+    const vote = await page.locator(".log-name", { has: cluster.button(`Disk of ${server.id}`) }).locator(".disk-vote").innerText();
     const dots = await page.locator(".server", { has: page.locator(`[data-server="${server.id}"]`) }).locator(".vote-dot.got").count();
     const beside = { follower: vote === "–" ? [] : [`vote: ${vote}`], candidate: [dots ? `${dots}/3 votes` : "saving vote"] }[server.role] ?? [];
     assert.ok(tree.includes(`button "${[name, ...beside].join(", ")}"`), `${name} and ${beside} are not in\n${tree}`);

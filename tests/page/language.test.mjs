@@ -20,7 +20,7 @@ const LATIN = [
 
 /** What can be read and heard in the page that has words of English in it. What a user, a script or a disk says is left out. */
 function english(latin) {
-  const left = "textarea, pre, code, kbd, .listing, .cells, [data-own-words], option[lang], [lang=en]";
+  const left = "textarea, pre, code, kbd, .listing, [data-own-words], option[lang], [lang=en]";
   const found = new Set();
   const look = (text, element) => {
     if (!text || element.closest(left)) return;

@@ -219,7 +219,7 @@ test("a server is paused, its timers are frozen and set, its disk fails, it hand
   await cluster.button(`Set timer of ${id}`).click();
   await cluster.button(`Suspend ${id}`).click();
   await cluster.button(`Resume ${id}`).click();
-  await page.locator("summary", { hasText: "Disk faults" }).click();
+  await cluster.button("Show its disk").click();
   for (const name of ["Slow disk of", "Normal speed for the disk of", "Fake fsync on", "Restore fsync on", "Fail disk of"]) {
     await page.getByRole("button", { name: new RegExp(`^${name} ${id}`) }).click();
   }

@@ -94,7 +94,7 @@ for (const [name, task] of Object.entries(TASKS)) {
     await page.frames()[1].goto(new URL("start.html", page.url()).href);
     await advanceUntil(card);
     assert.equal(await said("core.lesson_location"), run);
-    assert.equal(await app.locator(".narration").getByText("The page was reloaded").count(), 0);
+    assert.equal(await app.locator(".narration").getByText(/Power cut|The servers restart/).count(), 0);
     await launch.getByRole("button", { name: "Start again" }).click();
     assert.notEqual(await said("core.lesson_location"), run);
     await advanceUntil(card);

@@ -132,7 +132,7 @@ test("a disk shows its real lines, which can be damaged, repaired, lost and rest
 test("a challenge that forbids disk actions shows the bytes without them", async (t) => {
   const script = `${STORED}crash S2\ngoal "Let S3 lead." when S3 leader\nforbid disk\nelect S3`;
   const { page, cluster } = await openCluster(t, { query: `?script=${encodeURIComponent(script)}` });
-  await advanceUntil(page.locator(".page.challenge"));
+  await advanceUntil(page.locator('.challenge [data-role="stopped"]'));
   await openDisk(cluster);
   await soon(() => card(page).getByRole("button").filter({ hasText: /./ }).allInnerTexts(), ["Restart", "no-op", "x=3", "x+1"]);
 });

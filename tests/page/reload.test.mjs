@@ -19,7 +19,7 @@ test("reload of the leader drops it from memory and keeps the entry", async (t) 
   const { term: kept, lastIndex, commitIndex } = cluster.server(reloaded, id);
   assert.deepEqual({ kept, lastIndex, commitIndex }, { kept: term, lastIndex: index, commitIndex: 0 },
     "term and log come from the disk, the commit index does not");
-  await page.getByText(new RegExp(`${id} restarts from its disk`)).first().waitFor();
+  await page.getByText(new RegExp(`${id} restarts with term, vote and log from disk`)).first().waitFor();
   await cluster.play();
   await cluster.leader();
   await cluster.until((view) => allCommitted(view, index), `index ${index} to be committed again`);

@@ -76,7 +76,7 @@ test("a stale read is told, announced and explained, with links to servers and e
   const told = "A client read 5, but c1 had already been told that x is 7.";
   await soon(async () => (await sentence(page)).trim(), told);
   assert.equal(await page.getByRole("log").innerText(), told);
-  assert.deepEqual(await clients(page)(), ["c1", "set x 7", "done", "get x", "read 5: wrong"]);
+  assert.deepEqual(await clients(page)(), ["c1", "set x 7", "done · 58 ms", "get x", "read 5: wrong"]);
 
   await cluster.button("Why?").press("Enter");
   await soon(texts(page, ".request-bars code"), ["Client: set x 5 → ok", "c1: set x 7 → ok", "Client: get x → 5"]);
@@ -111,4 +111,26 @@ test("New run can make reads unsafe, and the bar keeps its size with two faults"
   await page.locator(".stage-note", { hasText: "Unsafe reads" }).waitFor();
   await cluster.button("Read").click();
   await advanceUntil(page.locator(".sender.done", { hasText: "found nothing" }));
+});
+
+test("after a crash, a client shows its timer and its wait, and screen readers get the sentences", async (t) => {
+  const { page, cluster } = await openStage(t, after('raftglass\nelect S1\nask c1 "set x 1"\nask c3 "get x"\nwait 300ms'));
+  await cluster.button("Crash the leader").click();
+  await cluster.button("Send a command").click();
+  await cluster.play();
+  await advanceUntil(page.locator(".client-token .client-timer"));
+  await advanceUntil(page.locator(".narration", { hasText: "c1 timed out at S1, and tries S2." }));
+  assert.equal(await page.getByRole("log").textContent(), "c1 timed out at S1, and tries S2.");
+  await advanceUntil(page.locator(".sender.done", { hasText: /done · 4\d\d ms/ }));
+  assert.equal(await page.locator(".tl-band.led + .tl-band title").textContent(), "Unavailable: no leader can commit");
+});
+
+test("going back clears a refusal, and marks no change", async (t) => {
+  const { page, cluster } = await openStage(t, after("raftglass\nelect S1\nwait 99ms\nelect S3\nwait 99ms"));
+  await cluster.inspect("S2");
+  await cluster.send("set x");
+  await soon(() => cluster.answer(), /Not proposed/);
+  await page.locator(".tl-strip").press("Home");
+  await soon(() => cluster.answer(), "");
+  assert.equal(await page.locator(".stage-card .changed").count(), 0);
 });

@@ -39,6 +39,7 @@ struct Target<S> {
 }
 
 /// The state of an [`Opening`] after a step: in progress or finished.
+#[allow(clippy::large_enum_variant, reason = "boxing the session would break released programs")]
 pub enum Progress<S> {
     /// More replay is needed.
     Going(Opening<S>),
@@ -277,11 +278,11 @@ impl<S: Storage> Target<S> {
                 let crashed: ServerSet =
                     lost.iter().filter(|&server| world.act(Action::Crash { server }).is_ok()).collect();
                 restore_cells(&mut world, diff.iter().chain(empty));
+                reload(&mut world);
                 for server in crashed.iter() {
                     // It is stopped, and refuses to start.
                     let _ = world.act(Action::Restart { server });
                 }
-                reload(&mut world);
                 // All other cells were read from storage and need not be written back.
                 let mut unwritten = world.take_disk_changes();
                 unwritten.retain(|changed| lost.contains(changed.server));

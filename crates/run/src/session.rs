@@ -1,5 +1,6 @@
 //! The open run: a simulated cluster and its copy in storage.
 
+mod causes;
 mod driven_by_script;
 mod imported;
 mod random_faults;
@@ -127,6 +128,8 @@ pub struct Session<S> {
     ignored_violations: usize,
     /// Number of invariant violations before opening the run restarted its servers.
     pub(super) violations_before_opening: usize,
+    /// See [`Session::accept_cause`].
+    accepted: Option<(Violation, usize)>,
     /// Whether `world` is a past state, which is never written to storage.
     pub(super) past: bool,
     /// Metadata of an imported run, until it is taken.
@@ -189,6 +192,7 @@ impl<S: Storage> Session<S> {
             out_of_space: false,
             ignored_violations,
             violations_before_opening: ignored_violations,
+            accepted: None,
             past: false,
             import_metadata: None,
             copied_branches: None,

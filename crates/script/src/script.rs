@@ -30,6 +30,7 @@
 //! | `freeze S1`, `thaw S1`, `timer S1 150ms` | stops a server's timers; continues them; sets the time left on its active timer |
 //! | `transfer S1 S2` | the leader S1 transfers its leadership to S2 |
 //! | `read S1 "KEY"` | a client reads a key from the leader S1 without an entry in the log |
+//! | `ask-any c1 "COMMAND"` | like `ask`, but the attempts begin at one server after another, so that they reach a majority |
 //! | `ask-read c1 "KEY"` | the client c1 reads a key without an entry in the log, and retries until it gets a reply |
 //! | `dial latency 5..15ms`, also `election-timeout`, `heartbeat`, `disk`, `loss`, `duplication` | changes a setting during the run |
 //! | `disk S1 set "CELL" "TEXT"`, `disk S1 remove "CELL"` | sets or removes a key on the disk |

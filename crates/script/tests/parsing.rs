@@ -80,7 +80,7 @@ fn errors_report_column_found_and_expected() {
         "@1 #2 crush S1",
         7,
         "crush",
-        "propose, timeout, crash, restart, reload, reload-all, drop, disconnect, connect, ask, cut, heal, heal-all, partition, slow, duplicate, hold, release, pause, resume, freeze, thaw, timer, transfer, read, ask-read, dial, disk",
+        "propose, timeout, crash, restart, reload, reload-all, drop, disconnect, connect, ask, cut, heal, heal-all, partition, slow, duplicate, hold, release, pause, resume, freeze, thaw, timer, transfer, read, ask-read, ask-any, dial, disk",
     );
     assert_parse_error("@1 #2 crash", 12, "", "a server like S1");
     assert_parse_error("@1 #2 crash S0", 13, "S0", "a server like S1");

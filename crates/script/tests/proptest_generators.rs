@@ -52,6 +52,7 @@ fn kind(action: &Action) -> usize {
         Action::Transfer { .. } => 33,
         Action::Read { .. } => 34,
         Action::AskRead { .. } => 35,
+        Action::AskAny { .. } => 36,
     }
 }
 
@@ -63,7 +64,7 @@ fn any_action_generates_every_variant() {
         let action = any_action().new_tree(&mut runner).expect("an action").current();
         tried.insert(kind(&action));
     }
-    let last = kind(&Action::AskRead { client: ClientId(1), key: String::new() });
+    let last = kind(&Action::AskAny { client: ClientId(1), command: String::new() });
     assert_eq!(tried.into_iter().collect::<Vec<_>>(), (0..=last).collect::<Vec<_>>());
 }
 
@@ -119,6 +120,8 @@ pub fn any_fault() -> impl Strategy<Value = Action> {
         two().prop_map(|(server, to)| Action::Transfer { server, to }),
         (any_server(), any::<String>()).prop_map(|(server, key)| Action::Read { server, key }),
         (any::<u64>(), any::<String>()).prop_map(|(id, key)| Action::AskRead { client: ClientId(id), key }),
+        (any::<u64>(), any::<String>())
+            .prop_map(|(id, command)| Action::AskAny { client: ClientId(id), command }),
     ]
 }
 

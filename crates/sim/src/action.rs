@@ -226,12 +226,20 @@ pub enum Action {
         key: String,
     },
     /// Reads the value of a key through a simulated client, without appending a log entry (§8). The client
-    /// retries as for [`Action::Ask`].
+    /// retries as for [`Action::AskAny`].
     AskRead {
         /// Client that reads. Must have no command outstanding. An unknown ID creates a new client.
         client: ClientId,
         /// Key to read, at most [`Action::MAX_COMMAND_BYTES`] long.
         key: String,
+    },
+    /// Like [`Action::Ask`], but each attempt begins at the server after the one at which the last attempt began, so
+    /// that the redirects of a minority cannot keep the client.
+    AskAny {
+        /// Client that sends the command. Must have no command outstanding. An unknown ID creates a new client.
+        client: ClientId,
+        /// The command, at most [`Action::MAX_COMMAND_BYTES`] long.
+        command: String,
     },
 }
 

@@ -2,8 +2,9 @@
 //!
 //! A client has one outstanding command at a time. It prefixes the command with its ID and a serial number,
 //! sends it to the presumed leader, and follows redirects. After a timeout it sends the command to the next
-//! server, with the same serial number. For a read without a log entry, that is the server after the one at which
-//! the last attempt began, so that two servers of a minority cannot keep the client. If it gives up, the outcome of the command is unknown.
+//! server, with the same serial number. For `AskAny` and `AskRead`, that is the server after the one at which the
+//! last attempt began, so that two servers of a minority cannot keep the client. If it gives up,
+//! the outcome of the command is unknown.
 //!
 //! Client messages have the same latency and loss rate as messages between servers, drawn from each client's
 //! own generator. Disconnections and partitions do not affect them. Messages to a stopped server are lost.
@@ -53,6 +54,8 @@ pub struct Call {
     pub(super) redirects: u32,
     /// The server to which the current attempt was sent first.
     pub(super) first_contact: ServerId,
+    /// Whether the next attempt begins after `first_contact`, instead of after the last server that was asked.
+    pub(super) rotates: bool,
     /// The key, if the command is a read without a log entry.
     pub(super) read_key: Option<String>,
 }
@@ -182,6 +185,12 @@ impl Client {
     #[must_use]
     pub fn call(&self) -> Option<&Call> {
         self.call.as_ref()
+    }
+
+    /// Returns the virtual time at which the current attempt times out, or `None` if the client is idle.
+    #[must_use]
+    pub fn deadline(&self) -> Option<Micros> {
+        self.call.as_ref().and(self.timer).map(|timer| timer.at)
     }
 
     /// Returns the presumed leader: the server that the client contacted last, or will contact first.

@@ -22,7 +22,7 @@ pub enum Origin {
     Proposal(RequestId),
     /// [`Action::Read`](crate::Action::Read).
     Read(ReadId),
-    /// A client that retries: [`Action::Ask`](crate::Action::Ask),
+    /// A client that retries: [`Action::Ask`](crate::Action::Ask), [`Action::AskAny`](crate::Action::AskAny),
     /// [`Action::AskRead`](crate::Action::AskRead) or the generated workload.
     Client(RequestTag),
 }
@@ -41,8 +41,12 @@ pub(super) struct Event {
 
 #[derive(Clone, Debug)]
 pub(super) enum EventKind {
-    Sent { command: String },
+    Sent {
+        command: String,
+    },
     Answered(Answer),
+    /// The client has learned that its proposal will never be applied.
+    Lost,
 }
 
 /// The history of all clients, with the results of its check.
@@ -66,6 +70,8 @@ impl ClientHistory {
                 return self.close(WhyUnchecked::TooManyRequests);
             }
             EventKind::Sent { .. } => self.requests += 1,
+            // The proposal may have explained an earlier answer, so all are checked again.
+            EventKind::Lost => (self.findings, self.earlier_findings) = Default::default(),
             EventKind::Answered(_) => {
                 let findings = mem::take(&mut self.findings);
                 if findings.get().is_some() {

@@ -118,23 +118,23 @@ impl Requests {
     }
 
     /// Resolves the requests pending on `server` at the index of an applied entry. `answer` is `None` for a
-    /// no-op. Returns the request that gets the answer, if any.
+    /// no-op. Returns those requests, each with the answer unless it is lost.
     pub(super) fn on_apply(
         &mut self,
         server: ServerId,
         entry: EntryId,
         answer: Option<&Answer>,
         at: Micros,
-    ) -> Option<RequestId> {
-        let mut answered = None;
-        self.resolve(server, Some(entry.index), |request| match answer {
-            Some(answer) if request.entry == entry => {
-                answered = Some(request.id);
-                RequestOutcome::Answered { answer: answer.clone(), at }
-            }
-            _ => RequestOutcome::Lost { why: WhyLost::Replaced { by: entry }, at },
+    ) -> Vec<(RequestId, Option<Answer>)> {
+        let mut resolved = Vec::new();
+        self.resolve(server, Some(entry.index), |request| {
+            let answer = answer.filter(|_| request.entry == entry).cloned();
+            resolved.push((request.id, answer.clone()));
+            answer.map_or(RequestOutcome::Lost { why: WhyLost::Replaced { by: entry }, at }, |answer| {
+                RequestOutcome::Answered { answer, at }
+            })
         });
-        answered
+        resolved
     }
 
     /// Marks the outcome of all requests pending on a stopped server as unknown.

@@ -117,6 +117,10 @@ pub fn past_begins(at: Micros) -> String {
 
 pub const PAST_ENDS: Label = label!("Back to now.");
 
+/// The label and the tooltip of a time without a leader that can commit.
+pub const UNAVAILABLE: Label = label!("unavailable");
+pub const NO_WORKING_LEADER: Label = label!("Unavailable: no leader can commit");
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -12,7 +12,7 @@ pub mod message_icons;
 pub mod motion;
 pub mod moving;
 pub mod narration;
-mod outlines;
+pub(crate) mod outlines;
 pub mod pace;
 mod placement;
 pub mod quick_actions;
@@ -20,6 +20,7 @@ pub mod reason;
 pub mod server_shape;
 pub mod service;
 pub mod speed_slider;
+mod waiting;
 
 // Names from earlier releases.
 #[doc(hidden)]

@@ -81,7 +81,11 @@ impl Tools for LessonTools {
             RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
             RunEvent::Reload if self.learning.reload_at_position().is_some() => return true,
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
-            RunEvent::Typed(_) | RunEvent::Escape | RunEvent::Applied | RunEvent::IntroductionEnded => {}
+            RunEvent::Typed(_)
+            | RunEvent::Escape
+            | RunEvent::Applied
+            | RunEvent::Narrated(_)
+            | RunEvent::IntroductionEnded => {}
         }
         self.stage.handle(context, event)
     }

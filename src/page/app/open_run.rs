@@ -265,7 +265,8 @@ impl OpenRun {
     /// Resets the state that assumes that time moves forward, after a seek or an undo. After a jump to another
     /// branch, also resets the state that belongs to the previous one.
     fn reset_after_jump(&mut self) {
-        if self.timeline.take_branch_jump() {
+        let is_other_branch = self.timeline.take_branch_jump();
+        if is_other_branch {
             self.painter.iter_mut().for_each(Painter::clear_messages);
             let world = self.session.world();
             if let Selection::Message(id) = self.selection
@@ -276,6 +277,9 @@ impl OpenRun {
             if self.safety.violation().is_some_and(|violation| !world.violations().contains(violation)) {
                 self.safety = SafetyStop::default();
             }
+        }
+        if self.session.is_past() || is_other_branch {
+            self.clear_notices();
         }
         self.snapshot = Snapshot::new(self.session.world());
         self.narrate(Request::Reset);

@@ -76,6 +76,9 @@ impl Tools for StageTools {
             RunEvent::Message(msg) => return self.handle_message(context, msg),
             RunEvent::Changed => self.refresh(context, None, false),
             RunEvent::Applied => self.service.refresh_values(run.session.world()),
+            RunEvent::Narrated(sentence) => {
+                self.live_region.refresh(run, timeline.past(run.session).journal, sentence)
+            }
             RunEvent::Paint => {
                 timeline.paint(run);
                 self.card.move_focus();
@@ -166,7 +169,7 @@ impl StageTools {
         let has_details = *run.panels_open && run.layout.in_sight(Panel::Details) && docks_are_beside_stage();
         self.card.refresh(run, if has_details { Selection::Nothing } else { *run.selection });
         self.annotations.refresh(run);
-        self.live_region.refresh(run, timeline.past(run.session).journal, omits_staging);
+        self.live_region.omits_staging = omits_staging;
         let parts = match scene {
             None => Parts::ALL,
             Some(scene) if *run.panels_open => {
@@ -174,9 +177,7 @@ impl StageTools {
             }
             Some(scene) => scene.service.clone(),
         };
-        if let Some(wrong_answer) = self.service.refresh(run.session.world(), parts) {
-            self.live_region.announce(&wrong_answer.sentence);
-        }
+        self.service.refresh(run.session.world(), parts);
     }
 }
 

@@ -112,6 +112,8 @@ pub enum RunEvent<'a> {
     Changed,
     /// A server has applied an entry or changed its role in a frame without [`RunEvent::Changed`], which is throttled.
     Applied,
+    /// The sentence may have changed. It is `None` if there is none, or if it changes too fast to be read aloud.
+    Narrated(Option<&'a str>),
     /// An animation frame is due: the tools update the DOM directly, without a yew render.
     Paint,
     LanguageChanged,

@@ -344,6 +344,7 @@ impl Player {
             PlayMode::ToTheEnd => self.play_fast(run.session),
         }
         let ignores_violations = self.is_built_in()
+            || run.session.has_accepted_cause()
             || self.start.expected_violation.is_some_and(|invariant| !is_violated(invariant, run));
         if ignores_violations {
             // A lesson explains its violations itself. The frame's last event may cause one, which the script

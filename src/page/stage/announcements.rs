@@ -11,7 +11,11 @@ use yew::{AttrValue, Html, html};
 
 #[derive(Default)]
 pub struct LiveRegion {
+    /// Whether the actions that stage a lesson are left out.
+    pub omits_staging: bool,
     speaker: Speaker,
+    /// The stage's sentence at the last refresh.
+    sentence: Option<String>,
     announcement: AttrValue,
 }
 
@@ -21,25 +25,25 @@ impl LiveRegion {
         self.speaker.pass(elapsed_ms);
     }
 
-    /// Announces new events. With `omits_staging`, skips the actions that stage a lesson.
-    pub fn refresh(&mut self, run: &RunState, journal: &Journal, omits_staging: bool) {
-        match self.speaker.speak(run.playback.playing, journal, run.session.world().notification_count()) {
-            Some(Utterance::One(notification)) if omits_staging && is_staging(&notification) => {}
-            Some(Utterance::One(notification)) => {
-                self.announcement = text::notification(&notification.what).sentence.into()
-            }
-            Some(Utterance::Several(mut events)) => {
-                events.done.take_if(|done| omits_staging && is_staging(done));
+    /// Announces the stage's `sentence` if it is new. Without one, announces summaries of the events.
+    pub fn refresh(&mut self, run: &RunState, journal: &Journal, sentence: Option<&str>) {
+        let utterance =
+            self.speaker.speak(run.playback.playing, journal, run.session.world().notification_count());
+        let before = std::mem::replace(&mut self.sentence, sentence.map(str::to_owned));
+        match (utterance, sentence) {
+            // When quick playback pauses, its last events are still summarized.
+            (Some(Utterance::Several(mut events)), _)
+                if sentence.is_none() || before.is_none() && !run.playback.playing =>
+            {
+                events.done.take_if(|done| self.omits_staging && is_staging(done));
                 self.announcement = summarize(&events).into();
             }
-            None => {}
+            (_, Some(sentence)) if before != self.sentence => {
+                self.announcement = sentence.to_owned().into();
+                self.speaker.postpone();
+            }
+            _ => {}
         }
-    }
-
-    /// Announces a sentence that is not about an event.
-    pub fn announce(&mut self, sentence: &str) {
-        self.announcement = sentence.to_owned().into();
-        self.speaker.postpone();
     }
 
     pub fn view(&self) -> Html {

@@ -5,7 +5,7 @@ use raftglass_node::kv::ParseError;
 use raftglass_run::Refused;
 use raftglass_sim::{Origin, World};
 use raftglass_text::{self as text, CommandState};
-use raftglass_view::common::quorum::request_status;
+use raftglass_view::common::quorum::{journey_status, request_status};
 use raftglass_view::common::views;
 
 /// The last client command that the user entered, and its result.
@@ -43,7 +43,7 @@ impl LastCommand {
                 text::read_status(world.reads().iter().find(|read| read.id == *id)?)
             }
             LastCommand::Sent(Origin::Client(tag)) => {
-                text::journey_status(world.journeys().find(|journey| journey.tag == *tag)?)
+                journey_status(world, world.journeys().find(|journey| journey.tag == *tag)?)
             }
         };
         Some(CommandStatus { state, message: message.into() })

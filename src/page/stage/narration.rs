@@ -199,7 +199,10 @@ impl Narrate for Narration {
     }
 
     fn event(&self) -> Option<&Notification> {
-        self.narrator.current().filter(|_| self.loss.is_none())
+        self.narrator
+            .story()
+            .filter(|story| self.loss.is_none() && !story.has_ended())
+            .map(|story| &story.notification)
     }
 
     fn sentence(&self) -> Option<String> {

@@ -6,7 +6,6 @@ use crate::page::common::widgets::memoized_component::{Part, part};
 use crate::page::common::widgets::shapes::shapes;
 use raftglass_raft::ServerSet;
 use raftglass_sim::World;
-use raftglass_text::Sentence;
 use raftglass_text::stage::{disk, service as text};
 use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::KvView;
@@ -15,7 +14,7 @@ use raftglass_view::stage::service::{
     DEFAULT_KEY, Drawing, Parts, ServiceView, ValueState, ValueView, WrongAnswerView, current_wrong_answer,
 };
 use std::rc::Rc;
-use std::{mem, slice};
+use std::slice;
 use yew::{Html, html};
 
 #[derive(Default)]
@@ -27,13 +26,9 @@ pub struct Service {
 }
 
 impl Service {
-    /// Updates the view models. Returns the sentence about a wrong answer if that is new.
-    pub fn refresh(&mut self, world: &World, parts: Parts) -> Option<&Sentence> {
+    pub fn refresh(&mut self, world: &World, parts: Parts) {
         self.show(ServiceView::of(world, parts), world);
-        let wrong_answer = current_wrong_answer(world).map(|wrong| WrongAnswerView::new(wrong, world));
-        let before = mem::replace(&mut self.wrong_answer, wrong_answer);
-        let sentence = &self.wrong_answer.as_ref()?.sentence;
-        before.is_none_or(|before| before.sentence != *sentence).then_some(sentence)
+        self.wrong_answer = current_wrong_answer(world).map(|wrong| WrongAnswerView::new(wrong, world));
     }
 
     pub fn refresh_values(&mut self, world: &World) {

@@ -78,8 +78,7 @@ impl Timeline {
             let until =
                 fork.events.checked_sub(1).map(|events| ReplayEnd::Steps { events, actions: usize::MAX });
             let before = until.and_then(|until| travel.world_at(parent, until));
-            let last_number = before.map_or(0, |world| world.notification_count());
-            self.tracks.branch_off(parent, fork, last_number, switch.branch);
+            self.tracks.branch_off(parent, fork, before.as_ref(), switch.branch);
         }
         self.tracks.keep(|branch| history.branch(branch).is_some());
         let viewed = travel.viewed();

@@ -30,6 +30,7 @@ const BAND_TOP: i32 = 14;
 const BAND_HEIGHT: i32 = 14;
 const MIN_WIDTH_FOR_NUMBER: f64 = 22.0;
 const MIN_WIDTH_FOR_LABEL: f64 = 64.0;
+const MIN_WIDTH_FOR_OUTAGE: f64 = 88.0;
 /// Axis labels nearer to an edge than this many CSS pixels would be cut off.
 const LABEL_EDGE_MARGIN: i32 = 20;
 const LANES_TOP: i32 = 35;
@@ -45,6 +46,9 @@ impl Part for Strip {
                 onkeydown={on_key_down(on)}>
                 // Each list has its own group, so that yew keeps the elements that the painter moves.
                 <svg width={width.clone()} height="44" aria-hidden="true">
+                    <pattern id="outage" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                        <rect class="tl-hatch" width="2" height="6" />
+                    </pattern>
                     <g>{ for drawing.scale.iter().map(|mark| axis_tick(mark, drawing.width)) }</g>
                     <g>{ for drawing.bands.iter().map(|each| band(each, drawing.end)) }</g>
                 </svg>
@@ -88,13 +92,19 @@ fn band(band: &Band, end: i32) -> Html {
     let led = if band.led { "led" } else { "" };
     let class = format!("tl-band {led} term-{}", term_colour(band.term));
     let label = match band.width.min((f64::from(end) - band.x).max(MIN_WIDTH_FOR_NUMBER)) {
-        width if band.term.0 == 0 || width < MIN_WIDTH_FOR_NUMBER => String::new(),
+        width if !band.led && band.term.0 > 0 && width >= MIN_WIDTH_FOR_OUTAGE => {
+            text::UNAVAILABLE.to_string()
+        }
+        width if !band.led || width < MIN_WIDTH_FOR_NUMBER => String::new(),
         width if width < MIN_WIDTH_FOR_LABEL => band.term.to_string(),
         _ => text::term(band.term),
     };
     html! {
         <g {class}>
-            <rect x={one_decimal(band.x)} y={BAND_TOP.to_string()} width={one_decimal(band.width)} height={BAND_HEIGHT.to_string()} />
+            <rect fill="url(#outage)" x={one_decimal(band.x)} y={BAND_TOP.to_string()} width={one_decimal(band.width)} height={BAND_HEIGHT.to_string()} />
+            if !band.led {
+                <title>{ text::NO_WORKING_LEADER }</title>
+            }
             if !label.is_empty() {
                 <text x={one_decimal(band.x + 5.0)} y={(BAND_TOP + 11).to_string()}>{ label }</text>
             }

@@ -106,6 +106,7 @@ action_lines! {
     "transfer" => Transfer { server, to },
     "read" => Read { server, key },
     "ask-read" => AskRead { client, key },
+    "ask-any" => AskAny { client, command },
     "dial" => Turn { dial },
     disk {
         "wipe" => Wipe {},

@@ -268,9 +268,9 @@ impl Checkpoint {
 }
 
 /// Returns whether the script line of `action` starts with `verb`. A challenge that forbids `ask` or `read`
-/// also forbids `ask-read`.
+/// also forbids `ask-read`, and `ask` includes `ask-any`.
 fn has_verb(action: &Action, verb: &str) -> bool {
-    matches!((action, verb), (Action::AskRead { .. }, "ask" | "read"))
+    matches!((action, verb), (Action::AskRead { .. }, "ask" | "read") | (Action::AskAny { .. }, "ask"))
         || print_action(action).split(' ').next() == Some(verb)
 }
 

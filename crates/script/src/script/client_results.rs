@@ -10,7 +10,7 @@ use std::fmt;
 /// The source of a client request in a condition. The condition applies to that source's most recent request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Asker {
-    /// `c1`: a retrying client, driven by the actions `ask` and `ask-read`.
+    /// `c1`: a retrying client, driven by the actions `ask`, `ask-any` and `ask-read`.
     Client(ClientId),
     /// `read`: the most recent `read` action.
     Read,

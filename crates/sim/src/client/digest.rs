@@ -16,8 +16,8 @@ impl Clients {
             if let Some(call) = &client.call {
                 input.tag(33).bytes(call.command.as_bytes()).time(call.since);
                 input.number(u64::from(call.attempt)).number(u64::from(call.redirects));
-                if call.read_key.is_some() {
-                    input.tag(36).server(call.first_contact);
+                if call.rotates {
+                    input.tag(if call.read_key.is_some() { 36 } else { 38 }).server(call.first_contact);
                 }
             }
         }

@@ -17,7 +17,8 @@ pub struct Journey {
     pub command: String,
     /// Virtual time at which the command was submitted to the client.
     pub since: Micros,
-    /// The most recent requests to servers, oldest first; at most [`Journey::MAX_LEGS`].
+    /// The most recent requests to servers and the unanswered ones before them, oldest first;
+    /// at most [`Journey::MAX_LEGS`].
     pub legs: Vec<Leg>,
     /// Number of older requests that were dropped from the `legs` list because it was full.
     pub omitted: u32,
@@ -95,6 +96,15 @@ impl Journey {
         self.legs.last().map_or(0, |leg| leg.attempt)
     }
 
+    /// Returns the request whose answer the client has received, or else the latest one.
+    #[must_use]
+    pub fn current_leg(&self) -> Option<&Leg> {
+        let has_answer = |leg: &&Leg| {
+            leg.heard && matches!(leg.fate, LegOutcome::Answered { .. } | LegOutcome::Read { .. })
+        };
+        self.legs.iter().find(has_answer).or(self.legs.last())
+    }
+
     /// Returns the log entries that leaders appended for this command, in the order of the requests in
     /// `legs`. Retries can create several.
     pub fn entries(&self) -> impl Iterator<Item = EntryId> {
@@ -149,7 +159,9 @@ impl Journeys {
     pub(crate) fn add_leg(&mut self, tag: RequestTag, server: ServerId, attempt: u32) {
         let Some(journey) = self.get_mut(tag) else { return };
         if journey.legs.len() == Journey::MAX_LEGS {
-            journey.legs.remove(0);
+            // A request that a leader has accepted may still be answered.
+            let is_over = |leg: &Leg| !matches!(leg.fate, LegOutcome::Taken { .. } | LegOutcome::Confirming);
+            journey.legs.remove(journey.legs.iter().position(is_over).unwrap_or(0));
             journey.omitted += 1;
         }
         journey.legs.push(Leg { server, attempt, fate: LegOutcome::Asked, heard: false });

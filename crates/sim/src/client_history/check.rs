@@ -47,7 +47,8 @@ pub enum WhyUnchecked {
 pub struct WrongAnswer {
     /// The request that got the wrong answer.
     pub request: Exchange,
-    /// The last request that revealed the key's value before `request` was sent, if there is one.
+    /// The last request that revealed the key's value before `request` was sent, if there is one. If a retry
+    /// got another answer than the first, it is the same request with its first answer.
     pub before: Option<Exchange>,
     /// A few more requests that could have changed the value.
     pub others: Vec<Exchange>,
@@ -144,9 +145,15 @@ pub(super) struct Findings {
 
 impl Findings {
     /// Checks the answers that have arrived since these findings. `events` is the whole history.
-    pub(super) fn continued<'a>(mut self, events: impl Iterator<Item = &'a Event>) -> Findings {
-        let (exchanges, is_complete) = exchanges(events);
-        let checked = exchanges.iter().filter_map(Exchange::answered).max().unwrap_or(0);
+    pub(super) fn continued<'a>(mut self, events: impl Iterator<Item = &'a Event> + Clone) -> Findings {
+        let Requests { exchanges, conflicts, is_complete } = Requests::of(events);
+        let answers = exchanges.iter().chain(conflicts.iter().map(|conflict| &conflict.request));
+        let checked = answers.filter_map(Exchange::answered).max().unwrap_or(0);
+        for conflict in conflicts {
+            if conflict.request.answered() > Some(self.checked) {
+                self.wrong.push(conflict);
+            }
+        }
         let mut keys: BTreeMap<String, Vec<Exchange>> = BTreeMap::new();
         for exchange in exchanges {
             keys.entry(exchange.command.key().to_owned()).or_default().push(exchange);
@@ -179,7 +186,7 @@ impl Findings {
             for wrong in self.wrong.iter().filter(|wrong| wrong.request.command.key() == key) {
                 known += 1;
                 if let Some(exchange) =
-                    exchanges.iter_mut().find(|other| other.origin == wrong.request.origin)
+                    exchanges.iter_mut().find(|other| other.answered() == wrong.request.answered())
                 {
                     exchange.reply = None;
                 }
@@ -232,50 +239,79 @@ impl WrongAnswer {
     }
 }
 
-/// Returns the key-value requests in the order in which they were sent, and whether that is all of them. The list
-/// ends where a serial number is used for a second request.
-fn exchanges<'a>(events: impl Iterator<Item = &'a Event>) -> (Vec<Exchange>, bool) {
-    let mut exchanges: Vec<Exchange> = Vec::new();
-    let mut numbers: BTreeMap<Origin, usize> = BTreeMap::new();
-    for (position, Event { origin, at, server, entry, kind }) in (1..).zip(events) {
-        match kind {
-            EventKind::Sent { command } => {
-                let Some((tag, command)) = parse(*origin, command) else { continue };
-                // A script retries by proposing a command again with the same serial number.
-                let number = *numbers.entry(tag.map_or(*origin, Origin::Client)).or_insert(exchanges.len());
-                numbers.insert(*origin, number);
-                match exchanges.get(number) {
-                    Some(first) if first.command == command && matches!(origin, Origin::Proposal(_)) => {}
-                    Some(_) => return (exchanges, false),
-                    None => exchanges.push(Exchange {
-                        origin: *origin,
-                        client: tag.map(|tag| tag.client),
-                        command,
-                        sent: *at,
-                        position,
-                        server: *server,
-                        entry: *entry,
-                        reply: None,
-                    }),
+/// The key-value requests of a history, without those that were reported as lost.
+struct Requests {
+    exchanges: Vec<Exchange>,
+    /// The answers to retries that differ from the first answer to the same request (§8).
+    conflicts: Vec<WrongAnswer>,
+    /// `false` if the lists end where a serial number is used for a second request.
+    is_complete: bool,
+}
+
+impl Requests {
+    fn of<'a>(events: impl Iterator<Item = &'a Event> + Clone) -> Requests {
+        let mut requests = Requests { exchanges: Vec::new(), conflicts: Vec::new(), is_complete: false };
+        let mut numbers: BTreeMap<Origin, usize> = BTreeMap::new();
+        let is_loss = |event: &&Event| matches!(event.kind, EventKind::Lost);
+        let lost: Vec<Origin> = events.clone().filter(is_loss).map(|event| event.origin).collect();
+        for (position, &Event { origin, at, server, entry, ref kind }) in
+            (1..).zip(events.filter(|event| !is_loss(event)))
+        {
+            match kind {
+                EventKind::Sent { command } if !lost.contains(&origin) => {
+                    let Some((tag, command)) = parse(origin, command) else { continue };
+                    // A script retries by proposing a command again with the same serial number.
+                    let number = *numbers
+                        .entry(tag.map_or(origin, Origin::Client))
+                        .or_insert(requests.exchanges.len());
+                    numbers.insert(origin, number);
+                    let client = tag.map(|tag| tag.client);
+                    match requests.exchanges.get(number) {
+                        Some(first) if first.command == command && matches!(origin, Origin::Proposal(_)) => {}
+                        Some(_) => return requests,
+                        None => requests.exchanges.push(Exchange {
+                            origin,
+                            client,
+                            command,
+                            sent: at,
+                            position,
+                            server,
+                            entry,
+                            reply: None,
+                        }),
+                    }
                 }
-            }
-            // This does not tell whether the command was executed.
-            EventKind::Answered(Answer::Stale { .. }) => {}
-            EventKind::Answered(answer) => {
-                let exchange = numbers.get(origin).and_then(|number| exchanges.get_mut(*number));
-                if let Some(exchange) = exchange.filter(|exchange| exchange.reply.is_none()) {
-                    exchange.reply = Some(Reply {
-                        answer: answer.clone(),
-                        at: *at,
-                        server: *server,
-                        entry: *entry,
-                        position,
-                    });
+                // A stale answer does not tell whether the command was executed.
+                EventKind::Sent { .. } | EventKind::Lost | EventKind::Answered(Answer::Stale { .. }) => {}
+                EventKind::Answered(answer) => {
+                    if let Some(number) = numbers.get(&origin) {
+                        requests.answer(
+                            *number,
+                            origin,
+                            Reply { answer: answer.clone(), at, server, entry, position },
+                        );
+                    }
                 }
             }
         }
+        Requests { is_complete: true, ..requests }
     }
-    (exchanges, true)
+
+    /// Adds the reply that the attempt `origin` of a request has got.
+    fn answer(&mut self, number: usize, origin: Origin, reply: Reply) {
+        let Some(first) = self.exchanges.get_mut(number) else { return };
+        if first.reply.get_or_insert_with(|| reply.clone()).answer == reply.answer {
+            return;
+        }
+        let request = Exchange { origin, reply: Some(reply), ..first.clone() };
+        match request.command {
+            // Reading again does no harm, so the answer only has to be a correct read.
+            Command::Get { .. } => self.exchanges.push(request),
+            _ => {
+                self.conflicts.push(WrongAnswer { request, before: Some(first.clone()), others: Vec::new() })
+            }
+        }
+    }
 }
 
 /// Parses a command as the service does. Returns `None` if it is not a key-value command.

@@ -88,9 +88,9 @@ impl World {
             Action::Repair { server } => return self.repair(*server).map(done),
             Action::FillDisk { server } => return self.fill_disk(*server).map(done),
             Action::FreeDisk { server } => return self.free_disk(*server).map(done),
-            Action::Ask { client, command } => {
+            Action::Ask { client, command } | Action::AskAny { client, command } => {
                 check_length(command)?;
-                return self.ask(*client, command.clone(), None);
+                return self.ask(*client, command.clone(), None, matches!(action, Action::AskAny { .. }));
             }
             Action::AskRead { client, key } => return self.ask_read(*client, key),
             Action::Transfer { server, to } => return self.transfer(*server, *to).map(done),

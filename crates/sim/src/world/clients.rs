@@ -80,11 +80,12 @@ impl World {
         id: ClientId,
         command: String,
         read_key: Option<String>,
+        rotates: bool,
     ) -> Result<Outcome, ActionError> {
         if self.clients.get_mut(id).is_some_and(|client| client.call.is_some()) {
             return Err(ActionError::ClientWaits { client: id });
         }
-        let tag = self.begin_call(id, command, read_key);
+        let tag = self.begin_call(id, command, read_key, rotates);
         tag.map(|tag| Outcome::Asked { tag }).ok_or(ActionError::ClientWaits { client: id })
     }
 
@@ -96,7 +97,13 @@ impl World {
         self.clients.get_mut(id)
     }
 
-    fn begin_call(&mut self, id: ClientId, command: String, read_key: Option<String>) -> Option<RequestTag> {
+    fn begin_call(
+        &mut self,
+        id: ClientId,
+        command: String,
+        read_key: Option<String>,
+        rotates: bool,
+    ) -> Option<RequestTag> {
         let now = self.now;
         let client = self.get_or_create_client(id)?;
         client.serial += 1;
@@ -110,6 +117,7 @@ impl World {
             redirects: 0,
             first_contact: contact,
             read_key,
+            rotates,
         });
         self.record_client_event(
             Origin::Client(tag),
@@ -154,11 +162,11 @@ impl World {
         match &client.call {
             None => {
                 let command = client.random_command();
-                self.begin_call(id, command, None);
+                self.begin_call(id, command, None, false);
             }
             Some(call) if call.attempt >= attempts => self.give_up(id, WhyGaveUp::NoAnswer),
             Some(call) => {
-                let previous = if call.read_key.is_some() { call.first_contact } else { client.contact };
+                let previous = if call.rotates { call.first_contact } else { client.contact };
                 client.contact = next_after(members, previous);
                 self.start_attempt(id);
             }

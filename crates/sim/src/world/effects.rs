@@ -249,14 +249,9 @@ impl World {
         let answer = running.kv.apply(&apply);
         debug_assert!(answer.is_ok(), "{answer:?}: entries are applied in order, once");
         let answer = answer.unwrap_or_default();
-        let request = self.requests.on_apply(id, entry, answer.as_ref(), self.now);
-        if let (Some(request), Some(answer)) = (request, &answer) {
-            self.record_client_event(
-                Origin::Proposal(request),
-                id,
-                Some(entry),
-                EventKind::Answered(answer.clone()),
-            );
+        for (request, answer) in self.requests.on_apply(id, entry, answer.as_ref(), self.now) {
+            let kind = answer.map_or(EventKind::Lost, EventKind::Answered);
+            self.record_client_event(Origin::Proposal(request), id, Some(entry), kind);
         }
         self.reply_to_clients(id, entry, answer.as_ref());
         self.notifications.add(NotificationKind::Applied { server: id, apply, answer });

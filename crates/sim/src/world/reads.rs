@@ -24,7 +24,7 @@ impl World {
     }
 
     pub(super) fn ask_read(&mut self, client: ClientId, key: &str) -> Result<Outcome, ActionError> {
-        self.ask(client, read_command(key)?, Some(key.to_owned()))
+        self.ask(client, read_command(key)?, Some(key.to_owned()), true)
     }
 
     /// Handles a client's read on a server that accepts reads.

@@ -109,7 +109,7 @@ fn proposals_with_one_serial_number_are_one_request() {
     assert_eq!(verdict(&world(twice)), (vec![], None));
     assert_eq!(
         verdict(&world(&format!("raftglass duplicate-table=off\n{twice}"))),
-        (vec!["get x".into()], None)
+        (vec!["incr x".into(), "get x".into()], None)
     );
     for other in ["propose S1 \"c1#1 get x\"", "ask c1 \"incr x\""] {
         let world = world(&format!("{twice}{other}\nwait 100ms"));
@@ -138,4 +138,36 @@ fn answers_beyond_the_limits_are_not_checked() {
     let writes: String = (10..30).map(|value| format!("propose S1 \"set x {value}\"\n")).collect();
     let concurrent = world(&format!("{LAGGING}{writes}wait 100ms\nread S3 \"x\""));
     assert_eq!(verdict(&concurrent), (vec![], Some(WhyUnchecked::SearchLimit)));
+}
+
+#[test]
+fn a_request_has_one_answer_unless_it_only_reads() {
+    for (table, command, is_wrong) in
+        [("off", "incr x", true), ("on", "incr x", false), ("off", "get x", false), ("off", "set x 1", false)]
+    {
+        let attempt = format!("propose S1 \"c1#1 {command}\"\nwait 99ms\n");
+        let world = world(&format!(
+            "raftglass duplicate-table={table}\nelect S1\n{attempt}propose S1 \"set x 5\"\n{attempt}"
+        ));
+        assert_eq!(verdict(&world), (Vec::from_iter(is_wrong.then(|| command.to_owned())), None), "{table}");
+    }
+}
+
+#[test]
+fn a_proposal_explains_a_read_only_until_it_is_reported_as_lost() {
+    let world = world(
+        "raftglass servers=3 local-reads=on\nelect S1\npropose S1 \"set x 1\"\nwait until all key x 1\n\
+         disconnect S1\npropose S1 \"set x 1\"\nelect S2\npropose S2 \"set x 2\"\nwait until request answered ok\n\
+         read S1 \"x\"\nexpect history linearizable\nconnect S1\nwait 200ms",
+    );
+    assert_eq!(verdict(&world), (vec!["get x".to_owned()], None));
+}
+
+#[test]
+fn the_retry_of_a_lost_proposal_counts() {
+    let world = world(
+        "raftglass servers=3\nelect S1\nwait 99ms\ndisconnect S1\npropose S1 \"c1#1 incr x\"\nelect S2\n\
+         propose S2 \"c1#1 incr x\"\nconnect S1\nwait 200ms\nread S2 \"x\"\nwait until read answered 1",
+    );
+    assert_eq!(verdict(&world), (Vec::new(), None));
 }

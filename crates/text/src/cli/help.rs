@@ -96,8 +96,7 @@ pub const PICTURE_FILE: Label =
     label!("Script, saved run, or name of a built-in lesson or challenge; - is standard input");
 pub const PICTURE_FROM: Label = label!("Start, in virtual time (default: 0s)");
 pub const PICTURE_TO: Label = label!("End, in virtual time (default: the end of the run)");
-pub const PICTURE_SPEED: Label =
-    label!("1/1000 to 10 times real time (default: 1/50; long built-in lessons: faster)");
+pub const PICTURE_SPEED: Label = label!("1/1000 to 10 times real time (default: 1/50, or faster to fit)");
 pub const PICTURE_STILL: Label =
     label!("Draw only the moment at --to, in light colours, for slides and print");
 pub const PICTURE_TITLE: Label = label!("Description for screen readers");

@@ -73,6 +73,7 @@ fn verb_explained(verb: Verb) -> &'static str {
         Verb::SetTimer => t!("set when a server's timer runs out"),
         Verb::Transfer => t!("transfer the leadership to another server"),
         Verb::Read => t!("read a key from the leader without a log entry (§8)"),
+        Verb::AskAny => t!("send a command as a client that tries every server in turn"),
         Verb::AskRead => t!("read a key without a log entry, as a client that retries"),
         Verb::Turn => t!("change a setting: latency, loss, timeouts, heartbeat, disk latency"),
         Verb::Disk => t!("make a disk full, slow or faulty, or change what it holds"),

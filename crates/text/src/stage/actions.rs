@@ -198,6 +198,7 @@ pub fn done(action: &Action) -> String {
         // These cause events that have their own sentences.
         Action::Propose { .. }
         | Action::Ask { .. }
+        | Action::AskAny { .. }
         | Action::AskRead { .. }
         | Action::Timeout { .. }
         | Action::Crash { .. }

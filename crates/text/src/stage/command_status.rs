@@ -87,11 +87,9 @@ pub fn journey_status(Journey { tag, command, since, legs, end, .. }: &Journey) 
             CommandState::Waiting,
             match leg.map(|leg| (leg.server, leg.fate)) {
                 Some((server, LegOutcome::Taken { entry })) => in_log(command, server, entry.index),
-                _ => t!(
-                    "{command}: {client} waits for a reply, and retries until it gets one.",
-                    command,
-                    client
-                ),
+                _ => {
+                    t!("{command}: {client} waits for a reply, and retries after a timeout.", command, client)
+                }
             },
         ),
     }

@@ -81,6 +81,8 @@ pub fn repaired(
     deletes: bool,
     (from, to): (Index, Index),
 ) -> Sentence {
+    // The message may begin with entries that the follower already has.
+    let agreed = agreed.max(from.previous());
     let check = if agreed == Index::ZERO {
         t!("{leader} sends its log from the start.", leader)
     } else {

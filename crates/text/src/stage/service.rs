@@ -5,11 +5,11 @@ use crate::common::servers::server_list;
 use crate::{Label, Sentence};
 use raftglass_node::kv::{Answer, ClientId, Command};
 use raftglass_raft::{Index, ServerId, ServerSet};
-use raftglass_sim::{Exchange, HistoryVerdict, WhyUnchecked, WrongAnswer};
+use raftglass_sim::{Exchange, HistoryVerdict, Micros, WhyUnchecked, WrongAnswer};
 
 /// The accessible name of the list that describes the values, clients and sides.
 pub const SERVICE: Label = label!("Values and clients");
-/// Marks a value that a newer entry has replaced on another server.
+/// Marks a value that a newer committed entry has replaced.
 pub const OLD: Label = label!("old");
 pub const OUTDATED: Label = label!("outdated leader");
 pub const UNAWARE: Label = label!("does not know yet");
@@ -26,10 +26,31 @@ pub const WAITING: Label = label!("waiting");
 pub const WILL_RETRY: Label = label!("waiting to retry");
 pub const DONE: Label = label!("done");
 pub const REFUSED: Label = label!("refused");
+pub const NOT_CHANGED: Label = label!("not changed");
 pub const UNKNOWN: Label = label!("outcome unknown");
 
 pub fn waiting_for(server: ServerId) -> String {
     t!("waiting for {server}", server)
+}
+
+/// Returns the time for which a client has waited.
+pub fn waited(Micros(micros): Micros) -> String {
+    match micros.div_ceil(1_000) {
+        millis @ ..1_000 => format!("{millis} ms"),
+        millis => format!("{}.{} s", millis / 1_000, millis % 1_000 / 100),
+    }
+}
+
+/// Takes the place of the command in the cell of a retry that was applied without being executed.
+pub const SKIPPED: Label = label!("skip");
+
+/// Describes an entry that repeats the request of the entry `first`.
+pub fn retry_of(first: Index, is_skipped: bool) -> String {
+    if is_skipped {
+        t!("A retry of entry {first}. It was skipped, so the command ran only once.", first)
+    } else {
+        t!("A retry of entry {first}.", first)
+    }
 }
 
 /// Returns the outcome of a read, whose `value` is `None` if the key is absent.
@@ -69,7 +90,7 @@ pub fn count(servers: usize, all: usize) -> String {
 
 /// Returns the count of a side on which some servers are not running.
 pub fn running_count(servers: usize, all: usize) -> String {
-    t!("{servers} of {all} running", servers, all)
+    t!("{servers} of {all} run here", servers, all)
 }
 
 pub fn leader_reaches(leader: ServerId, servers: usize, all: usize) -> String {
@@ -96,9 +117,21 @@ pub fn wrong_answer(WrongAnswer { request, before, .. }: &WrongAnswer) -> Senten
         exchange.client.map_or_else(|| anonymous.to_owned(), |client| client.to_string())
     };
     let (client, key) = (name(request, t!("A client")), request.command.key());
+    if let Some(first) = before.as_ref().filter(|first| first.position == request.position) {
+        let [first, second] =
+            [first, request].map(|exchange| answer(exchange.reply.as_ref().map(|reply| &reply.answer)));
+        let sentence = t!(
+            "{client} got “{first}” for {command}, and “{second}” for its retry.",
+            client,
+            first,
+            command = request.command,
+            second
+        );
+        return Sentence::new("§8", sentence);
+    }
     let told = before
         .as_ref()
-        .and_then(|before| Some((name(before, t!("an earlier one")), before.revealed_value()?)));
+        .and_then(|before| Some((name(before, t!("another client")), before.revealed_value()?)));
     let sentence = match (&request.command, request.revealed_value(), told) {
         (Command::Get { .. }, Some(read), Some((other, told))) if read != told => {
             let read = value_read(read);

@@ -1,8 +1,10 @@
 //! The sentences that are about more than one event of the simulator.
 
 use crate::Sentence;
+use crate::common::decisions::entry_range;
 use crate::common::servers::server_list;
-use raftglass_raft::{ServerId, ServerSet};
+use raftglass_node::kv::ClientId;
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
 /// What keeps the cluster from committing, or a server from learning what is committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,9 +57,59 @@ pub enum Statement {
     CaughtUp {
         servers: ServerSet,
     },
+    /// These servers have caught up with a `value` that was not on their disks.
+    CaughtUpWith {
+        servers: ServerSet,
+        key: String,
+        value: String,
+    },
+    Behind {
+        server: ServerId,
+    },
     CannotRebuild {
         key: String,
         obstacle: Obstacle,
+    },
+    /// The `command` is in its short form. With `is_retry`, the log already has the same request.
+    Appends {
+        server: ServerId,
+        command: String,
+        index: Index,
+        is_retry: bool,
+    },
+    /// A leader commits its no-op, and with it the entries `from` to `to` (§5.4.2).
+    CommitsEarlierTerms {
+        server: ServerId,
+        from: Index,
+        to: Index,
+    },
+    Saved {
+        server: ServerId,
+    },
+    TimedOut {
+        client: ClientId,
+        server: ServerId,
+        next: ServerId,
+    },
+    Redirected {
+        client: ClientId,
+        server: ServerId,
+        leader: ServerId,
+    },
+    NoAnswer {
+        client: ClientId,
+        obstacle: Obstacle,
+    },
+    GaveUp {
+        client: ClientId,
+    },
+    Leads {
+        server: ServerId,
+        term: Term,
+    },
+    /// No leader can commit. Without an obstacle, an election can change that.
+    Unavailable {
+        obstacle: Option<Obstacle>,
     },
 }
 
@@ -96,8 +148,53 @@ impl Statement {
             Statement::CaughtUp { servers } => {
                 t!("{servers} have caught up.", servers = server_list(*servers))
             }
+            Statement::CaughtUpWith { servers, key, value } => t!(
+                "{caught_up} {key} is now {value} there.",
+                caught_up = Statement::CaughtUp { servers: *servers }.sentence().sentence,
+                key,
+                value
+            ),
+            Statement::Behind { server } => t!("{server} has not caught up yet.", server),
             Statement::CannotRebuild { key, obstacle } => {
                 t!("{key} cannot return yet: {obstacle}", key, obstacle = obstacle.text())
+            }
+            Statement::Appends { server, command, index, is_retry: false } => t!(
+                "{server} appends {command} as {entry}.",
+                server,
+                command,
+                entry = entry_range(*index, *index)
+            ),
+            Statement::Appends { server, command, index, .. } => t!(
+                "{server} appends a retry of {command} as {entry}.",
+                server,
+                command,
+                entry = entry_range(*index, *index)
+            ),
+            Statement::CommitsEarlierTerms { server, from, to } => t!(
+                "{server} commits its no-op, and with it the older {entries}.",
+                server,
+                entries = entry_range(*from, *to)
+            ),
+            Statement::Saved { server } => t!("{server} has finished its write.", server),
+            Statement::TimedOut { client, server, next } if server == next => {
+                t!("{client} timed out at {server}, and tries again.", client, server)
+            }
+            Statement::TimedOut { client, server, next } => {
+                t!("{client} timed out at {server}, and tries {next}.", client, server, next)
+            }
+            Statement::Redirected { client, server, leader } => {
+                t!("{server} redirects {client} to {leader}.", server, client, leader)
+            }
+            Statement::NoAnswer { client, obstacle } => {
+                t!("{client} gets no answer: {obstacle}", client, obstacle = obstacle.text())
+            }
+            Statement::GaveUp { client } => {
+                t!("{client} gives up, without knowing whether its request took effect.", client)
+            }
+            Statement::Leads { server, term } => t!("{server} leads term {term}.", server, term),
+            Statement::Unavailable { obstacle: None } => t!("The cluster needs a new leader.").to_owned(),
+            Statement::Unavailable { obstacle: Some(obstacle) } => {
+                t!("The cluster cannot commit: {obstacle}", obstacle = obstacle.text())
             }
         };
         Sentence::new(self.section(), sentence)
@@ -106,6 +203,12 @@ impl Statement {
     fn section(&self) -> &'static str {
         match self {
             Statement::DiskRead { .. } => t!("Figure 2"),
+            Statement::Appends { is_retry: false, .. } => "§5.3",
+            Statement::CommitsEarlierTerms { .. } => "§5.4.2",
+            Statement::Appends { .. }
+            | Statement::TimedOut { .. }
+            | Statement::Redirected { .. }
+            | Statement::GaveUp { .. } => "§8",
             _ => "",
         }
     }

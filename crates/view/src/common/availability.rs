@@ -1,11 +1,11 @@
 //! Whether the service is available: which leader can commit, or why none can.
 
-use raftglass_raft::{Role, ServerId, ServerSet, Term};
-use raftglass_sim::{Server, World};
+use raftglass_raft::{Decision, Role, ServerId, ServerSet, Term};
+use raftglass_sim::{Action, NotificationKind, Server, World};
 use raftglass_text::stage::statement::Obstacle;
 
 /// The part of a cluster's state that decides whether it can commit.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Availability {
     members: Vec<Member>,
 }
@@ -34,6 +34,54 @@ impl Member {
         };
         sends(self, other) && sends(other, self)
     }
+
+    fn follow(&mut self, kind: &NotificationKind, all: ServerSet) {
+        use NotificationKind::{
+            Connected, Crashed, Decided, Disconnected, DiskFailed, DiskFull, Done, Reloaded, Started,
+        };
+        let stopped = Member { term: None, leads: false, is_suspended: false, ..*self };
+        match *kind {
+            Reloaded => *self = stopped,
+            Crashed { server } | DiskFull { server } | DiskFailed { server } if server == self.id => {
+                *self = stopped
+            }
+            Started { server, term, .. } if server == self.id => self.term = Some(term),
+            Disconnected { server } | Connected { server } if server == self.id => {
+                self.is_connected = matches!(kind, Connected { .. })
+            }
+            Decided { server, decision } if server == self.id => match decision {
+                Decision::Campaign { term, .. } | Decision::AdoptTerm { to: term, .. } => {
+                    (self.term, self.leads) = (Some(term), false)
+                }
+                Decision::BecomeLeader { .. } => self.leads = true,
+                Decision::LoseQuorum { .. } => self.leads = false,
+                _ => {}
+            },
+            Done(ref action) => self.follow_action(action, all),
+            _ => {}
+        }
+    }
+
+    fn follow_action(&mut self, action: &Action, all: ServerSet) {
+        match *action {
+            Action::Pause { server } if server == self.id => self.is_suspended = true,
+            Action::Resume { server } if server == self.id => self.is_suspended = false,
+            Action::Cut { from, to } if from == self.id => self.cut = self.cut.iter().chain([to]).collect(),
+            Action::Heal { from, to } if from == self.id => {
+                self.cut = self.cut.iter().filter(|other| *other != to).collect()
+            }
+            Action::HealAll => self.cut = ServerSet::EMPTY,
+            Action::Partition { ref groups } => {
+                // The servers that no group names form a group of their own.
+                let is_apart = |other: &ServerId| {
+                    groups.iter().any(|group| group.contains(self.id) || group.contains(*other))
+                        && !groups.iter().any(|group| group.contains(self.id) && group.contains(*other))
+                };
+                self.cut = all.iter().filter(is_apart).collect();
+            }
+            _ => {}
+        }
+    }
 }
 
 impl Availability {
@@ -47,6 +95,25 @@ impl Availability {
             cut: world.members().iter().filter(|other| world.cut(server.id(), *other)).collect(),
         };
         Availability { members: world.servers().map(member).collect() }
+    }
+
+    /// Returns the state of a cluster that has just started.
+    pub fn at_start(members: ServerSet) -> Availability {
+        let member = |id| Member {
+            id,
+            term: Some(Term::ZERO),
+            leads: false,
+            is_suspended: false,
+            is_connected: true,
+            cut: ServerSet::EMPTY,
+        };
+        Availability { members: members.iter().map(member).collect() }
+    }
+
+    /// Applies the next notification of the run.
+    pub fn follow(&mut self, kind: &NotificationKind) {
+        let all: ServerSet = self.members.iter().map(|member| member.id).collect();
+        self.members.iter_mut().for_each(|member| member.follow(kind, all));
     }
 
     /// Returns the leader that can commit, and its term: it reaches a majority that has no later term.
@@ -79,5 +146,35 @@ impl Availability {
 
     fn is_majority(&self, counts: &dyn Fn(&Member) -> bool) -> bool {
         2 * self.members.iter().filter(|member| counts(member)).count() > self.members.len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_sim::chaos::Chaos;
+    use raftglass_sim::{Micros, ReplayEnd, Setup};
+
+    #[test]
+    fn following_the_notifications_gives_the_state_of_the_cluster() {
+        for seed in 0..12 {
+            let mut setup = Setup::new(seed, 3 + seed as u8 % 4);
+            setup.options.check_quorum = seed % 2 == 0;
+            let mut world = World::new(setup).expect("a cluster");
+            let mut end = world.clone();
+            Chaos::new(seed).run(&mut end, Micros::from_millis(4_000), |_| ());
+            let mut followed = Availability::at_start(world.members());
+            for millis in 0..4_000 {
+                let seen = world.notification_count();
+                end.record()
+                    .advance_world(&mut world, ReplayEnd::Time(Micros::from_millis(millis)), u64::MAX)
+                    .expect("it replays");
+                world
+                    .since(seen)
+                    .filter(|fresh| fresh.is_notable())
+                    .for_each(|fresh| followed.follow(&fresh.what));
+                assert_eq!(followed, Availability::of(&world), "seed {seed} at {millis} ms");
+            }
+        }
     }
 }

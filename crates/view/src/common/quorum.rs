@@ -2,7 +2,7 @@
 
 use super::views::LogView;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
-use raftglass_sim::{Request, RequestOutcome, Server, World};
+use raftglass_sim::{Journey, Request, RequestOutcome, Server, World};
 use raftglass_text::{self as text, CommandState};
 
 /// The presence of a given log entry on one server.
@@ -129,6 +129,16 @@ pub fn request_status(world: &World, request: &Request) -> (CommandState, String
     }
 }
 
+/// Like [`request_status`], for a command whose client retries.
+#[must_use]
+pub fn journey_status(world: &World, journey: &Journey) -> (CommandState, String) {
+    let pending = journey.legs.last().filter(|_| journey.end.is_none()).and_then(|leg| leg.fate.entry());
+    match pending.and_then(|entry| superseded_at(world, entry)) {
+        Some(index) => (CommandState::Waiting, text::superseded_request(&journey.command, index)),
+        None => text::journey_status(journey),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -141,6 +151,7 @@ mod tests {
     fn view(number: u8, terms: &[u64], on_disk: u64, commit_index: u64) -> LogView {
         let log: Log = terms.iter().map(|term| Entry::noop(Term(*term))).collect();
         LogView {
+            skips_retries: true,
             id: id(number),
             incarnation: 1,
             agrees: log.last_index(),

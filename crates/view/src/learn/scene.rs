@@ -188,7 +188,13 @@ fn needs_disks(lines: &[Line]) -> bool {
         || lines.iter().any(|line| match line {
             Line::Show(subjects) => subjects.contains(&Subject::Detail(Detail::Votes)),
             Line::Step {
-                step: Step::Act(Action::Propose { .. } | Action::Ask { .. } | Action::Crash { .. }),
+                step:
+                    Step::Act(
+                        Action::Propose { .. }
+                        | Action::Ask { .. }
+                        | Action::AskAny { .. }
+                        | Action::Crash { .. },
+                    ),
                 ..
             } => true,
             Line::Step { step: Step::Holds(_, disk), .. } => !disk.log.is_empty(),

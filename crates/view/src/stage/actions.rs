@@ -140,7 +140,7 @@ pub fn subject_of(action: &Action) -> Option<Subject> {
         }
         Cut { from, to } | Heal { from, to } | SlowLink { from, to, .. } => Some(Subject::Link(from, to)),
         HealAll | Partition { .. } => Some(Subject::Cluster),
-        Ask { .. } | AskRead { .. } | Turn { .. } | SetCell { .. } | ReloadAll => None,
+        Ask { .. } | AskAny { .. } | AskRead { .. } | Turn { .. } | SetCell { .. } | ReloadAll => None,
     }
 }
 

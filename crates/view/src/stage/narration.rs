@@ -2,12 +2,15 @@
 //! read.
 
 mod beat;
+mod condition;
 mod restart;
 pub(super) mod retained;
+mod statement;
 mod story;
 #[cfg(test)]
 mod tests;
 mod topic;
+mod urgency;
 
 pub use beat::{Beat, BeatView};
 pub use story::Story;
@@ -22,7 +25,7 @@ use raftglass_text::Sentence;
 use raftglass_text::stage::statement::Statement;
 use restart::Restart;
 use retained::newest_first;
-use story::{commits_noop, reading_ms};
+use story::reading_ms;
 
 /// Returns whether a notification is worth a sentence whatever has happened before it: an election, a vote, a
 /// crash, a commit, or an action from outside. See also [`is_stop`].
@@ -57,9 +60,6 @@ const MIN_DISPLAY_MS: f64 = 900.0;
 /// The age up to which an older but more important event is announced instead of the newest.
 pub const LATELY: Micros = Micros::from_millis(100);
 
-/// An event is a repetition if the last one with its topic is at most this old, and the user has not acted since.
-const REPETITION: Micros = Micros::from_millis(300);
-
 /// Selects the story that the sentence beside the cluster tells, and keeps it for long enough to be read.
 #[derive(Clone, Debug, Default)]
 pub struct Narrator {
@@ -71,6 +71,8 @@ pub struct Narrator {
     revision: u64,
     /// The story that is told next.
     next: Option<Story>,
+    /// The story that is told after the current repair, unless something else happens first.
+    postponed: Option<Story>,
     /// Whether `next` is a refusal that waits for the result of its election. It is told only if nobody wins.
     is_next_held: bool,
     /// Time for which the current sentence has been shown, in milliseconds of real time.
@@ -86,19 +88,6 @@ pub struct Narrator {
     /// Whether playback has the [automatic pace](super::pace). Only news is narrated then, and each sentence
     /// stays until it has been read.
     pub paced: bool,
-}
-
-/// How a notification is told at the automatic pace.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-enum Urgency {
-    /// It is told only if the current sentence has been read.
-    Repetition,
-    /// It is told after the current sentence, unless something more important happens first.
-    Aside,
-    /// Playback waits for it.
-    News,
-    /// It is the effect of the user's action, and is told at once.
-    Immediate,
 }
 
 impl Narrator {
@@ -153,53 +142,9 @@ impl Narrator {
         (self.reading_ms - self.shown_ms).max(0.0) + queued.map_or(0.0, Story::reading_ms)
     }
 
-    /// Returns whether playback should slow down, so that a notification of `world` does not occur before the
-    /// current sentence has been read. Call it for the notifications of a copy of the cluster, in their order.
-    pub(super) fn is_worth_waiting_for(&mut self, notification: &Notification, world: &World) -> bool {
-        self.urgency(notification, world) >= Some(Urgency::News)
-    }
-
-    /// Classifies a notification at the automatic pace, and notes its topic. Returns `None` if it is not told.
-    fn urgency(&mut self, notification: &Notification, world: &World) -> Option<Urgency> {
-        let topic = Topic::of(notification, world)?;
-        if self.restart.as_ref().is_some_and(|restart| restart.omits(topic, world)) {
-            return None;
-        }
-        let last_seen =
-            topic.repetition_slot().and_then(|slot| self.last_seen[slot].replace(notification.at));
-        let latest = self.next.as_ref().or(self.current.as_ref());
-        let repaired =
-            latest.filter(|latest| latest.topic == Some(Topic::Rejection)).and_then(Story::subject);
-        let tells_campaign = |term| {
-            let told = self.current.iter().chain(&self.next).map(|story| &story.notification.what);
-            told.filter_map(decision)
-                .any(|told| matches!(told, Decision::Campaign { term: rival, .. } if rival == term))
-        };
-        match (topic, &notification.what) {
-            (Topic::Vote, _) => None,
-            // A rival candidate can be seen on the ring.
-            (_, NotificationKind::Decided { decision: Decision::Campaign { term, .. }, .. })
-                if tells_campaign(term) =>
-            {
-                None
-            }
-            (Topic::Commit, _) if commits_noop(notification, world) => None,
-            // The rival may be about to win.
-            (Topic::Refusal { has_rival: true }, _) => Some(Urgency::Aside),
-            // One repair is told to its end, and no other meanwhile.
-            (Topic::Rejection | Topic::Repaired, NotificationKind::Decided { server, .. })
-                if repaired.is_some() =>
-            {
-                let is_end = topic == Topic::Repaired && repaired == Some(*server);
-                let is_new = last_seen.is_none_or(|seen| notification.at.since(seen) > REPETITION);
-                (is_end || topic == Topic::Rejection && is_new).then_some(Urgency::News)
-            }
-            _ if last_seen.is_some_and(|seen| notification.at.since(seen) <= REPETITION) => {
-                Some(Urgency::Repetition)
-            }
-            (_, NotificationKind::Decided { .. } | NotificationKind::Delivered(_)) => Some(Urgency::News),
-            _ => Some(Urgency::Immediate),
-        }
+    /// Returns whether an event has occurred whose sentence is still to come.
+    pub(super) fn is_behind(&self) -> bool {
+        self.next.is_some() && !self.is_next_held
     }
 
     /// Clears the narration.
@@ -226,6 +171,7 @@ impl Narrator {
     fn tell(&mut self, story: Story) {
         self.restart.take_if(|restart| restart.statement.is_some());
         self.revision += 1;
+        self.postponed.take_if(|_| !matches!(story.topic, Some(Topic::Rejection | Topic::Repaired)));
         self.reading_ms = story.reading_ms();
         (self.current, self.shown_ms) = (Some(story), 0.0);
     }
@@ -246,7 +192,7 @@ impl Narrator {
         let start = std::mem::replace(&mut self.last_number, world.notification_count());
         let has_acted = std::mem::replace(&mut self.actions, world.record().actions().len()) != self.actions;
         if has_acted {
-            self.last_seen = Default::default();
+            (self.last_seen, self.postponed) = Default::default();
         }
         // An action or a step ends the beats.
         if (has_acted || !running && start != self.last_number)
@@ -254,6 +200,8 @@ impl Narrator {
         {
             self.revision += 1;
             self.hurry();
+            // The sentence from before the beats must not return.
+            self.current.iter_mut().for_each(|current| current.end(world));
         }
         self.hear_events(start, running, world, omits);
         if has_acted {
@@ -262,6 +210,19 @@ impl Narrator {
                 .filter(|_| running || is_new);
         }
         self.follow_restart(running && !has_acted && self.is_read(), world);
+        if start != self.last_number || has_acted {
+            self.keep_true(world);
+        }
+    }
+
+    /// Replaces a sentence that is no longer true with the queued one, or else with its story's ending.
+    fn keep_true(&mut self, world: &World) {
+        let has_changed = self.current.as_mut().is_some_and(|current| current.update(world));
+        self.next.take_if(|next| next.update(world) || next.has_ended());
+        if let Some(ending) = self.story().filter(|_| has_changed).cloned() {
+            let story = self.next.take().unwrap_or(ending);
+            self.tell(story);
+        }
     }
 
     fn is_read(&self) -> bool {
@@ -310,6 +271,9 @@ impl Narrator {
         } else {
             self.hear(fresh, world);
         }
+        if self.next.is_none() && self.story().is_some_and(|story| story.topic == Some(Topic::Repaired)) {
+            self.next = self.postponed.take();
+        }
         let has_rival = |next: &Story| next.topic == Some(Topic::Refusal { has_rival: true });
         self.is_next_held = self.paced && self.next.as_ref().is_some_and(has_rival) && is_voting(world);
         let is_outweighed = |next: &Story| {
@@ -337,35 +301,6 @@ impl Narrator {
             self.next = Some(Story::new(best, world));
         }
     }
-
-    fn hear_at_pace(&mut self, notification: &Notification, world: &World) {
-        let Some(urgency) = self.urgency(notification, world) else { return };
-        let is_read = self.next.is_none() && self.shown_ms >= self.reading_ms;
-        let interrupts_repair = || {
-            self.story().is_some_and(|current| {
-                current.topic == Some(Topic::Rejection) && current.current_reason(world).is_some()
-            })
-        };
-        if urgency == Urgency::Repetition && (!is_read || interrupts_repair())
-            || self.current().is_some_and(|current| is_part_of(notification, current))
-        {
-            return;
-        }
-        let story = Story::new(notification, world);
-        let replaces = |next: &Story| story.weight() >= next.weight();
-        if urgency == Urgency::Immediate || is_read && urgency != Urgency::Aside {
-            self.next = None;
-            self.tell(story);
-        } else if self.next.as_ref().is_some_and(|next| {
-            next.topic == Some(Topic::StepDown) && next.notification.event == notification.event
-        }) {
-            // The step-down is told first, and then the server's answer to the same message.
-            self.tell_next();
-            self.next = Some(story);
-        } else if self.next.as_ref().is_none_or(replaces) {
-            self.next = Some(story);
-        }
-    }
 }
 
 /// Returns whether a notification is one of the restarts that the reload `whole` consists of. The reload says more.
@@ -377,19 +312,12 @@ fn is_part_of(notification: &Notification, whole: &Notification) -> bool {
 }
 
 /// Returns whether a request for a vote or its reply is on its way, or waits for a disk.
-fn is_voting(world: &World) -> bool {
+pub(super) fn is_voting(world: &World) -> bool {
     let in_flight = world.in_flight().filter(|flight| flight.held.is_none()).map(|flight| &flight.message);
     let waiting = world.servers().flat_map(Server::waiting).map(Gated::message);
     in_flight
         .chain(waiting)
         .any(|message| matches!(message.kind(), Kind::RequestVote | Kind::RequestVoteReply))
-}
-
-fn decision(kind: &NotificationKind) -> Option<&Decision> {
-    match kind {
-        NotificationKind::Decided { decision, .. } => Some(decision),
-        _ => None,
-    }
 }
 
 /// The short list of a run's most recent non-routine notifications.

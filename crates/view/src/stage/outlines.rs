@@ -1,8 +1,9 @@
 //! Outlines with round corners, and the other parts of a label.
 
-use crate::common::shape::Shape;
+use crate::common::shape::{Shape, one_decimal};
 use crate::stage::geometry::Point;
 use crate::stage::lines_between_servers::px;
+use std::f64::consts::TAU;
 
 /// Returns a rectangle that is centred on the origin.
 pub(super) fn rounded(size: Point, radius: i32) -> String {
@@ -56,4 +57,16 @@ pub(super) fn outline(size: Point, radius: i32) -> Shape {
 
 pub(super) fn group(class: &'static str, at: Point, shapes: Vec<Shape>) -> Shape {
     Shape::Group { class, transform: format!("translate({})", pair(&at)), shapes }
+}
+
+/// Returns the SVG path of this `share` of a circle, clockwise from its top. A dashed circle would be simpler, but
+/// slide programs ignore its `pathLength`.
+pub(crate) fn arc(radius: i32, share: f64) -> String {
+    // A single arc cannot be a full circle, so there are two halves.
+    let arcs = [0.5, 1.0].map(|part| {
+        let angle = part * TAU * share;
+        let [x, y] = [angle.sin(), -angle.cos()].map(|unit| one_decimal(unit * f64::from(radius)));
+        format!("A{radius} {radius} 0 0 1 {x} {y}")
+    });
+    format!("M0 -{radius}{}", arcs.concat())
 }

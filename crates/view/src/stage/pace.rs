@@ -1,10 +1,12 @@
-//! The automatic pace of playback: quick while the cluster waits for an election, slow while messages decide
+//! The automatic pace of playback: quick while the cluster waits for a timeout, slow while messages decide
 //! something, and never so quick that the next sentence comes before the current one has been read.
 //!
 //! The pace only chooses how much virtual time a frame covers, so it has no effect on the run.
 
-use super::narration::{Narrator, Topic};
+use super::narration::{Narrator, Topic, is_voting};
 use super::reason::{Operands, Reason};
+use super::waiting;
+use crate::common::availability::Availability;
 use crate::common::views::{RoleView, ServerView, hears};
 use raftglass_embed::Speed;
 use raftglass_raft::{AppendReply, Body, Role};
@@ -18,6 +20,10 @@ const ROUTINE_FLIGHT_MS: f64 = 900.0;
 const QUIET_INTERVAL_MS: f64 = 1_500.0;
 /// Real time that the longest election timeout takes while no leader can commit, in milliseconds.
 const TIMEOUT_MS: f64 = 2_000.0;
+/// Real time that a client's whole timeout takes if no answer can come, in milliseconds.
+const CLIENT_TIMEOUT_MS: f64 = 900.0;
+/// Real time that a message between a delayed client and a server takes, in milliseconds. Only its token moves.
+const CLIENT_FLIGHT_MS: f64 = 250.0;
 /// Real time that the rest of a long back-off would take at its current speed, in milliseconds.
 const BACK_OFF_MS: f64 = 600.0;
 
@@ -30,8 +36,8 @@ const MAX_EVENTS_AHEAD: usize = 400;
 /// Chooses the playback speed for each frame.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct AutomaticPace {
-    /// The number of the narrator's latest notification and the number of actions, when `next_sentence` was computed.
-    computed_for: Option<(u64, usize)>,
+    /// The narrator's revision and latest notification, and the number of actions, when `next_sentence` was computed.
+    computed_for: Option<(u64, u64, usize)>,
     next_sentence: Option<Micros>,
     /// The time up to which `next_sentence` was searched for.
     horizon: Micros,
@@ -68,6 +74,16 @@ impl AutomaticPace {
         } else {
             over(latency, ROUTINE_FLIGHT_MS)
         };
+        if let Some(deadline) = pointless_wait(world).filter(|_| !narrator.is_behind()) {
+            // With reduced motion, the picture jumps instead.
+            let hurried = over(
+                world.setup().clients.patience,
+                if reduced_motion { frame_ms.max(1.0) } else { CLIENT_TIMEOUT_MS },
+            );
+            speed = speed.max(hurried.min(over(deadline.since(world.now()), frame_ms.max(1.0))));
+        } else if !reduced_motion && is_searching(world) && has_working_leader(servers) {
+            speed = speed.max(over(latency, CLIENT_FLIGHT_MS));
+        }
         // A quick frame must not skip the first part of the flights that the next event starts.
         if is_quiet {
             speed = speed.min(over(until_next_event, frame_ms.max(1.0)) + over(latency, ROUTINE_FLIGHT_MS));
@@ -95,7 +111,7 @@ impl AutomaticPace {
 
     /// Returns the virtual time at which the next sentence is due, by running a copy of the cluster.
     fn next_sentence(&mut self, world: &World, narrator: &Narrator) -> Option<Micros> {
-        let key = Some((narrator.latest_number()?, world.record().actions().len()));
+        let key = Some((narrator.revision(), narrator.latest_number()?, world.record().actions().len()));
         // The search is repeated when half of the time that it covers has passed.
         if self.computed_for != key || self.next_sentence.is_none() && world.now() >= self.search_again_at {
             self.computed_for = key;
@@ -103,16 +119,34 @@ impl AutomaticPace {
             self.next_sentence = (0..MAX_EVENTS_AHEAD).find_map(|_| {
                 let (seen, at) = (ahead.notification_count(), ahead.next_event_at()?);
                 ahead.advance_to(at);
-                ahead
-                    .since(seen)
-                    .any(|notification| narrator.is_worth_waiting_for(notification, &ahead))
-                    .then_some(at)
+                narrator.is_worth_waiting_for(seen, &ahead).then_some(at)
             });
             self.horizon = ahead.now();
             self.search_again_at = Micros(world.now().0.midpoint(self.horizon.0));
         }
         self.next_sentence
     }
+}
+
+/// Returns the time of the next retry, if the user's clients only wait for that and no election is being decided.
+fn pointless_wait(world: &World) -> Option<Micros> {
+    let deadline =
+        waiting::requests(world).filter_map(|request| waiting::deadline(world, request.tag.client)).min()?;
+    let availability = Availability::of(world);
+    let is_idle = match (availability.leader(), availability.obstacle()) {
+        (Some(_), _) => true,
+        (None, None) => !is_voting(world),
+        // The later attempts leave the user time to restore a majority.
+        (None, Some(_)) => waiting::requests(world).any(|request| request.attempts() == 1),
+    };
+    (is_idle && waiting::requests(world).all(|request| waiting::is_stalled(request, &availability)))
+        .then_some(deadline)
+}
+
+/// Returns whether the user's clients are delayed, and each has a message in flight.
+fn is_searching(world: &World) -> bool {
+    let is_in_flight = |tag| world.client_messages().iter().any(|message| message.tag == tag);
+    waiting::is_delayed(world) && waiting::requests(world).all(|request| is_in_flight(request.tag))
 }
 
 /// Returns whether the sentence is about a repair that has shown its pattern, and is still stepping back.
@@ -148,8 +182,12 @@ fn is_decisive(world: &World, flight: &InFlight) -> bool {
 }
 
 #[cfg(test)]
+mod client_tests;
+#[cfg(test)]
 mod playing;
 #[cfg(test)]
 mod restart_tests;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod truth_tests;

@@ -56,7 +56,7 @@ pub fn next_client(world: &World) -> ClientId {
 }
 
 /// Returns the latest commands of clients outside the generated workload, newest first.
-fn user_journeys(world: &World) -> impl Iterator<Item = &Arc<Journey>> {
+pub(super) fn user_journeys(world: &World) -> impl Iterator<Item = &Arc<Journey>> {
     world.journeys().rev().filter(|journey| journey.tag.client.0 > u64::from(world.setup().clients.count))
 }
 
@@ -74,10 +74,7 @@ pub fn two_groups(world: &World) -> Option<Action> {
     // Prefer stopped servers for the minority: they cannot help the majority to elect a leader.
     let stopped =
         |minority: &ServerSet| stopped_servers(world).filter(|server| minority.contains(*server)).count();
-    // A client retries at the server after the leader. In the minority, that one would send it back.
-    let after_leader = *ring.iter().cycle().nth(leader.position() + 1)?;
-    let minority =
-        with_leader.max_by_key(|minority| (stopped(minority), !minority.contains(after_leader)))?;
+    let minority = with_leader.max_by_key(stopped)?;
     let majority = world.members().iter().filter(|server| !minority.contains(*server)).collect::<ServerSet>();
     (!majority.is_empty()).then(|| Action::Partition { groups: vec![minority, majority] })
 }
@@ -152,7 +149,7 @@ mod tests {
         for leader in 1..=5 {
             let mut world = world(&format!("elect S{leader}\nask c1 \"set x 1\"\nwait until c1 answered ok"));
             world.act(two_groups(&world).expect("a partition")).expect("it is accepted");
-            world.act(Action::Ask { client: ClientId(1), command: "set x 2".into() }).expect("it is idle");
+            world.act(Action::AskAny { client: ClientId(1), command: "set x 2".into() }).expect("it is idle");
             world.advance_to(world.now().plus(Micros::from_millis(2_000)));
             assert!(world.journeys().all(|journey| journey.end.is_some()), "S{leader}");
         }

@@ -87,8 +87,8 @@ pub fn ticks(marks: &[Mark], window: Window, width: f64, min_gap: i32) -> Vec<i3
     ticks
 }
 
-/// Lays out the coloured band that shows the latest term up to `end`, on a timeline `width` CSS pixels wide.
-/// Segments narrower than a pixel are merged.
+/// Lays out the coloured band that shows the terms up to `end`, on a timeline `width` CSS pixels wide.
+/// Segments narrower than a pixel are merged, and so are the terms of one outage.
 #[must_use]
 pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band> {
     let all = spans.all();
@@ -103,8 +103,7 @@ pub fn bands(spans: &Spans, end: Micros, window: Window, width: f64) -> Vec<Band
         }
         if let Some(last) = bands.last_mut() {
             last.width = x - last.x;
-            if last.width < MIN_BAND_WIDTH {
-                // Replace the narrow segment with the later one.
+            if last.width < MIN_BAND_WIDTH || !last.led && !led {
                 *last = Band { x: last.x, width: 0.0, term: *term, led: *led };
                 continue;
             }

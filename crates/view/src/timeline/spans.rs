@@ -1,17 +1,16 @@
-//! The periods for the timeline's band of terms: how long each term was the latest, and whether it had a
-//! leader.
+//! The periods for the timeline's band of terms: when a leader could commit, and when the service was unavailable.
 
 use raftglass_raft::Term;
 use raftglass_sim::Place;
 
-/// A period in which the latest term, and whether it has a leader, are constant. It lasts until the next span
+/// A period with one term, in which the service is either available or not. It lasts until the next span
 /// begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Span {
     pub place: Place,
-    /// The latest term of any server.
+    /// The term of the leader that can commit, or else the latest term of any server.
     pub term: Term,
-    /// Whether a leader of that term is running.
+    /// Whether a leader can commit.
     pub led: bool,
 }
 
@@ -43,17 +42,16 @@ impl Spans {
         &self.spans
     }
 
-    /// Returns the latest term.
+    /// Returns the term of the last period.
     #[must_use]
     pub fn term(&self) -> Term {
         self.spans.last().map_or(Term::ZERO, |span| span.term)
     }
 
-    /// Starts a new period at the run position `place`, in which `term` is the latest and has a leader if
-    /// `led` is set. Does nothing if the term is older than the latest or nothing has changed.
+    /// Starts a new period at the run position `place`, unless nothing has changed.
     pub fn add(&mut self, place: Place, term: Term, led: bool) {
         let known = self.spans.last().map_or((Term::ZERO, false), |span| (span.term, span.led));
-        if term < known.0 || (term, led) == known {
+        if (term, led) == known {
             return;
         }
         if self.spans.len() >= Spans::MAX_LEN {
@@ -106,7 +104,7 @@ mod tests {
         spans.add(place(20), Term(3), false);
         spans.add(place(21), Term(2), true);
         let all: Vec<_> = spans.all().iter().map(|span| (span.place.events, span.term.0, span.led)).collect();
-        assert_eq!(all, [(0, 0, false), (10, 1, false), (12, 1, true), (20, 3, false)]);
+        assert_eq!(all, [(0, 0, false), (10, 1, false), (12, 1, true), (20, 3, false), (21, 2, true)]);
         assert_eq!(spans.up_to(12).all().len(), 3);
     }
 

@@ -4,6 +4,7 @@ use super::marks::{Kind, Mark, MarkTarget, Marks};
 use super::role_history::RoleHistory;
 use super::spans::Spans;
 use super::traffic::Traffic;
+use crate::common::availability::Availability;
 use crate::common::views;
 use raftglass_raft::{Decision, ServerId, Term};
 use raftglass_sim::{
@@ -27,7 +28,10 @@ pub struct Track {
     spans: Spans,
     role_history: RoleHistory,
     traffic: Traffic,
-    leader: Option<(ServerId, Term)>,
+    /// `None` for the trace of another Raft, which does not show the network.
+    availability: Option<Availability>,
+    /// The latest term that any server has had.
+    term: Term,
     last_number: u64,
     /// The simulation events with a lower number than this have all been summarized.
     known_events: u64,
@@ -42,11 +46,13 @@ impl Track {
     /// the cluster's latest state. Returns whether the timeline must be redrawn.
     pub fn listen(&mut self, journal: &Journal, head: &World) -> bool {
         let mut changed = self.mark_violations(head) | self.mark_actions(head);
+        self.availability.get_or_insert_with(|| Availability::at_start(head.members()));
         if self.last_number + 1 < journal.first() {
             // The journal cannot replay the missing notifications, so start from the current state.
             self.last_number = journal.last();
             self.role_history.settle(head);
-            changed |= self.record_term(Place::of(head), views::latest_term(head));
+            self.settle(head);
+            changed |= self.update_spans(Place::of(head));
         }
         for notification in journal.since(self.last_number) {
             changed |= self.fold(notification);
@@ -64,7 +70,18 @@ impl Track {
             (notification.number, notification.event, notification.at);
         self.role_history.hear(notification);
         self.traffic.hear(notification);
-        self.mark_notification(notification)
+        if !notification.is_notable() {
+            return false;
+        }
+        self.availability.iter_mut().for_each(|availability| availability.follow(&notification.what));
+        let place = Place { at: notification.at, events: notification.event };
+        self.mark_notification(place, notification) | self.update_spans(place)
+    }
+
+    /// Continues from the state of `world`, instead of the one that the notifications so far lead to.
+    fn settle(&mut self, world: &World) {
+        self.availability = Some(Availability::of(world));
+        self.term = self.term.max(views::latest_term(world));
     }
 
     /// Returns the sequence number of the last notification in the summary.
@@ -110,26 +127,20 @@ impl Track {
         actions.len() > marked
     }
 
-    fn mark_notification(&mut self, notification: &Notification) -> bool {
-        let place = Place { at: notification.at, events: notification.event };
+    fn mark_notification(&mut self, place: Place, notification: &Notification) -> bool {
         match &notification.what {
             NotificationKind::Decided { server, decision } => self.mark_decision(place, *server, decision),
             NotificationKind::Crashed { server }
             | NotificationKind::DiskFull { server }
-            | NotificationKind::DiskFailed { server } => {
-                self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
-                self.end_leadership(place, *server);
-                true
-            }
-            NotificationKind::RefusedToStart { server } => {
+            | NotificationKind::DiskFailed { server }
+            | NotificationKind::RefusedToStart { server } => {
                 self.crashes.add(Mark::new(Kind::Crash, place, MarkTarget::Server(*server)));
                 true
             }
             NotificationKind::Started { server, incarnation: 2.., term } => {
                 self.restarts.add(Mark::new(Kind::Restart, place, MarkTarget::Server(*server)));
-                self.end_leadership(place, *server);
                 // A preset or edited disk may hold a term for which no server has campaigned.
-                self.record_term(place, *term);
+                self.term = self.term.max(*term);
                 true
             }
             _ => false,
@@ -138,14 +149,14 @@ impl Track {
 
     fn mark_decision(&mut self, place: Place, server: ServerId, decision: &Decision) -> bool {
         match decision {
-            Decision::Campaign { term, .. } => self.record_term(place, *term),
+            Decision::Campaign { term, .. } => {
+                self.term = self.term.max(*term);
+                false
+            }
             Decision::BecomeLeader { term, .. } => {
                 self.elections.add(Mark::new(Kind::Election, place, MarkTarget::Leader(server, *term)));
-                self.leader = Some((server, *term));
-                self.spans.add(place, *term, true);
                 true
             }
-            Decision::LoseQuorum { .. } => self.end_leadership(place, server),
             Decision::Commit { to, .. } if to.0 > self.committed => {
                 self.committed = to.0;
                 self.commits.add(Mark::new(Kind::Commit, place, MarkTarget::Index(*to)));
@@ -155,21 +166,13 @@ impl Track {
         }
     }
 
-    fn record_term(&mut self, place: Place, term: Term) -> bool {
-        let newer = term > self.spans.term();
-        if newer {
-            self.spans.add(place, term, false);
-        }
-        newer
-    }
-
-    /// Ends this server's leadership on the timeline, and returns whether it was the leader.
-    fn end_leadership(&mut self, place: Place, server: ServerId) -> bool {
-        let led = self.leader.take_if(|(leader, _)| *leader == server);
-        if let Some((_, term)) = led {
-            self.spans.add(place, term, false);
-        }
-        led.is_some()
+    /// Begins a new period if the leader that can commit has changed, or without one the latest term. Returns whether it
+    /// did.
+    fn update_spans(&mut self, place: Place) -> bool {
+        let Some(leader) = self.availability.as_ref().map(Availability::leader) else { return false };
+        let before = self.spans.all().last().copied();
+        self.spans.add(place, leader.map_or(self.term, |(_, term)| term), leader.is_some());
+        self.spans.all().last() != before.as_ref()
     }
 
     /// Returns the marks (notable events) of a kind, oldest first. The result is empty for [`Kind::Branch`],
@@ -210,12 +213,9 @@ impl Track {
         let spans = self.spans.up_to(last);
         let elections = self.elections.up_to(last);
         let commits = self.commits.up_to(last);
-        let leader = elections.all().last().and_then(|mark| match mark.about {
-            MarkTarget::Leader(leader, term) => Some((leader, term)),
-            _ => None,
-        });
         Track {
-            leader: leader.filter(|_| spans.all().last().is_some_and(|span| span.led)),
+            availability: None,
+            term: spans.all().iter().map(|span| span.term).max().unwrap_or_default(),
             committed: match commits.all().last() {
                 Some(Mark { about: MarkTarget::Index(index), .. }) => index.0,
                 _ => 0,
@@ -278,12 +278,16 @@ impl Tracks {
         self.by_branch.get(&branch).filter(|track| track.is_behind()).map(|track| track.last_number() + 1)
     }
 
-    /// Starts the timeline summary of a new `branch` with the first `last_number` notifications, which it
-    /// shares with `parent` up to `fork`.
-    pub fn branch_off(&mut self, parent: BranchId, fork: Place, last_number: u64, branch: BranchId) {
+    /// Starts the timeline summary of a new `branch` with what it shares with `parent`. `before` is the cluster one
+    /// event before `fork`, if there is one.
+    pub fn branch_off(&mut self, parent: BranchId, fork: Place, before: Option<&World>, branch: BranchId) {
         let shared = self.by_branch.get(&parent).filter(|track| track.known_events >= fork.events);
-        let track = shared.map(|track| track.branch_off(fork, last_number)).unwrap_or_default();
-        self.by_branch.insert(branch, track);
+        let track = shared.zip(before).map(|(track, before)| {
+            let mut track = track.branch_off(fork, before.notification_count());
+            track.settle(before);
+            track
+        });
+        self.by_branch.insert(branch, track.unwrap_or_default());
     }
 
     /// Retains only the timeline summaries of the branches for which `known` returns `true`.

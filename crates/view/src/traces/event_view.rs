@@ -57,6 +57,7 @@ impl Moment {
             log: state.log.clone(),
             commit_index: state.commit_index,
             on_disk: None,
+            skips_retries: false,
             last_applied: Index::ZERO,
             agrees: leader.map_or(state.log.last_index(), |leader| common_prefix(&state.log, &leader.log)),
             marks: None,

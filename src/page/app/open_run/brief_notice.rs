@@ -37,14 +37,22 @@ impl OpenRun {
             _ if is_input => f64::INFINITY,
             _ => return,
         };
-        if is_input && matches!(self.last_command, LastCommand::Failed(_)) {
-            self.last_command = LastCommand::Nothing;
+        if is_input {
+            self.clear_notices();
         }
         self.timeline.age_notice(elapsed_ms, LIFETIME_MS);
         self.notice.take_if(|notice| {
             notice.age_ms += elapsed_ms;
             notice.age_ms > LIFETIME_MS
         });
+    }
+
+    /// Removes the notices about refused actions and commands.
+    pub(super) fn clear_notices(&mut self) {
+        self.notice = None;
+        if matches!(self.last_command, LastCommand::Failed(_)) {
+            self.last_command = LastCommand::Nothing;
+        }
     }
 
     /// Renders one notice: the reason for a refusal, or else the timeline's.

@@ -31,7 +31,7 @@ impl OpenRun {
                 match self.target.or(leader.map(|(leader, _)| leader)) {
                     Some(server) => self.send(&text, Action::Propose { server, command }),
                     None if is_direct => LastCommand::Failed(CommandError::NoLeader(command)),
-                    None => self.send(&text, Action::Ask { client: next_client(self.world()), command }),
+                    None => self.send(&text, Action::AskAny { client: next_client(self.world()), command }),
                 }
             }
         };

@@ -91,7 +91,18 @@ impl OpenRun {
         {
             self.notify(RunEvent::Applied);
         }
-        self.refresh_narration(elapsed_ms, is_due) || changed
+        let is_narrated = self.refresh_narration(elapsed_ms, is_due);
+        if is_due || is_narrated {
+            let is_slow = !self.playback.playing || self.playback.automatic && !self.is_guided();
+            let sentence = match self.wrong_answer() {
+                Some(wrong) => Some(wrong.sentence.clone()),
+                None => {
+                    self.narration.as_ref().filter(|_| is_slow).and_then(|narration| narration.sentence())
+                }
+            };
+            self.notify(RunEvent::Narrated(sentence.as_deref()));
+        }
+        is_narrated || changed
     }
 
     /// Returns whether the sentence or its marks have changed.

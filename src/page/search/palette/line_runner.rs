@@ -49,7 +49,7 @@ impl Stage for TimelineStage<'_, '_> {
     }
 
     fn holds_still(&self) -> bool {
-        self.run.session.holds_still()
+        self.run.session.holds_still() && !self.run.session.has_accepted_cause()
     }
 }
 

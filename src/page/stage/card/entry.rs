@@ -26,6 +26,9 @@ pub fn view(detail: &EntryDetail, on: &Callback<Msg>) -> Html {
                 { close_button(on, Msg::Select(Selection::Nothing)) }
             </header>
             <p class="entry-whole"><code>{ &detail.command }</code></p>
+            if let Some(retry) = &detail.retry {
+                <p>{ retry }</p>
+            }
             <div class="entry-steps">
                 if index > Index(1) {
                     { icon_button("quiet bare", text::ENTRY_BEFORE, LEFT_ARROW, None, on, select_entry(index.previous())) }

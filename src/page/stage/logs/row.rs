@@ -105,12 +105,14 @@ impl LogRow {
         let class = format!("{}{doomed}{inspected}", cell::class(view, index, entry));
         // The first column may be partly out of view.
         let is_first = index.0 <= window.first + u64::from(window.cut > 0.0);
-        let before = view.log.term_at(index.previous()).filter(|_| !is_first);
+        let retry = view
+            .retry(index)
+            .map(|(first, is_skipped)| format!("\n{}", text::stage::service::retry_of(first, is_skipped)));
         Some(html! {
             <g {key} {class} id={input::element_id(view.id, index)} role="option"
                 aria-selected={if in_this_row { "true" } else { "false" }} data-index={index.0.to_string()} transform={format!("translate({x} {})", 1 + cell.band())}>
-                { shapes(&cell::shapes_after(before, entry, view.conflicts(index), cell)) }
-                <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) }</title>
+                { shapes(&cell::shapes_in_row(view, index, is_first, cell)) }
+                <title>{ text::entry_title(index, entry.term, &text::command(&entry.payload), state) + &retry.unwrap_or_default() }</title>
             </g>
         })
     }

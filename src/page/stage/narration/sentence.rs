@@ -57,8 +57,8 @@ impl Words {
     }
 }
 
-/// The sentence about the last notable event. It is not an ARIA live region, because it changes about once a
-/// second, too fast for a screen reader. The tools make their own announcements.
+/// The sentence about the last notable event. It is not an ARIA live region, because at a fixed speed it changes
+/// too fast for a screen reader. The tools announce it otherwise.
 #[derive(PartialEq)]
 pub struct SentenceView {
     /// The sentence; `None` if none of the retained events is notable.

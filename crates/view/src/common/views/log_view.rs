@@ -1,6 +1,7 @@
 //! The view model of a server's row in the logs panel.
 
-use raftglass_raft::{EntryId, Index, Log, Raft, Role, ServerId, Term};
+use raftglass_node::kv::RequestTag;
+use raftglass_raft::{EntryId, Index, Log, Payload, Raft, Role, ServerId, Term};
 use raftglass_sim::{Server, World};
 use std::ops::Range;
 
@@ -35,6 +36,8 @@ pub struct LogView {
     /// The last index on disk; `None` for the trace of another Raft, which does not show it.
     pub on_disk: Option<Index>,
     pub last_applied: Index,
+    /// Whether the service is known to skip a request that it has already executed (§8).
+    pub skips_retries: bool,
     /// Last index up to which the log equals the leader's; the log's last index if there is no leader.
     pub agrees: Index,
     /// The leader's nextIndex and matchIndex for this server. `None` for the leader itself, and if there is
@@ -64,6 +67,7 @@ impl LogView {
             id: server.id(),
             incarnation: server.incarnation(),
             log: log.clone(),
+            skips_retries: world.setup().clients.duplicate_table,
             commit_index: server.raft().map_or(Index::ZERO, |raft| raft.commit_index()),
             last_applied: server.raft().map_or(Index::ZERO, |raft| raft.last_applied()),
             on_disk: Some(common_prefix(log, server.disk().durable_after_crash().log())),
@@ -102,6 +106,12 @@ impl LogView {
         self.on_disk.map_or(0..0, |saved| saved.0 + 1..self.last().index.0 + 1)
     }
 
+    /// Returns the first attempt if the entry at `index` is a retry, and whether the server has skipped that retry.
+    #[must_use]
+    pub fn retry(&self, index: Index) -> Option<(Index, bool)> {
+        Some((first_attempt(&self.log, index)?, self.skips_retries && index <= self.last_applied))
+    }
+
     #[must_use]
     pub fn state(&self, index: Index) -> EntryState {
         match self.on_disk {
@@ -111,6 +121,20 @@ impl LogView {
             Some(_) => EntryState::InMemory,
         }
     }
+}
+
+/// Maximum number of entries that are searched for an earlier attempt of a request.
+const MAX_RETRY_DISTANCE: u64 = 128;
+
+/// Returns the first entry with the same client, serial number and command as the one at `index`, if that is a retry.
+pub(crate) fn first_attempt(log: &Log, index: Index) -> Option<Index> {
+    let payload @ Payload::Command(bytes) = &log.get(index)?.payload else { return None };
+    str::from_utf8(bytes.split(|byte| *byte == b' ').next()?).ok()?.parse::<RequestTag>().ok()?;
+    let earlier = log.iter_from(Index(index.0.saturating_sub(MAX_RETRY_DISTANCE).max(1)));
+    earlier
+        .take_while(|(other, _)| *other < index)
+        .find(|(_, entry)| entry.payload == *payload)
+        .map(|(first, _)| first)
 }
 
 /// Returns the leader's nextIndex and matchIndex for `follower`, or `None` if `raft` is not a leader or has

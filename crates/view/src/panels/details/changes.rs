@@ -38,15 +38,17 @@ impl Changes {
     }
 
     /// Returns the changes to highlight after a refresh from `before` to `now`: those of the last step when
-    /// stepping, the most recent ones during playback, and none if `world` has other actions.
+    /// stepping, the most recent ones during playback, and none if `world` is earlier or has other actions.
     #[must_use]
     pub fn followed(&self, before: &ServerDetail, now: &ServerDetail, world: &World) -> Changes {
         let actions = world.record().actions();
         let common = actions.len().min(self.actions.len());
-        if actions.first_difference(&self.actions).is_some_and(|index| index < common) {
+        let position = position(world);
+        if position < self.position
+            || actions.first_difference(&self.actions).is_some_and(|index| index < common)
+        {
             return Changes::new(world);
         }
-        let position = position(world);
         if position == self.position {
             return self.clone();
         }

@@ -20,6 +20,8 @@ pub struct EntryDetail {
     pub committed: Option<Milestone>,
     /// Status text of the client request that created the entry; `None` if no such request is known.
     pub request: Option<String>,
+    /// The description of a retry; `None` for any other entry.
+    pub retry: Option<String>,
     /// The last index of the server's log.
     pub last: Index,
 }
@@ -40,6 +42,9 @@ impl EntryDetail {
             proposed: world.proposed(quorum.entry),
             committed: world.committed(quorum.entry),
             request: request.map(|request| request_status(world, request).1),
+            retry: view
+                .retry(index)
+                .map(|(first, is_skipped)| text::stage::service::retry_of(first, is_skipped)),
             last: view.last().index,
             quorum,
         })

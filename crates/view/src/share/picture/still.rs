@@ -12,6 +12,7 @@ use crate::stage::logs::cell::{self, Cell};
 use crate::stage::logs::window::Window;
 use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
+use crate::stage::outlines::arc;
 use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::{LostWrite, ServiceView};
@@ -19,7 +20,6 @@ use raftglass_raft::{Index, ServerSet};
 use raftglass_script::script::Detail;
 use raftglass_sim::World;
 use raftglass_text::share::picture as text;
-use std::f64::consts::TAU;
 use std::fmt::Write as _;
 
 const STYLE: &str = include_str!("still.css");
@@ -146,25 +146,18 @@ fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
     for ((view, timer), at) in frame.servers.iter().zip(&frame.timers).zip(&ring.servers) {
         let shape = ServerShape { view, radius: ring.radius.round() as i32, names: &names };
         let highlight = highlighted.contains(view.id).then(|| Shape::circle("highlight", shape.ring() + 5));
-        let shapes =
-            [Vec::from_iter(highlight), shape.disc(), vec![timer_arc(shape.ring(), *timer)], shape.words()]
-                .concat();
+        let shapes = [
+            Vec::from_iter(highlight),
+            shape.disc(),
+            vec![Shape::path("timer", arc(shape.ring(), *timer as f64 / WHOLE as f64))],
+            shape.words(),
+        ]
+        .concat();
         let (class, shapes) = (shape.class(), markup(&shapes));
         let _ =
             write!(svg, "<g class=\"{class}\" transform=\"translate({:.0} {:.0})\">{shapes}</g>", at.x, at.y);
     }
     svg
-}
-
-/// Returns a timer as a path, since slide programs ignore the `pathLength` of a dashed circle.
-fn timer_arc(radius: i32, remaining: u64) -> Shape {
-    // A single arc cannot be a full circle, so there are two halves.
-    let arcs = [0.5, 1.0].map(|part| {
-        let angle = part * TAU * remaining as f64 / WHOLE as f64;
-        let [x, y] = [angle.sin(), -angle.cos()].map(|unit| one_decimal(unit * f64::from(radius)));
-        format!("A{radius} {radius} 0 0 1 {x} {y}")
-    });
-    Shape::path("timer", format!("M0 -{radius}{}", arcs.concat()))
 }
 
 fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String> {

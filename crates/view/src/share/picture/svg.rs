@@ -414,11 +414,9 @@ pub fn log_column<'a>(
     show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
     for (y, log) in rows {
         let Some(entry) = log.log.get(index) else { continue };
-        let (y, before) = (y + size.band(), log.log.term_at(index.previous()).filter(|_| !is_leftmost));
-        let inside: String = cell::shapes_after(before, entry, log.conflicts(index), size)
-            .iter()
-            .map(Shape::to_string)
-            .collect();
+        let y = y + size.band();
+        let inside: String =
+            cell::shapes_in_row(log, index, is_leftmost, size).iter().map(Shape::to_string).collect();
         show(&cell::class(log, index, entry), format!("<g transform=\"translate({x:.0} {y})\">{inside}</g>"));
     }
 }

@@ -14,6 +14,9 @@ pub const LETTER: f64 = 7.3;
 /// The horizontal padding around an entry's term or command, in CSS pixels.
 const PADDING: f64 = 4.0;
 
+/// SVG path of a circular arrow.
+const RETRY: &str = "M3.2 1.5A3.5 3.5 0 1 1 3-1.8M3.5-4.2V-1.2H.6";
+
 /// The size of a cell (the box that shows one log entry) with its band, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Cell {
@@ -89,12 +92,28 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
 /// corner of its box, so the band is above it.
 #[must_use]
 pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
-    shapes_after(None, entry, conflicts, cell)
+    draw(None, entry, conflicts, cell)
 }
 
-/// Like [`shapes`], for an entry that is drawn after one of the term `before`, whose band it may continue.
+/// Like [`shapes`], for an entry in its row. It continues the band of its term unless it `is_leftmost`, and a retry
+/// has a mark.
 #[must_use]
-pub fn shapes_after(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
+pub fn shapes_in_row(view: &LogView, index: Index, is_leftmost: bool, cell: Cell) -> Vec<Shape> {
+    let Some(entry) = view.log.get(index) else { return Vec::new() };
+    let (before, retry) = (view.log.term_at(index.previous()).filter(|_| !is_leftmost), view.retry(index));
+    let skipped = retry
+        .filter(|(_, is_skipped)| *is_skipped)
+        .map(|_| Entry::command(entry.term, text::stage::service::SKIPPED.as_bytes()));
+    let mut shapes = draw(before, skipped.as_ref().unwrap_or(entry), view.conflicts(index), cell);
+    shapes.extend(retry.map(|_| Shape::Group {
+        class: "retry-mark",
+        transform: format!("translate({} 1)", cell.column as i32 - GAP - 4),
+        shapes: vec![Shape::circle("", 7), Shape::path("", RETRY)],
+    }));
+    shapes
+}
+
+fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
     let (band, is_first) = (cell.band(), before != Some(entry.term));
     let (width, height) = (cell.column as i32 - GAP, cell.height - band - 2);
     let baseline = |middle: i32| middle + (cell.letter * 0.62).round() as i32;

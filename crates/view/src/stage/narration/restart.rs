@@ -119,10 +119,15 @@ impl Restart {
             Beat::Replay => Statement::Replays { server: self.replay.as_ref()?.0, key },
             Beat::Result => {
                 let servers = Some(self.caught_up(world)).filter(|servers| !servers.is_empty())?;
-                let is_unchanged =
-                    servers.iter().all(|server| shown_value(world, server, &key) == self.restored);
-                match self.restored.clone().filter(|_| is_unchanged) {
-                    Some(value) => Statement::ValueIsBack { servers, key, value },
+                let value = shown_value(world, servers.iter().next()?, &key);
+                match value
+                    .clone()
+                    .filter(|_| servers.iter().all(|server| shown_value(world, server, &key) == value))
+                {
+                    Some(value) if self.restored.as_ref() == Some(&value) => {
+                        Statement::ValueIsBack { servers, key, value }
+                    }
+                    Some(value) => Statement::CaughtUpWith { servers, key, value },
                     None => Statement::CaughtUp { servers },
                 }
             }
@@ -177,7 +182,10 @@ impl Restart {
     /// Returns whether an event with this topic is left out, so that it does not interrupt the beats.
     pub(super) fn omits(&self, topic: Topic, world: &World) -> bool {
         match self.beat {
-            Beat::Blocked => matches!(topic, Topic::Campaign | Topic::Refusal { .. } | Topic::OldTerm),
+            Beat::Blocked => matches!(
+                topic,
+                Topic::Campaign | Topic::Refusal { .. } | Topic::OldTerm | Topic::IndirectCommit
+            ),
             // Servers that are cut off campaign in vain.
             Beat::Result => {
                 matches!(topic, Topic::Campaign | Topic::Refusal { .. })

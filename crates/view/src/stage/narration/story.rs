@@ -1,8 +1,8 @@
 //! The subject of one sentence: a notification, with the reason for it.
 
-use super::is_part_of;
 use super::retained::newest_first;
 use super::topic::Topic;
+use super::{is_part_of, statement};
 use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Payload, ServerId};
 use raftglass_sim::{ClientStep, Micros, Notification, NotificationKind, Weight, World, weight};
@@ -18,14 +18,40 @@ pub struct Story {
     pub notification: Notification,
     pub(in crate::stage) topic: Option<Topic>,
     /// The reason as it was when the story began. The sentence is made from it.
-    first_reason: Option<Reason>,
+    pub(super) first_reason: Option<Reason>,
+    pub(super) statement: Option<Statement>,
+    /// What is said instead, once the sentence is no longer true.
+    ending: Option<Statement>,
 }
 
 impl Story {
     #[must_use]
     pub fn new(notification: &Notification, world: &World) -> Story {
         let (topic, first_reason) = (Topic::of(notification, world), Reason::of(notification, world));
-        Story { notification: notification.clone(), topic, first_reason }
+        let statement = statement::of(notification, world);
+        let mut story =
+            Story { notification: notification.clone(), topic, first_reason, statement, ending: None };
+        story.update(world);
+        story
+    }
+
+    /// Keeps the sentence true in `world`. Returns whether it has changed.
+    pub(super) fn update(&mut self, world: &World) -> bool {
+        let ending = (self.has_ended() || !self.holds(world)).then(|| self.ending(world));
+        std::mem::replace(&mut self.ending, ending) != self.ending
+    }
+
+    /// Goes on to the ending, unless the sentence describes a restart that is still incomplete.
+    pub(super) fn end(&mut self, world: &World) {
+        if !matches!(self.statement, Some(Statement::DiskRead { .. })) {
+            self.ending = Some(self.ending(world));
+        }
+    }
+
+    /// Returns whether the sentence tells the story's ending instead of its notification.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.ending.is_some()
     }
 
     /// Returns the story of the moment that `world` is in, or `None` if nothing notable is retained.
@@ -91,6 +117,9 @@ impl Story {
 
     #[must_use]
     pub fn sentence(&self) -> Sentence {
+        if let Some(statement) = self.ending.as_ref().or(self.statement.as_ref()) {
+            return statement.sentence();
+        }
         let what = &self.notification.what;
         let own = match (what, &self.first_reason) {
             // The sentence and *Why?* are about this rejection, while the marks follow the later ones.
@@ -102,10 +131,6 @@ impl Story {
             (NotificationKind::Decided { server, decision: Decision::Commit { from, to, .. } }, _) => {
                 Some(text::stage::reason::commits(*server, from.next(), *to))
             }
-            (NotificationKind::Started { server, incarnation: 2.., .. }, _) => {
-                Some(Statement::DiskRead { server: Some(*server) }.sentence())
-            }
-            (NotificationKind::Reloaded, _) => Some(Statement::DiskRead { server: None }.sentence()),
             (_, reason) => reason.as_ref().and_then(Reason::sentence),
         };
         own.unwrap_or_else(|| text::notification(what))
@@ -114,7 +139,7 @@ impl Story {
     /// Returns the operands as they are in `world`, or `None` if there are none to draw.
     #[must_use]
     pub fn reason(&self, world: &World) -> Option<Reason> {
-        let first = self.first_reason.as_ref()?;
+        let first = self.first_reason.as_ref().filter(|_| !self.has_ended())?;
         match first.operands {
             // What a server started with stays true.
             Operands::Restart { .. } => world.server(first.server)?.raft().map(|_| first.clone()),
@@ -161,12 +186,12 @@ pub(super) fn reading_ms(sentence: &Sentence) -> f64 {
     (700.0 + 35.0 * sentence.sentence.len() as f64).min(4_200.0)
 }
 
-/// Returns whether a notification is the commit of a new leader's no-op, which says less than its victory.
+/// Returns whether a notification is the commit of a new leader's no-op alone, which says less than its victory.
 pub(super) fn commits_noop(notification: &Notification, world: &World) -> bool {
-    let NotificationKind::Decided { server, decision: Decision::Commit { to, .. } } = notification.what
+    let NotificationKind::Decided { server, decision: Decision::Commit { from, to, .. } } = notification.what
     else {
         return false;
     };
     let entry = world.server(server).and_then(|server| server.log().get(to));
-    entry.is_some_and(|entry| entry.payload == Payload::Noop)
+    from.next() == to && entry.is_some_and(|entry| entry.payload == Payload::Noop)
 }

@@ -87,3 +87,21 @@ fn a_step_down_is_told_before_the_answer_to_the_same_message() {
         "{sentences:?}"
     );
 }
+
+#[test]
+fn a_story_has_an_ending() {
+    let stored = "elect S1\npropose S1 \"set x 1\"\nwait until all key x 1";
+    for (setup, lines, expected) in [
+        (
+            "servers=3 disk=60..70ms election-timeout=300..600ms",
+            "reload-all\nelect S1\nwait 1s",
+            "S1 commits its no-op, and with it the older entries 1 to 2.",
+        ),
+        ("", "reload S2\nwait 99ms", "S2 has caught up."),
+    ] {
+        assert_eq!(
+            listen(&mut Narrator::default(), 0.0, false, &world(&format!("{setup}\n{stored}\n{lines}"))),
+            expected
+        );
+    }
+}

@@ -1,6 +1,7 @@
 //! Classifies a notification by what a teacher would say about it, which depends on the events before it.
 
 use super::retained::{before, decision_of};
+use super::statement;
 use crate::stage::reason::{Check, Reason, earlier_rejections, has_slow_disk, truncation_before};
 use raftglass_raft::{Decision, Kind, ServerId, VoteRefusal};
 use raftglass_sim::{ClientStep, Notification, NotificationKind, Weight, World, weight};
@@ -13,6 +14,10 @@ const TOLD_REJECTIONS: usize = 3;
 pub(in crate::stage) enum Topic {
     Proposal,
     Commit,
+    /// The commit of a no-op together with entries of earlier terms (§5.4.2).
+    IndirectCommit,
+    /// A timeout or redirect of one of the user's clients.
+    Client,
     /// An entry on a majority that is not committed (§5.4.2).
     OldTerm,
     PendingRead,
@@ -54,6 +59,7 @@ impl Topic {
             }
             NotificationKind::Proposed { .. }
             | NotificationKind::Client { step: ClientStep::Taken { .. }, .. } => Some(Topic::Proposal),
+            NotificationKind::Client { .. } => statement::of(notification, world).map(|_| Topic::Client),
             NotificationKind::Sent(message) if message.kind == Kind::ConfirmTerm => {
                 // Each heartbeat repeats the request, after an AppendEntries.
                 let previous = before(world, notification).next().map(|previous| &previous.what);
@@ -112,6 +118,7 @@ fn of_decision(
             Topic::SlowWrite
         }
         Decision::GrantVote { .. } => Topic::Vote,
+        Decision::Commit { .. } if statement::of(notification, world).is_some() => Topic::IndirectCommit,
         Decision::Commit { .. } => Topic::Commit,
         Decision::WaitForOwnTerm { .. } => Topic::OldTerm,
         Decision::ServeRead { .. } => Topic::ServedRead,

@@ -2,14 +2,34 @@
 
 use super::AutomaticPace;
 use crate::common::views::{self, ServerView};
+use crate::stage::actions::{self, Effect, Group};
 use crate::stage::narration::Narrator;
-use raftglass_sim::{Action, Micros, Setup, World};
+use crate::stage::quick_actions::{next_client, next_command};
+use raftglass_raft::{Raft, Role, ServerId};
+use raftglass_sim::{Action, Generator, Micros, Setup, World};
 
 pub const FRAME_MS: f64 = 1_000.0 / 60.0;
 
 /// Returns the time that a reader needs for a sentence, in milliseconds.
 pub fn reading_ms(sentence: &str) -> f64 {
     (700.0 + 35.0 * sentence.len() as f64).min(4_200.0)
+}
+
+/// Returns the running servers on the same side of a partition as `id`.
+pub fn side(world: &World, id: ServerId) -> Vec<&Raft> {
+    world.servers().filter_map(|server| server.raft()).filter(|other| !world.cut(id, other.id())).collect()
+}
+
+/// Returns the leader of a connected majority.
+pub fn working_leader(world: &World) -> Option<&Raft> {
+    let mut leaders = world
+        .servers()
+        .filter_map(|server| server.raft())
+        .filter(|raft| matches!(raft.role(), Role::Leader(_)));
+    leaders.find(|leader| {
+        side(world, leader.id()).iter().filter(|other| other.term() <= leader.term()).count()
+            >= world.members().majority()
+    })
 }
 
 /// A cluster that plays at the automatic pace.
@@ -82,6 +102,31 @@ impl Playing {
 
     pub fn sentence(&self) -> String {
         self.narrator.sentence().map(|sentence| sentence.sentence).unwrap_or_default()
+    }
+
+    /// Returns the action of a random button of the bar, or a partition that a random line draws. A request is sent
+    /// only while fewer than `max_waiting` wait.
+    pub fn random_action(&self, random: &mut Generator, max_waiting: usize) -> Option<Action> {
+        let (world, client) = (&self.world, next_client(&self.world));
+        let mut offers = actions::on_cluster(world, &[]);
+        offers.retain(|offer| offer.refusal.is_none() && offer.group == Group::Main);
+        let may_send = world.journeys().filter(|journey| journey.end.is_none()).count() < max_waiting;
+        let action =
+            match offers.get(random.below(offers.len() as u64 + 1) as usize).map(|offer| &offer.effect) {
+                Some(Effect::Apply(actions)) => actions[0].clone(),
+                Some(_) if !may_send => return None,
+                Some(Effect::Read(_)) => Action::AskRead { client, key: "x".into() },
+                Some(_) => Action::AskAny { client, command: next_command(world) },
+                None => {
+                    let ring: Vec<_> = world.members().iter().collect();
+                    let [first, more] =
+                        [ring.len(), ring.len() - 1].map(|bound| random.below(bound as u64) as usize);
+                    Action::Partition {
+                        groups: vec![ring.into_iter().cycle().skip(first).take(more + 1).collect()],
+                    }
+                }
+            };
+        world.clone().act(action.clone()).is_ok().then_some(action)
     }
 
     pub fn crash_leader(&mut self) {

@@ -72,7 +72,12 @@ fn the_last_sentence_says_what_is_missing_or_how_far_the_value_is_back() {
         ("", "crash S2\ndisconnect S2", restart_s2(), "S2 is cut off from the leader"),
         ("", "crash S1", Action::ReloadAll, "x is 4 again on S2, S3, S4 and S5:"),
         ("", "partition S1 S2", Action::ReloadAll, "x is 4 again on S3, S4 and S5:"),
-        ("", "crash S2\npropose S1 \"set x 9\"\nwait 99ms", restart_s2(), "S2 has caught up."),
+        (
+            "",
+            "crash S2\npropose S1 \"set x 9\"\nwait 99ms",
+            restart_s2(),
+            "S2 has caught up. x is now 9 there.",
+        ),
     ] {
         let mut playing = stored(setup, lines);
         playing.act(action);

@@ -130,8 +130,11 @@ fn a_long_back_off_is_one_story_and_speeds_up() {
     )));
     let real_ms = playing.until(|world| world.servers().all(|server| server.log().last_index().0 > 3));
     assert!(real_ms < 20_000.0, "{real_ms} ms for 197 round trips");
-    let story = playing.told_after(1);
-    assert_sentences(&story, &["S3 has no entry 200, so S1 steps back", "S1 and S3 agree up to entry 3."]);
+    let story = playing.told_after(200);
+    assert_sentences(
+        &story[..3],
+        &["S3 has no entry 200, so S1 steps back", "S1 and S3 agree up to entry 3.", "commits its no-op"],
+    );
 }
 
 #[test]

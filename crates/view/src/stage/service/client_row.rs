@@ -4,7 +4,7 @@ use super::{ClientView, ServiceView};
 use crate::common::shape::Shape;
 use crate::stage::geometry::{Point, Ring};
 use crate::stage::lines_between_servers::px;
-use crate::stage::outlines::{fitted, group, outline, width};
+use crate::stage::outlines::{arc, fitted, group, outline, width};
 use crate::stage::placement::{Space, TOKEN_RADIUS};
 use raftglass_sim::Origin;
 use raftglass_text::CommandState;
@@ -80,10 +80,12 @@ fn short_name(client: &ClientView) -> Option<&str> {
 
 fn token(client: &ClientView) -> Vec<Shape> {
     let name = short_name(client).map(|name| Shape::words("client-name", 0, 4, name.to_owned()));
-    vec![
-        Shape::circle("client-disc", px(TOKEN_RADIUS) - 1),
-        name.unwrap_or(Shape::path("client-name", PERSON)),
-    ]
+    let radius = px(TOKEN_RADIUS) - 1;
+    let mut shapes =
+        vec![Shape::circle(if client.timer.is_some() { "client-disc timed" } else { "client-disc" }, radius)];
+    shapes.extend(client.timer.map(|left| Shape::path("client-timer", arc(radius, f64::from(left) / 12.0))));
+    shapes.push(name.unwrap_or(Shape::path("client-name", PERSON)));
+    shapes
 }
 
 fn card(client: &ClientView, size: Point, scale: f64) -> Vec<Shape> {
@@ -91,6 +93,10 @@ fn card(client: &ClientView, size: Point, scale: f64) -> Vec<Shape> {
         if short_name(client) == client.name.as_deref() { client.command.clone() } else { client.request() };
     let (left, room) = (34.0 - size.x / 2.0, (size.x - 36.0) / scale);
     let is_low = size.y < 30.0;
+    let outcome = client
+        .waited
+        .as_ref()
+        .map_or_else(|| client.outcome.clone(), |waited| format!("{} · {waited}", client.outcome));
     let title = fitted(&title, if is_low { room / 2.0 } else { room });
     let (indent, first, second) = if is_low { (1.25 * width(&title) + 12.0, 4, 4) } else { (0.0, -3, 13) };
     vec![
@@ -102,7 +108,7 @@ fn card(client: &ClientView, size: Point, scale: f64) -> Vec<Shape> {
             "client-outcome",
             px(left + indent * scale),
             second,
-            fitted(&client.outcome, 1.05 * (room - indent)),
+            fitted(&outcome, 1.05 * (room - indent)),
         ),
     ]
 }

@@ -2,6 +2,7 @@
 
 use super::shortened;
 use super::wrong_answer::{client_name, current_wrong_answer};
+use crate::stage::waiting;
 use raftglass_node::kv::{Answer, Command, RequestTag};
 use raftglass_raft::ServerId;
 use raftglass_sim::{
@@ -43,6 +44,10 @@ pub struct ClientView {
     pub state: CommandState,
     /// The outcome in a few words.
     pub outcome: String,
+    /// The remaining time of a retrying client's attempt, in twelfths of its timeout.
+    pub timer: Option<u8>,
+    /// The time for which an answered client has waited.
+    pub waited: Option<String>,
     /// Whether the outcome is a value that was read.
     pub has_read: bool,
     /// Whether no order of the clients' requests explains the answer.
@@ -143,8 +148,8 @@ impl Source<'_> {
     /// Returns the client's name, its command and its current server.
     fn request(self) -> Option<(Option<String>, String, ServerId)> {
         Some(match self {
-            Source::Journey(Journey { tag, command, legs, .. }) => {
-                (Some(tag.client.to_string()), command.clone(), legs.last()?.server)
+            Source::Journey(journey @ Journey { tag, command, .. }) => {
+                (Some(tag.client.to_string()), command.clone(), journey.current_leg()?.server)
             }
             Source::Proposal(Request { command, server, .. }) => match command.split_once(' ') {
                 Some((tag, command)) if tag.parse::<RequestTag>().is_ok() => {
@@ -196,22 +201,30 @@ impl Source<'_> {
             Ok(Answer::Stale { .. }) | Err(CommandState::Unknown) => text::UNKNOWN.to_string(),
             // The leader may also have crashed.
             Err(_) if matches!(self, Source::Read(_)) => text::answer(None),
-            Ok(_) | Err(_) => text::REFUSED.to_string(),
+            Ok(_) => text::NOT_CHANGED.to_string(),
+            Err(_) => text::REFUSED.to_string(),
         };
         let is_wrong = marks_wrong
             && answer.is_ok()
             && world.check_client_history().wrong.iter().any(|wrong| wrong.request.origin == origin);
+        let deadline = match origin {
+            Origin::Client(tag) if self.ended().is_none() => waiting::deadline(world, tag.client),
+            _ => None,
+        };
+        let patience = world.setup().clients.patience.0.max(1);
         Some(ClientView {
+            timer: deadline.map(|deadline| (12 * deadline.since(world.now()).0).div_ceil(patience) as u8),
+            waited: self
+                .ended()
+                .filter(|_| answer.is_ok() && !is_wrong)
+                .map(|at| text::waited(at.since(self.sent()))),
             origin,
             name,
             command: shortened(&command, MAX_COMMAND),
             server,
             state: match answer {
-                Ok(Answer::Ok | Answer::Value(_) | Answer::NotFound | Answer::Invalid(_)) => {
-                    CommandState::Done
-                }
                 Ok(Answer::Stale { .. }) => CommandState::Unknown,
-                Ok(_) => CommandState::Failed,
+                Ok(_) => CommandState::Done,
                 Err(state) => state,
             },
             outcome: if is_wrong { text::marked_wrong(&outcome) } else { outcome },

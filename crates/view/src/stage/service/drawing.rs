@@ -105,11 +105,12 @@ fn value(view: &ValueView, space: &mut Space) -> Option<Shape> {
         ring.radius < MIN_RADIUS_WITH_VALUE || (widest / 2.0).hypot(f64::from(lettering.value)) > ring.radius;
     let class = match view.state {
         ValueState::Empty => return None,
-        ValueState::Old => "stored old",
+        ValueState::Old if !view.is_catching_up => "stored old",
         ValueState::Replayed => "stored replayed",
         _ if overflows => "stored plated",
         _ if view.on_leader => "stored on-leader",
         ValueState::Rebuilding => "stored rebuilding",
+        ValueState::Old => "stored behind",
         ValueState::Current => "stored",
     };
     let font = match lettering.value_font as u8 {

@@ -10,7 +10,7 @@ use crate::stage::logs::cell::LETTER;
 use crate::stage::reason::{Grid, ReasonWords};
 use raftglass_node::kv::{Answer, ClientId, Command, Proposal};
 use raftglass_raft::{EntryId, Index, Payload, ServerId};
-use raftglass_sim::{JourneyEnd, LegOutcome, RequestOutcome, Server, World};
+use raftglass_sim::{JourneyEnd, RequestOutcome, Server, World};
 use raftglass_text::stage::service as text;
 use raftglass_text::{Sentence, command_in_short};
 
@@ -51,10 +51,7 @@ impl LostWrite {
         });
         let asked = world.journeys().filter_map(|journey| {
             let (_, JourneyEnd::Answered(answer)) = journey.end.as_ref()? else { return None };
-            let leg = journey
-                .legs
-                .iter()
-                .find(|leg| leg.heard && matches!(leg.fate, LegOutcome::Answered { .. }))?;
+            let leg = journey.current_leg()?;
             LostWrite::of(
                 world,
                 (leg.server, leg.fate.entry()?),

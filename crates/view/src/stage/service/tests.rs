@@ -82,7 +82,7 @@ fn clients_show_each_outcome() {
         ("ask c1 \"incr x\"\nwait until c1 answered 6", vec!["c1: incr x (done: 6)"]),
         ("ask-read c1 \"x\"\nwait until c1 answered 5", vec!["c1: get x (read 5)"]),
         ("read S1 \"y\"\nwait 40ms", vec!["Client: get y (found nothing)"]),
-        ("propose S1 \"c2#4 cas x 1 2\"\nwait 40ms", vec!["c2#4: cas x 1 2 (refused)"]),
+        ("propose S1 \"c2#4 cas x 1 2\"\nwait 40ms", vec!["c2#4: cas x 1 2 (not changed)"]),
         ("propose S1 \"del x\"\ncrash S1", vec!["Client: del x (outcome unknown)"]),
         (
             "disconnect S1\npropose S1 \"a\"\nelect S2\nconnect S1\nwait until request lost",
@@ -115,7 +115,7 @@ fn sides_count_their_running_servers() {
     let side = |count: &str, is_majority| (count.to_owned(), is_majority);
     assert_eq!(sides("elect S1\ncrash S2"), []);
     assert_eq!(sides("partition S1 S2"), [side("2 of 5", false), side("3 of 5", true)]);
-    assert_eq!(sides("partition S1 S2\ncrash S4"), [side("2 of 5", false), side("2 of 5 running", false)]);
+    assert_eq!(sides("partition S1 S2\ncrash S4"), [side("2 of 5", false), side("2 of 5 run here", false)]);
     assert_eq!(sides("elect S1\ncut S1 S2\ncut S3 S1"), [side("S1 reaches 3 of 5", true)]);
     assert_eq!(sides("elect S1\ncut S1 S2\ncut S3 S1\ncrash S4"), [side("S1 reaches 2 of 5", false)]);
     assert_eq!(sides("elect S1\ncut S2 S3"), [], "the leader reaches all");
@@ -211,4 +211,30 @@ fn a_read_that_is_not_checked_says_so() {
     let read = "elect S1\nwait 50ms\nread S1 \"x\"\nwait 40ms";
     assert_eq!(view(read).notes, []);
     assert_eq!(view(&format!("disk S5 holds term 0 vote S1\n{read}")).notes, [text::UNCHECKED]);
+}
+
+#[test]
+fn a_value_is_old_after_the_leader_crashes_but_no_warning_before() {
+    let committed = format!("{STORED}propose S1 \"set x 6\"\nwait until request answered ok\n");
+    for (fault, is_catching_up) in [("", true), ("crash S1", false)] {
+        let value = &view(&format!("{committed}{fault}")).values[1];
+        assert_eq!((value.state, value.is_catching_up), (ValueState::Old, is_catching_up));
+    }
+}
+
+#[test]
+fn a_retry_is_marked_and_its_client_stays_where_it_was_answered() {
+    for (table, is_skipped) in [("on", true), ("off", false)] {
+        let world = world(&format!(
+            "raftglass servers=3 duplicate-table={table}\n{STORED}crash S2\ncrash S3\nask-any c1 \"incr x\"\nwait 1700ms\n\
+             restart S3\nwait until c1 answered 6"
+        ));
+        let log = views::LogView::new(world.servers().next().expect("S1"), &world, None);
+        let [first, retry] = [3, 4].map(raftglass_raft::Index);
+        assert_eq!((log.retry(first), log.retry(retry)), (None, Some((first, is_skipped))));
+        assert_eq!(still(&world, None).svg.contains(">skip<"), is_skipped);
+        let client = &ServiceView::of(&world, Parts::ALL).clients[0];
+        assert_eq!((client.server.number(), world.clients()[0].contact().number()), (1, 2));
+        assert_eq!(client.waited.as_deref(), Some("1.7 s"));
+    }
 }

@@ -1,12 +1,16 @@
 //! The value of one key on each server.
 
 use super::shortened;
+use super::wrong_answer::current_wrong_answer;
+use crate::common::availability::Availability;
 use crate::common::views;
 use raftglass_node::kv::{Command, KvStore, Proposal};
 use raftglass_raft::{Apply, Entry, EntryId, Index, Log, Payload, Role, ServerId};
 use raftglass_sim::{Micros, Server, World};
 use raftglass_text::Label;
 use raftglass_text::stage::service as text;
+use std::borrow::Cow;
+use std::cell::LazyCell;
 
 /// The key that the bar's commands use, and that is shown before any other is used.
 pub const DEFAULT_KEY: &str = "x";
@@ -30,7 +34,7 @@ pub(super) const MAX_IN_SENTENCE: usize = 24;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueState {
     Current,
-    /// Another server has applied more entries, and has a different value.
+    /// A different value is committed.
     Old,
     /// The server has restarted, and does not know yet which of its entries are committed.
     Rebuilding,
@@ -47,12 +51,18 @@ pub struct ValueView {
     pub state: ValueState,
     /// Whether the value is written on a leader's filled disc.
     pub on_leader: bool,
+    /// Whether an old value only waits for the next message of a working leader.
+    pub is_catching_up: bool,
     /// The key and its value, such as `x = 5`; empty for a stopped server.
     pub label: String,
 }
 
 /// Returns the key that was last changed or read. Before the first commit, returns that of the latest entry.
 pub(super) fn latest_key(world: &World) -> Option<String> {
+    // The sentence is about that key.
+    if let Some(wrong) = current_wrong_answer(world) {
+        return Some(wrong.request.command.key().to_owned());
+    }
     let committed =
         world.servers().filter_map(|server| latest_change(world, server.log(), world.committed_upto()));
     let read = world.reads().back().map(|read| (read.at, read.key.clone()));
@@ -95,10 +105,16 @@ fn key_of(entry: &Entry) -> Option<String> {
 }
 
 pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
-    let newest = world.servers().filter_map(Server::kv).max_by_key(|kv| kv.last_applied());
+    let newest = LazyCell::new(|| committed_state(world));
     let is_old = |kv: &KvStore| {
-        newest
-            .is_some_and(|newest| kv.last_applied() < newest.last_applied() && kv.get(key) != newest.get(key))
+        kv.last_applied() < world.committed_upto()
+            && newest.as_ref().is_some_and(|newest| kv.get(key) != newest.get(key))
+    };
+    let availability = LazyCell::new(|| Availability::of(world));
+    let will_hear = |server: &Server| {
+        availability.leader().is_some_and(|(leader, term)| {
+            availability.reaches(leader, server.id()) && server.raft().is_some_and(|raft| raft.term() == term)
+        })
     };
     let view = |server: &Server| {
         let has_restarted = server.incarnation() > 1 && server.log().last_index() > Index::ZERO;
@@ -111,9 +127,30 @@ pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
             Some(kv) => (ValueState::Current, label(key, kv.get(key))),
         };
         let on_leader = server.raft().is_some_and(|raft| matches!(raft.role(), Role::Leader(_)));
-        ValueView { server: server.id(), state, on_leader, label }
+        ValueView {
+            server: server.id(),
+            state,
+            on_leader,
+            is_catching_up: state == ValueState::Old && will_hear(server),
+            label,
+        }
     };
     world.servers().map(view).collect()
+}
+
+/// Returns the state after all committed entries, even if the only server that had applied them has stopped.
+fn committed_state(world: &World) -> Option<Cow<'_, KvStore>> {
+    let mut kv = Cow::Borrowed(world.servers().filter_map(Server::kv).max_by_key(|kv| kv.last_applied())?);
+    for index in (kv.last_applied().next().0..=world.committed_upto().0).map(Index) {
+        let mut entries = world.servers().filter_map(|server| server.log().get(index));
+        let Some(entry) =
+            entries.find(|entry| world.committed(EntryId { index, term: entry.term }).is_some())
+        else {
+            break;
+        };
+        kv.to_mut().apply(&Apply { index, entry: entry.clone() }).ok()?;
+    }
+    Some(kv)
 }
 
 fn label(key: &str, value: Option<&str>) -> String {

@@ -1,5 +1,6 @@
 use super::*;
 use crate::common::test_fixture::run_with_faults;
+use raftglass_script::script::{self, Script};
 use raftglass_sim::{Action, History, Progress, Setup, Source};
 
 const BRANCH: BranchId = BranchId(1);
@@ -135,7 +136,7 @@ fn branch_shares_the_prefix_and_tracks_the_rest() {
     let until = ReplayEnd::Steps { events: fork.events - 1, actions: usize::MAX };
     let mut before = history.seek(root, until).expect("a branch");
     while !before.advance(u64::MAX).expect("it can be replayed") {}
-    tracks.branch_off(root, fork, before.world().notification_count(), branch);
+    tracks.branch_off(root, fork, Some(before.world()), branch);
     run(&mut other, &history, &mut tracks, 700);
     let track = tracks.of(branch).expect("it is known");
     let mut expected = Track::default();
@@ -145,4 +146,31 @@ fn branch_shares_the_prefix_and_tracks_the_rest() {
     assert_eq!(track.marks(Kind::Crash)[0].about, MarkTarget::Server(ServerId::new(2).expect("S2")));
     tracks.keep(|_| false);
     assert!(tracks.of(branch).is_none());
+}
+
+#[test]
+fn the_band_follows_the_leader_that_can_commit() {
+    let spans = |faults: &str| {
+        let script =
+            Script::parse(&format!("raftglass servers=3\nelect S1\nwait 99ms\n{faults}")).expect("a script");
+        let (head, mut track) = (script::run(&script).expect("a run"), Track::default());
+        catch_up(
+            &mut track,
+            &mut Journal::default(),
+            Source { history: None, branch: BranchId(1), head: &head },
+        );
+        track
+            .spans()
+            .all()
+            .iter()
+            .skip_while(|span| !span.led)
+            .map(|span| (span.term.0, span.led))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(spans("disconnect S3\nwait 1s"), [(1, true)]);
+    assert_eq!(spans("crash S2\ncrash S3\nwait 1s\nrestart S2\nwait 1s"), [(1, true), (1, false), (1, true)]);
+    assert_eq!(
+        spans("partition S1\nelect S2\nheal-all\nwait 1s"),
+        [(1, true), (1, false), (2, false), (2, true)]
+    );
 }

@@ -159,6 +159,7 @@ impl Playback {
                 incarnation: snapshot.inferred.log as u32,
                 commit_index: snapshot.view.commit_index,
                 on_disk: None,
+                skips_retries: false,
                 last_applied: snapshot.applied,
                 agrees: leader_log.as_ref().map_or(log.last_index(), |leader| common_prefix(&log, leader)),
                 marks: None,

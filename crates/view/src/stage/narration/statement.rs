@@ -1,0 +1,72 @@
+//! The facts of the sentences that need more than their notification: those about clients, commands and restarts.
+
+use super::retained::after;
+use crate::common::availability::Availability;
+use crate::common::views::first_attempt;
+use crate::stage::quick_actions::user_journeys;
+use raftglass_node::kv::RequestTag;
+use raftglass_raft::{Decision, Payload};
+use raftglass_sim::{ClientStep, Leg, LegOutcome, Notification, NotificationKind, WhyGaveUp, World};
+use raftglass_text::command_in_short;
+use raftglass_text::stage::statement::Statement;
+
+/// Maximum width of a command in a sentence, in characters.
+const MAX_COMMAND: usize = 24;
+
+pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement> {
+    match notification.what {
+        NotificationKind::Started { server, incarnation: 2.., .. } => {
+            Some(Statement::DiskRead { server: Some(server) })
+        }
+        NotificationKind::Reloaded => Some(Statement::DiskRead { server: None }),
+        NotificationKind::Proposed { server, entry, .. }
+        | NotificationKind::Client { step: ClientStep::Taken { server, entry }, .. } => {
+            let (log, index) =
+                (Some(world.server(server)?.log()).filter(|log| log.contains(entry))?, entry.index);
+            let command = command_in_short(&log.get(index)?.payload, MAX_COMMAND);
+            Some(Statement::Appends { server, command, index, is_retry: first_attempt(log, index).is_some() })
+        }
+        NotificationKind::Decided { server, decision: Decision::Commit { from, to, term, current, .. } } => {
+            let is_own_noop =
+                term == current && world.server(server)?.log().get(to)?.payload == Payload::Noop;
+            (is_own_noop && from.next() < to).then(|| Statement::CommitsEarlierTerms {
+                server,
+                from: from.next(),
+                to: to.previous(),
+            })
+        }
+        NotificationKind::Client { tag, step: ClientStep::GaveUp { why: WhyGaveUp::NoAnswer } } => {
+            user_journeys(world)
+                .any(|journey| journey.tag == tag)
+                .then_some(Statement::GaveUp { client: tag.client })
+        }
+        NotificationKind::Client { tag, step: ClientStep::Asks { .. } } => {
+            why_asked(notification, tag, world)
+        }
+        _ => None,
+    }
+}
+
+/// Returns why one of the user's clients asks a server, if that is worth telling: its first timeout, its first
+/// redirect to a leader, or any timeout without a majority.
+fn why_asked(notification: &Notification, tag: RequestTag, world: &World) -> Option<Statement> {
+    let (journey, client) = (user_journeys(world).find(|journey| journey.tag == tag)?, tag.client);
+    let asks_again = |later: &&Notification| matches!(later.what, NotificationKind::Client { tag: other, step: ClientStep::Asks { .. } } if other == tag);
+    let count = journey.legs.len().checked_sub(after(world, notification).filter(asks_again).count())?;
+    let [ref earlier @ .., previous, Leg { server: next, attempt, .. }] = journey.legs[..count] else {
+        return None;
+    };
+    if previous.attempt < attempt {
+        return match Availability::of(world).obstacle() {
+            Some(obstacle) => Some(Statement::NoAnswer { client, obstacle }),
+            None => (attempt == 2 && journey.omitted == 0).then_some(Statement::TimedOut {
+                client,
+                server: previous.server,
+                next,
+            }),
+        };
+    }
+    let names_leader = |fate| matches!(fate, LegOutcome::Redirected { leader: Some(_) });
+    let is_first = names_leader(previous.fate) && !earlier.iter().any(|leg| names_leader(leg.fate));
+    is_first.then_some(Statement::Redirected { client, server: previous.server, leader: next })
+}
