@@ -80,7 +80,7 @@ test("a frame that waits for its button fetches nothing before it is pressed", a
   assert.equal(page.frames().length, 2, "a frame was made before its button was pressed");
 });
 
-test("servers crash, and that is taken back, before a single panel is there", async (t) => {
+test("servers crash before a single panel is there, and an undo waits for the timeline", async (t) => {
   const { before, send } = heldBack();
   const { page, cluster } = await openCluster(t, { query: FAST, before, panels: true });
   const { id } = await cluster.leader();
@@ -88,11 +88,11 @@ test("servers crash, and that is taken back, before a single panel is there", as
   await cluster.button("Crash the leader").click();
   await cluster.until((view) => cluster.server(view, id).role === "stopped", `the crash of ${id}`);
   await page.keyboard.press("Control+z");
-  await cluster.until((view) => cluster.server(view, id).role !== "stopped", `${id} as if it had not crashed`);
   await cluster.propose("put x 5");
   await cluster.answered(/^Not proposed: .*Try set x 5/);
   await page.getByText("Fetching…").first().waitFor();
   send();
+  await cluster.until((view) => cluster.server(view, id).role !== "stopped", `${id} as if it had not crashed`);
   await page.getByRole("button", { name: "Crash S2" }).waitFor();
 });
 
@@ -111,11 +111,10 @@ test("the past of a long paused run opens while no panel is there", async (t) =>
   const { page } = await openPage(t, { query: "?paused&seed=5&at=60000", before, panels: true });
   const clock = page.locator(".clock");
   await clock.getByText("60.000 s").waitFor();
-  await soon(async () => {
-    await page.keyboard.press("ArrowLeft");
-    return (await clock.innerText()).includes("60.000 s");
-  }, false);
+  await page.evaluate(() => globalThis.pageActivity.runSlices());
+  await page.keyboard.press("ArrowLeft");
   send();
+  await soon(async () => (await clock.innerText()).includes("60.000 s"), false);
   await pastOpen(page);
 });
 

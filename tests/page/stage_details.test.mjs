@@ -48,9 +48,10 @@ test("the keyboard reaches a server's card, the field for commands and a link, a
   const { page, cluster } = await openStage(t, `${LED}&paused`);
   await page.locator('[data-server="S3"]').press("Enter");
   await soon(() => focused(page), "Selection");
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("Tab");
-  assert.equal(await focused(page), "Crash S3");
+  for (const name of ["Show its disk", "Close", "Crash S3"]) {
+    await page.keyboard.press("Tab");
+    assert.equal(await focused(page), name);
+  }
   await page.keyboard.press("Enter");
   await soon(() => focused(page), "Restart S3");
   await page.keyboard.press("Escape");

@@ -6,7 +6,7 @@ use crate::common::servers::server_list;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
 
-/// What keeps the cluster from committing, or a server from learning what is committed.
+/// The reason why the cluster cannot commit, or a server cannot learn what is committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
     StoppedServers,

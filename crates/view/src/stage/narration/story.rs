@@ -20,7 +20,7 @@ pub struct Story {
     /// The reason as it was when the story began. The sentence is made from it.
     pub(super) first_reason: Option<Reason>,
     pub(super) statement: Option<Statement>,
-    /// What is said instead, once the sentence is no longer true.
+    /// The statement that replaces the sentence once that is no longer true.
     ending: Option<Statement>,
 }
 
