@@ -106,7 +106,8 @@ libtest() {
     -- -Zunstable-options --report-time "$@"
 }
 
-# The same runs natively and on wasm32, compared event by event. The optimized test profile is fast enough.
+# The same runs natively and on wasm32, compared event by event, and nodes in fresh wasm instances. The optimized test profile
+# is fast enough.
 set_up_digest() { need_wasm && need_node; }
 run_digest() {
   local digests module seeds=100 profile=test folder=debug features=(--no-default-features --features sim)
@@ -115,9 +116,11 @@ run_digest() {
   digests=$(log_folder)/digests
   module=$(wasm_target_folder)/$WASM/$folder/examples/digest.wasm
   cargo build --locked --workspace --profile test --example digest && "$(target_folder)/debug/examples/digest" "$digests" "$seeds" 60 &&
-    for_wasm cargo build --locked --package raftglass --profile "$profile" --target "$WASM" "${features[@]}" --example digest &&
+    for_wasm cargo build --locked --package raftglass --profile "$profile" --target "$WASM" "${features[@]}" --example digest \
+      --example test_reload &&
     RAFTGLASS_DIGEST_SEEDS=$seeds RAFTGLASS_NATIVE_DIGESTS=$digests RAFTGLASS_WASM_DIGESTS=$module \
-      node --test --test-reporter=spec tests/digest/*.test.mjs
+      RAFTGLASS_WASM_NODE=${module%/*}/test_reload.wasm \
+      node --test --test-reporter=spec tests/digest/*.test.mjs tests/reload/*.test.mjs
 }
 
 # in_browser VARIABLE=VALUE...: the tests that need a real browser, tests/web.rs. The runner's own time limits

@@ -1,23 +1,10 @@
-//! The event loop that every service needs around a [`Raft`].
-//!
-//! A [`Node`] persists the algorithm's writes, sends each message once the state that it depends on is
-//! durable, fires timers, applies committed commands to the [`Service`], and produces the replies for
-//! clients. It has no thread, clock or socket of its own: the host provides I/O and time through
-//! [`Transport`], [`Disk`] and [`Clock`].
-//!
-//! The host passes in all pending events ([`receive`](Node::receive), [`propose`](Node::propose),
-//! [`read`](Node::read), [`written`](Node::written)) and then calls [`turn`](Node::turn), which runs one
-//! iteration of the loop. All events before a turn are batched into one write. A turn is always short: a
-//! backlog of committed entries, such as after a restart, is applied in batches with heartbeats in between.
-//! See `examples/counter.rs` for a replicated counter.
-//!
-//! A node is correct with any [`Options`], but [`Options::for_service`] makes the service available sooner.
-//! With the default options, a new leader commits entries of earlier terms only when the first command or
-//! read arrives.
+#![doc = include_str!("node.md")]
 
 mod apply;
+mod backlog;
 mod clients;
 mod effects;
+mod handover;
 mod host;
 mod manual_host;
 mod monotonic_clock;
@@ -27,6 +14,7 @@ mod packet;
 mod reads;
 mod request_tag;
 mod sessions;
+mod start_id;
 mod state_machine;
 #[cfg(all(feature = "tcp", not(target_arch = "wasm32")))]
 pub mod tcp;
@@ -51,11 +39,13 @@ pub use state_machine::{Outcome, REGISTER, Replicated, StateMachine};
 pub use self::{FollowerRead as ReadIndex, FollowerReadBody as ReadIndexBody};
 
 use crate::store::StorageError;
+use backlog::Backlog;
 use clients::Clients;
+use handover::Handover;
 use monotonic_clock::Elapsed;
 use raftglass_raft::{
-    Body, Command, Decision, Durable, EntryId, Gated, Index, Message, Options, Output, Raft, Refusal, Rules,
-    ServerId, ServerSet, Term, Timer, TimerChange, TimerReason,
+    Body, Command, Decision, Durable, EntryId, Gated, Index, Message, Options, Output, Raft, ReadId, Refusal,
+    Rules, ServerId, ServerSet, Term, Timer, TimerChange, TimerReason,
 };
 use std::collections::BTreeMap;
 use std::fmt;
@@ -95,7 +85,7 @@ impl fmt::Display for TooLarge {
 impl std::error::Error for TooLarge {}
 
 /// A server's event loop, which connects the Raft algorithm to a host `H` and a service `S`. `C` is the
-/// host's handle for a waiting client.
+/// host's handle for a waiting client. See the [module's example](self#example).
 pub struct Node<H, S: Service, C> {
     raft: Raft,
     host: H,
@@ -109,6 +99,10 @@ pub struct Node<H, S: Service, C> {
     /// Outgoing messages held until the state that they depend on is durable, each with the request that it
     /// replies to, if any.
     pending_messages: Vec<(Gated, Option<Request>)>,
+    /// Number of messages at the start of `pending_messages` that are known to wait for the next write.
+    checked_messages: usize,
+    /// Whether an event has been passed in since the last turn.
+    needs_turn: bool,
     /// Monotonic time since the node started, on which its timers and deadlines are measured.
     elapsed: Elapsed,
     /// Deadline of each running timer.
@@ -116,7 +110,13 @@ pub struct Node<H, S: Service, C> {
     /// Time of the last election timer reset, which for a follower is the last contact with its leader.
     election_timer_started: Duration,
     clients: Clients<C, S::Answer>,
+    /// The latest read for which the leader has not requested confirmations yet.
+    next_read_round: Option<ReadId>,
+    /// Whether a follower has reads for which it has not requested a read index yet.
+    has_unsent_reads: bool,
     uncommitted: Uncommitted,
+    backlog: Backlog,
+    handover: Option<Handover>,
     /// Commit index at the time of the last heartbeat.
     heartbeat_commit: Index,
     /// The leader last reported by `new_leadership`.
@@ -147,6 +147,9 @@ struct Request {
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// Starts a server from the durable state [recovered](crate::store::recover) from its disk. Services
     /// should pass [`Options::for_service`].
+    ///
+    /// `members` must include `id`, or the server never campaigns. `durable` must be what the disk holds, or the
+    /// server overwrites entries that it has acknowledged.
     pub fn start(
         id: ServerId,
         members: ServerSet,
@@ -159,7 +162,11 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         let raft = Raft::start(id, members, options, Rules::default(), &durable, &mut output);
         output.max_applies = 1;
         let failed = host.check_start(&durable).err();
-        let (clients, elapsed) = (Clients::new(host.random()), Elapsed::since(host.now()));
+        let mut clients = Clients::new();
+        if let Some(id) = start_id::draw(&mut host) {
+            clients.set_start_id(id);
+        }
+        let elapsed = Elapsed::since(host.now());
         let mut node = Node {
             raft,
             host,
@@ -168,11 +175,17 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             durable,
             has_unreported_write: false,
             pending_messages: Vec::new(),
+            checked_messages: 0,
+            needs_turn: false,
             elapsed,
             timers: BTreeMap::new(),
             election_timer_started: Duration::ZERO,
             clients,
+            next_read_round: None,
+            has_unsent_reads: false,
             uncommitted: Uncommitted::default(),
+            backlog: Backlog::default(),
+            handover: None,
             heartbeat_commit: Index::ZERO,
             reported_leader: None,
             failed,
@@ -243,6 +256,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
 
     /// Handles a packet from another node.
     pub fn receive(&mut self, packet: Packet) {
+        self.needs_turn = true;
         let message = match packet {
             Packet::Raft(message) => message,
             Packet::ReadIndex(message) => return self.receive_follower_read(message),
@@ -252,6 +266,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         if is_election && self.abstains() {
             return;
         }
+        let Some(message) = self.filter_by_backlog(message) else { return };
         if matches!(message.body, Body::PreVote { .. }) {
             self.check_leader_timeout();
         }
@@ -261,7 +276,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         self.raft.receive(message, &mut self.output);
         self.queue_messages(Some(request));
         if is_heartbeat {
-            self.resend_read_index_request();
+            self.request_read_index();
         }
     }
 
@@ -297,6 +312,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
 
     /// Proposes several commands in order, each with the client that awaits its reply. Either all are
     /// accepted or none is. See [`propose`](Node::propose), and [`check`](Node::check) their sizes first.
+    /// A batch of more than [`Options::max_uncommitted_entries`] commands (1,024 for a service) always gets
+    /// [`Reply::Busy`], so split it.
     ///
     /// Returns the ID of the last new log entry, which the others directly precede, or `None` if the commands
     /// were rejected or there are none.
@@ -304,14 +321,14 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         &mut self,
         commands: impl IntoIterator<Item = (K, C)>,
     ) -> Option<EntryId> {
+        self.needs_turn = true;
         let (commands, clients): (Vec<Command>, Vec<C>) =
             commands.into_iter().map(|(command, client)| (command.into(), client)).unzip();
         if commands.iter().any(|command| self.check(command).is_err()) {
             clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Redirect(None)));
             return None;
         }
-        let is_leader = self.raft.leader() == Some(self.raft.id());
-        if is_leader && self.uncommitted.bytes(&self.raft) > MAX_UNCOMMITTED_BYTES {
+        if self.raft.is_leader() && self.uncommitted.bytes(&self.raft) > MAX_UNCOMMITTED_BYTES {
             clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Busy));
             return None;
         }
@@ -342,34 +359,40 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         if bytes > max { Err(TooLarge { bytes, most: max }) } else { Ok(()) }
     }
 
-    /// Transfers leadership to another server, for example before a shutdown. See
-    /// [`Raft::transfer_leadership`].
+    /// Transfers leadership to another server, which accepts it once it has no [backlog](Node::backlog). See
+    /// [`Raft::transfer_leadership`]. Before a shutdown, use [`hand_over`](Node::hand_over).
     ///
     /// # Errors
     /// Returns a [`Refusal`] if the transfer cannot start. The node is then unchanged.
     pub fn transfer_leadership(&mut self, to: ServerId) -> Result<(), Refusal> {
+        self.needs_turn = true;
         self.raft.transfer_leadership(to, &mut self.output)
     }
 
     /// Cancels a leadership transfer. Returns `false` if none is in progress. See [`Raft::cancel_transfer`].
     pub fn cancel_transfer(&mut self) -> bool {
+        self.needs_turn = true;
+        self.handover = None;
         self.raft.cancel_transfer(&mut self.output)
     }
 
     /// Passes in the disk's new durable state once an asynchronous write, one for which the disk returned
     /// [`Written::Later`], has completed.
     pub fn written(&mut self, durable: Durable) {
+        self.needs_turn = true;
         self.durable = durable;
+        self.checked_messages = 0;
         self.raft.written(&self.durable, &mut self.output);
     }
 
     /// Returns how long the host may wait for events before the next [`turn`](Node::turn): zero if work is
     /// pending, otherwise the time until the next timer expires. Returns `None` if no timer is running.
     pub fn sleep_duration(&mut self) -> Option<Duration> {
-        if !self.output.writes.is_empty() || self.has_more_to_apply() {
+        if self.needs_turn || !self.output.writes.is_empty() || self.has_more_to_apply() {
             return Some(Duration::ZERO);
         }
-        let next = *self.timers.values().min()?;
+        let next =
+            self.timers.values().copied().chain(self.handover.as_ref().map(Handover::next_step)).min()?;
         Some(next.saturating_sub(self.now()))
     }
 
@@ -385,6 +408,9 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         }
         let now = self.now();
         self.clients.expire_requests(now);
+        self.continue_handover();
+        self.start_read_round();
+        self.needs_turn = false;
         // Apply timer resets first, so that a timer just reset by a message does not fire, even if both are
         // overdue.
         self.apply_timer_changes();
@@ -393,7 +419,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             if timer == Timer::Heartbeat {
                 self.heartbeat_commit = self.raft.commit_index();
             }
-            if timer == Timer::Election && self.abstains() {
+            if timer == Timer::Election && (self.abstains() || self.skip_election_timeout()) {
                 self.output.timers.push(TimerChange::Armed { timer, why: TimerReason::Started });
                 continue;
             }
@@ -404,6 +430,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             return Err(error);
         }
         self.apply_more();
+        self.accept_transfer_if_ready();
         self.answer_reads();
         Ok(self.clients.take_replies())
     }
@@ -420,6 +447,11 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         let leader = self.raft.leader();
         let has_changed = mem::replace(&mut self.reported_leader, leader) != leader;
         has_changed.then(|| Leadership { leader, term: self.raft.term() })
+    }
+
+    /// Returns the leader, if it is known and is not this server.
+    pub(crate) fn other_leader(&self) -> Option<ServerId> {
+        self.raft.leader().filter(|leader| *leader != self.raft.id())
     }
 
     fn reject(&mut self, refusal: &Refusal, client: C) {

@@ -1,5 +1,6 @@
 //! Tests of `Node` with a test service and a manually driven network, clock and disk.
 
+mod availability;
 mod clocks;
 mod elections;
 mod event_loop;
@@ -12,6 +13,7 @@ mod tcp_divergence;
 mod tcp_in_process;
 mod tcp_stateful_service;
 mod tcp_upgrade;
+mod timed_cluster;
 
 use raftglass_node::node::{Disk, ManualHost, Node, Packet, Reply, Service, Sessions, Stale, Written};
 use raftglass_node::store::StorageError;

@@ -75,6 +75,12 @@ impl Raft {
         &self.role
     }
 
+    /// Returns whether this server is the leader of its current term. A later term may already have another.
+    #[must_use]
+    pub fn is_leader(&self) -> bool {
+        matches!(self.role, Role::Leader(_))
+    }
+
     /// Returns the leader of the current term, if this server knows it. A leader returns its own ID.
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {

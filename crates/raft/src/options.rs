@@ -28,9 +28,13 @@ pub struct Options {
     /// Maximum number of unacknowledged entries per follower; 0 is treated as 1. Their total size is limited
     /// to this number times 64 KiB, or times [`max_bytes_per_message`](Options::max_bytes_per_message) if
     /// that is larger. Default: 256.
+    ///
+    /// A follower receives at most this many entries per round trip. For a distant follower, use
+    /// [`WINDOW_BY_BYTES`](Options::WINDOW_BY_BYTES).
     pub max_entries_in_flight: u16,
     /// Maximum number of uncommitted entries of the leader's own term, or 0 for no limit. The limit keeps the
-    /// log from growing without bound while there is no majority. Default: 0.
+    /// log from growing without bound while there is no majority. A batch of more commands than this is always
+    /// refused, so split it. Default: 0.
     pub max_uncommitted_entries: u32,
     /// Whether a server runs a pre-vote round before it starts an election (Ongaro's thesis, §9.6). Servers
     /// that have a current leader or a newer log do not grant the pre-vote, so a server that rejoins after a
@@ -53,14 +57,21 @@ pub enum Backtracking {
 }
 
 impl Options {
-    /// Returns the options recommended for a service: a no-op on election (§8), pre-vote, check quorum, and
-    /// at most 1,024 uncommitted entries, so that clients are refused early when nothing can be committed.
+    /// The largest value of [`max_entries_in_flight`](Options::max_entries_in_flight). With it, a follower's
+    /// unacknowledged commands keep the size limit of the default window, which is 16 MiB unless
+    /// [`max_bytes_per_message`](Options::max_bytes_per_message) is raised.
+    pub const WINDOW_BY_BYTES: u16 = u16::MAX;
+
+    /// Returns the options recommended for a service: a no-op on election (§8), pre-vote, check quorum, a
+    /// [window bounded by bytes](Options::WINDOW_BY_BYTES), and at most 1,024 uncommitted entries, so that
+    /// clients are refused early when nothing can be committed.
     #[must_use]
     pub fn for_service() -> Options {
         Options {
             noop_on_election: true,
             pre_vote: true,
             check_quorum: true,
+            max_entries_in_flight: Options::WINDOW_BY_BYTES,
             max_uncommitted_entries: 1024,
             ..Options::default()
         }

@@ -51,8 +51,8 @@ pub struct Output {
     pub decisions: Option<Vec<Decision>>,
     /// A log whose allocation the next write reuses.
     pub(super) spare: Option<Log>,
-    /// Maximum length of `applies`, or 0 for no limit.
-    #[doc(hidden)]
+    /// Maximum length of `applies`, or 0, the default, for no limit. Without a limit, one call outputs the whole
+    /// log after a restart. With one, call [`Raft::apply_more`](super::Raft::apply_more) for the rest.
     pub max_applies: usize,
 }
 

@@ -58,7 +58,6 @@ impl Raft {
     /// Makes a follower forget its leader, so that it answers pre-vote requests before its own election timer
     /// fires. The host calls this when the leader has sent nothing for the minimum election timeout (thesis
     /// §9.6).
-    #[doc(hidden)]
     pub fn forget_leader(&mut self) {
         if let Role::Follower(follower) = &mut self.role {
             follower.leader = None;

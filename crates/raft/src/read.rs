@@ -19,6 +19,9 @@ impl Raft {
     /// its state, which then includes every command acknowledged before this call. `read` must be greater
     /// than all earlier IDs.
     ///
+    /// A read waits until the leader has committed an entry of its own term. With the default options, an idle
+    /// leader has none, so call [`append_noop`](Raft::append_noop) too.
+    ///
     /// ```
     /// # mod raftglass { pub use raftglass_raft as raft; }
     /// use raftglass::raft::*;

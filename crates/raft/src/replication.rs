@@ -63,7 +63,7 @@ impl Raft {
         // nextIndex is at most one past the last entry, so the entry before it has a term.
         let prev_log = EntryId { index, term: log.term_at(index).unwrap_or(Term::ZERO) };
         let entries = log.batch(next_index, max_entries, self.options.max_bytes_per_message as usize);
-        progress.record_sent(entries.len());
+        progress.record_sent(&entries, &self.options);
         let leader_commit = self.commit_index;
         self.send(follower, Body::AppendEntries { prev_log, entries, leader_commit }, output);
     }
@@ -90,7 +90,7 @@ impl Raft {
             AppendReply::Matched { match_index } => {
                 let was_sent = self.rules.match_index_from_what_was_sent;
                 let match_index = if was_sent { match_index } else { next_index.previous() };
-                if !progress.record_match(match_index) {
+                if !progress.record_match(match_index, log) {
                     self.ignore(follower, Ignored::NothingNew, output);
                 } else if progress.match_index() > self.commit_index {
                     self.advance_commit(output);
@@ -144,9 +144,11 @@ impl Raft {
         self.serve_reads(output);
     }
 
-    /// Checks that this server can accept `count` more commands now. Fails if it is not the leader, is
-    /// transferring its leadership, or would exceed `max_uncommitted_entries`.
-    pub(super) fn check_can_propose(&self, count: usize) -> Result<(), Refusal> {
+    /// Checks that this server can accept `count` more commands now.
+    ///
+    /// # Errors
+    /// Returns the [`Refusal`] that [`propose_all`](Raft::propose_all) would return.
+    pub fn check_can_propose(&self, count: usize) -> Result<(), Refusal> {
         let Role::Leader(leader) = &self.role else {
             return Err(Refusal::NotLeader { leader: self.leader() });
         };

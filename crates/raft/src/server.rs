@@ -19,59 +19,53 @@ use std::iter;
 /// A server does no I/O and has no clock: each call appends its effects to an [`Output`] for the host to
 /// perform. The same state and the same calls give the same outputs. A clone is cheap and independent.
 ///
-/// This example runs three servers, passes their messages by hand, and completes each write immediately:
+/// This example is a host for three servers, with an instant network and disk, and a clock that counts
+/// milliseconds:
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_raft as raft; }
 /// use raftglass::raft::*;
-/// use std::mem::take;
+/// use std::collections::BTreeMap;
 ///
-/// let members = ServerSet::up_to(3);
-/// let mut outputs = [(); 3].map(|()| Output::default());
-/// let mut disks = [(); 3].map(|()| Durable::default());
-/// let (options, rules) = (Options::default(), Rules::default());
-/// let start = |id: ServerId| {
-///     let at = id.position();
-///     Raft::start(id, members, options, rules, &disks[at], &mut outputs[at])
+/// let (members, options, rules) = (ServerSet::up_to(3), Options::default(), Rules::default());
+/// let start = |id| {
+///     let (disk, mut output) = (Durable::default(), Output::default());
+///     (Raft::start(id, members, options, rules, &disk, &mut output), disk, output)
 /// };
-/// let mut servers: Vec<Raft> = members.iter().map(start).collect();
+/// let mut servers: Vec<_> = members.iter().map(start).collect();
+/// let (mut network, mut deadlines, mut applied) = (Vec::<Message>::new(), BTreeMap::new(), Vec::new());
 ///
-/// // The host: completes the writes and delivers the messages whose gates are open.
-/// let mut settle = |servers: &mut Vec<Raft>, outputs: &mut [Output; 3]| {
-///     for at in [0, 1, 2].repeat(20) {
-///         for write in take(&mut outputs[at].writes) {
-///             disks[at].complete(&write);
-///             servers[at].written(&disks[at], &mut outputs[at]);
+/// for now in 0..1000 {
+///     for (raft, disk, output) in &mut servers {
+///         // Pass in the events: messages, expired timers and commands.
+///         let id = raft.id();
+///         for message in network.extract_if(.., |message| message.to == id) {
+///             raft.receive(message, output);
 ///         }
-///         for gated in take(&mut outputs[at].messages) {
-///             match gated.release(&disks[at]) {
-///                 Ok(message) => {
-///                     let to = message.to.position();
-///                     servers[to].receive(message, &mut outputs[to]);
-///                 }
-///                 Err((_, waiting)) => outputs[at].messages.push(waiting),
+///         for timer in [Timer::Election, Timer::Heartbeat] {
+///             if deadlines.get(&(id, timer)) == Some(&now) {
+///                 raft.timeout(timer, output);
 ///             }
 ///         }
+///         if now == 500 && raft.is_leader() {
+///             raft.propose("set x 5".as_bytes(), output)?;
+///         }
+///
+///         // Perform the effects. A real host chooses each election timeout at random.
+///         output.complete_writes(disk);
+///         raft.written(disk, output);
+///         output.release(disk, |message| network.push(message));
+///         applied.extend(output.applies.drain(..).map(|apply| apply.entry));
+///         let duration = |timer| if timer == Timer::Election { 150 * u32::from(id.number()) } else { 50 };
+///         for change in output.timers.drain(..) {
+///             match change {
+///                 TimerChange::Armed { timer, .. } => deadlines.insert((id, timer), now + duration(timer)),
+///                 TimerChange::Stopped { timer } => deadlines.remove(&(id, timer)),
+///             };
+///         }
 ///     }
-/// };
-///
-/// // S1's election timer fires first. It requests votes, receives a majority, and becomes leader.
-/// servers[0].timeout(Timer::Election, &mut outputs[0]);
-/// settle(&mut servers, &mut outputs);
-/// assert!(matches!(servers[0].role(), Role::Leader(_)));
-/// assert_eq!(servers[1].voted_for(), Some(servers[0].id()));
-///
-/// // A client's command goes to the leader, which commits it once a majority has it.
-/// let id = servers[0].propose(b"set x 5".as_slice(), &mut outputs[0])?;
-/// settle(&mut servers, &mut outputs);
-/// assert_eq!(servers[0].commit_index(), id.index);
-/// assert_eq!(outputs[0].applies[0].entry, Entry::command(Term(1), *b"set x 5"));
-///
-/// // The followers have the entry, and learn with the next heartbeat that it is committed.
-/// assert_eq!((servers[1].log().last(), servers[1].commit_index()), (id, Index(0)));
-/// servers[0].timeout(Timer::Heartbeat, &mut outputs[0]);
-/// settle(&mut servers, &mut outputs);
-/// assert_eq!(servers[1].commit_index(), id.index);
+/// }
+/// assert_eq!(applied, vec![Entry::command(Term(1), *b"set x 5"); 3]);
 /// # Ok::<(), Refusal>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -214,7 +208,7 @@ impl Raft {
     /// # Errors
     /// Returns a [`Refusal`] and changes nothing if this server is not the leader, is transferring its
     /// leadership, or would exceed [`Options::max_uncommitted_entries`]. Returns [`Refusal::NO_COMMANDS`] if
-    /// `commands` is empty.
+    /// `commands` is empty. A batch that exceeds the limit by itself is refused even by an idle leader.
     pub fn propose_all<C: Into<Command>>(
         &mut self,
         commands: impl ExactSizeIterator<Item = C>,
@@ -261,8 +255,7 @@ impl Raft {
     }
 
     /// Outputs the committed entries that were held back because `output.applies` had reached
-    /// `Output::max_applies`.
-    #[doc(hidden)]
+    /// [`Output::max_applies`].
     pub fn apply_more(&mut self, output: &mut Output) {
         self.commit_to(self.commit_index, output);
     }

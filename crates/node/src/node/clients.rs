@@ -3,7 +3,9 @@
 use raftglass_raft::{EntryId, Index, ReadId, ReadOutcome, ServerId, Term};
 use std::collections::BTreeMap;
 use std::mem;
+use std::ops::Range;
 use std::time::Duration;
+use xxhash_rust::xxh64::xxh64;
 
 /// The outcome of a client's command or read.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,9 +57,14 @@ pub(super) struct Clients<C, A> {
     forwarded_reads: BTreeMap<ReadId, PendingClient<C>>,
     /// Confirmed reads that wait until the log is applied up to their read index.
     awaiting_apply: Vec<(Index, PendingClient<C>)>,
-    /// Random starting value of the read ID counter. All IDs issued since the server started are greater.
-    first_read: ReadId,
-    newest_read: ReadId,
+    /// ID of the latest read that was added to `reads`. Its confirmations belong to one term, and so to one
+    /// start of the leader.
+    last_read: ReadId,
+    /// IDs of the reads forwarded since this start, or `None` if the start has no unique ID to derive them
+    /// from.
+    forwarded_ids: Option<Range<u64>>,
+    /// Term of the last applied entry.
+    applied_term: Term,
     replies: Replies<C, A>,
     /// Clients whose requests timed out in the current iteration of the event loop.
     unanswered: Vec<C>,
@@ -67,24 +74,30 @@ pub(super) struct Clients<C, A> {
 }
 
 impl<C, A> Clients<C, A> {
-    /// Creates an empty set of requests. Read IDs start at a random value, so that a late reply to a read
-    /// from before a restart does not match a new read.
-    pub(super) fn new(random: u64) -> Clients<C, A> {
-        // Halving leaves enough IDs that the counter never overflows.
-        let first_read = ReadId(random / 2);
+    pub(super) fn new() -> Clients<C, A> {
         Clients {
             proposals: BTreeMap::new(),
             reads: BTreeMap::new(),
             forwarded_reads: BTreeMap::new(),
             awaiting_apply: Vec::new(),
-            first_read,
-            newest_read: first_read,
+            last_read: ReadId(0),
+            forwarded_ids: None,
+            applied_term: Term::ZERO,
             replies: Vec::new(),
             unanswered: Vec::new(),
             timeout: DEFAULT_REQUEST_TIMEOUT,
             now: Duration::ZERO,
             last_scan: Duration::ZERO,
         }
+    }
+
+    /// Derives the IDs of forwarded reads from a number that is unique to this start. Redirects the reads that
+    /// were forwarded before.
+    pub(super) fn set_start_id(&mut self, id: u64) {
+        self.redirect_forwarded_reads();
+        // The hash separates the ranges of consecutive numbers. Halving leaves enough IDs to never overflow.
+        let first = xxh64(&id.to_le_bytes(), 0) / 2;
+        self.forwarded_ids = Some(first..first);
     }
 
     /// Advances the time to `now` and moves timed-out clients to `self.unanswered`. Scans at most once per
@@ -137,21 +150,29 @@ impl<C, A> Clients<C, A> {
         self.proposals.insert((id.index, id.term), waiting);
     }
 
-    /// Returns a new read ID, greater than all earlier ones.
-    pub(super) fn next_read(&mut self) -> ReadId {
-        self.newest_read.0 += 1;
-        self.newest_read
+    /// Registers a read for this server to confirm as the leader, and returns its ID.
+    pub(super) fn await_read(&mut self, reader: Reader<C>) -> ReadId {
+        self.last_read.0 += 1;
+        self.reads.insert(self.last_read, reader);
+        self.last_read
     }
 
-    /// Registers a read that this server is confirming as the leader.
-    pub(super) fn await_read(&mut self, read: ReadId, reader: Reader<C>) {
-        self.reads.insert(read, reader);
-    }
-
-    /// Registers a read that waits for a read index from the leader.
-    pub(super) fn await_leader(&mut self, read: ReadId, client: C) {
+    /// Registers a read that waits for a read index from `leader`. If this start has no unique ID, redirects the
+    /// client instead.
+    pub(super) fn await_leader(&mut self, leader: ServerId, client: C) {
+        let Some(ids) = &mut self.forwarded_ids else {
+            return self.push_reply(client, Reply::Redirect(Some(leader)));
+        };
+        let read = ReadId(ids.end);
+        ids.end += 1;
         let waiting = self.with_deadline(client);
         self.forwarded_reads.insert(read, waiting);
+    }
+
+    pub(super) fn redirect_forwarded_reads(&mut self) {
+        if let Some(newest) = self.newest_forwarded_read() {
+            self.on_read_index_reply(newest, None);
+        }
     }
 
     /// Returns the ID of the latest read that waits for a read index from the leader.
@@ -161,7 +182,8 @@ impl<C, A> Clients<C, A> {
 
     /// Replies to the clients waiting at or before the index of an applied entry. Only the client whose
     /// proposal has the same index and term gets `answer`. The other proposals will never be applied, so
-    /// their clients are redirected.
+    /// their clients are redirected. That includes all proposals of earlier terms, because the terms in a log
+    /// never decrease.
     pub(super) fn on_applied(&mut self, id: EntryId, answer: A) {
         let mut answer = Some(answer);
         while let Some(first) = self.proposals.first_entry().filter(|first| first.key().0 <= id.index) {
@@ -169,23 +191,35 @@ impl<C, A> Clients<C, A> {
             let done = if proposed == (id.index, id.term) { answer.take() } else { None };
             self.push_reply(waiting.client, done.map_or(Reply::Redirect(None), Reply::Done));
         }
+        if mem::replace(&mut self.applied_term, id.term) < id.term {
+            for (key @ (_, term), waiting) in mem::take(&mut self.proposals) {
+                if term < id.term {
+                    self.push_reply(waiting.client, Reply::Redirect(None));
+                } else {
+                    self.proposals.insert(key, waiting);
+                }
+            }
+        }
     }
 
-    /// Handles the leader's confirmation or rejection of a read. If a follower requested the read, returns
-    /// that follower and its read ID, so that the caller can reply to it. Otherwise returns `None`.
-    pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) -> Option<(ServerId, ReadId)> {
-        match (self.reads.remove(&outcome.read)?, outcome.index) {
-            (Reader::Follower(follower, read), _) => return Some((follower, read)),
-            (Reader::Client(waiting), Some(index)) => self.awaiting_apply.push((index, waiting)),
-            (Reader::Client(waiting), None) => self.push_reply(waiting.client, Reply::Redirect(None)),
+    /// Handles the confirmation or rejection of a read, which also covers all earlier ones. Returns the
+    /// followers that requested any of them, each with its own read ID, so that the caller can reply.
+    pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) -> Vec<(ServerId, ReadId)> {
+        let mut followers = Vec::new();
+        while let Some(first) = self.reads.first_entry().filter(|first| *first.key() <= outcome.read) {
+            match (first.remove(), outcome.index) {
+                (Reader::Follower(follower, read), _) => followers.push((follower, read)),
+                (Reader::Client(waiting), Some(index)) => self.awaiting_apply.push((index, waiting)),
+                (Reader::Client(waiting), None) => self.push_reply(waiting.client, Reply::Redirect(None)),
+            }
         }
-        None
+        followers
     }
 
     /// Handles the leader's reply to the forwarded read `read`, which also covers all earlier ones. Their
     /// clients wait until the log is applied up to `index`, or are redirected if it is `None`.
     pub(super) fn on_read_index_reply(&mut self, read: ReadId, index: Option<Index>) {
-        if read <= self.first_read || read > self.newest_read {
+        if !self.forwarded_ids.as_ref().is_some_and(|ids| ids.contains(&read.0)) {
             return;
         }
         let later = self.forwarded_reads.split_off(&ReadId(read.0 + 1));

@@ -1,14 +1,14 @@
 //! Traits for a node's environment: transport, disk, clock and service.
 
 use super::packet::Packet;
+use super::start_id;
 #[cfg(not(target_arch = "wasm32"))]
 use crate::store::LogFile;
 use crate::store::StorageError;
 use raftglass_raft::{Apply, Durable, Message, Timer, Write};
-use std::hash::{BuildHasher as _, RandomState};
 use std::time::Duration;
 
-/// Sends packets to other servers.
+/// Sends packets to other servers. The [module's example](super#example) implements it.
 pub trait Transport {
     /// Sends a packet. It may be lost, delayed or duplicated.
     fn send(&mut self, packet: Packet);
@@ -23,12 +23,15 @@ pub trait Transport {
 
     /// Returns the maximum size of a command in bytes, leaving about 100 bytes for the overhead of a
     /// [`Packet`]. Larger commands are [rejected](super::TooLarge). Default: no limit.
+    ///
+    /// A command is sent in one packet, which delays the heartbeats behind it. Set a limit that your network
+    /// carries well within an election timeout: at 100 Mbit/s, a command of 15 MB deposes the leader.
     fn largest_command(&self) -> usize {
         usize::MAX
     }
 }
 
-/// Stable storage for a server's term, vote and log.
+/// Stable storage for a server's term, vote and log. The [module's example](super#example) implements it.
 pub trait Disk {
     /// Makes a write durable, now or later, after all earlier writes.
     ///
@@ -79,15 +82,19 @@ pub enum Written {
     Later,
 }
 
-/// A source of time, timeouts and randomness.
+/// A source of time, timeouts and randomness. The [module's example](super#example) implements it.
 pub trait Clock {
     /// Returns the time since an arbitrary fixed point, such as the start of the process. Safety does not
     /// depend on the clock: a jump, as of a wall clock, causes at most an election.
     fn now(&mut self) -> Duration;
 
-    /// Returns a random number that, with high probability, differs on every start of this server.
+    /// Returns a random number that, with high probability, differs on every start of this server. Reads at
+    /// a follower depend on that.
+    ///
+    /// On `wasm32-unknown-unknown`, the default has no source of randomness. A follower then redirects reads
+    /// to its leader, unless you override this or call [`Node::set_start_id`](super::Node::set_start_id).
     fn random(&mut self) -> u64 {
-        RandomState::new().hash_one(self.now())
+        start_id::default_random(self.now())
     }
 
     /// Returns the duration of a timer that starts now. Choose the election timeout at random on each call:

@@ -68,6 +68,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
         if self.host.write(&write)? == Written::Now {
             self.durable.complete(&write);
             self.has_unreported_write = true;
+            self.checked_messages = 0;
         }
         Ok(())
     }
@@ -76,7 +77,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
     /// responding to RPCs" (Figure 2).
     fn send(&mut self, messages: impl Iterator<Item = Gated>) {
         self.pending_messages.extend(messages.map(|gated| (gated, None)));
-        for (gated, request) in mem::take(&mut self.pending_messages) {
+        for (gated, request) in self.pending_messages.split_off(self.checked_messages) {
             match (gated.release(&self.durable), request) {
                 (Ok(message), None) => self.host.send(Packet::Raft(message)),
                 (Ok(reply), Some(request)) => self.host.reply(reply, &request.message, request.received_at),
@@ -84,6 +85,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
                 (Err((_, gated)), request) => self.pending_messages.push((gated, request)),
             }
         }
+        self.checked_messages = self.pending_messages.len();
     }
 
     fn apply(&mut self, apply: Apply) {

@@ -10,34 +10,56 @@ use raftglass_raft::{ReadId, ReadOutcome, ServerId, Timer};
 
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// Requests a linearizable read (§8) on behalf of `client`, on the leader or on any follower that has a
-    /// leader. A later [`turn`](Node::turn) returns [`Reply::Read`] once the service's state may be read. A
-    /// read costs one round of messages and needs no log entry of its own.
+    /// leader. A later [`turn`](Node::turn) returns [`Reply::Read`] once the service's state may be read. The
+    /// reads before a turn share one round of messages, and need no log entry of their own.
+    ///
+    /// A follower redirects the client if its start has no [unique ID](Node::set_start_id).
     pub fn read(&mut self, client: C) {
-        let read = self.clients.next_read();
+        self.needs_turn = true;
         match self.raft.leader() {
             None => self.clients.push_reply(client, Reply::Redirect(None)),
-            Some(leader) if leader == self.raft.id() => {
-                self.confirm_read(read, Reader::Client(self.clients.with_deadline(client)))
+            Some(_) if self.raft.is_leader() => {
+                self.confirm_read(Reader::Client(self.clients.with_deadline(client)))
             }
             Some(leader) => {
-                self.clients.await_leader(read, client);
-                self.send_follower_read(leader, read, FollowerReadBody::Request);
+                self.has_unsent_reads = self.clients.newest_forwarded_read().is_some();
+                self.clients.await_leader(leader, client);
+                if !self.has_unsent_reads {
+                    self.request_read_index();
+                }
             }
         }
     }
 
-    /// Starts confirming this server's leadership for a linearizable read, or rejects the read if it is not
-    /// the leader.
-    fn confirm_read(&mut self, read: ReadId, reader: Reader<C>) {
-        self.clients.await_read(read, reader);
-        if self.raft.read(read, &mut self.output).is_err() {
-            self.on_read_outcome(&ReadOutcome { read, index: None });
-        }
+    /// Sets a number that differs on every start of this server, such as a random one or a stored counter.
+    /// With it, a follower recognizes a late reply to a read from an earlier start.
+    ///
+    /// The default is [`Clock::random`]. Call this right after [`start`](Node::start) if that has no source of
+    /// randomness, as with a [`ManualHost`](super::ManualHost) in a browser.
+    pub fn set_start_id(&mut self, id: u64) {
+        self.clients.set_start_id(id);
+    }
+
+    /// Adds a read to the round in which the next turn confirms this server's leadership.
+    fn confirm_read(&mut self, reader: Reader<C>) {
+        self.next_read_round = Some(self.clients.await_read(reader));
         self.raft.append_noop(&mut self.output);
     }
 
+    /// Sends one round of messages for all reads since the last turn.
+    pub(super) fn start_read_round(&mut self) {
+        if let Some(read) = self.next_read_round.take()
+            && self.raft.read(read, &mut self.output).is_err()
+        {
+            self.output.reads.push(ReadOutcome { read, index: None });
+        }
+        if self.has_unsent_reads {
+            self.request_read_index();
+        }
+    }
+
     pub(super) fn on_read_outcome(&mut self, outcome: &ReadOutcome) {
-        if let Some((follower, read)) = self.clients.on_read_outcome(outcome) {
+        for (follower, read) in self.clients.on_read_outcome(outcome) {
             let body = outcome.index.map_or(FollowerReadBody::NotLeader, FollowerReadBody::Reply);
             self.send_follower_read(follower, read, body);
             if outcome.index.is_some_and(|index| index > self.heartbeat_commit) {
@@ -54,19 +76,17 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             return;
         }
         match body {
-            FollowerReadBody::Request => {
-                let local_id = self.clients.next_read();
-                self.confirm_read(local_id, Reader::Follower(from, read));
-            }
+            FollowerReadBody::Request => self.confirm_read(Reader::Follower(from, read)),
             FollowerReadBody::Reply(index) => self.clients.on_read_index_reply(read, Some(index)),
             FollowerReadBody::NotLeader => self.clients.on_read_index_reply(read, None),
         }
     }
 
-    /// Resends the latest pending read index request. Called on each heartbeat from the leader, because
-    /// requests can be lost.
-    pub(super) fn resend_read_index_request(&mut self) {
-        if let (Some(read), Some(leader)) = (self.clients.newest_forwarded_read(), self.raft.leader()) {
+    /// Requests a read index for the latest forwarded read, which covers the earlier ones. Also called on each
+    /// heartbeat from the leader, because requests can be lost.
+    pub(super) fn request_read_index(&mut self) {
+        self.has_unsent_reads = false;
+        if let (Some(read), Some(leader)) = (self.clients.newest_forwarded_read(), self.other_leader()) {
             self.send_follower_read(leader, read, FollowerReadBody::Request);
         }
     }
@@ -75,9 +95,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// follows a leader.
     pub(super) fn answer_reads(&mut self) {
         self.clients.release_reads(self.raft.last_applied());
-        let has_leader = self.raft.leader().is_some_and(|leader| leader != self.raft.id());
-        if let Some(newest) = self.clients.newest_forwarded_read().filter(|_| !has_leader) {
-            self.clients.on_read_index_reply(newest, None);
+        if self.other_leader().is_none() {
+            self.clients.redirect_forwarded_reads();
         }
     }
 

@@ -23,6 +23,8 @@ pub struct Progress {
     /// increases monotonically)" (Figure 2, State).
     match_index: Index,
     replication: Replication,
+    /// Total size of the unacknowledged commands. Counted only with [`Options::WINDOW_BY_BYTES`].
+    bytes_in_flight: usize,
 }
 
 /// The mode in which a leader replicates to a follower.
@@ -44,6 +46,7 @@ impl Progress {
             next_index,
             match_index: Index::ZERO,
             replication: Replication::Probe { awaiting_reply: false },
+            bytes_in_flight: 0,
         }
     }
 
@@ -81,32 +84,50 @@ impl Progress {
         }
     }
 
-    /// Returns whether the next entry fits in the byte limit on unacknowledged entries. Entries of normal
-    /// size cannot exceed it, so the bytes in flight are only summed for a large entry. An entry always fits
+    /// Returns whether the next entry fits in the byte limit on unacknowledged entries. An entry always fits
     /// if nothing is in flight.
     fn has_room_for_next(&self, log: &Log, options: &Options) -> bool {
-        let bytes = |index| log.get(index).map_or(0, Entry::command_bytes);
         let bytes_per_entry = WINDOW_BYTES_PER_ENTRY.max(options.max_bytes_per_message as usize);
-        let next = bytes(self.next_index);
+        let next = log.get(self.next_index).map_or(0, Entry::command_bytes);
+        if options.max_entries_in_flight == Options::WINDOW_BY_BYTES {
+            let limit = bytes_per_entry.saturating_mul(Options::default().max_entries_in_flight.into());
+            // The next message may be a full one.
+            return self.bytes_in_flight == 0
+                || self.bytes_in_flight <= limit.saturating_sub(next.max(bytes_per_entry));
+        }
+        // Entries of normal size reach the limit on their number first.
         if next <= bytes_per_entry {
             return true;
         }
-        let in_flight: usize =
-            (self.match_index.0 + 1..self.next_index.0).map(|index| bytes(Index(index))).sum();
+        let in_flight = self.unacknowledged_bytes(log, self.next_index.previous());
         in_flight == 0 || in_flight + next <= bytes_per_entry * usize::from(options.max_entries_in_flight)
     }
 
-    /// Records that a request with `count` entries was sent.
-    pub(crate) fn record_sent(&mut self, count: usize) {
+    /// Returns the total size of the commands after matchIndex, up to `last`.
+    fn unacknowledged_bytes(&self, log: &Log, last: Index) -> usize {
+        let entries = log.iter_from(self.match_index.next()).take_while(|(index, _)| *index <= last);
+        entries.map(|(_, entry)| entry.command_bytes()).sum()
+    }
+
+    /// Records that a request with `entries` was sent.
+    pub(crate) fn record_sent(&mut self, entries: &[Entry], options: &Options) {
         match &mut self.replication {
             Replication::Probe { awaiting_reply } => *awaiting_reply = true,
-            Replication::Pipeline => self.next_index = self.next_index.plus(count),
+            Replication::Pipeline => {
+                self.next_index = self.next_index.plus(entries.len());
+                if options.max_entries_in_flight == Options::WINDOW_BY_BYTES {
+                    self.bytes_in_flight += entries.iter().map(Entry::command_bytes).sum::<usize>();
+                }
+            }
         }
     }
 
     /// Records that the follower's log matches the leader's up to `index`. Returns whether the progress
     /// changed. matchIndex comes from the entries of the acknowledged request, never from nextIndex.
-    pub(crate) fn record_match(&mut self, index: Index) -> bool {
+    pub(crate) fn record_match(&mut self, index: Index, log: &Log) -> bool {
+        if self.bytes_in_flight > 0 {
+            self.bytes_in_flight = self.bytes_in_flight.saturating_sub(self.unacknowledged_bytes(log, index));
+        }
         let advanced = index > self.match_index;
         self.match_index = self.match_index.max(index);
         let found = matches!(self.replication, Replication::Probe { .. }) && index.next() >= self.next_index;
@@ -137,6 +158,7 @@ impl Progress {
         }
         self.next_index = next_index.min(prev_log_index).max(Index(1));
         self.replication = Replication::Probe { awaiting_reply: false };
+        self.bytes_in_flight = 0;
         true
     }
 }

@@ -19,7 +19,6 @@ use super::settings::Settings;
 use super::time::now;
 use crate::node::{self, Node};
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
@@ -55,8 +54,8 @@ pub(super) struct EventLoop<S: TextService> {
     name_proposed_in: Term,
     /// Followers that have lost entries which they had acknowledged to this leader.
     regressed_followers: ServerSet,
-    /// Deadline for stopping, set when a leader is asked to stop.
-    stop_deadline: Option<Duration>,
+    /// Whether the server stops once it has handed over its leadership.
+    is_stopping: bool,
     /// Whether the warning that the Raft log is outgrowing the memory has been logged.
     warned_about_memory: bool,
 }
@@ -73,7 +72,6 @@ impl<S: TextService> EventLoop<S> {
     ) -> EventLoop<S> {
         let (ready_reads, name_proposed_in, regressed_followers) =
             (VecDeque::new(), Term::ZERO, ServerSet::EMPTY);
-        let (stop_deadline, warned_about_memory) = (None, false);
         EventLoop {
             last_contact,
             applied_check: AppliedCheck::new(&settings),
@@ -87,8 +85,8 @@ impl<S: TextService> EventLoop<S> {
             ready_reads,
             name_proposed_in,
             regressed_followers,
-            stop_deadline,
-            warned_about_memory,
+            is_stopping: false,
+            warned_about_memory: false,
         }
     }
 
@@ -150,7 +148,7 @@ impl<S: TextService> EventLoop<S> {
             self.update_member_file(|state| state.abstain_until = None)?;
             self.log(Level::Info, "caught up after replacement; voting again");
         }
-        if self.stop_deadline.is_some_and(|deadline| now() > deadline || self.is_led_by_another()) {
+        if self.is_stopping && !self.node.is_handing_over() {
             return Err(Failure::Stopped);
         }
         self.ensure_cluster_name()
@@ -172,27 +170,20 @@ impl<S: TextService> EventLoop<S> {
         Ok(())
     }
 
-    /// Handles a stop request. A leader first starts a leadership transfer to the most up-to-date follower
-    /// that has been in contact recently; any other server stops immediately.
+    /// Handles a stop request. A leader first hands over to a follower that has been in contact recently; any
+    /// other server stops immediately.
     fn stop(&mut self) -> Result<(), Failure> {
-        let Role::Leader(leader) = self.node.raft().role() else { return Err(Failure::Stopped) };
-        let candidates = self.last_contact.iter().filter_map(|(peer, contact)| {
-            let (match_index, silence) = (leader.progress(*peer)?.match_index(), contact.silence());
-            (silence < *self.settings.election_timeout.start()).then_some((
-                match_index,
-                Reverse(silence),
-                *peer,
-            ))
-        });
-        let Some((_, _, next)) = candidates.max() else { return Err(Failure::Stopped) };
-        // Ignore the error: a transfer that is already in progress is sufficient.
-        let _ = self.node.transfer_leadership(next);
-        self.stop_deadline = Some(now() + *self.settings.election_timeout.end());
-        Ok(())
-    }
-
-    fn is_led_by_another(&self) -> bool {
-        self.node.raft().leader().is_some_and(|leader| leader != self.settings.id)
+        if !self.node.raft().is_leader() {
+            return Err(Failure::Stopped);
+        }
+        let timeout = &self.settings.election_timeout;
+        let mut peers: Vec<_> =
+            self.last_contact.iter().filter(|(_, contact)| contact.silence() < *timeout.start()).collect();
+        // A peer that has just restarted comes last. Up to version 0.5, it accepts in spite of its backlog.
+        peers.sort_by_cached_key(|(_, contact)| contact.last_handshake());
+        self.node.hand_over(peers.into_iter().map(|(peer, _)| *peer), *timeout.end());
+        self.is_stopping = true;
+        if self.node.is_handing_over() { Ok(()) } else { Err(Failure::Stopped) }
     }
 
     /// Logs an error for each follower that needs entries which it had already acknowledged. Such a follower
@@ -302,7 +293,6 @@ impl<S: TextService> EventLoop<S> {
     fn ensure_cluster_name(&mut self) -> Result<(), Failure> {
         let raft = self.node.raft();
         let (known, term) = (self.identity.name(), raft.term());
-        let is_leader = matches!(raft.role(), Role::Leader(_));
         let has_applied_own = raft.log().term_at(raft.last_applied()) == Some(term);
         match self.node.service().name {
             Some(name) if known == Some(name) => {}
@@ -318,7 +308,7 @@ impl<S: TextService> EventLoop<S> {
                 );
                 return Err(Failure::Member(self.settings.data.join(member_file::FILE_NAME), reason));
             }
-            None if is_leader && has_applied_own && self.name_proposed_in != term => {
+            None if raft.is_leader() && has_applied_own && self.name_proposed_in != term => {
                 self.name_proposed_in = term;
                 self.node
                     .propose(known.unwrap_or_else(ClusterName::random).command(), PendingRequest::internal());
@@ -329,7 +319,7 @@ impl<S: TextService> EventLoop<S> {
     }
 
     /// Returns the status line: ID, role, term and last applied index, such as `S1 leader term 4 applied 17`,
-    /// followed by the service's status and the memory needed to load the log.
+    /// followed by the service's status, the backlog if there is one, and the memory needed to load the log.
     fn status(&self) -> String {
         let raft = self.node.raft();
         let role = match raft.role() {
@@ -341,7 +331,16 @@ impl<S: TextService> EventLoop<S> {
         let service = catch_panic(|| self.node.service().service.status());
         let service = service.unwrap_or_else(|panic| panic.to_string());
         let log = memory_usage::format_megabytes(self.node.service().log_bytes);
-        let words = [&format!("{id} {role} term {term} applied {applied}"), &*service, &format!("log {log}")];
+        let backlog = match self.node.backlog() {
+            0 => String::new(),
+            entries => format!("backlog {entries}"),
+        };
+        let words = [
+            &format!("{id} {role} term {term} applied {applied}"),
+            &*service,
+            &backlog,
+            &format!("log {log}"),
+        ];
         words.into_iter().filter(|words| !words.is_empty()).collect::<Vec<_>>().join(" ")
     }
 }

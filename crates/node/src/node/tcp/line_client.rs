@@ -159,7 +159,8 @@ impl LineClient {
     }
 
     /// Returns the status line of the server that the client would try next: its ID, role, term and last
-    /// applied index, such as `S1 leader term 4 applied 17`, and further details.
+    /// applied index, such as `S1 leader term 4 applied 17`, and further details. These include `backlog N` while
+    /// the server must still apply N entries before it can answer.
     ///
     /// # Errors
     /// Returns an error if the connection fails, or if no status arrives within one second.

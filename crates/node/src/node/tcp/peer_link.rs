@@ -14,8 +14,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Maximum number of messages queued for a peer.
-const QUEUE_CAPACITY: usize = 512;
+/// Maximum number of messages queued for a peer. A full window of small commands takes 1,024 messages.
+const QUEUE_CAPACITY: usize = 2048;
 
 /// Idle time after which a keep-alive frame is sent.
 const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(1);
@@ -84,6 +84,11 @@ impl LastContact {
     /// Records that the peer has opened a connection.
     pub(super) fn record_handshake(&self) {
         *self.times() = (instant_now(), instant_now());
+    }
+
+    /// Returns the time at which the peer last opened a connection.
+    pub(super) fn last_handshake(&self) -> Instant {
+        self.times().1
     }
 
     /// Returns the time since the peer's last frame or handshake.

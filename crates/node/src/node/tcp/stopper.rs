@@ -8,8 +8,8 @@ use std::sync::mpsc::SyncSender;
 pub struct Stopper(pub(super) SyncSender<Event>);
 
 impl Stopper {
-    /// Requests that the server stop. A leader first transfers its leadership so that the cluster stays
-    /// available, which takes at most one election timeout. [`Server::run`](super::Server::run) returns
+    /// Requests that the server stop. A leader first hands over to a server that is ready to
+    /// serve, which takes at most one election timeout. [`Server::run`](super::Server::run) returns
     /// [`Failure::Stopped`](super::Failure::Stopped) once the data directory and the address are released.
     pub fn stop(&self) {
         // Sending fails only if the server has already stopped.
