@@ -1,52 +1,18 @@
-//! The [Raft](https://raft.github.io/) consensus algorithm, with a TCP host for replicated services and a
-//! deterministic simulator for testing them.
+//! The [Raft](https://raft.github.io/) consensus algorithm as a module for your service, with a TCP host and a
+//! deterministic simulator.
 //!
 //! The algorithm follows *In Search of an Understandable Consensus Algorithm (Extended Version)* by Ongaro and
 //! Ousterhout. Membership changes (§6) and log compaction (§7) are not implemented.
 //!
-//! # Example
+#![cfg_attr(not(target_arch = "wasm32"), doc = include_str!("getting_started.md"))]
 //!
-//! Implement [`node::StateMachine`] for your service. This example replicates a counter on three simulated
-//! servers, and crashes the leader between two commands:
+//! # Other modules
 //!
-//! ```
-//! # #[cfg(feature = "sim")] {
-//! use raftglass::node::StateMachine;
-//! use raftglass::sim::{Action, Cluster, Setup};
-//!
-//! #[derive(Default)]
-//! struct Counter(u64);
-//!
-//! impl StateMachine for Counter {
-//!     type Answer = u64;
-//!
-//!     fn run(&mut self, _command: &[u8]) -> u64 {
-//!         self.0 += 1;
-//!         self.0
-//!     }
-//! }
-//!
-//! let (seed, servers) = (1, 3);
-//! let mut cluster = Cluster::new(Setup::new(seed, servers), Counter::default)?;
-//! let client = cluster.client()?;
-//! assert_eq!(cluster.ask(client, "increment")?, 1);
-//!
-//! // The other two servers elect a new leader. The client retries, and its command runs once.
-//! let leader = cluster.leader().ok_or("no leader")?;
-//! cluster.act(Action::Crash { server: leader })?;
-//! assert_eq!(cluster.ask(client, "increment")?, 2);
-//! # }
-//! # Ok::<(), Box<dyn std::error::Error>>(())
-//! ```
-//!
-//! # Where to start
-//!
-//! * **To build a service**: `node::tcp` runs a state machine on real servers and provides their clients, as in
-//!   `examples/lock_server.rs`. [`node::Node`] is its event loop, for use with your own network, disk and clock.
-//!   [`raft::Raft`] is the algorithm alone, which does no I/O and returns its effects in a [`raft::Output`].
-//!   [`store`] and [`wire`] define the disk and message formats, and [`kv`] is an example service.
-//! * **To read Raft as code**: [`raftglass_raft`] links each line of the paper's Figure 2 to the function that
-//!   implements it and the test that checks it. [`raft::Rules`] explains what fails without each rule.
+//! * **To run servers over TCP**: `node::tcp` has the servers and their clients. [`store`] and [`wire`] define the
+//!   disk and message formats, and [`kv`] is an example service.
+//! * **To read Raft as code**: [a walk through the paper](raft#a-walk-through-the-paper) links each line of Figure 2
+//!   to the function that implements it and the test that checks it. [`raft::Rules`] explains what fails without
+//!   each rule.
 #![cfg_attr(
     feature = "simulator",
     doc = "\
@@ -87,21 +53,13 @@ mod released;
 #[allow(missing_docs, reason = "the page is not public API")]
 mod page;
 
-#[doc(inline)]
-pub use raftglass_input as typed;
-#[doc(inline)]
-pub use raftglass_node::{kv, node, store, wire};
-pub use released::*;
 #[cfg(feature = "simulator")]
 #[doc(inline)]
-pub use {
-    raftglass_exam as exam, raftglass_practice as practice,
-    raftglass_script::{script, search},
-    raftglass_trace as trace,
-};
-#[cfg(feature = "sim")]
+pub use raftglass_exam as exam;
+#[cfg(not(target_arch = "wasm32"))]
 #[doc(inline)]
-pub use {raftglass_lab as lab, raftglass_sim as sim};
+pub use raftglass_node::handle;
+pub use released::*;
 
 /// Placeholder type that runs the Rust examples of the manual as doctests.
 #[cfg(all(doctest, feature = "simulator"))]

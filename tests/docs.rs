@@ -128,3 +128,13 @@ fn crate_docs_match_kv_server_measurements() {
         );
     }
 }
+
+#[test]
+fn tutorial_and_rustdoc_begin_with_the_same_program_of_at_most_30_lines() {
+    let first_program = |page: &'static str| {
+        page.split("```").find_map(|block| block.trim_start_matches("rust").strip_prefix("\nuse "))
+    };
+    let program = first_program(include_str!("../docs/tutorials/build-a-service.md")).expect("a program");
+    assert!(program.lines().count() <= 30);
+    assert_eq!(first_program(include_str!("../src/getting_started.md")), Some(program));
+}

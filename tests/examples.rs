@@ -1,16 +1,25 @@
-//! Runs the `counter` example. `kv_server` has its own tests.
+//! Runs the examples that count their runs. `kv_server` has its own tests.
 
 use std::process::Command;
 
 #[test]
 fn counter_persists_across_restarts() {
+    assert_counts_its_runs("counter");
+}
+
+#[test]
+fn own_network_and_disk_persist_across_restarts() {
+    assert_counts_its_runs("own_io");
+}
+
+fn assert_counts_its_runs(example: &str) {
     let folder = env!("CARGO_TARGET_TMPDIR");
-    let data = format!("{folder}/raftglass-counter");
+    let data = format!("{folder}/raftglass-{example}");
     let _ = std::fs::remove_dir_all(&data);
     let mut program = std::env::current_exe().expect("a path");
     program.pop();
     program.pop();
-    program.push(format!("examples/counter{}", std::env::consts::EXE_SUFFIX));
+    program.push(format!("examples/{example}{}", std::env::consts::EXE_SUFFIX));
     for count in 1..=3 {
         let run =
             Command::new(&program).envs([("TMPDIR", folder), ("TMP", folder)]).output().expect("it starts");

@@ -19,9 +19,6 @@ const FIGURE_2: [(&str, usize); 7] = [
     ("Rules for Servers: Leaders", 7),
 ];
 
-/// Prefix of the links to source files in the tables.
-const SOURCES: &str = "(../src/raftglass_";
-
 #[test]
 fn every_line_of_figure_2_is_cited_by_its_implementation() {
     let tables = tables();
@@ -148,9 +145,19 @@ fn tables() -> BTreeMap<String, Vec<Vec<String>>> {
 
 /// Returns the source files that a cell links to.
 fn files(cell: &str) -> Vec<PathBuf> {
-    let links = cell.split(SOURCES).skip(1);
-    let paths = links.map(|link| link.split(".html)").next().expect("a link's end"));
-    paths.map(|path| root().join("crates").join(path.replacen('/', "/src/", 1))).collect()
+    let resolve = |name: &str| {
+        let defines = |package: &&str| {
+            let front_page =
+                fs::read_to_string(root().join(format!("crates/{package}/src/lib.rs"))).expect("a crate");
+            ["../", "../../"].iter().all(|up| {
+                front_page.contains(&format!("[{name}.rs]: {up}src/raftglass_{package}/{name}.rs.html"))
+            })
+        };
+        let package =
+            ["raft", "sim"].into_iter().find(defines).unwrap_or_else(|| panic!("[{name}.rs] is not defined"));
+        root().join(format!("crates/{package}/src/{name}.rs"))
+    };
+    cell.split('[').filter_map(|link| link.split_once(".rs]")).map(|(name, _)| resolve(name)).collect()
 }
 
 /// Returns the names in backticks that are not links, and that rustdoc therefore does not check.

@@ -93,7 +93,7 @@ run_native() (
   if [ "$QUICK" = yes ]; then ignored+=(--skip ::slow_ "${skipped[@]}"); else ignored+=(cli::skeletons::); fi
   [ -z "${RAFTGLASS_TRACES:-}" ] || ignored+=(trace::recorded:: practice::trace_questions::)
   # The programs that the tests start. Other examples are compiled by clippy alone.
-  cargo build --locked "${PACKAGES[@]}" --profile test --example counter --example digest --example kv_server || exit
+  cargo build --locked "${PACKAGES[@]}" --profile test --example counter --example own_io --example digest --example kv_server || exit
   libtest ${skipped[@]+"${skipped[@]}"} || status=$?
   libtest --ignored "${ignored[@]}" || status=$?
   cargo test --locked "${PACKAGES[@]}" --no-fail-fast --doc || status=$?

@@ -50,6 +50,6 @@ document_release() (
 rustdoc_json() {
   rm -rf "$1/doc"
   RUSTC_BOOTSTRAP=1 \
-    RUSTDOCFLAGS='-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow' \
+    RUSTDOCFLAGS='-Zunstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow --cfg=document_aliases' \
     cargo doc --locked --lib --no-deps --target-dir "$@"
 }

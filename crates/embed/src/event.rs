@@ -132,7 +132,3 @@ fn oldest_number(world: &World) -> u64 {
 #[cfg(test)]
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::EventMessage as Passing;

@@ -46,10 +46,3 @@ pub use persist::Persist;
 pub use problem::{Parameter, Problem, ValueError};
 pub use speed::Speed;
 pub use theme::Theme;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    CallError as WhyNot, InvalidCall as Mistake, MAX_SEEK_TIME as LATEST, MAX_TEXT_BYTES as LONGEST_TEXT,
-    ValueError as Because,
-};

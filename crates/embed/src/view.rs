@@ -218,10 +218,6 @@ pub(super) fn loss_reason_name(reason: LossReason) -> &'static str {
 #[cfg(not(target_arch = "wasm32"))]
 mod tests;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{MAX_SAFE_INTEGER as LARGEST, MessageLoss as Fate};
-
 impl Window {
     #[doc(hidden)]
     pub const USUAL: Window = Self::DEFAULT;

@@ -2,7 +2,7 @@
 //! web pages and terminals make to plain text.
 //!
 //! This crate must never contain the syntax of a language or depend on another crate. It is public API,
-//! re-exported as `raftglass::typed`.
+//! re-exported as `raftglass::typed`. For commands of your own Rust types, see `node::tcp::TypedClient` instead.
 //!
 //! | task | functions |
 //! |---|---|
@@ -24,7 +24,3 @@ pub use chars::{closing_quotes, half_width, is_invisible, is_space, uncoloured};
 pub use encoding::{NotText, decode};
 pub use line_endings::normalize_line_endings;
 pub use typos::edit_distance;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{closing_quotes as closing, normalize_line_endings as plain_ends};

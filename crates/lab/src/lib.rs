@@ -50,9 +50,3 @@ pub use verdicts::harm::{Harm, TurningPoint};
 pub use verdicts::hints::{Hint, RequestKind};
 pub use verdicts::judged_run::JudgedRun;
 pub use verdicts::review::{Review, WrongStep};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    AnswerError as Mistake, MAX_MESSAGES as MOST_MESSAGES, NoAnswer as Silence, ValueKind as Kind,
-};

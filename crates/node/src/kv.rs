@@ -60,7 +60,3 @@ pub use crate::node::{BadTag, ClientId, RequestTag, TagPart};
 #[doc(hidden)]
 #[deprecated(note = "use `RequestTag`")]
 pub type Tag = RequestTag;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::normalize as as_meant;

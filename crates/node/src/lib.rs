@@ -5,6 +5,7 @@
 //!
 //! | module | contents |
 //! |---|---|
+//! | `handle` | a server that runs in its own threads, behind a cloneable handle |
 //! | [`node`] | the event loop around the algorithm, client sessions, and a TCP host (feature `tcp`) |
 //! | [`store`] | the storage format of durable state, with checksums and recovery |
 //! | [`wire`] | the binary format of messages |
@@ -12,7 +13,11 @@
 
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
+#[cfg(not(target_arch = "wasm32"))]
+pub mod handle;
 pub mod kv;
 pub mod node;
+#[cfg(not(target_arch = "wasm32"))]
+mod runtime;
 pub mod store;
 pub mod wire;

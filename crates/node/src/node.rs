@@ -36,7 +36,12 @@ pub use state_machine::{Outcome, REGISTER, Replicated, StateMachine};
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{FollowerRead as ReadIndex, FollowerReadBody as ReadIndexBody};
+pub type ReadIndex = FollowerRead;
+#[doc(hidden)]
+pub type ReadIndexBody = FollowerReadBody;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use {clients::DEFAULT_REQUEST_TIMEOUT, sessions::panic_message};
 
 use crate::store::StorageError;
 use backlog::Backlog;
@@ -328,7 +333,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Redirect(None)));
             return None;
         }
-        if self.raft.is_leader() && self.uncommitted.bytes(&self.raft) > MAX_UNCOMMITTED_BYTES {
+        if self.raft.is_leader() && self.is_over_byte_limit() {
             clients.into_iter().for_each(|client| self.clients.push_reply(client, Reply::Busy));
             return None;
         }
@@ -348,6 +353,15 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
                 None
             }
         }
+    }
+
+    /// Returns whether [`propose`](Node::propose) would accept a command now.
+    pub fn can_propose(&mut self) -> bool {
+        self.raft.check_can_propose(1).is_ok() && !self.is_over_byte_limit()
+    }
+
+    fn is_over_byte_limit(&mut self) -> bool {
+        self.uncommitted.bytes(&self.raft) > MAX_UNCOMMITTED_BYTES
     }
 
     /// Checks that a command is small enough for the host to send to other servers.

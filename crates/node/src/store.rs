@@ -88,7 +88,9 @@ pub use write::{changes, image};
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{Checksum as Sum, FoundContent as Found};
+pub type Sum = Checksum;
+#[doc(hidden)]
+pub type Found = FoundContent;
 #[doc(hidden)]
 #[deprecated(note = "use `KeyValues`")]
 pub type Cells = KeyValues;

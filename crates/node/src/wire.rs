@@ -47,4 +47,4 @@ pub use error::{Expected, FoundBytes, WireError};
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::FoundBytes as Found;
+pub type Found = FoundBytes;

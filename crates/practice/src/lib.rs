@@ -111,15 +111,3 @@ pub use story_outcome::AfterStory;
 pub use topic::Topic;
 pub use trace_questions::Traced;
 pub use user_study::Study;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    EvaluatedStatement as Stated, Evidence as Because, IncomingMessage as Arrives,
-    ParseSeriesError as Unreadable, QuestionGenerator as Making, StoryEvent as Happens, WeakKind as Weak,
-};
-#[doc(hidden)]
-pub use self::{
-    FilterError as Unwanted, NextQuestion as Next, Prompt as Asked, QuestionFilter as Wanted,
-    ServerInScene as Seen,
-};

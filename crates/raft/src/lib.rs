@@ -21,6 +21,44 @@
 //! | rules that can be turned off | `rules.rs` |
 //! | extensions beyond the paper | `options.rs`, `pre_vote.rs`, `check_quorum.rs`, `transfer.rs`, `read.rs` |
 #![doc = include_str!("paper.md")]
+//!
+// The links to the sources. The copy of this page in `raftglass` is one folder deeper, and is compiled without `doc`.
+#![cfg_attr(
+    doc,
+    doc = "
+[append.rs]: ../src/raftglass_raft/append.rs.html
+[check_quorum.rs]: ../src/raftglass_raft/check_quorum.rs.html
+[durable.rs]: ../src/raftglass_raft/durable.rs.html
+[election.rs]: ../src/raftglass_raft/election.rs.html
+[persistent.rs]: ../src/raftglass_raft/persistent.rs.html
+[pre_vote.rs]: ../src/raftglass_raft/pre_vote.rs.html
+[read.rs]: ../src/raftglass_raft/read.rs.html
+[replication.rs]: ../src/raftglass_raft/replication.rs.html
+[role/candidate.rs]: ../src/raftglass_raft/role/candidate.rs.html
+[role/progress.rs]: ../src/raftglass_raft/role/progress.rs.html
+[rules/durability_gate.rs]: ../src/raftglass_raft/rules/durability_gate.rs.html
+[server.rs]: ../src/raftglass_raft/server.rs.html
+[transfer.rs]: ../src/raftglass_raft/transfer.rs.html
+"
+)]
+#![cfg_attr(
+    not(doc),
+    doc = "
+[append.rs]: ../../src/raftglass_raft/append.rs.html
+[check_quorum.rs]: ../../src/raftglass_raft/check_quorum.rs.html
+[durable.rs]: ../../src/raftglass_raft/durable.rs.html
+[election.rs]: ../../src/raftglass_raft/election.rs.html
+[persistent.rs]: ../../src/raftglass_raft/persistent.rs.html
+[pre_vote.rs]: ../../src/raftglass_raft/pre_vote.rs.html
+[read.rs]: ../../src/raftglass_raft/read.rs.html
+[replication.rs]: ../../src/raftglass_raft/replication.rs.html
+[role/candidate.rs]: ../../src/raftglass_raft/role/candidate.rs.html
+[role/progress.rs]: ../../src/raftglass_raft/role/progress.rs.html
+[rules/durability_gate.rs]: ../../src/raftglass_raft/rules/durability_gate.rs.html
+[server.rs]: ../../src/raftglass_raft/server.rs.html
+[transfer.rs]: ../../src/raftglass_raft/transfer.rs.html
+"
+)]
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod accessors;
@@ -64,7 +102,7 @@ pub use server::Raft;
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::TimerReason as Why;
+pub type Why = TimerReason;
 #[doc(hidden)]
 #[deprecated(note = "use `DurableId`")]
 pub type WriteName = DurableId;

@@ -91,12 +91,3 @@ pub use session::{
     AlwaysPermit, ImportMetadata, MemoryOnlyReason, OpenResult, Permit, Persistence, Refused, Session,
 };
 pub use travel::Travel;
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::OpenResult as How;
-#[doc(hidden)]
-pub use self::{
-    AlwaysPermit as Alone, ImportMetadata as Arrival, MemoryOnlyReason as WhyMemory, Persistence as Keeping,
-    saved_run as saved, student_result as result,
-};

@@ -85,11 +85,3 @@ pub use serialize::to_file;
 pub use shared_run::{SharedBranch, SharedRun};
 pub(crate) use stored_branches::{Lineage, StoredBranches};
 pub use view_settings::{Selected, View};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    Export as Gathering, Import as Unwrapping, MAX_BRANCHES as MOST_BRANCHES, MAX_EVENTS as MOST_EVENTS,
-    MAX_FILE_BYTES as LONGEST_FILE, MAX_LINK_BYTES as LONGEST_LINK, ScriptExecution as Performing,
-    has_narration as speaks, performance_at as standing_at,
-};

@@ -285,7 +285,3 @@ fn check_run(challenge: &Challenge, key: &AnswerKey, code: &str) -> Result<Reach
         None => Reached::Goals(judged.reached, goals),
     })
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::is_continuation as goes_on;

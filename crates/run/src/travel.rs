@@ -34,12 +34,6 @@ pub use cluster_diff::{Contrast, Difference, RoleKind, contrast};
 pub use history_rebuild::{HistoryRebuild, RebuildError};
 pub use navigation::{StepResult, Stride};
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{BranchSwitch as Turn, Difference as Differs, StepResult as Passed};
-#[doc(hidden)]
-pub use self::{HistoryRebuild as Boarding, RebuildError as BoardError, RoleKind as Title};
-
 use super::mirror::Rewritten;
 use super::session::Session;
 use raftglass_node::store::Storage;

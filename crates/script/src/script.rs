@@ -160,16 +160,5 @@ pub use subject::{Detail, Subject};
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{
-    Blocker as Hindrance, ClientOutcome as Fate, CompletionContext as Surroundings,
-    DEFAULT_WAIT_TIMEOUT as USUAL_WAIT, OfferKind as Sort, PlayerState as PerformanceState,
-    ScriptPlayer as Performance, ServerStatus as Being,
-};
-#[doc(hidden)]
-pub use self::{
-    FoundText as Found, JudgedAnswer as Judged, NextStep as Next, PlayerState as Standing,
-    QuizQuestion as Asked, ServerSelector as Who,
-};
-#[doc(hidden)]
 #[deprecated = "does nothing; remove the call"]
 pub fn equip() {}

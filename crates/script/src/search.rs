@@ -46,12 +46,6 @@ pub use request::{Goal, SearchProgress, SearchRequest, SearchTask};
 pub use shrink::Shrinker;
 pub use shrink_candidate::Trial;
 
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{BrokenRun as Found, SearchProgress as News};
-#[doc(hidden)]
-pub use self::{SearchRequest as Order, SearchTask as Work};
-
 use crate::script::{Condition, DEFAULT_WAIT_TIMEOUT, Line, Script, Step, Wait};
 use raftglass_sim::{Place, Record, Setup, SetupError};
 

@@ -239,7 +239,3 @@ fn pick<'a, T>(from: &'a [T], rng: &mut Generator) -> Option<&'a T> {
     // The result is below the length, so the cast is lossless.
     from.get(rng.below(from.len() as u64) as usize)
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{FaultInjector as Unrest, healing_actions as healing};

@@ -34,6 +34,26 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 #![doc = include_str!("promises.md")]
+//!
+// The links to the sources. The copy of this page in `raftglass` is one folder deeper, and is compiled without `doc`.
+#![cfg_attr(
+    doc,
+    doc = "
+[invariants/commitment.rs]: ../src/raftglass_sim/invariants/commitment.rs.html
+[invariants/elections.rs]: ../src/raftglass_sim/invariants/elections.rs.html
+[invariants/logs.rs]: ../src/raftglass_sim/invariants/logs.rs.html
+[invariants/state_machines.rs]: ../src/raftglass_sim/invariants/state_machines.rs.html
+"
+)]
+#![cfg_attr(
+    not(doc),
+    doc = "
+[invariants/commitment.rs]: ../../src/raftglass_sim/invariants/commitment.rs.html
+[invariants/elections.rs]: ../../src/raftglass_sim/invariants/elections.rs.html
+[invariants/logs.rs]: ../../src/raftglass_sim/invariants/logs.rs.html
+[invariants/state_machines.rs]: ../../src/raftglass_sim/invariants/state_machines.rs.html
+"
+)]
 #![warn(clippy::unwrap_used, clippy::expect_used)]
 
 mod action;
@@ -104,13 +124,6 @@ pub use time::{Micros, Span};
 pub use world::World;
 
 // Names from earlier releases.
-#[doc(hidden)]
-pub use self::{
-    ClientMessageBody as Says, LegOutcome as Fate, MessageSummary as Trip, Notification as Happening,
-    NotificationKind as HappeningKind, ScheduledLoss as Doom,
-};
-#[doc(hidden)]
-pub use self::{NotificationKind as What, ReplayEnd as Until};
 #[doc(hidden)]
 #[deprecated = "does nothing; remove the call"]
 pub fn equip() {}

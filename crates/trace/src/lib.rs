@@ -43,9 +43,3 @@ pub use model::*;
 pub use read::maelstrom_logs::is_maelstrom_log;
 pub use read::test_output::notes::{Note, Notes, Source};
 pub use read::{File, MAX_TRACE_LINES, Unreadable};
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::{EventKind as What, FaultPlace as Shown};
-#[doc(hidden)]
-pub use self::{MAX_TRACE_BYTES as LARGEST, MAX_TRACE_LINES as MOST_LINES};

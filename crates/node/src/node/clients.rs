@@ -39,7 +39,7 @@ pub(super) struct PendingClient<C> {
 }
 
 /// Default timeout for client requests.
-const DEFAULT_REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const DEFAULT_REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Interval between scans for timed-out requests.
 const EXPIRY_SCAN_INTERVAL: Duration = Duration::from_secs(1);

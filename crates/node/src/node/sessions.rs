@@ -117,7 +117,7 @@ impl<A: Clone> Requests<A> {
 }
 
 /// Returns the message of a panic payload, or an empty string if the payload is not a string.
-pub(super) fn panic_message(panic: &(dyn Any + Send)) -> String {
+pub(crate) fn panic_message(panic: &(dyn Any + Send)) -> String {
     let text = panic.downcast_ref::<&str>().map(|text| (*text).to_owned());
     text.or_else(|| panic.downcast_ref::<String>().cloned()).unwrap_or_default()
 }

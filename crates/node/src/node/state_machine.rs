@@ -13,7 +13,7 @@ use raftglass_raft::{Apply, Index, Payload};
 /// of an existing command, or its state will diverge from that of servers running the old version. Add a new
 /// command instead.
 pub trait StateMachine {
-    /// The result of a command or query, which is returned to the client.
+    /// The result of a command or query, which is returned to the client. Over TCP, it must implement `Display`.
     type Answer: Clone;
 
     /// Executes a committed command. This call blocks the event loop, so it should take less than the
@@ -24,7 +24,7 @@ pub trait StateMachine {
     /// [`continues_after_panic`](StateMachine::continues_after_panic).
     fn run(&mut self, command: &[u8]) -> Self::Answer;
 
-    /// Returns whether the TCP server (`node::tcp`) may continue after `command` has panicked, with the state
+    /// Returns whether the server may continue after `command` has panicked, with the state
     /// as the panic left it. That is safe only if every server panics at the same point. Return `false` for a
     /// command that other servers may have executed, such as one that only a later version can parse: the
     /// server then stops. A server with `Settings::applied` always stops. Default: `true`.
@@ -49,8 +49,8 @@ pub trait StateMachine {
         None
     }
 
-    /// Validates a command independently of the state. The TCP server (`node::tcp`) calls this before it
-    /// proposes the command, so a rejected command never enters the log. Checks that depend on the state
+    /// Validates a command independently of the state. A handle and the TCP server call this before they
+    /// propose the command, so a rejected command never enters the log. Checks that depend on the state
     /// belong in [`run`](StateMachine::run).
     ///
     /// # Errors
@@ -64,7 +64,7 @@ pub trait StateMachine {
     }
 
     /// Answers a read-only query, which needs no log entry. Returns `None`, the default, if the state machine
-    /// does not support queries.
+    /// does not support queries. TCP clients and the simulator need this; a handle reads with a closure.
     fn read(&self, query: &[u8]) -> Option<Self::Answer> {
         let _ = query;
         None
@@ -78,7 +78,8 @@ pub const REGISTER: &[u8] = b"register";
 /// once, however often a client sends it (§8), and never receives no-ops or registrations.
 ///
 /// A client first proposes [`REGISTER`] to obtain a unique ID. It then prefixes each command with a
-/// [`RequestTag`], with serial numbers starting at 1, and resends the same bytes until it gets an answer.
+/// [`RequestTag`], with serial numbers starting at 1, and resends the same bytes until it gets an answer. A
+/// command without a tag is not executed. A handle and the TCP client do all this for you.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::node; pub use raftglass_raft as raft; }
@@ -134,6 +135,13 @@ impl<M: StateMachine> Replicated<M> {
     /// Returns the state machine.
     pub fn machine(&self) -> &M {
         &self.machine
+    }
+
+    /// Returns whether the server may continue after this entry has panicked.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn survives_panic(&self, apply: &Apply) -> bool {
+        let Payload::Command(command) = &apply.entry.payload else { return false };
+        RequestTag::split(command).is_some_and(|(_, command)| self.machine().continues_after_panic(command))
     }
 
     fn run(&mut self, index: Index, command: &[u8]) -> Option<Outcome<M::Answer>> {

@@ -8,7 +8,8 @@
 //!
 //! [`Server`] runs a service, and [`Client`] sends requests to it. `examples/lock_server.rs` shows both in 80
 //! lines. `examples/kv_server` defines its own line protocol by implementing [`TextService`]. With the
-//! feature `json`, a `TypedStateMachine` uses its own types for commands and replies.
+//! feature `json`, a `TypedStateMachine` uses its own types for commands and replies. [`Server::spawn`] returns a
+//! [`Handle`](crate::handle::Handle), with which the surrounding program proposes and reads without TCP.
 //!
 //! One thread owns the [`Node`](super::Node). The other threads block on I/O and push events into one bounded
 //! queue. Each iteration of the event loop passes the queued events to the node and runs one turn:
@@ -36,14 +37,13 @@
 mod applied_check;
 mod async_client;
 mod client;
-mod disk;
 mod empty_server_join;
 mod escape;
 mod event;
 mod event_loop;
 mod failure;
 mod frames;
-mod host;
+mod handles;
 mod identity;
 mod line_client;
 mod listener;
@@ -52,7 +52,6 @@ mod membership_reply;
 mod memory_usage;
 mod observer;
 mod old_panics;
-mod panics;
 mod peer_link;
 mod reply;
 mod server;
@@ -61,13 +60,14 @@ mod service;
 mod service_adapter;
 mod settings;
 mod stopper;
-mod time;
+mod transport;
 #[cfg(any(feature = "json", test))]
 mod typed;
 mod upgrade_file;
 mod wrapped_stream;
 
 pub use super::NoAnswer;
+pub use crate::runtime::time::{now, random_number};
 pub use async_client::AsyncClient;
 pub use client::Client;
 pub use failure::Failure;
@@ -79,14 +79,17 @@ pub use server_log::Journal;
 pub use service::{ClientRequest, TextService};
 pub use settings::Settings;
 pub use stopper::Stopper;
-pub use time::{now, random_number};
 #[cfg(any(feature = "json", test))]
 pub use typed::{Json, TypedClient, TypedError, TypedStateMachine};
 pub use wrapped_stream::{Duplex, Wrapper};
 
 // Names from earlier releases.
 #[doc(hidden)]
-pub use self::{ClientRequest as Asked, LineClient as Lines, NodeEvent as Seen};
+pub type Asked = ClientRequest;
+#[doc(hidden)]
+pub type Lines = LineClient;
+#[doc(hidden)]
+pub type Seen<'a> = NodeEvent<'a>;
 #[doc(hidden)]
 pub mod said {
     pub use super::protocol::{

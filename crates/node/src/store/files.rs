@@ -322,10 +322,7 @@ impl<D: Directory> Storage for FileStore<D> {
 
 /// Converts an I/O error on `file` into a `StorageError`.
 pub(crate) fn storage_error(file: &str, error: &io::Error) -> StorageError {
-    match error.kind() {
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => StorageError::Full,
-        _ => StorageError::Failed(format!("{file}: {error}")),
-    }
+    io::Error::new(error.kind(), format!("{file}: {error}")).into()
 }
 
 /// An error from opening a data directory.

@@ -1,10 +1,14 @@
 //! The `Storage` trait for key-value storage, with its changes and errors.
 
 use std::fmt;
+use std::io::{self, ErrorKind};
 use std::sync::Arc;
 
 /// A key-value store of text values. A key with its value is called a cell. Each [`set`](Storage::set) or
 /// [`remove`](Storage::remove) is atomic, but a crash may occur between any two.
+///
+/// This is the disk of the simulator and the web app. A [`Node`](crate::node::Node) writes to a
+/// [`Disk`](crate::node::Disk) instead.
 pub trait Storage {
     /// Returns the value of `key`, or `None` if it does not exist.
     fn get(&self, key: &str) -> Option<Arc<str>>;
@@ -85,3 +89,12 @@ impl fmt::Display for StorageError {
 }
 
 impl std::error::Error for StorageError {}
+
+impl From<io::Error> for StorageError {
+    fn from(error: io::Error) -> StorageError {
+        match error.kind() {
+            ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => StorageError::Full,
+            _ => StorageError::Failed(error.to_string()),
+        }
+    }
+}

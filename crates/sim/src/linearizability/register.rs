@@ -36,7 +36,3 @@ pub fn changed_nothing(command: &Command, answer: &Answer) -> bool {
             Answer::NotFound | Answer::Differs { .. } | Answer::NotANumber { .. } | Answer::Overflow
         )
 }
-
-// Names from earlier releases.
-#[doc(hidden)]
-pub use self::apply as done;

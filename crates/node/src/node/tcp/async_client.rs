@@ -1,15 +1,15 @@
 //! An async client for any runtime, backed by blocking clients in worker threads.
 
 use super::client::Client;
-use super::time::instant_now;
 use crate::node::NoAnswer;
+use crate::runtime::time::instant_now;
+use crate::runtime::{lock, oneshot};
 use std::fmt;
 use std::io;
-use std::mem;
 use std::pin::Pin;
 use std::sync::mpsc::{Receiver, SendError, Sender, channel};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
-use std::task::{Context, Poll, Waker};
+use std::sync::{Arc, Mutex, Weak};
+use std::task::{Context, Poll};
 use std::thread;
 use std::time::Instant;
 
@@ -43,7 +43,9 @@ pub struct AsyncClient(Sender<Request>);
 struct Request {
     method: Method,
     submitted: Instant,
-    promise: Promise,
+    /// The command or query. It is freed with the future, even if the request is still queued.
+    line: Weak<String>,
+    reply: oneshot::Sender<Result<String, NoAnswer>>,
 }
 
 impl AsyncClient {
@@ -79,12 +81,12 @@ impl AsyncClient {
     }
 
     fn request(&self, method: Method, line: &str) -> AnswerFuture {
-        let state = Arc::new(Mutex::new(State { line: line.into(), answer: None, waker: None }));
-        let promise = Promise(Arc::downgrade(&state));
-        if let Err(SendError(request)) = self.0.send(Request { method, submitted: instant_now(), promise }) {
-            request.promise.fulfill(Err(NoAnswer::Refused("the pool has no clients".into())));
+        let (line, (reply, answer)) = (Arc::new(line.to_owned()), oneshot::channel());
+        let request = Request { method, submitted: instant_now(), line: Arc::downgrade(&line), reply };
+        if let Err(SendError(request)) = self.0.send(request) {
+            request.reply.send(Err(NoAnswer::Refused("the pool has no clients".into())));
         }
-        AnswerFuture(state)
+        AnswerFuture { _line: line, answer }
     }
 }
 
@@ -100,11 +102,11 @@ impl Pool {
         let next = || lock(&self.requests).recv();
         // The error for a request that expires in the queue: the reason why the request before it timed out.
         let mut unavailable = NoAnswer::NotDone(None);
-        while let Ok(Request { method, submitted, promise }) = next() {
-            let Some(line) = promise.take_line() else { continue };
+        while let Ok(Request { method, submitted, line, reply }) = next() {
+            let Some(line) = line.upgrade() else { continue };
             let start = lock(&self.last_answered).map_or(submitted, |answered| answered.max(submitted));
             if client.has_timed_out(start) {
-                promise.fulfill(Err(unavailable.clone()));
+                reply.send(Err(unavailable.clone()));
                 continue;
             }
             let answer = method(&mut client, start, &line);
@@ -113,7 +115,7 @@ impl Pool {
                 _ => NoAnswer::NotDone(None),
             };
             self.record_answer(client.last_answered());
-            promise.fulfill(answer);
+            reply.send(answer);
         }
     }
 
@@ -124,59 +126,16 @@ impl Pool {
 }
 
 /// A future that resolves to the answer to a request.
-struct AnswerFuture(Arc<Mutex<State>>);
-
-struct State {
-    /// The command or query, until a worker takes it. It is freed with the future, even if it is still queued.
-    line: String,
-    answer: Option<Result<String, NoAnswer>>,
-    waker: Option<Waker>,
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+struct AnswerFuture {
+    _line: Arc<String>,
+    answer: oneshot::Receiver<Result<String, NoAnswer>>,
 }
 
 impl Future for AnswerFuture {
     type Output = Result<String, NoAnswer>;
 
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        let mut state = lock(&self.0);
-        if let Some(answer) = state.answer.take() {
-            return Poll::Ready(answer);
-        }
-        state.waker = Some(context.waker().clone());
-        Poll::Pending
-    }
-}
-
-/// The sending half of an [`AnswerFuture`]. Dropping it unfulfilled resolves the future to `NoAnswer::Maybe`.
-struct Promise(Weak<Mutex<State>>);
-
-impl Promise {
-    /// Takes the request's line, or returns `None` if the future was dropped.
-    fn take_line(&self) -> Option<String> {
-        self.0.upgrade().map(|state| mem::take(&mut lock(&state).line))
-    }
-
-    fn fulfill(mut self, answer: Result<String, NoAnswer>) {
-        self.resolve(answer);
-    }
-
-    /// Resolves the future, unless it was dropped or is already resolved.
-    fn resolve(&mut self, answer: Result<String, NoAnswer>) {
-        let Some(state) = mem::take(&mut self.0).upgrade() else { return };
-        let mut state = lock(&state);
-        state.answer = Some(answer);
-        let waker = state.waker.take();
-        drop(state);
-        waker.into_iter().for_each(Waker::wake);
-    }
-}
-
-impl Drop for Promise {
-    fn drop(&mut self) {
-        self.resolve(Err(NoAnswer::Maybe));
+        self.answer.poll(context).map(|answer| answer.unwrap_or(Err(NoAnswer::Maybe)))
     }
 }
 

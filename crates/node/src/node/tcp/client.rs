@@ -4,9 +4,9 @@ use super::escape;
 use super::identity::ClusterName;
 use super::line_client::LineClient;
 use super::service::READ_PREFIX;
-use super::time::{deadline_after, instant_now};
 use super::wrapped_stream::Wrapper;
 use crate::node::{ClientId, NoAnswer, REGISTER, RequestTag, Stale};
+use crate::runtime::time::{deadline_after, instant_now};
 use std::time::{Duration, Instant};
 
 /// A blocking client for a [`Replicated`](crate::node::Replicated) service, which sends one request at a

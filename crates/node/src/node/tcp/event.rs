@@ -31,6 +31,8 @@ pub(super) enum Event {
     DiskFailed(StorageError),
     /// A request from a `Stopper` to stop the server.
     Stop,
+    /// A handle has submitted a request.
+    Wake,
 }
 
 /// A client request that awaits its reply. Dropping it without a reply closes the connection, and the outcome

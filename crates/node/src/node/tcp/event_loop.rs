@@ -3,42 +3,35 @@
 use super::applied_check::AppliedCheck;
 use super::event::{Event, PendingRequest};
 use super::failure::Failure;
-use super::host::Host;
+use super::handles::{self, Handles, Requester, TcpNode};
 use super::identity::{ClusterName, Identity};
 use super::listener::ListenerHandle;
 use super::member_file::{self, Member, MemberFile};
 use super::memory_usage;
 use super::observer::{NodeEvent, Watcher};
-use super::panics::catch_panic;
 use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::Level;
 use super::service::TextService;
-use super::service_adapter::{Applied, ServiceAdapter};
+use super::service_adapter::Applied;
 use super::settings::Settings;
-use super::time::now;
-use crate::node::{self, Node};
+use crate::handle::driver::TicketReply;
+use crate::handle::shared::Shutdown;
+use crate::node;
+use crate::runtime::panics::catch_panic;
+use crate::runtime::time::now;
+use crate::runtime::{MAX_EVENTS_PER_TURN, READ_TIME_BUDGET};
 use raftglass_raft::{Role, ServerId, ServerSet, Term};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 
-/// Maximum number of events handled in one iteration of the event loop. They are batched into one disk write.
-const MAX_EVENTS_PER_TURN: usize = 128;
-
-/// Maximum time to wait for an event.
-const MAX_SLEEP: Duration = Duration::from_secs(1);
-
-/// Time budget for answering read-only queries in one iteration of the event loop, well below any heartbeat
-/// interval.
-const READ_TIME_BUDGET: Duration = Duration::from_millis(10);
-
 /// The event loop of a TCP server that has joined its cluster.
 pub(super) struct EventLoop<S: TextService> {
     // Dropped first, to unblock threads that are waiting for space in the queue.
     events: Receiver<Event>,
-    node: Node<Host, ServiceAdapter<S>, PendingRequest>,
+    node: TcpNode<S>,
     _listener: ListenerHandle,
     settings: Settings,
     identity: Arc<Identity>,
@@ -62,7 +55,7 @@ pub(super) struct EventLoop<S: TextService> {
 
 impl<S: TextService> EventLoop<S> {
     pub(super) fn new(
-        node: Node<Host, ServiceAdapter<S>, PendingRequest>,
+        node: TcpNode<S>,
         events: Receiver<Event>,
         _listener: ListenerHandle,
         settings: Settings,
@@ -91,17 +84,18 @@ impl<S: TextService> EventLoop<S> {
     }
 
     /// Runs until the server fails or is stopped, and returns the reason.
-    pub(super) fn run(mut self) -> Failure {
+    pub(super) fn run(mut self, handles: &mut impl Handles<S>) -> Failure {
         loop {
-            if let Err(failure) = self.turn().and_then(|()| self.wait_for_events()) {
+            if let Err(failure) = self.turn(handles).and_then(|()| self.wait_for_events(handles.max_sleep()))
+            {
                 return failure;
             }
         }
     }
 
     /// Waits for an event or the next timer, then handles up to `MAX_EVENTS_PER_TURN` events.
-    fn wait_for_events(&mut self) -> Result<(), Failure> {
-        let max_sleep = if self.ready_reads.is_empty() { MAX_SLEEP } else { Duration::ZERO };
+    fn wait_for_events(&mut self, max_sleep: Duration) -> Result<(), Failure> {
+        let max_sleep = if self.ready_reads.is_empty() { max_sleep } else { Duration::ZERO };
         let sleep = self.node.sleep_duration().unwrap_or(max_sleep).min(max_sleep);
         let mut next = match self.events.recv_timeout(sleep) {
             Ok(event) => Some(event),
@@ -117,10 +111,14 @@ impl<S: TextService> EventLoop<S> {
         Ok(())
     }
 
-    fn turn(&mut self) -> Result<(), Failure> {
+    fn turn(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
         let replies = self.node.turn().map_err(|error| Failure::Disk(self.settings.data.clone(), error))?;
-        for (client, reply) in replies {
-            self.reply(client, reply);
+        let mut handle_replies = Vec::new();
+        for (requester, reply) in replies {
+            match requester {
+                Requester::Client(client) => self.reply(client, reply),
+                Requester::Handle(ticket) => handle_replies.push((ticket, Some(handles::for_driver(reply)))),
+            }
         }
         if let Some(failure) = self.node.service().failure() {
             return Err(Failure::Service(failure));
@@ -148,10 +146,33 @@ impl<S: TextService> EventLoop<S> {
             self.update_member_file(|state| state.abstain_until = None)?;
             self.log(Level::Info, "caught up after replacement; voting again");
         }
-        if self.is_stopping && !self.node.is_handing_over() {
-            return Err(Failure::Stopped);
+        self.ensure_cluster_name()?;
+        self.serve_handles(handles, handle_replies)?;
+        if self.is_stopping && !self.node.is_handing_over() { Err(Failure::Stopped) } else { Ok(()) }
+    }
+
+    /// Completes the handles' requests with `replies`, and takes their new ones.
+    fn serve_handles(
+        &mut self,
+        handles: &mut impl Handles<S>,
+        mut replies: Vec<TicketReply<S::Answer>>,
+    ) -> Result<(), Failure> {
+        for requester in self.node.unanswered() {
+            if let Requester::Handle(ticket) = requester {
+                replies.push((ticket, None));
+            }
         }
-        self.ensure_cluster_name()
+        handles.complete(&self.node, replies);
+        match handles.poll() {
+            Some(Shutdown::Immediate) => return Err(Failure::Stopped),
+            Some(Shutdown::Graceful) => self.stop()?,
+            None => {}
+        }
+        // Until the log reaches `Settings::applied`, the service's state may be from another log.
+        if self.applied_check.unverified(self.node.raft().last_applied()).is_none() {
+            handles.submit(&mut self.node);
+        }
+        Ok(())
     }
 
     /// Fails if a confirmed read shows that [`Settings::applied`] is beyond the end of the log. Until a read
@@ -165,7 +186,7 @@ impl<S: TextService> EventLoop<S> {
             return Err(Failure::AppliedBeyondLog(self.settings.data.clone(), applied));
         }
         if raft.leader().is_some() && self.applied_check.is_read_due(now()) {
-            self.node.read(PendingRequest::internal());
+            self.node.read(Requester::Client(PendingRequest::internal()));
         }
         Ok(())
     }
@@ -228,15 +249,14 @@ impl<S: TextService> EventLoop<S> {
     fn handle_event(&mut self, event: Event) -> Result<(), Failure> {
         match event {
             Event::Packet(packet) => self.node.receive(packet),
-            Event::Command(command, client) => {
-                if let Err((too_large, client)) = self.node.try_propose(command, client) {
-                    client.send_reply(Reply::Bad(too_large.to_string()));
-                }
-            }
-            Event::Read(client) => self.node.read(client),
+            Event::Command(command, client) => match self.node.check(&command) {
+                Ok(()) => _ = self.node.propose(command, Requester::Client(client)),
+                Err(too_large) => client.send_reply(Reply::Bad(too_large.to_string())),
+            },
+            Event::Read(client) => self.node.read(Requester::Client(client)),
             Event::Status(client) => client.send_reply(Reply::Done(self.status())),
             Event::TermRequest(newcomer) => _ = newcomer.try_send(Some(self.node.raft().term())),
-            Event::Admission(_) | Event::KnownTo(_) => {}
+            Event::Admission(_) | Event::KnownTo(_) | Event::Wake => {}
             Event::Durable(durable) => {
                 self.last_durable_term = durable.log().last().term;
                 self.node.written(durable);
@@ -310,8 +330,10 @@ impl<S: TextService> EventLoop<S> {
             }
             None if raft.is_leader() && has_applied_own && self.name_proposed_in != term => {
                 self.name_proposed_in = term;
-                self.node
-                    .propose(known.unwrap_or_else(ClusterName::random).command(), PendingRequest::internal());
+                self.node.propose(
+                    known.unwrap_or_else(ClusterName::random).command(),
+                    Requester::Client(PendingRequest::internal()),
+                );
             }
             None => {}
         }

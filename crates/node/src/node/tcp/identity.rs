@@ -3,7 +3,7 @@
 //! majority.
 
 use super::reply::parse_server_id;
-use super::time::random_number;
+use crate::runtime::time::random_number;
 use raftglass_raft::{ServerId, ServerSet};
 use std::fmt;
 use std::str::FromStr;

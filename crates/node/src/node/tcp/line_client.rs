@@ -5,9 +5,9 @@ use super::frames::{
 };
 use super::identity::ClusterName;
 use super::reply::{COMMITTED_PREFIX, MAX_REPLY_BYTES, Reply};
-use super::time::{deadline_after, instant_now};
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::NoAnswer;
+use crate::runtime::time::{deadline_after, instant_now};
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader};
 use std::thread;

@@ -8,13 +8,13 @@ use super::frames::{
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, PEER_PREFIX, WELCOME};
 use super::member_file::Member;
 use super::membership_reply::{MembershipReply, NEWCOMER_PREFIX, PanicRule, PeerState};
-use super::panics::catch_panic;
 use super::peer_link::LastContact;
 use super::reply::Reply;
 use super::server_log::{self, Journal, Level};
 use super::service::{ClientRequest, TextService};
 use super::upgrade_file::UpgradeFile;
 use super::wrapped_stream::{Stream, Wrapper};
+use crate::runtime::panics::catch_panic;
 use raftglass_raft::ServerId;
 use std::collections::BTreeMap;
 use std::io::{self, BufRead as _, BufReader, ErrorKind};

@@ -15,11 +15,13 @@ use super::failure::Failure;
 use super::identity::ClusterName;
 use super::reply::parse_server_id;
 use super::settings::Settings;
+use crate::runtime::atomic_file::write_atomically;
+use crate::runtime::format_servers;
 use crate::store::{OpenError, StorageError, storage_error};
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
-use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write as _};
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::PathBuf;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// Name of the file in a data directory that records the server and cluster to which the directory belongs.
@@ -158,11 +160,6 @@ impl MemberFile {
     }
 }
 
-/// Formats a set of servers as `S1 S2 S3`.
-pub(super) fn format_servers(servers: ServerSet) -> String {
-    servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(" ")
-}
-
 /// A running server's `member` file, which records the server and cluster that own the data directory. Shared
 /// between the server's threads.
 pub(super) struct Member {
@@ -298,17 +295,6 @@ impl Member {
         let error: StorageError = storage_error(FILE_NAME, error);
         Failure::Disk(self.data.clone(), error)
     }
-}
-
-/// Durably replaces the file `name` in the directory `data`. A crash leaves the old text or the new one.
-pub(super) fn write_atomically(data: &Path, name: &str, text: &str) -> io::Result<()> {
-    let new = data.join(format!("{name}.new"));
-    let mut file = File::create(&new)?;
-    file.write_all(text.as_bytes())?;
-    file.sync_all()?;
-    fs::rename(new, data.join(name))?;
-    // Elsewhere a directory cannot be opened as a file.
-    if cfg!(unix) { File::open(data)?.sync_all() } else { Ok(()) }
 }
 
 #[cfg(test)]

@@ -14,9 +14,9 @@
 
 use super::frames::{invalid_data, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES};
-use super::member_file::format_servers;
 use super::reply::parse_server_id;
 use super::wrapped_stream::{Stream, Wrapper};
+use crate::runtime::format_servers;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet, Term};
 use std::io::{self, BufRead, BufReader};
 use std::time::Duration;

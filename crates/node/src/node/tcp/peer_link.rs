@@ -4,9 +4,9 @@
 use super::frames::{append_frame, read_line};
 use super::identity::{Handshake, Identity, MAX_HANDSHAKE_BYTES, WELCOME};
 use super::server_log::{Journal, Level};
-use super::time::instant_now;
 use super::wrapped_stream::{Stream, Wrapper};
 use crate::node::Packet;
+use crate::runtime::time::instant_now;
 use raftglass_raft::ServerId;
 use std::io::{self, BufReader, ErrorKind, Write as _};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};

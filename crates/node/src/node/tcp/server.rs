@@ -1,11 +1,10 @@
 //! Server startup: recovers the data directory, binds the address and spawns the threads.
 
-use super::disk::Disk;
 use super::empty_server_join::Newcomer;
 use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
-use super::host::Host;
+use super::handles::{Handles, NoHandles};
 use super::identity::Identity;
 use super::listener::{Acceptor, ListenerHandle};
 use super::member_file::{self, Admission, Member};
@@ -17,8 +16,13 @@ use super::service::TextService;
 use super::service_adapter::ServiceAdapter;
 use super::settings::Settings;
 use super::stopper::Stopper;
+use super::transport::TcpTransport;
 use super::upgrade_file::{self, Upgrade, UpgradeFile};
-use crate::node::Node;
+use crate::handle::shared::Shared;
+use crate::handle::{Handle, Status};
+use crate::node::{DEFAULT_REQUEST_TIMEOUT, Node, Replicated, StateMachine};
+use crate::runtime::disk_thread::DiskThread;
+use crate::runtime::host::Host;
 use crate::store::{LogFile, OpenError, storage_error};
 use raftglass_raft::{Durable, EntryId, Index, Log, Options, ServerId, Term, Write};
 use std::collections::BTreeMap;
@@ -33,6 +37,9 @@ use std::thread;
 
 /// Capacity of the event loop's queue.
 const EVENT_QUEUE_CAPACITY: usize = 1024;
+
+/// Maximum size of a handle's command in bytes. With its tag, it fits in a frame.
+const MAX_HANDLE_COMMAND_BYTES: usize = 250 * 1024;
 
 /// A TCP server that runs one replica of a service.
 ///
@@ -81,7 +88,8 @@ impl<S: TextService> fmt::Debug for Server<S> {
 
 impl<S: TextService + 'static> Server<S> {
     /// Recovers the server's state from its data directory, then starts listening. Requests are served once
-    /// [`run`](Server::run) is called. `service` must have applied nothing yet, unless [`Settings::applied`]
+    /// [`run`](Server::run) or [`spawn`](Server::spawn) is called.
+    /// `service` must have applied nothing yet, unless [`Settings::applied`]
     /// is set.
     ///
     /// # Errors
@@ -145,19 +153,23 @@ impl<S: TextService + 'static> Server<S> {
 
     /// Runs the server until it fails or is [stopped](Server::stopper), and returns the reason. The data
     /// directory and the address are released on return.
-    pub fn run(mut self) -> Failure {
-        let joined = self.join_cluster().and_then(|()| self.record_generation());
+    pub fn run(self) -> Failure {
+        self.run_with(&mut NoHandles)
+    }
+
+    fn run_with(mut self, handles: &mut impl Handles<S>) -> Failure {
+        let joined = self.join_cluster(handles).and_then(|()| self.record_generation());
         match joined.and_then(|()| self.into_event_loop()) {
-            Ok(event_loop) => event_loop.run(),
+            Ok(event_loop) => event_loop.run(handles),
             Err(failure) => failure,
         }
     }
 
     /// Waits until the peers allow this server to join, if its data directory is new. For a replaced disk,
     /// also persists the term in which the server resumes.
-    fn join_cluster(&mut self) -> Result<(), Failure> {
+    fn join_cluster(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
         if self.member.state().is_new {
-            let admission = self.await_admission()?;
+            let admission = self.await_admission(handles)?;
             let (term, applied) = (admission.abstain_until, self.settings.applied);
             // The service would skip the first `applied` entries of the new log.
             if let Some(applied) = applied.filter(|applied| term.is_none() && *applied > Index::ZERO) {
@@ -228,7 +240,7 @@ impl<S: TextService + 'static> Server<S> {
 
     /// Blocks while a thread asks the peers whether this server, whose data directory is empty, may join.
     /// Clients are redirected meanwhile.
-    fn await_admission(&self) -> Result<Admission, Failure> {
+    fn await_admission(&self, handles: &mut impl Handles<S>) -> Result<Admission, Failure> {
         let waiter = Arc::new(());
         let newcomer = Newcomer {
             identity: self.identity.clone(),
@@ -239,7 +251,8 @@ impl<S: TextService + 'static> Server<S> {
         };
         let ask = move || newcomer.request_admission();
         thread::Builder::new().name("admission".into()).spawn(ask).map_err(Failure::Thread)?;
-        for event in &self.event_receiver {
+        while handles.poll().is_none() {
+            let Ok(event) = self.event_receiver.recv_timeout(handles.max_sleep()) else { continue };
             match event {
                 Event::Admission(result) => return result,
                 Event::KnownTo(peer) => {
@@ -252,10 +265,10 @@ impl<S: TextService + 'static> Server<S> {
                 }
                 Event::Command(_, client) | Event::Read(client) => client.send_reply(Reply::Redirect(None)),
                 Event::Stop => return Err(Failure::Stopped),
-                Event::Packet(_) | Event::Durable(_) | Event::DiskFailed(_) => {}
+                Event::Packet(_) | Event::Durable(_) | Event::DiskFailed(_) | Event::Wake => {}
             }
         }
-        Err(Failure::Alone)
+        Err(Failure::Stopped)
     }
 
     /// Starts the disk thread and the peer threads, and creates the event loop.
@@ -263,7 +276,7 @@ impl<S: TextService + 'static> Server<S> {
         let Server {
             settings,
             service,
-            file,
+            mut file,
             durable,
             member,
             upgrade,
@@ -273,7 +286,11 @@ impl<S: TextService + 'static> Server<S> {
             event_receiver,
             listener_handle,
         } = self;
-        let disk = Disk::start(file, durable.clone(), events).map_err(Failure::Thread)?;
+        let report = move |result: Result<_, _>| {
+            _ = events.send(result.map_or_else(Event::DiskFailed, Event::Durable))
+        };
+        let disk = DiskThread::start(durable.clone(), move |write| file.write(write), report)
+            .map_err(Failure::Thread)?;
         let links = settings.peers.iter().map(|(peer, address)| {
             let (identity, last_contact, journal) =
                 (identity.clone(), last_contact[peer].clone(), settings.journal.clone());
@@ -290,7 +307,12 @@ impl<S: TextService + 'static> Server<S> {
             ))
         });
         let links = links.collect::<io::Result<_>>().map_err(Failure::Thread)?;
-        let host = Host::new(&settings, links, disk);
+        let host = Host {
+            transport: TcpTransport { links, watcher: settings.watcher.clone() },
+            disk,
+            election_timeout: settings.election_timeout.clone(),
+            heartbeat: settings.heartbeat_interval(),
+        };
         let (members, options) = (settings.members(), Options::for_service());
         let old_panics = OldPanics::new(upgrade, identity.clone(), &settings, durable.log());
         let service = ServiceAdapter::new(service, &settings, old_panics);
@@ -301,6 +323,26 @@ impl<S: TextService + 'static> Server<S> {
             node.abstain(term);
         }
         Ok(EventLoop::new(node, event_receiver, listener_handle, settings, identity, member, last_contact))
+    }
+}
+
+impl<M: StateMachine<Answer: fmt::Display + Send> + Send + 'static> Server<Replicated<M>> {
+    /// Runs the server in a new thread, and returns its [`Handle`]. The server still serves TCP clients, until it
+    /// is stopped or the last clone of the handle is dropped.
+    ///
+    /// The handle's commands may be any bytes, up to 250 KiB. Its requests time out after 30 seconds.
+    ///
+    /// # Errors
+    /// Returns [`Failure::Thread`] if the thread cannot be spawned. [`Handle::stopped`] reports later failures.
+    pub fn spawn(self) -> Result<Handle<M>, Failure> {
+        let (status, events) = (Status::recovered(self.settings.id, &self.durable), self.events.clone());
+        let wake = move || _ = events.try_send(Event::Wake);
+        let shared = Shared::new(status, MAX_HANDLE_COMMAND_BYTES, DEFAULT_REQUEST_TIMEOUT, wake);
+        let handle = Handle::spawn(shared, |driver| match self.run_with(driver) {
+            Failure::Stopped => Ok(()),
+            failure => Err(failure.to_string()),
+        });
+        handle.map_err(Failure::Thread)
     }
 }
 

@@ -15,8 +15,8 @@ const QUEUE_CAPACITY: usize = 1024;
 /// Maximum time to wait for queued lines to be written, in case standard error is blocked.
 const FLUSH_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// The destination of the server log, a server's diagnostic messages. The default writes to standard error,
-/// and drops lines rather than block the server.
+/// The destination of the server log: a server's diagnostic messages, not its Raft log. The default writes to
+/// standard error, and drops lines rather than block the server.
 #[derive(Clone)]
 pub struct Journal(Arc<dyn Fn(LogMessage) + Send + Sync>);
 

@@ -2,15 +2,16 @@
 
 use super::escape;
 use crate::node::{Outcome, REGISTER, Replicated, RequestTag, Service, StateMachine};
-use raftglass_raft::{Apply, Payload};
+use raftglass_raft::Apply;
 use std::cell::Cell;
+use std::fmt::Display;
 
 /// A [`Service`] whose requests and replies are lines of text. A newline in an answer is sent as `\n`.
 ///
 /// A service must implement [`parse_request`](Self::parse_request), [`format_reply`](Self::format_reply) and
 /// [`read`](Self::read). The first two have defaults only to call their names from earlier releases.
 ///
-/// [`Replicated`] implements this trait for every [`StateMachine`] whose answer is a `String`.
+/// [`Replicated`] implements this trait for every [`StateMachine`] whose answer implements [`Display`].
 pub trait TextService: Service {
     /// Parses a client's request line into a command or a read.
     ///
@@ -92,7 +93,7 @@ pub enum ClientRequest {
 /// Prefix of a request line that contains a read-only query.
 pub(super) const READ_PREFIX: &str = "read ";
 
-impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
+impl<M: StateMachine<Answer: Display>> TextService for Replicated<M> {
     fn parse_request(line: &str) -> Result<ClientRequest, String> {
         if line.starts_with(READ_PREFIX) {
             return Ok(ClientRequest::Read);
@@ -113,9 +114,9 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
         }
     }
 
-    fn format_reply(answer: Outcome<String>) -> Option<String> {
+    fn format_reply(answer: Outcome<M::Answer>) -> Option<String> {
         match answer {
-            Outcome::Done(answer) => Some(format!("done {}", escape::encode(&answer))),
+            Outcome::Done(answer) => Some(format!("done {}", escape::encode(&answer.to_string()))),
             Outcome::Registered(client) => Some(format!("client {client}")),
             Outcome::Stale(stale) => Some(stale.to_string()),
             Outcome::Unknown => Some("unknown client".into()),
@@ -128,7 +129,7 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
         Self::parse_request(line)
     }
 
-    fn told(answer: Outcome<String>) -> Option<String> {
+    fn told(answer: Outcome<M::Answer>) -> Option<String> {
         Self::format_reply(answer)
     }
 
@@ -136,12 +137,11 @@ impl<M: StateMachine<Answer = String>> TextService for Replicated<M> {
         let query = escape::decode(line.strip_prefix(READ_PREFIX).unwrap_or(line));
         self.machine().read(query.as_bytes()).map_or_else(
             || "this service answers no questions".into(),
-            |answer| format!("done {}", escape::encode(&answer)),
+            |answer| format!("done {}", escape::encode(&answer.to_string())),
         )
     }
 
     fn continues_after_panic(&self, apply: &Apply) -> bool {
-        let Payload::Command(command) = &apply.entry.payload else { return false };
-        RequestTag::split(command).is_some_and(|(_, command)| self.machine().continues_after_panic(command))
+        self.survives_panic(apply)
     }
 }

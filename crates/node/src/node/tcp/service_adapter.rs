@@ -4,11 +4,11 @@ use super::identity::ClusterName;
 use super::memory_usage;
 use super::observer::{NodeEvent, Watcher};
 use super::old_panics::{OldPanics, StopReason};
-use super::panics::catch_panic;
 use super::server_log::{Journal, Level};
 use super::service::{TextService, decision_after_panic};
 use super::settings::Settings;
 use crate::node::Service;
+use crate::runtime::panics::catch_panic;
 use raftglass_raft::{Apply, Entry, EntryId, Payload, ServerId};
 
 /// A service wrapper that tracks the cluster's name, the log's size and panics. The inner service receives
@@ -122,7 +122,7 @@ impl<S: TextService> Service for ServiceAdapter<S> {
             Ok(answer) => Applied::Answer(answer),
             Err(panic) => match self.check_panic(apply) {
                 Ok((level, note)) => {
-                    let message = format!("entry {} may be partly executed, because {panic}", apply.index);
+                    let message = panic.at_entry(apply.index);
                     self.journal.log(level, self.id, format_args!("{message}. {note}"));
                     Applied::Panicked(message)
                 }

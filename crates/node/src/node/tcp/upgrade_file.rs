@@ -10,7 +10,7 @@
 //!
 //! These are not lines of the `member` file, because earlier versions would refuse it after a rollback.
 
-use super::member_file::write_atomically;
+use crate::runtime::atomic_file::write_atomically;
 use raftglass_raft::{EntryId, Index, Term};
 use std::fs;
 use std::io::{self, ErrorKind};

@@ -1,4 +1,4 @@
-//! Real time and random numbers for the TCP host.
+//! Real time and random numbers.
 
 use std::hash::{BuildHasher as _, RandomState};
 use std::ops::RangeInclusive;
@@ -6,14 +6,16 @@ use std::sync::OnceLock;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 /// Returns the current `Instant`.
+#[cfg(feature = "tcp")]
 #[expect(clippy::disallowed_methods, reason = "a real server needs the real clock")]
-pub(super) fn instant_now() -> Instant {
+pub(crate) fn instant_now() -> Instant {
     Instant::now()
 }
 
 /// Returns the instant at which `timeout` expires if it begins at `start`. The timeout is capped at 100 years, so that
 /// `Duration::MAX` does not overflow.
-pub(super) fn deadline_after(start: Instant, timeout: Duration) -> Instant {
+#[cfg(feature = "tcp")]
+pub(crate) fn deadline_after(start: Instant, timeout: Duration) -> Instant {
     const MAX_TIMEOUT: Duration = Duration::from_secs(100 * 365 * 86_400);
     start + timeout.min(MAX_TIMEOUT)
 }
@@ -36,7 +38,7 @@ pub fn random_number() -> u64 {
 }
 
 /// Returns a uniformly random duration in `range`.
-pub(super) fn random_duration(range: &RangeInclusive<Duration>) -> Duration {
+pub(crate) fn random_duration(range: &RangeInclusive<Duration>) -> Duration {
     let span = range.end().saturating_sub(*range.start());
     *range.start() + span.mul_f64((random_number() >> 11) as f64 / (1_u64 << 53) as f64)
 }

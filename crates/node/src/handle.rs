@@ -1,0 +1,228 @@
+//! Raft as a module: a server that runs in its own threads, behind a cloneable [`Handle`].
+//!
+//! [`Handle::start`] takes four things:
+//!
+//! | argument | supplied | or implement |
+//! |---|---|---|
+//! | the server's number and the members | [`Config`] | |
+//! | a network | [`LocalNetwork`], within one process | [`Network`] |
+//! | a disk | [`MemoryDisk`], [`FileDisk`] | [`Persister`] |
+//! | the receiver of committed commands | [`commit_channel`] | [`StateMachine`] |
+//!
+//! For servers in separate processes, `node::tcp::Server::spawn` returns the same handle. The crate's front page has
+//! a complete program, and `examples/own_io.rs` implements a network and a disk.
+//!
+//! This module needs threads. In a browser, drive a [`Node`](crate::node::Node) instead.
+
+mod channel;
+mod config;
+mod disks;
+pub(crate) mod driver;
+mod error;
+mod event_loop;
+mod network;
+mod pending;
+pub(crate) mod shared;
+mod status;
+
+#[doc(no_inline)]
+pub use crate::node::StateMachine;
+pub use channel::{CommitSender, Committed, commit_channel};
+pub use config::Config;
+pub use disks::{FileDisk, MemoryDisk, Persister};
+pub use error::Error;
+pub use network::{Inbox, LocalNetwork, Network};
+pub use pending::Pending;
+pub use status::{ServerRole, Status};
+
+use crate::node::{TooLarge, panic_message};
+use crate::runtime::panics::catch_panic;
+use crate::runtime::time::now;
+use driver::Driver;
+use shared::{Request, Shared, Shutdown};
+use std::fmt;
+use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use std::thread::{self, ThreadId};
+use std::time::Duration;
+
+/// Delay before a request that found no leader is tried again.
+const RETRY_DELAY: Duration = Duration::from_millis(20);
+
+/// A handle to one running server, which replicates the state machine `M`.
+///
+/// Clones refer to the same server, and can be used from any thread. Each request returns a [`Pending`] result,
+/// which you can [`wait`](Pending::wait) for or `.await`. Dropping the last clone [kills](Handle::kill) the
+/// server, and waits until it has released its disk and network.
+///
+/// ```
+/// # mod raftglass { pub use raftglass_node::handle; }
+/// use raftglass::handle::{Error, Handle, StateMachine};
+///
+/// /// Handles a client's request in an async web server.
+/// async fn respond(server: &Handle<impl StateMachine<Answer = String> + Send + 'static>, body: &str) -> String {
+///     match server.propose(body).await {
+///         Ok(answer) => answer,
+///         Err(Error::NotLeader(Some(leader))) => format!("ask server {}", leader.number()),
+///         Err(error) => error.to_string(),
+///     }
+/// }
+/// ```
+pub struct Handle<M: StateMachine>(Arc<Running<M>>);
+
+/// A server's thread, which ends when this is dropped.
+struct Running<M: StateMachine> {
+    shared: Arc<Shared<M>>,
+    thread: ThreadId,
+}
+
+impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
+    /// Recovers a server from `disk`, connects it to `network`, and runs it in new threads.
+    ///
+    /// `machine` must be in its initial state, because every start replays the log. To restart a server, stop it
+    /// and call this again with the same disk. Never give it an empty disk or an older copy: it would forget
+    /// votes and commands that it has acknowledged.
+    ///
+    /// # Errors
+    /// Returns [`Error::Failed`] if `config` is invalid, the disk cannot be loaded, or the network cannot be
+    /// connected. The supplied disks refuse another server or other members.
+    pub fn start(
+        config: Config,
+        network: impl Network,
+        disk: impl Persister,
+        machine: M,
+    ) -> Result<Handle<M>, Error> {
+        event_loop::start(&config, network, disk, machine)
+            .map_err(|error| Error::Failed(format!("cannot start server {}: {error}", config.id)))
+    }
+
+    /// Runs an event loop in a new thread. `run` must release the disk and the network before it returns.
+    pub(crate) fn spawn(
+        shared: Shared<M>,
+        run: impl FnOnce(&mut Driver<M>) -> Result<(), String> + Send + 'static,
+    ) -> io::Result<Handle<M>> {
+        let (id, shared) = (shared.status().id, Arc::new(shared));
+        let mut driver = Driver::new(shared.clone());
+        let thread = thread::Builder::new().name(format!("raft {id}")).spawn(move || {
+            let result = catch_unwind(AssertUnwindSafe(|| run(&mut driver)))
+                .unwrap_or_else(|panic| Err(format!("stopped after a panic: {}", panic_message(&*panic))));
+            driver.finish(result.map_err(|reason| Error::Failed(format!("{id}: {reason}"))));
+        })?;
+        Ok(Handle(Arc::new(Running { shared, thread: thread.thread().id() })))
+    }
+
+    /// Proposes a command, given as bytes or a string. The result is the state machine's answer, once a majority
+    /// has stored the command and this server has executed it.
+    ///
+    /// Each call executes its command at most once, and commands are executed in the order of the calls. A
+    /// command waits in memory while no leader is known, or while 1,024 others are uncommitted.
+    ///
+    /// # Errors
+    /// Only the leader accepts commands; a follower returns [`Error::NotLeader`]. Within one process,
+    /// [`propose_to_leader`] finds the leader for you.
+    ///
+    /// After [`Error::OutcomeUnknown`], the command may still be executed. After any other error, it never is.
+    pub fn propose(&self, command: impl AsRef<[u8]>) -> Pending<M::Answer> {
+        let (command, (reply, pending)) = (command.as_ref(), Pending::new());
+        let (bytes, most) = (command.len(), self.0.shared.max_command_bytes);
+        let checked =
+            if bytes > most { Err(TooLarge { bytes, most }.to_string()) } else { M::check(command) };
+        match checked {
+            Ok(()) => self.0.shared.submit(Request::Command(command.into(), reply)),
+            Err(reason) => reply.send(Err(Error::Rejected(reason))),
+        }
+        pending
+    }
+
+    /// Calls `read` with this server's state machine, once that reflects every command that was answered before
+    /// this call, by any server. Such a read is *linearizable*. It works on followers too, and needs no log entry.
+    ///
+    /// `read` runs in the server's thread, so it must be quick, and must not wait for a [`Pending`].
+    ///
+    /// # Errors
+    /// Returns [`Error::Unavailable`] without a majority, and [`Error::Rejected`] if `read` panics.
+    pub fn read<T: Send + 'static>(&self, read: impl FnOnce(&M) -> T + Send + 'static) -> Pending<T> {
+        let (reply, pending) = Pending::new();
+        let answer =
+            |machine: &M| catch_panic(|| read(machine)).map_err(|panic| Error::Rejected(panic.to_string()));
+        self.0.shared.submit(Request::Read(Box::new(|machine| reply.send(machine.and_then(answer)))));
+        pending
+    }
+}
+
+impl<M: StateMachine> Handle<M> {
+    /// Returns the server's term, role and leader. They may change at any moment.
+    #[must_use]
+    pub fn status(&self) -> Status {
+        self.0.shared.status()
+    }
+
+    /// Stops the server. A leader first hands over to a server that is ready to serve, which takes at most one
+    /// election timeout. The result is that of [`stopped`](Handle::stopped).
+    pub fn stop(&self) -> Pending<()> {
+        self.0.shared.shut_down(Shutdown::Graceful)
+    }
+
+    /// Stops the server at once, as a crash would. The result is that of [`stopped`](Handle::stopped).
+    pub fn kill(&self) -> Pending<()> {
+        self.0.shared.shut_down(Shutdown::Immediate)
+    }
+
+    /// Completes once the server has stopped, and has released its disk and network.
+    ///
+    /// # Errors
+    /// Returns [`Error::Failed`] if the server stopped by itself, for example because its disk failed.
+    pub fn stopped(&self) -> Pending<()> {
+        self.0.shared.stopped()
+    }
+}
+
+/// Proposes a command at whichever of `servers` is the leader, and blocks until it is answered. Waits for an
+/// election if necessary, and skips servers that have stopped.
+///
+/// # Errors
+/// Returns [`Error::Unavailable`] if no server leads within [`Config::request_timeout`], and [`Error::Stopped`]
+/// if none is running. For other errors, see [`Handle::propose`].
+pub fn propose_to_leader<M>(servers: &[Handle<M>], command: impl AsRef<[u8]>) -> Result<M::Answer, Error>
+where
+    M: StateMachine<Answer: Send> + Send + 'static,
+{
+    let start = now();
+    while let Some(running) = servers.iter().find(|server| server.status().role != ServerRole::Stopped) {
+        let leaders = servers.iter().filter(|server| server.status().is_leader());
+        match leaders.max_by_key(|server| server.status().term).map(|leader| leader.propose(&command).wait())
+        {
+            None | Some(Err(Error::NotLeader(_) | Error::Stopped | Error::Failed(_))) => {}
+            Some(result) => return result,
+        }
+        if now() - start >= running.0.shared.request_timeout {
+            return Err(Error::Unavailable);
+        }
+        thread::park_timeout(RETRY_DELAY);
+    }
+    servers.iter().try_for_each(|server| server.stopped().wait())?;
+    Err(Error::Stopped)
+}
+
+impl<M: StateMachine> Drop for Running<M> {
+    fn drop(&mut self) {
+        let stopped = self.shared.shut_down(Shutdown::Immediate);
+        // A read's closure may own the last handle.
+        if thread::current().id() != self.thread {
+            let _ = stopped.wait();
+        }
+    }
+}
+
+impl<M: StateMachine> Clone for Handle<M> {
+    fn clone(&self) -> Handle<M> {
+        Handle(self.0.clone())
+    }
+}
+
+impl<M: StateMachine> fmt::Debug for Handle<M> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Handle").field(&self.status()).finish()
+    }
+}

@@ -1,0 +1,52 @@
+//! The errors of a handle.
+
+use raftglass_raft::ServerId;
+use std::fmt;
+
+/// An error from a [`Handle`](super::Handle). Except for [`OutcomeUnknown`](Error::OutcomeUnknown), each means that
+/// the command was not executed and never will be, so it is safe to propose it again.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Error {
+    /// This server is not the leader, or lost its leadership before the command was committed. Contains the
+    /// leader, if it is known.
+    NotLeader(Option<ServerId>),
+    /// The request timed out, because there is no majority or the server still replays its log.
+    Unavailable,
+    /// The request is invalid for this reason: the command is too large, [`check`](super::StateMachine::check)
+    /// refused it, or a read panicked.
+    Rejected(String),
+    /// The command is in this server's log, but has no answer, for this reason. It may have been executed, or may
+    /// still be. To retry safely, put a unique ID into the command, and let the state machine skip IDs that it
+    /// has seen.
+    OutcomeUnknown(String),
+    /// The server was stopped.
+    Stopped,
+    /// The server could not start, or stopped by itself, for this reason.
+    Failed(String),
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Error::NotLeader(Some(leader)) => write!(f, "not executed: propose the command at the leader, {leader}"),
+            Error::NotLeader(None) => f.write_str("not executed: this server is no longer the leader"),
+            Error::Unavailable => f.write_str(
+                "not executed: timed out. Is a majority of the servers running, and has this one applied its backlog?",
+            ),
+            Error::Rejected(reason) => write!(f, "rejected: {reason}"),
+            Error::OutcomeUnknown(reason) => write!(f, "the command may or may not be executed: {reason}"),
+            Error::Stopped => f.write_str("not executed: the server has stopped"),
+            Error::Failed(reason) => f.write_str(reason),
+        }
+    }
+}
+
+/// Same as `Display`, so that a `main` that returns this error prints a readable message.
+impl fmt::Debug for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl std::error::Error for Error {}

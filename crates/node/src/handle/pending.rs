@@ -1,0 +1,49 @@
+//! The result of a request that is in progress.
+
+use super::Error;
+use crate::runtime::oneshot;
+use std::fmt;
+use std::pin::Pin;
+use std::task::{Context, Poll};
+
+/// The sending half of a [`Pending`].
+pub(super) type Promise<T> = oneshot::Sender<Result<T, Error>>;
+
+/// The result of a request that has been submitted. Call [`wait`](Pending::wait), or `.await` it on any async
+/// runtime. Dropping it does not cancel the request.
+#[must_use = "call `.wait()` or `.await` to learn whether the request succeeded"]
+pub struct Pending<T>(oneshot::Receiver<Result<T, Error>>);
+
+impl<T> Pending<T> {
+    pub(super) fn new() -> (Promise<T>, Pending<T>) {
+        let (sender, receiver) = oneshot::channel();
+        (sender, Pending(receiver))
+    }
+
+    /// Blocks the current thread until the request completes.
+    ///
+    /// # Errors
+    /// Returns the request's [`Error`].
+    pub fn wait(self) -> Result<T, Error> {
+        self.0.wait().unwrap_or_else(abandoned)
+    }
+}
+
+/// Returns the result of a request that the server dropped.
+fn abandoned<T>() -> Result<T, Error> {
+    Err(Error::OutcomeUnknown("the server stopped".into()))
+}
+
+impl<T> Future for Pending<T> {
+    type Output = Result<T, Error>;
+
+    fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        self.0.poll(context).map(|result| result.unwrap_or_else(abandoned))
+    }
+}
+
+impl<T> fmt::Debug for Pending<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Pending")
+    }
+}

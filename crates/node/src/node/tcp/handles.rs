@@ -1,0 +1,82 @@
+//! Serves a TCP server's handles beside its TCP clients.
+
+use super::event::PendingRequest;
+use super::service::TextService;
+use super::service_adapter::{Applied, ServiceAdapter};
+use super::transport::TcpTransport;
+use crate::handle::driver::{Driver, Ticket, TicketReply};
+use crate::handle::shared::Shutdown;
+use crate::node::{Node, Outcome, Replicated, Reply, StateMachine};
+use crate::runtime::MAX_SLEEP;
+use crate::runtime::host::Host;
+use std::fmt::Display;
+use std::time::Duration;
+
+pub(super) type TcpNode<S> = Node<Host<TcpTransport>, ServiceAdapter<S>, Requester>;
+
+/// The sender of a request.
+pub(super) enum Requester {
+    Client(PendingRequest),
+    Handle(Ticket),
+}
+
+impl From<Ticket> for Requester {
+    fn from(ticket: Ticket) -> Requester {
+        Requester::Handle(ticket)
+    }
+}
+
+/// The methods of a [`Driver`], for an event loop that does not know the type of the state machine.
+pub(super) trait Handles<S: TextService> {
+    fn poll(&mut self) -> Option<Shutdown>;
+    fn max_sleep(&self) -> Duration;
+    fn complete(&mut self, node: &TcpNode<S>, replies: Vec<TicketReply<S::Answer>>);
+    fn submit(&mut self, node: &mut TcpNode<S>);
+}
+
+/// Stands in for the driver of a server that has no handle.
+pub(super) struct NoHandles;
+
+impl<S: TextService> Handles<S> for NoHandles {
+    fn poll(&mut self) -> Option<Shutdown> {
+        None
+    }
+
+    fn max_sleep(&self) -> Duration {
+        MAX_SLEEP
+    }
+
+    fn complete(&mut self, _: &TcpNode<S>, _: Vec<TicketReply<S::Answer>>) {}
+
+    fn submit(&mut self, _: &mut TcpNode<S>) {}
+}
+
+impl<M: StateMachine<Answer: Display>> Handles<Replicated<M>> for Driver<M> {
+    fn poll(&mut self) -> Option<Shutdown> {
+        Driver::poll(self)
+    }
+
+    fn max_sleep(&self) -> Duration {
+        Driver::max_sleep(self)
+    }
+
+    fn complete(&mut self, node: &TcpNode<Replicated<M>>, replies: Vec<TicketReply<Outcome<M::Answer>>>) {
+        Driver::complete(self, node, node.service().service.machine(), replies);
+    }
+
+    fn submit(&mut self, node: &mut TcpNode<Replicated<M>>) {
+        Driver::submit(self, node);
+    }
+}
+
+/// Converts the node's reply to the form that a [`Driver`] takes.
+pub(super) fn for_driver<A>(reply: Reply<Applied<A>>) -> Reply<Result<A, String>> {
+    match reply {
+        Reply::Done(Applied::Answer(answer)) => Reply::Done(Ok(answer)),
+        Reply::Done(Applied::Panicked(reason)) => Reply::Done(Err(reason)),
+        Reply::Done(Applied::Name | Applied::Interrupted) => Reply::Done(Err("the server stopped".into())),
+        Reply::Read => Reply::Read,
+        Reply::Redirect(leader) => Reply::Redirect(leader),
+        Reply::Busy => Reply::Busy,
+    }
+}
