@@ -39,12 +39,13 @@ use crate::node::{TooLarge, panic_message};
 use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
 use driver::Driver;
+use pending::IS_SERVER_THREAD;
 use shared::{Request, Shared, Shutdown};
 use std::fmt;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
-use std::thread::{self, ThreadId};
+use std::thread;
 use std::time::Duration;
 
 /// Delay before a request that found no leader is tried again.
@@ -74,7 +75,6 @@ pub struct Handle<M: StateMachine>(Arc<Running<M>>);
 /// A server's thread, which ends when this is dropped.
 struct Running<M: StateMachine> {
     shared: Arc<Shared<M>>,
-    thread: ThreadId,
 }
 
 impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
@@ -104,25 +104,28 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     ) -> io::Result<Handle<M>> {
         let (id, shared) = (shared.status().id, Arc::new(shared));
         let mut driver = Driver::new(shared.clone());
-        let thread = thread::Builder::new().name(format!("raft {id}")).spawn(move || {
+        thread::Builder::new().name(format!("raft {id}")).spawn(move || {
+            IS_SERVER_THREAD.set(true);
             let result = catch_unwind(AssertUnwindSafe(|| run(&mut driver)))
                 .unwrap_or_else(|panic| Err(format!("stopped after a panic: {}", panic_message(&*panic))));
             driver.finish(result.map_err(|reason| Error::Failed(format!("{id}: {reason}"))));
         })?;
-        Ok(Handle(Arc::new(Running { shared, thread: thread.thread().id() })))
+        Ok(Handle(Arc::new(Running { shared })))
     }
 
     /// Proposes a command, given as bytes or a string. The result is the state machine's answer, once a majority
     /// has stored the command and this server has executed it.
     ///
     /// Each call executes its command at most once, and commands are executed in the order of the calls. A
-    /// command waits in memory while no leader is known, or while 1,024 others are uncommitted.
+    /// command waits in memory while no leader is known, or while 1,024 others are uncommitted. Its size is limited
+    /// by [`Config::max_command_bytes`], or to 250 KiB on a TCP server.
     ///
     /// # Errors
     /// Only the leader accepts commands; a follower returns [`Error::NotLeader`]. Within one process,
     /// [`propose_to_leader`] finds the leader for you.
     ///
-    /// After [`Error::OutcomeUnknown`], the command may still be executed. After any other error, it never is.
+    /// If the leader crashes or loses its majority, commands in flight end with [`Error::OutcomeUnknown`], and may
+    /// still be executed. After any other error, a command never is.
     pub fn propose(&self, command: impl AsRef<[u8]>) -> Pending<M::Answer> {
         let (command, (reply, pending)) = (command.as_ref(), Pending::new());
         let (bytes, most) = (command.len(), self.0.shared.max_command_bytes);
@@ -179,11 +182,13 @@ impl<M: StateMachine> Handle<M> {
 }
 
 /// Proposes a command at whichever of `servers` is the leader, and blocks until it is answered. Waits for an
-/// election if necessary, and skips servers that have stopped.
+/// election if necessary, and skips servers that have stopped. This is meant for a cluster in one process, as in a
+/// test. With one server in each process, pass [`Error::NotLeader`] on to your client instead.
 ///
 /// # Errors
-/// Returns [`Error::Unavailable`] if no server leads within [`Config::request_timeout`], and [`Error::Stopped`]
-/// if none is running. For other errors, see [`Handle::propose`].
+/// Returns [`Error::Unavailable`] or [`Error::NotLeader`] if none of them leads within
+/// [`Config::request_timeout`], and [`Error::Stopped`] if none is running.
+/// For other errors, see [`Handle::propose`].
 pub fn propose_to_leader<M>(servers: &[Handle<M>], command: impl AsRef<[u8]>) -> Result<M::Answer, Error>
 where
     M: StateMachine<Answer: Send> + Send + 'static,
@@ -197,7 +202,10 @@ where
             Some(result) => return result,
         }
         if now() - start >= running.0.shared.request_timeout {
-            return Err(Error::Unavailable);
+            return Err(running
+                .status()
+                .leader
+                .map_or(Error::Unavailable, |leader| Error::NotLeader(Some(leader))));
         }
         thread::park_timeout(RETRY_DELAY);
     }
@@ -209,7 +217,7 @@ impl<M: StateMachine> Drop for Running<M> {
     fn drop(&mut self) {
         let stopped = self.shared.shut_down(Shutdown::Immediate);
         // A read's closure may own the last handle.
-        if thread::current().id() != self.thread {
+        if !IS_SERVER_THREAD.get() {
             let _ = stopped.wait();
         }
     }

@@ -93,6 +93,9 @@ fn invalid_requests_fail_alone() {
             .ends_with("entry 3 may be partly executed, because the service panicked: as requested")
     );
     assert!(matches!(server.read(|list| list.0[9].len()).wait(), Err(Error::Rejected(_))));
+    let clone = server.clone();
+    let nested = server.read(move |_| clone.read(|_| ()).wait()).wait();
+    assert!(matches!(nested, Err(Error::Rejected(reason)) if reason.contains("would block the server")));
     assert_eq!(server.propose(vec![0; 1 << 20]).wait(), Ok(1));
 }
 

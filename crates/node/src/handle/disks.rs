@@ -103,11 +103,12 @@ impl fmt::Debug for MemoryDisk {
     }
 }
 
-/// Name of the file in which a [`FileDisk`] records its server and the members.
-const OWNER_FILE: &str = "owner";
+/// Name of the file in which a [`FileDisk`] records its server and the members. The TCP server has the same file,
+/// with further lines.
+const OWNER_FILE: &str = "member";
 
 /// A disk in a directory: a [`LogFile`], with checksums and one flush per write. The directory is created if
-/// necessary, and is locked while the server runs.
+/// necessary, and is locked while the server runs. A TCP server can take it over, but not the other way round.
 #[derive(Debug)]
 pub struct FileDisk {
     directory: PathBuf,
@@ -121,10 +122,6 @@ impl FileDisk {
     }
 
     fn open(&mut self, id: ServerId, owner: &str) -> Result<Durable, Box<dyn Error>> {
-        // That file may oblige the server to stay out of elections, which only the TCP server does.
-        if self.directory.join("member").exists() {
-            return Err("the directory belongs to a TCP server. Use `Server::spawn` to get its handle".into());
-        }
         let mut file = LogFile::open(&self.directory)?;
         let durable =
             file.recover().map_err(|corruption| format!("the log is missing or damaged ({corruption})"))?;
@@ -133,6 +130,12 @@ impl FileDisk {
             text => Some(text?),
         };
         if let Some(recorded) = &recorded {
+            // Further lines may oblige the server to stay out of elections, which only the TCP server does.
+            if recorded.trim().contains('\n') {
+                return Err(
+                    "the directory belongs to a TCP server. Use `Server::spawn` to get its handle".into()
+                );
+            }
             check_owner(recorded.trim_start_matches('\u{feff}').trim(), owner)?;
             if file.is_new() {
                 return Err("the log is missing, but this server has run before".into());

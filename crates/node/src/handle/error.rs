@@ -17,8 +17,29 @@ pub enum Error {
     /// refused it, or a read panicked.
     Rejected(String),
     /// The command is in this server's log, but has no answer, for this reason. It may have been executed, or may
-    /// still be. To retry safely, put a unique ID into the command, and let the state machine skip IDs that it
-    /// has seen.
+    /// still be. The TCP client retries such a command by itself. To retry safely at another handle, number each
+    /// client's commands, and let the state machine return its first answer to a repeated number:
+    ///
+    /// ```
+    /// # mod raftglass { pub use raftglass_node::node; }
+    /// use raftglass::node::{ClientId, RequestTag, SessionTable, StateMachine};
+    ///
+    /// struct Stack(Vec<u32>, SessionTable<Option<u32>>);
+    ///
+    /// impl StateMachine for Stack {
+    ///     type Answer = Option<u32>;
+    ///
+    ///     fn run(&mut self, command: &[u8]) -> Option<u32> {
+    ///         let (tag, _pop) = RequestTag::split(command)?;
+    ///         self.1.once(tag, || self.0.pop()).ok()?
+    ///     }
+    /// }
+    ///
+    /// // Propose these bytes until a server answers.
+    /// let command = RequestTag { client: ClientId(7), serial: 1 }.tag(b"pop");
+    /// let mut stack = Stack(vec![1, 2], SessionTable::default());
+    /// assert_eq!([stack.run(&command), stack.run(&command)], [Some(2), Some(2)]);
+    /// ```
     OutcomeUnknown(String),
     /// The server was stopped.
     Stopped,
@@ -32,7 +53,7 @@ impl fmt::Display for Error {
             Error::NotLeader(Some(leader)) => write!(f, "not executed: propose the command at the leader, {leader}"),
             Error::NotLeader(None) => f.write_str("not executed: this server is no longer the leader"),
             Error::Unavailable => f.write_str(
-                "not executed: timed out. Is a majority of the servers running, and has this one applied its backlog?",
+                "not executed: timed out. Is a majority of the servers running and connected, and has this one applied its backlog?",
             ),
             Error::Rejected(reason) => write!(f, "rejected: {reason}"),
             Error::OutcomeUnknown(reason) => write!(f, "the command may or may not be executed: {reason}"),

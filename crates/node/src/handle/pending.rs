@@ -2,9 +2,15 @@
 
 use super::Error;
 use crate::runtime::oneshot;
+use std::cell::Cell;
 use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll};
+
+thread_local! {
+    /// Whether this thread runs a server's event loop.
+    pub(super) static IS_SERVER_THREAD: Cell<bool> = const { Cell::new(false) };
+}
 
 /// The sending half of a [`Pending`].
 pub(super) type Promise<T> = oneshot::Sender<Result<T, Error>>;
@@ -24,7 +30,14 @@ impl<T> Pending<T> {
     ///
     /// # Errors
     /// Returns the request's [`Error`].
+    ///
+    /// # Panics
+    /// Panics if it is called by a state machine or a read's closure, where it would block the server.
     pub fn wait(self) -> Result<T, Error> {
+        assert!(
+            !IS_SERVER_THREAD.get(),
+            "`wait` would block the server: call it outside of `run` and `read`"
+        );
         self.0.wait().unwrap_or_else(abandoned)
     }
 }

@@ -357,7 +357,9 @@ impl OpenError {
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            OpenError::InUse(path) => write!(f, "{} is in use by another process", path.display()),
+            OpenError::InUse(path) => {
+                write!(f, "{} is in use by another process, or by another server in this one", path.display())
+            }
             OpenError::Failed { file, error } => write!(f, "{}: {error}", file.display()),
         }
     }

@@ -4,6 +4,8 @@ use super::{List, config, contents, single};
 use raftglass_node::handle::{
     Config, FileDisk, Handle, LocalNetwork, MemoryDisk, Persister, propose_to_leader,
 };
+use raftglass_node::node::Replicated;
+use raftglass_node::node::tcp::{Server, Settings};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -75,4 +77,15 @@ fn local_network_refuses_duplicates_other_members_and_forgotten_disks() {
     servers[0].kill().wait().unwrap();
     assert_refused(config(1, 3), &network, MemoryDisk::new(), "with the same disk");
     assert_eq!(contents(&start(1, disk)), [b"x"]);
+}
+
+#[test]
+fn tcp_server_takes_over_a_file_disk() {
+    let directory = empty_directory("to-tcp");
+    let server = single(FileDisk::new(&directory));
+    assert_eq!((server.propose("x").wait(), server.stop().wait()), (Ok(1), Ok(())));
+    let settings = Settings::new(server.status().id, "127.0.0.1:0", [], &directory);
+    let server = Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap();
+    assert_eq!((server.propose("y").wait(), server.stop().wait()), (Ok(2), Ok(())));
+    assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::new(&directory), "belongs to a TCP server");
 }

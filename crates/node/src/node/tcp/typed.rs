@@ -10,7 +10,7 @@ use std::marker::PhantomData;
 
 /// A deterministic replicated state machine whose commands, queries and replies are Rust types instead of
 /// bytes. Wrap it in [`Json`] to obtain a [`StateMachine`], and send requests with a [`TypedClient`]. See
-/// `examples/account.rs`.
+/// [`Json`] and `examples/account.rs` for examples.
 pub trait TypedStateMachine {
     /// A command that changes the state. Every version of the service must be able to parse all commands in
     /// the log: upgrade all servers before a client sends a new variant, and never remove a variant. Add a
@@ -63,6 +63,32 @@ pub trait TypedStateMachine {
 ///
 /// JSON encodes NaN and infinity as `null`, which does not parse as a float. Such a command is rejected. Such a
 /// reply gives [`TypedError::Reply`], although the command was executed. In an `Option`, they arrive as `None`.
+///
+/// A [`Handle`](crate::handle::Handle) takes a command's JSON, and answers with that of the reply:
+///
+/// ```
+/// # mod raftglass { pub use raftglass_node::{handle, node}; }
+/// use raftglass::handle::{Config, Handle, LocalNetwork, MemoryDisk};
+/// use raftglass::node::tcp::{Json, TypedStateMachine};
+///
+/// struct Sum(i64);
+///
+/// impl TypedStateMachine for Sum {
+///     type Command = Vec<i64>;
+///     type Query = ();
+///     type Reply = i64;
+///
+///     fn run(&mut self, numbers: Vec<i64>) -> i64 {
+///         self.0 += numbers.iter().sum::<i64>();
+///         self.0
+///     }
+/// }
+///
+/// let server = Handle::start(Config::new(1, [1]), LocalNetwork::new(), MemoryDisk::new(), Json(Sum(0)))?;
+/// let reply = server.propose(serde_json::to_vec(&[2, 3])?).wait()?;
+/// assert_eq!(serde_json::from_str::<i64>(&reply)?, 5);
+/// # Ok::<(), Box<dyn std::error::Error>>(())
+/// ```
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Json<M>(pub M);
 
