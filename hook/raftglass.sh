@@ -11,6 +11,15 @@ if ! cd "${1:-}" 2>/dev/null || [ ! -f labrpc/labrpc.go ]; then
 	echo "usage: sh raftglass.sh path/to/src [undo]   (the folder of the lab that has labrpc in it)" >&2
 	exit 2
 fi
+case "$#:${2:-all}" in
+2:--undo) set -- "$1" undo ;;
+[12]:all | 2:undo | 2:rpc) ;;
+*)
+	shift
+	echo "Nothing was changed: \"$*\" is not understood. After the folder, write nothing to install the hook, or \"undo\" to remove it." >&2
+	exit 2
+	;;
+esac
 
 # replace FILE: gives FILE the text of FILE.raftglass, without a final newline if FILE has none.
 replace() {

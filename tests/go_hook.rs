@@ -217,6 +217,19 @@ const SHARD_TESTER: (&str, &str) = (
     "package shardkv\n\nfunc (cfg *config) start(i int) {\n\tif i == 0 {\n\t\tcfg.reset()\n\t}\n\tcfg.servers[i] = shardctrler.StartServer(ends, i, p)\n}\n",
 );
 
+#[test]
+fn an_unknown_word_changes_nothing() {
+    let lab = write_lab("words", &LAB);
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("hook/raftglass.sh");
+    for words in [&["remove"][..], &["all", "undo"]] {
+        let output = Command::new("sh").arg(&script).arg(&lab).args(words).output().expect("a shell");
+        assert_eq!((output.status.code(), lab.join("labrpc/raftglass.go").exists()), (Some(2), false));
+    }
+    run_installer(&lab, &[]);
+    assert!(run_installer(&lab, &["--undo"]).starts_with("Taken out."));
+    fs::remove_dir_all(lab).expect("a folder");
+}
+
 fn edit(file: &Path, change: impl Fn(&str) -> String) {
     fs::write(file, change(&fs::read_to_string(file).expect("a file"))).expect("a file");
 }

@@ -1,6 +1,7 @@
 //! Tests of `raftglass lab` with correct, incorrect and misbehaving Python programs.
 
 mod autograder;
+mod evidence;
 mod hints;
 mod injected_bugs;
 mod judged_runs;

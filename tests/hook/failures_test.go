@@ -40,7 +40,8 @@ func TestScenario(t *testing.T) {
 		new(sync.Mutex).Unlock()
 	case "server":
 		GlassEnds(nil, 0, 2)
-		server := exec.Cmd{Path: os.Args[0], Args: []string{"raft1d", "-test.run=TestScenario"}, Stdout: os.Stdout, Stderr: os.Stderr}
+		program, _ := os.Executable()
+		server := exec.Cmd{Path: program, Args: []string{"raft1d", "-test.run=TestScenario"}, Stdout: os.Stdout, Stderr: os.Stderr}
 		server.Env = append(os.Environ(), "SCENARIO=in server")
 		server.Run()
 	case "in server":
@@ -60,7 +61,8 @@ func TestScenarioNext(t *testing.T) {
 // Returns the output and the exit status of a scenario.
 func runScenario(name, trace string, flags ...string) (string, int) {
 	command := exec.Command(os.Args[0], append(flags, "-test.run=TestScenario")...)
-	command.Env = append(os.Environ(), "SCENARIO="+name, "RAFTGLASS="+trace)
+	command.Args[0] = "tester" // as after `go test -c -o tester`
+	command.Env = append(os.Environ(), "RAFTGLASS_RUN=", "SCENARIO="+name, "RAFTGLASS="+trace)
 	output, _ := command.CombinedOutput()
 	return string(output), command.ProcessState.ExitCode()
 }

@@ -1,6 +1,7 @@
 //! Checks a finished run against Figure 2, decides whether it passes, and explains a failure.
 
 pub(crate) mod assessment;
+mod deciding_calls;
 pub(crate) mod evidence;
 pub(crate) mod harm;
 pub(crate) mod hints;

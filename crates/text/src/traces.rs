@@ -136,8 +136,7 @@ pub fn unreadable(why: Unreadable) -> String {
         }
         Unreadable::NoTrace => {
             t!(
-                "no Raft messages found: no line has {begin} and {rpc}, as written by the hook, and no printed line \
-                 names a server. See docs/tutorials/debug-your-raft.md to record a trace",
+                "no Raft messages found: the file is empty, or its log format is not supported. A trace has lines with {begin} and {rpc}: see docs/reference/trace-format.md",
                 begin = "\"t\":",
                 rpc = "\"rpc\":"
             )
@@ -193,7 +192,7 @@ pub fn notes_in_sight(first: usize, last: usize, all: usize) -> String {
 }
 
 pub const NOT_KNOWN: Label = label!(
-    "This is not a saved run, a script or a Raft trace or log. To record a trace, see “Debug your own Raft” under Share."
+    "The format of this file is not supported. Raftglass opens its own runs, scripts and traces, and logs that name servers by small numbers."
 );
 
 /// Explains why a trace cannot be read, as a sentence.

@@ -192,7 +192,9 @@ impl Test {
         judgement.add_faults(apply_order::check(facts, &mut coverage));
         let disks = Disks::new(self);
         judgement.add_faults(lost_terms::check(facts, &disks));
-        judgement.add_faults(snapshots::unsaved::check(self, &disks));
+        if self.events.iter().any(|event| matches!(event.what, EventKind::Save(_))) {
+            judgement.add_faults(snapshots::unsaved::check(self, &disks));
+        }
         if save_before_reply::persists(self, &disks) {
             judgement.add_faults(saved_state::check(facts, &disks, &mut coverage));
             judgement.add_faults(save_before_reply::check(facts, &disks, &mut coverage));

@@ -5,6 +5,7 @@ mod bootstrap;
 mod leader_stickiness;
 mod log_reconstruction;
 mod missing_calls;
+mod silent_candidates;
 mod stale_reply_terms;
 mod unrecorded_crashes;
 
@@ -16,6 +17,7 @@ use bootstrap::bootstrap_log;
 use leader_stickiness::may_ignore_candidates;
 use log_reconstruction::{MAX_LEADERS_SEARCHED, leader_logs, reconstruct_log};
 use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Term};
+use silent_candidates::SilentCandidates;
 use stale_reply_terms::adopts_term_after_reply;
 use std::collections::{BTreeMap, BTreeSet};
 use unrecorded_crashes::unrecorded_crashes;
@@ -81,6 +83,7 @@ pub(crate) struct Facts<'a> {
     leaders_ignore_candidates: bool,
     /// See `unrecorded_crashes`.
     unrecorded_crashes: BTreeMap<(ServerId, u64), u64>,
+    silent_candidates: SilentCandidates,
 }
 
 impl<'a> Facts<'a> {
@@ -153,6 +156,7 @@ impl<'a> Facts<'a> {
             followers_ignore_candidates: may_ignore_candidates(test, false),
             leaders_ignore_candidates: may_ignore_candidates(test, true),
             unrecorded_crashes: unrecorded_crashes(test),
+            silent_candidates: SilentCandidates::of(test),
         }
     }
 

@@ -34,7 +34,7 @@ use hangs::parse_hang;
 use placeholders::remove_placeholders;
 use run_state::Run;
 use saved_state::SavedStates;
-use skipped::resembles_trace_line;
+use skipped::{has_unreadable_field, resembles_trace_line};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 use test_output::notes::Notes;
@@ -333,6 +333,9 @@ impl Reader {
         if let (Some(number), Some(after)) = (count("n"), count("late")) {
             self.run.splitter.add(Event { line, time, what: EventKind::Late { number, after } });
             return Some(());
+        }
+        if has_unreadable_field(object) {
+            return None;
         }
         let call_times = self.clock.call_times(object, time);
         let call = self.parser.parse_call(object, line, call_times)?;

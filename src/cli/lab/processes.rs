@@ -1,6 +1,7 @@
 //! Runs each server as a child process, and exchanges lines over its standard input and output.
 
 use super::determinism::Conversation;
+use super::parallel::lock;
 use super::pipes::WatchedPipe;
 use super::spares::Spares;
 use super::stderr_tail::StderrTail;
@@ -11,11 +12,12 @@ use raftglass_lab::{Lines, NoAnswer};
 use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
 use raftglass_trace::Json;
+use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::process::{ChildStdin, ChildStdout};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, LazyLock, Mutex};
 use std::time::{Duration, Instant};
 
 /// Maximum size of a response line from the program under test, in bytes. Even a response that saves the
@@ -27,6 +29,8 @@ const TEST_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// The spare processes of all tests.
 static SPARES: Spares<Process> = Spares::new();
+/// The commands of which some process has answered.
+static ANSWERED: Mutex<BTreeSet<Vec<OsString>>> = Mutex::new(BTreeSet::new());
 /// Number of values of [`Processes`], each of which keeps one processor busy.
 static ACTIVE_TESTS: AtomicUsize = AtomicUsize::new(0);
 static PROCESSORS: LazyLock<usize> =
@@ -136,9 +140,15 @@ impl Lines for Processes {
         self.transcript.record_event(server, self.now, line, &printed);
         // Wait for a response, so that a program that is broken or still compiling runs only once.
         if is_first && response.is_ok() {
+            lock(&ANSWERED).insert(self.command.clone());
             self.start_spares();
         }
-        response
+        match response {
+            Err(NoAnswer::Slow(seconds)) if lock(&ANSWERED).contains(&self.command) => {
+                Err(NoAnswer::LateStart(seconds))
+            }
+            response => response,
+        }
     }
 
     fn stop(&mut self, server: ServerId) {

@@ -156,7 +156,7 @@ fn describe(args: &TestArgs, recorded: &Recorded<Transcript>, assessment: &Asses
         findings: Findings::of_schedule(run, assessment, args.policy()),
         debugging: Some(Debugging::new(recording.clone(), run.review.as_ref(), run.failure.as_ref(), time)),
         all_steps: if args.json && run.has_failed() { text::story(run) } else { Vec::new() },
-        is_timed_out: matches!(assessment.gap, Some(Gap::TimeLimit(_))),
+        is_timed_out: assessment.gap.is_some_and(Gap::is_timeout),
         details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         trace: Some((run.trace.clone(), run.steps.clone())),
         ..RunResult::default()

@@ -67,7 +67,7 @@ fn run_once(args: &TestArgs, test: &Test, seed: u64, keeps_trace: bool) -> RunRe
         time: if let Some(Failure::Program(failure)) = failure { failure.time } else { figures.time },
         requests: figures.sent,
         findings: Findings::of_scenario(&judged, &assessment, args.policy()),
-        is_timed_out: matches!(assessment.gap, Some(Gap::TimeLimit(_))),
+        is_timed_out: assessment.gap.is_some_and(Gap::is_timeout),
         details: assessment.failure.map(program_failure_details).unwrap_or_default(),
         repeat: args.repeat_command(test.name, seed),
         ..RunResult::default()

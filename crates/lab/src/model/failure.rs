@@ -131,7 +131,8 @@ impl Failure {
     }
 
     /// Returns whether the servers made too little progress, so that a slow step can be the cause.
-    pub(crate) fn is_lack_of_progress(&self) -> bool {
+    #[must_use]
+    pub fn is_lack_of_progress(&self) -> bool {
         matches!(
             self,
             Failure::NoLeader
@@ -145,15 +146,12 @@ impl Failure {
         )
     }
 
-    /// Returns the limit of real time in seconds, if a program that kept answering has reached it. That says
+    /// Returns the limit of real time that a working program has reached, if any. That says
     /// nothing about its Raft.
-    pub(crate) fn time_limit(&self) -> Option<u64> {
+    pub(crate) fn time_limit(&self) -> Option<&NoAnswer> {
         let Failure::Program(failure) = self else { return None };
-        if let ProgramFault::Silence(NoAnswer::Patience(seconds)) = failure.fault {
-            Some(seconds)
-        } else {
-            None
-        }
+        let ProgramFault::Silence(reason) = &failure.fault else { return None };
+        matches!(reason, NoAnswer::Patience(_) | NoAnswer::LateStart(_)).then_some(reason)
     }
 
     /// Returns the server whose answer failed the test, if one did.

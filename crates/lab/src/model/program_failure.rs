@@ -24,6 +24,8 @@ pub enum NoAnswer {
     Length(u64),
     /// All answers together took longer than this many seconds.
     Patience(u64),
+    /// A new process printed nothing for this many seconds, although others of the same program have answered.
+    LateStart(u64),
 }
 
 /// A failure of a server's program, with the context in which it occurred.

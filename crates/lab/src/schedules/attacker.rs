@@ -1,7 +1,7 @@
 //! Plans a schedule, and gives its attacks random choices and sequences of moves.
 
 use super::attacks::ATTACKS;
-use super::disruptions::{DISRUPTIONS, long_tail, missed_commit};
+use super::disruptions::{DISRUPTIONS, long_prefix, long_tail, missed_commit};
 use super::moves::Agreements::{self, Deliver, Hold};
 use super::moves::{Adversary, Move};
 use super::{MAX_SERVERS, SCHEDULES};
@@ -75,8 +75,10 @@ impl Plan {
             attacker.assign_roles();
             disruption(&mut attacker);
         }
-        // The period is coprime to that of the sizes, so that each size gets both.
-        if let Some(last) = [long_tail, missed_commit].get((self.index % 3) as usize) {
+        // The period is coprime to that of the sizes. A long prefix makes a long story, so shorter ones come first.
+        let endings =
+            &[long_tail, missed_commit, long_prefix][..if self.index < SCHEDULES / 2 { 2 } else { 3 }];
+        if let Some(last) = endings.get((self.index % 3) as usize) {
             attacker.connect(&attacker.servers.clone(), 100);
             attacker.assign_roles();
             last(&mut attacker);

@@ -146,3 +146,18 @@ pub(super) fn long_tail(attacker: &mut Attacker<'_>) {
     let start = attacker.between(0, 1).min(others.len() - attacker.needed);
     attacker.catch_up_and_connect(&[&[leader], &others[start..]].concat());
 }
+
+/// Two logs diverge after many shared entries of one term. A leader that backs up by term and sends batches then
+/// repeats a whole batch of entries that the follower has.
+pub(super) fn long_prefix(attacker: &mut Attacker<'_>) {
+    let (leader, others) = attacker.leader_and_others();
+    if others.len() > attacker.needed {
+        (0..attacker.between(64, 72)).for_each(|_| attacker.make(Move::Propose(leader)));
+        attacker.connect(&attacker.servers.clone(), 100);
+        attacker.make(Move::Propose(leader));
+        attacker.elect(others[0], &others);
+        attacker.connect(&others, 100);
+        attacker.elect(others[1], &others);
+        attacker.connect(&[&[leader], &others[1..]].concat(), 0);
+    }
+}

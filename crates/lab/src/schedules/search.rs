@@ -81,7 +81,7 @@ impl<T> Search<T> {
         self.steps += recorded.run.records.len() as u64;
         self.gaps += u64::from(assessment.gap.is_some());
         self.is_progress_unchecked |= recorded.run.is_progress_unchecked;
-        self.time_limit = self.time_limit.or(assessment.gap.filter(|gap| matches!(gap, Gap::TimeLimit(_))));
+        self.time_limit = self.time_limit.or(assessment.gap.filter(|gap| gap.is_timeout()));
         let stragglers = self.straggler.into_iter().chain(recorded.run.straggler.map(|it| (index, it)));
         self.straggler = stragglers.min_by_key(|(index, _)| *index);
         let has_failed = recorded.run.has_failed();

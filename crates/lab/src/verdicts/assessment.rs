@@ -4,6 +4,7 @@ use super::evidence::Severity;
 use super::judged_run::JudgedRun;
 use super::review::{Review, WrongStep};
 use crate::model::failure::Failure;
+use crate::model::program_failure::NoAnswer;
 use raftglass_trace::Fault;
 
 /// The verdict on a run, ordered from best to worst.
@@ -44,6 +45,8 @@ pub enum Gap {
     Progress,
     /// The programs kept answering, but reached this limit of real time, in seconds.
     TimeLimit(u64),
+    /// A process did not start within this many seconds, although others did.
+    LateStart(u64),
 }
 
 /// The findings of a run, from which [`Assessment::status`] decides its verdict.
@@ -66,7 +69,11 @@ pub struct Assessment<'a> {
 impl<'a> Assessment<'a> {
     /// Collects the findings of a run, whose only gap can be the limit of real time.
     pub(crate) fn new(failure: Option<&'a Failure>, review: Option<&'a Review>) -> Assessment<'a> {
-        let gap = failure.and_then(Failure::time_limit).map(Gap::TimeLimit);
+        let gap = match failure.and_then(Failure::time_limit) {
+            Some(NoAnswer::Patience(seconds)) => Some(Gap::TimeLimit(*seconds)),
+            Some(NoAnswer::LateStart(seconds)) => Some(Gap::LateStart(*seconds)),
+            _ => None,
+        };
         let failure = failure.filter(|_| gap.is_none());
         let mut steps = review.map(Review::findings).unwrap_or_default();
         for (step, severity) in &mut steps {
@@ -118,7 +125,7 @@ impl<'a> Assessment<'a> {
         let has_failed = self.failure.is_some() || self.has_unsafe_step();
         let has_warning = has_failed || !self.steps.is_empty();
         if has_failed && (policy.counts_duplicates || !self.needs_duplicate)
-            || policy.strict && (has_warning || self.gap.is_some_and(|gap| !matches!(gap, Gap::TimeLimit(_))))
+            || policy.strict && (has_warning || self.gap.is_some_and(|gap| !gap.is_timeout()))
         {
             Status::Failed
         } else if self.gap.is_some() && !self.is_gap_covered {
@@ -132,6 +139,12 @@ impl<'a> Assessment<'a> {
 }
 
 impl Gap {
+    /// Returns whether the run ended at a limit of real time, which a slow machine can explain.
+    #[must_use]
+    pub fn is_timeout(self) -> bool {
+        matches!(self, Gap::TimeLimit(_) | Gap::LateStart(_))
+    }
+
     /// Returns what could not be checked in the run of `review`. A trace that is only too long is no gap.
     pub(crate) fn of(review: Option<&Review>, has_encoded_commands: bool) -> Option<Gap> {
         match review {

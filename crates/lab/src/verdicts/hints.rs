@@ -3,6 +3,7 @@
 use super::observer::{Delivery, Observations, ServerState};
 use super::review::Review;
 use crate::model::failure::{Counted, Failure};
+use crate::network::trace::TRACE_EPOCH;
 use crate::scenarios::suite::Report;
 use raftglass_raft::{Body, Decision, Index, Message, ServerId, ServerSet, Term};
 use raftglass_sim::Micros;
@@ -67,6 +68,8 @@ pub enum Hint {
     TermNotAdopted(ServerId, Term),
     /// In the last term, this leader has lowered `prevLogIndex` for this follower by one this many times.
     SlowBackup(ServerId, ServerId, usize),
+    /// This candidate had the votes of a majority in this term at this time, and did not become leader.
+    UnusedMajority(ServerId, Term, Micros),
 }
 
 /// A kind of request that carries no new entry.
@@ -125,10 +128,10 @@ impl Evidence<'_> {
             Failure::Noop(..) => return vec![Hint::Noop],
             Failure::TooMuch { what: Counted::Bytes | Counted::Requests, .. } => return Vec::new(),
             Failure::TooMuch { got, .. } => return Vec::from_iter(self.excess(*got)),
-            Failure::NoLeader | Failure::NoAgreement(_) if !self.observations.had_leader => {
+            Failure::NoLeader | Failure::NoAgreement(_) if self.observations.led_terms.is_empty() => {
                 let is_silent = self.report.figures.sent == 0;
                 let had_timer = self.connected_servers().any(|(_, server)| server.timer.0 < server.timer.1);
-                return match (self.first_elected(), self.timer()) {
+                return match (self.majorities(|_| true).next().map(|(server, ..)| server), self.timer()) {
                     // Without any request, the missing election is all there is to report.
                     (_, None) if is_silent => Vec::new(),
                     (_, Some(Hint::NoTimer(..))) if is_silent && had_timer => Vec::new(),
@@ -151,7 +154,7 @@ impl Evidence<'_> {
         };
         let cause = self.not_committed().or_else(|| self.timer()).or_else(|| self.slow_backup());
         let cause = cause.or_else(|| self.timer_not_reset());
-        progress.into_iter().chain(cause).collect()
+        progress.into_iter().chain(cause).chain(self.unused_majority()).collect()
     }
 
     fn test(&self) -> Option<&Test> {
@@ -301,15 +304,30 @@ impl Evidence<'_> {
         ))
     }
 
-    /// Returns the first candidate that received the votes of a majority.
-    fn first_elected(&self) -> Option<ServerId> {
+    /// Returns each candidate that received the votes of a majority, with the term and the time, in order.
+    fn majorities(&self, counts: impl Fn(&Call) -> bool) -> impl Iterator<Item = (ServerId, Term, Micros)> {
         let mut votes: BTreeMap<(ServerId, Term), ServerSet> = BTreeMap::new();
-        self.accepted().into_iter().find_map(|(_, Message { from, to, term, body })| {
+        let mut accepted = self.accepted(counts);
+        accepted.sort_by_key(|(heard, _)| *heard);
+        accepted.into_iter().filter_map(move |(heard, Message { from, to, term, body })| {
             let Body::RequestVote { .. } = body else { return None };
             let voters = votes.entry((*from, *term)).or_default();
             voters.insert(*to);
-            (voters.len() + 1 >= self.members.majority()).then_some(lab_id(*from)?)
+            (voters.len() + 1 >= self.members.majority()).then_some((
+                lab_id(*from)?,
+                *term,
+                Micros(heard.checked_sub(TRACE_EPOCH)?),
+            ))
         })
+    }
+
+    /// Finds the first candidate that got its majority while it was still in that term, which then had no leader.
+    fn unused_majority(&self) -> Option<Hint> {
+        let Observations { led_terms, replies, .. } = self.observations;
+        let mut unused = self
+            .majorities(|call| call.number.and_then(|n| replies.get(&n)) == message(call).map(|it| &it.term));
+        let (server, term, time) = unused.find(|(_, term, _)| !led_terms.contains(term))?;
+        Some(Hint::UnusedMajority(server, term, time))
     }
 
     /// Finds an entry that the latest connected leader should have committed long before its last request.
@@ -326,7 +344,7 @@ impl Evidence<'_> {
         // A leader may tell a follower that is behind less than it has committed.
         let (commit, sent) = requests.max()?;
         let mut matched: BTreeMap<ServerId, Index> = BTreeMap::new();
-        for (heard, message) in self.accepted() {
+        for (heard, message) in self.accepted(|_| true) {
             if let Body::AppendEntries { prev_log, entries, .. } = &message.body
                 && is_own(message)
                 && heard + MAX_COMMIT_DELAY < sent
@@ -344,14 +362,14 @@ impl Evidence<'_> {
     }
 
     /// Returns the requests whose positive reply reached the sender, each with the trace's time of that.
-    fn accepted(&self) -> Vec<(u64, &Message)> {
+    fn accepted(&self, counts: impl Fn(&Call) -> bool) -> Vec<(u64, &Message)> {
         let Some(test) = self.test() else { return Vec::new() };
         let accepted = test.replies_heard().into_iter().filter_map(|(event, heard)| {
             let call = test
                 .events
                 .get(event)?
                 .call()
-                .filter(|call| call.handled().is_some_and(|(_, r)| r.agreed))?;
+                .filter(|call| call.handled().is_some_and(|(_, r)| r.agreed) && counts(call))?;
             Some((heard, message(call)?))
         });
         accepted.collect()

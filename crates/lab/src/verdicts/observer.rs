@@ -6,7 +6,7 @@ use crate::model::servers::{Actions, Event, Exchange, Servers};
 use raftglass_raft::{Command, Index, ServerId, Term};
 use raftglass_sim::Micros;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The observations of one run.
@@ -16,8 +16,10 @@ pub(super) struct Observations {
     pub(super) servers: BTreeMap<ServerId, ServerState>,
     /// The delivered requests, in the order of delivery.
     pub(super) deliveries: Vec<Delivery>,
-    /// Whether any server was ever leader.
-    pub(super) had_leader: bool,
+    /// The terms in which some server was leader.
+    pub(super) led_terms: BTreeSet<Term>,
+    /// The term that a request's sender reported after the reply, by sequence number.
+    pub(super) replies: BTreeMap<u64, Term>,
     /// Whether any server ever reported a term above 0.
     pub(super) had_term: bool,
     /// The first leader that moved to a higher term and remained leader, with that term.
@@ -109,7 +111,10 @@ impl Observations {
             }
         }
         (server.term, server.leads) = (actions.term, actions.leads);
-        self.had_leader |= actions.leads;
+        self.led_terms.extend(actions.leads.then_some(actions.term));
+        if let Event::Reply(call, _) = event {
+            self.replies.insert(call.0.number, actions.term);
+        }
         self.had_term |= actions.term > Term::ZERO;
         server.applied.extend(actions.applied.iter().filter_map(|applied| applied.command.clone()));
         if let Some((delay, _)) = actions.wake.last() {

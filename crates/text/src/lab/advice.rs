@@ -12,6 +12,7 @@ pub(super) fn of_hints(run: &JudgedRun) -> Option<Advice> {
             Hint::VoteKept(..) => (Some("request"), "split-vote"),
             Hint::TermNotAdopted(..) => (Some("request"), "first-election"),
             Hint::NeverLeader(elected) => (elected.map(|_| "reply"), "first-election"),
+            Hint::UnusedMajority(..) => (Some("reply"), "first-election"),
             Hint::TimerNotReset { .. } => (Some("request"), "first-election"),
             Hint::NoTimer(server, _) | Hint::RefusedWithoutTimer(server, _) => {
                 let event = run.steps.last_event_without_timer(server);

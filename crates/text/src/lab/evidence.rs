@@ -1,45 +1,16 @@
-//! Describes the evidence for a failure: the logs at the deciding step, and the history of competing commands. Each
-//! block is a heading, followed by indented items.
+//! Describes the history of competing commands. Each block is a heading, followed by indented items.
 
 use super::shorten;
 use super::story::command_name;
 use crate::Numbering;
 use crate::common::servers::server_list;
 use raftglass_lab::{Harm, Milestone, MilestoneKind, Review, TurningPoint};
-use raftglass_raft::{Body, Index, Message};
+use raftglass_raft::{Body, Message};
 use raftglass_sim::Micros;
-use raftglass_trace::{Condition, Request, ServerState};
+use raftglass_trace::Request;
 
-/// Maximum number of entries that are shown of a log.
-const MAX_ENTRIES: u64 = 8;
 /// Maximum number of servers that are listed for one kind of milestone.
 const MAX_MILESTONES: usize = 7;
-
-/// Lists the logs just before the trace's `time`, which is described as `when`. Empty if they are unknown or empty.
-pub(super) fn logs(review: &Review, time: u64, when: &str) -> Vec<String> {
-    let test = review.test().filter(|test| test.unread.is_none());
-    let states = test.and_then(|test| test.states_at(&[time]).pop()).unwrap_or_default();
-    if states.iter().all(|state| state.log.last_index() == Index::ZERO) {
-        return Vec::new();
-    }
-    let numbering = Numbering::of(&review.trace);
-    let item = |ServerState { server, condition, term, log, may_have_more, .. }: &ServerState| {
-        let server = review.trace.name_of(*server);
-        if *condition == Condition::Unknown {
-            return t!("  {server}: unknown", server);
-        }
-        let omitted = log.last_index().0.saturating_sub(MAX_ENTRIES);
-        let entries = log.iter_from(Index(omitted + 1)).map(|(index, entry)| {
-            format!("{}:{}@{}", numbering.index(index), command_name(entry).unwrap_or_default(), entry.term)
-        });
-        let mut words = Vec::from_iter((omitted > 0).then(|| "…".to_owned()).into_iter().chain(entries));
-        words.extend(words.is_empty().then(|| t!("empty").to_owned()));
-        words.extend(may_have_more.then(|| t!("(and perhaps unsent entries)").to_owned()));
-        t!("  {server} in term {term}: {entries}", server, term, entries = words.join(" "))
-    };
-    let heading = t!("the logs before {when}, as the messages show them (index:command@term):", when);
-    [heading].into_iter().chain(states.iter().map(item)).collect()
-}
 
 /// Tells who got, saved, applied and lost each command, and what decided if `names_turning_point` is set. `when`
 /// describes a time.

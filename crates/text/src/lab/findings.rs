@@ -2,6 +2,8 @@
 
 use super::advice::{self, Advice};
 use super::departures::departure;
+use super::logs::logs;
+use super::quotes::deciding_calls;
 use super::story::short_story;
 use super::{
     COMMANDS_ENCODED, JUDGED_BY_ANSWERS, NO_MESSAGES, PROGRESS_NOT_CHECKED, STRICT_NOT_JUDGED,
@@ -10,10 +12,11 @@ use super::{
 };
 use crate::common::units::seconds;
 use crate::{Sentence, traces};
-use raftglass_lab::schedules::Run;
+use raftglass_lab::schedules::{Action, Address, Run};
 use raftglass_lab::{Assessment, Failure, Gap, Harm, Hint, JudgedRun, Policy, Review, TRACE_EPOCH};
+use raftglass_raft::ServerId;
 use raftglass_sim::Micros;
-use raftglass_trace::{Fault, SkipReason};
+use raftglass_trace::{Fault, SkipReason, Unchecked};
 
 pub use raftglass_lab::Status;
 
@@ -35,7 +38,7 @@ pub struct Findings {
     pub note: Option<String>,
     /// The steps that lead to the wrong one: a heading, and one numbered line for each.
     pub story: Vec<String>,
-    /// The logs at the deciding step and the history of competing commands: headings, and indented items.
+    /// The deciding messages, the logs, and the history of competing commands: headings, and indented items.
     pub evidence: Vec<String>,
     /// The checks that did not cover a judged run, each with the reason.
     pub unchecked: Vec<String>,
@@ -73,6 +76,7 @@ impl Findings {
     /// Describes the `assessment` of a run of one of MIT's scenarios.
     pub fn of_scenario(run: &JudgedRun, assessment: &Assessment<'_>, policy: Policy) -> Findings {
         let mut findings = Findings::new(assessment, policy, &UNSAFE_STEP);
+        findings.unchecked = unchecked(assessment, run.hints.contains(&Hint::LogNotSaved));
         findings.note = findings.note.or_else(|| run.report.warning.as_ref().map(failure));
         for hint in &run.hints {
             match (hint, findings.steps.iter_mut().find(|step| step.is_main)) {
@@ -86,6 +90,10 @@ impl Findings {
                 }
                 (Hint::VoteKept(..) | Hint::TermNotAdopted(..), None) => {}
                 (Hint::LogNotSaved, _) => findings.add_note(Some(describe_hint(hint))),
+                (Hint::UnusedMajority(.., time), _) => {
+                    findings.deciding = Some(TRACE_EPOCH + time.0);
+                    findings.hints.push(describe_hint(hint));
+                }
                 _ => findings.hints.push(describe_hint(hint)),
             }
         }
@@ -100,9 +108,10 @@ impl Findings {
             Some(step) => run.review.as_ref().and_then(|review| review.deciding_time(step)),
             None => run.harm.as_ref().and_then(Harm::turning_time),
         };
-        if let Some((time, review)) = deciding.zip(run.review.as_ref()) {
+        findings.evidence = deciding_calls(assessment, &run.trace, None);
+        if let Some(time) = deciding.filter(|_| run.review.is_some()) {
             findings.deciding = Some(TRACE_EPOCH + time.0);
-            findings.evidence = evidence::logs(review, TRACE_EPOCH + time.0, &when(time));
+            findings.evidence.extend(logs(assessment, run.harm.as_ref(), TRACE_EPOCH + time.0, &when(time)));
         }
         findings.evidence.extend(
             run.harm
@@ -115,7 +124,11 @@ impl Findings {
     /// Describes the `assessment` of the `safety` part, which reports `run`.
     pub fn of_schedule(run: &Run, assessment: &Assessment<'_>, policy: Policy) -> Findings {
         let mut findings = Findings::new(assessment, policy, &UNSAFE_SCHEDULE);
+        findings.unchecked = unchecked(assessment, false);
         if let Some(Failure::Stall(stall)) = assessment.failure {
+            findings
+                .hints
+                .extend(run.review.as_ref().filter(|_| stall.leader.is_none()).and_then(unused_majority));
             findings.hints.extend(stall.waits.iter().filter_map(stalls::wait));
         }
         if let Some(error) = assessment.failure.filter(|_| !assessment.has_unsafe_step()) {
@@ -158,7 +171,8 @@ impl Findings {
                 turning_time.filter(|_| cause.is_none()).map_or(time, |it| time.max(TRACE_EPOCH + it.0)),
             );
             self.evidence =
-                run.review.iter().flat_map(|review| evidence::logs(review, time, &name(index))).collect();
+                deciding_calls(assessment, &run.trace, deciding.and_then(|index| delivered_call(run, index)));
+            self.evidence.extend(logs(assessment, run.harm.as_ref(), time, &name(index)));
         }
         let when = |time| record_at(time).map(name).unwrap_or_default();
         self.evidence.extend(
@@ -212,9 +226,6 @@ impl Findings {
             findings.note = Some(JUDGED_BY_ANSWERS.to_string());
         }
         let Some(review) = review else { return findings };
-        if assessment.gap.is_none() && review.is_conclusive() {
-            findings.unchecked = unchecked(review);
-        }
         let causes =
             || assessment.steps.iter().filter(|(step, severity)| !assessment.is_incidental(*step, *severity));
         let first = causes().find(|(step, _)| review.judgement.first == Some(step.event));
@@ -237,8 +248,36 @@ impl Findings {
     }
 }
 
-/// Names the checks that did not run, or that a property of the whole trace has switched off.
-fn unchecked(review: &Review) -> Vec<String> {
+/// Returns the number of the call whose request or reply the step at `index` delivers.
+fn delivered_call(run: &Run, index: usize) -> Option<u64> {
+    let index = match run.schedule.steps[index].action {
+        Action::Deliver(Address::Reply(number)) => {
+            run.schedule.steps.iter().position(|step| step.number == number)?
+        }
+        _ => index,
+    };
+    Some(run.records[index].request.as_ref()?.call)
+}
+
+/// Describes a candidate of a stalled schedule that has won its election, but does not lead.
+fn unused_majority(review: &Review) -> Option<String> {
+    let test = review.test()?;
+    let hint = test
+        .hints(&review.judgement)
+        .into_iter()
+        .find(|hint| matches!(hint, raftglass_trace::Hint::DoesNotLead { .. }))?;
+    let raftglass_trace::Hint::DoesNotLead { candidate, term, line, .. } = hint else { return None };
+    let time = test.events.iter().find(|event| event.line == line)?.time.checked_sub(TRACE_EPOCH)?;
+    Some(describe_hint(&Hint::UnusedMajority(ServerId::new(candidate.number() - 1)?, term, Micros(time))))
+}
+
+/// Names the checks that did not run, or that a property of the whole trace has switched off. `ignores_saves` is
+/// whether the lab has left the saves out of the trace.
+fn unchecked(assessment: &Assessment<'_>, ignores_saves: bool) -> Vec<String> {
+    let Some(review) = assessment.review.filter(|review| assessment.gap.is_none() && review.is_conclusive())
+    else {
+        return Vec::new();
+    };
     let coverage = &review.judgement.coverage;
     let gaps = coverage.unchecked().iter().filter(|item| match item.reason {
         SkipReason::OtherFault => false,
@@ -247,7 +286,11 @@ fn unchecked(review: &Review) -> Vec<String> {
         }
         _ => !coverage.ran(item.check),
     });
-    gaps.map(traces::check_with_reason).collect()
+    let describe = |item: &Unchecked| match item.reason {
+        SkipReason::NoSaves if ignores_saves => t!("persistence (this part does not require it)").to_owned(),
+        _ => traces::check_with_reason(item),
+    };
+    gaps.map(describe).collect()
 }
 
 fn describe_gap(gap: Gap, review: Option<&Review>) -> Option<String> {
@@ -258,6 +301,10 @@ fn describe_gap(gap: Gap, review: Option<&Review>) -> Option<String> {
         Gap::EncodedCommands => COMMANDS_ENCODED.to_string(),
         Gap::TimeLimit(seconds) => t!(
             "the program kept answering, but the run reached the limit of {seconds} seconds of real time. Try --jobs 1, or a faster machine",
+            seconds
+        ),
+        Gap::LateStart(seconds) => t!(
+            "a new process did not answer “start” within {seconds} seconds, although others did. The machine may be overloaded: try --jobs 1. If this repeats, check how the program reads its disk",
             seconds
         ),
         Gap::Progress => PROGRESS_NOT_CHECKED.to_string(),

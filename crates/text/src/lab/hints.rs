@@ -11,6 +11,12 @@ pub fn describe_hint(hint: &Hint) -> String {
             t!("{server} received the votes of a majority, but never answered “leader”: true", server)
         }
         Hint::NeverLeader(None) => t!("no server ever answered “leader”: true").to_owned(),
+        Hint::UnusedMajority(server, term, time) => t!(
+            "{server} had a majority in term {term} at {time}, including its own vote, but did not become leader",
+            server,
+            term,
+            time = seconds(time.0)
+        ),
         Hint::NeverTerm => {
             t!("no answer had a “term” above 0: answer with “term” whenever it changes").to_owned()
         }

@@ -33,7 +33,7 @@ pub(super) fn program_failure(ProgramFailure { server, fault, .. }: &ProgramFail
             NoAnswer::Length(megabytes) => {
                 t!("an answer from {server} exceeds {megabytes} MB", server, megabytes)
             }
-            NoAnswer::Patience(seconds) => {
+            NoAnswer::Patience(seconds) | NoAnswer::LateStart(seconds) => {
                 t!("the test timed out after {seconds} seconds of real time", seconds)
             }
         },

@@ -25,8 +25,7 @@ pub(super) fn stall(stall: &Stall) -> String {
 /// Describes a follower that learns of a commit only from a new command.
 pub(super) fn straggler(Straggler { server, leader, duration, .. }: Straggler) -> String {
     t!(
-        "without a new command, {server} did not apply in {time} what its leader {leader} had applied. Every heartbeat should \
-         carry the commit index",
+        "without a new command, {server} did not apply in {time} what its leader {leader} had applied",
         server,
         time = seconds(duration.0),
         leader

@@ -10,12 +10,16 @@ pub fn hang_in(trace: &Trace, test: &Test, found: &Hang) -> String {
 
 /// Describes a hang as [`hang`] does, and adds that the server continued unless the hang `is_lasting`.
 pub fn judged_hang(trace: &Trace, found: &Hang, is_lasting: bool) -> String {
-    let hang = hang(trace, found);
+    let hang = describe(trace, found, is_lasting);
     if is_lasting { hang } else { t!("{hang} (The server continued later.)", hang) }
 }
 
 /// Describes where a hung server is blocked, and what holds its lock.
 pub fn hang(trace: &Trace, hang: &Hang) -> String {
+    describe(trace, hang, true)
+}
+
+fn describe(trace: &Trace, hang: &Hang, is_lasting: bool) -> String {
     let (server, waits) = (trace.name_of(hang.server), &hang.waits);
     let (at, code) = (&waits.at, &waits.code);
     let method = if waits.method.is_empty() { t!("a goroutine") } else { waits.method.as_str() };
@@ -46,7 +50,8 @@ pub fn hang(trace: &Trace, hang: &Hang) -> String {
     let waits = t!("{server} hangs: {method} waits for the lock at {at}.", server, method, at);
     if holders.is_empty() {
         let no_holder = t!("No goroutine holding the lock was found: look for a return without Unlock.");
-        return format!("{waits} {no_holder}");
+        // A lock that was never released would not let the server continue.
+        return if is_lasting { format!("{waits} {no_holder}") } else { waits };
     }
     format!("{waits} {}", holders.join(". "))
 }

@@ -107,11 +107,25 @@ impl<'a> History<'a> {
                 && !was_leader
                 && !self.still_has(entry)
                 && !self.may_reject_known_entries()
+                && !self.may_replace_kept_entry(*loss)
         });
         let loss = loss.map(|loss| self.overwrite_after(loss).unwrap_or(loss));
         let is_only_named =
             evidence().all(|(_, event, message)| message.from == self.server && follows_it(event));
         Some(Earlier { line: first.line, was_sender: message.from == self.server, is_only_named, loss })
+    }
+
+    /// Returns whether the request of `loss` conflicts with an entry that the server had, in a test where servers
+    /// apply different commands at one index. If the server has kept that entry until then, it is right to delete the ones that follow.
+    fn may_replace_kept_entry(&self, loss: Loss) -> bool {
+        let of_loss = self.requests().filter(|(_, event, _)| event.line == loss.line);
+        let new: BTreeMap<Index, Term> = of_loss.flat_map(|(.., message)| entry_terms(message)).collect();
+        let mut earlier = self.requests().flat_map(|(.., message)| entry_terms(message));
+        let mut applied = BTreeMap::new();
+        earlier.any(|(index, term)| new.get(&index).is_some_and(|new| *new != term))
+            && self.facts.test.events.iter().any(|event| {
+                matches!(&event.what, EventKind::Apply { index, command, .. } if *applied.entry(index).or_insert(command) != command)
+            })
     }
 
     /// Returns the first save after the restart in `loss`, if it replaces the restored values with initial ones.
@@ -196,4 +210,10 @@ impl<'a> History<'a> {
 fn last_index(message: &Message) -> Option<Index> {
     let Body::AppendEntries { prev_log, entries, .. } = &message.body else { return None };
     Some(last_entry_id(*prev_log, entries).index)
+}
+
+/// Returns the index and the term of each entry in a message.
+fn entry_terms(message: &Message) -> Vec<(Index, Term)> {
+    let Body::AppendEntries { prev_log, entries, .. } = &message.body else { return Vec::new() };
+    entries.iter().zip(1..).map(|(entry, offset)| (prev_log.index.plus(offset), entry.term)).collect()
 }

@@ -76,6 +76,8 @@ pub(crate) struct ReplyChecker<'a> {
     interrupted: BTreeSet<usize>,
     /// Whether the server has crashed, and has not started since. Without start events, a reply counts as a start.
     is_down: bool,
+    /// Whether replies may still come from a crashed process: no start or request has followed the crash.
+    may_be_down: bool,
     /// Whether a start event has been seen. Any further start is a restart.
     has_started: bool,
     /// Whether the true state may be missing from `hypotheses`, because of a search limit or a possible
@@ -127,6 +129,7 @@ impl<'a> ReplyChecker<'a> {
             orderings_left: ORDERINGS_PER_EVENT * (facts.test.events.len() + MAX_ORDERINGS),
             interrupted: BTreeSet::new(),
             is_down: false,
+            may_be_down: false,
             has_started: false,
             lost_track: false,
             known_commit: KnownCommit::default(),
@@ -178,10 +181,12 @@ impl<'a> ReplyChecker<'a> {
                 // The first start may precede the trace.
                 let has_run = |state: &PossibleState| state.server.term() > Term::ZERO;
                 if self.has_started || self.facts.bootstrap.is_none() && self.possible_states().any(has_run) {
+                    // Without the time of the crash, the last replies may have come after it, and not be on disk.
+                    self.lost_track |= !self.is_down;
                     self.on_crash();
                     self.on_restart();
                 }
-                (self.has_started, self.is_down) = (true, false);
+                (self.has_started, self.is_down, self.may_be_down) = (true, false, false);
                 self.load_recorded_state(time);
             }
         }
@@ -283,7 +288,7 @@ impl<'a> ReplyChecker<'a> {
         }
         self.interrupted.extend(running);
         self.hypotheses.iter_mut().for_each(|hypothesis| hypothesis.applied_early.clear());
-        self.is_down = true;
+        (self.is_down, self.may_be_down) = (true, true);
         self.dedup();
     }
 
@@ -364,7 +369,7 @@ impl<'a> ReplyChecker<'a> {
         self.lost_track |= !is_verified && (is_explained || self.facts.last_gap(call).is_some());
         // Accepted entries are taken to reveal where the log ends, unless another handler may have changed it
         // since.
-        let is_settled = is_verified && !was_down && self.running.is_empty();
+        let is_settled = is_verified && !self.may_be_down && self.running.is_empty();
         self.lost_track &= !(is_settled && observed.agreed && call.has_entries());
         self.record_commit(call, observed);
         let verdict = match self.stale_term_fault(call, observed).filter(|_| !was_down) {
@@ -488,6 +493,7 @@ impl<'a> ReplyChecker<'a> {
                 self.lost_track |= matches!(fault, Fault::WrongLastEntry { .. });
             }
         }
+        self.may_be_down &= self.is_down;
         self.branch_before_term(message.term);
         for hypothesis in &mut self.hypotheses {
             hypothesis.state = state_after_sending(self.facts, &hypothesis.state, message);

@@ -1,9 +1,11 @@
 //! Extracts the arguments and the reply of a call as flat lists of fields.
 
+use super::index_base::number;
 use super::rpc_and_field_names::{
     RpcKind, is_pre_vote_flag, is_response_rpc, kind_by_args, mentions, name_matches,
 };
 use crate::file_formats::json::{Field, Json, items};
+use raftglass_raft::Term;
 use std::borrow::Cow;
 
 /// Returns the arguments of a call.
@@ -24,6 +26,17 @@ pub(crate) fn kind_of_args(args: &[Field<'_>]) -> Option<RpcKind> {
 /// and pre-votes.
 pub(crate) fn is_pre_vote(args: &[Field<'_>]) -> bool {
     args.iter().any(|field| field.value.as_bool() == Some(true) && is_pre_vote_flag(&field.name))
+}
+
+/// Returns whether the arguments have a pre-vote flag that is neither set nor unset.
+pub(crate) fn may_be_pre_vote(args: &[Field<'_>]) -> bool {
+    args.iter().any(|field| field.value.as_bool().is_none() && is_pre_vote_flag(&field.name))
+}
+
+/// Returns a message's term: 0 if it is omitted, and `None` if it is invalid or may be nested in one of `fields`.
+pub(crate) fn message_term(term: Option<&Field<'_>>, fields: &[Field<'_>]) -> Option<Term> {
+    let may_be_nested = term.is_none() && fields.iter().any(|field| !field.value.fields().is_empty());
+    number(term).filter(|_| !may_be_nested)?.try_into().ok().map(Term)
 }
 
 /// Returns whether a request is the reply to an earlier one. A handler with such a name has the arguments of

@@ -64,7 +64,7 @@ impl Clock {
     /// Returns the times of the call in `object`, whose handler starts at `line_time` in microseconds. With a
     /// coarse clock, durations are rounded down to a multiple of its resolution.
     pub(crate) fn call_times(&self, object: &Json<'_>, line_time: u64) -> CallTimes {
-        let count = |name| object.get(name).and_then(Json::as_u64);
+        let count = |name| object.get(name).and_then(parse_duration);
         let sent = object.get("sent").and_then(|sent| self.parse(sent));
         let (duration, transit) = (count("us").unwrap_or(0), count("way").unwrap_or(0));
         if self.tick == 0 {
@@ -83,6 +83,12 @@ impl Clock {
     pub(crate) fn blur(&self) -> u64 {
         if self.tick > 0 { MAX_LINE_DELAY } else { 0 }
     }
+}
+
+/// Parses a number of microseconds. A fraction is rounded up, and a negative number is 0.
+pub(crate) fn parse_duration(value: &Json<'_>) -> Option<u64> {
+    let digits = if let Json::Number(digits) = value { digits } else { value.as_str()? };
+    digits.parse::<f64>().ok().map(|micros| micros.ceil() as u64)
 }
 
 /// Returns the timestamp of a trace line: its field `t` or, for a call, the logger's own time field.

@@ -43,8 +43,8 @@ pub(crate) fn infer_field_names(kind: RpcKind, calls: &RpcSamples) -> Option<Fie
         _ => Some(snapshot_violations(calls, fields)),
     })?;
     let lacks_term = kind != RpcKind::Snapshot && args.term.is_none();
-    // An entry's term is useless without its index.
-    let lacks_index = args.index.is_none() && args.log_term.is_some();
+    // An entry's term is useless without its index, and no snapshot ends at index 0.
+    let lacks_index = args.index.is_none() && (args.log_term.is_some() || kind == RpcKind::Snapshot);
     // A message with no reply, no position in the log and no entries may itself be a reply.
     let may_be_reply =
         args.sender.or(args.log_term).or(args.entries).is_none() && calls.replies.columns() == 0;

@@ -106,6 +106,12 @@ impl IndexBase {
         first_term: Option<i64>,
     ) -> Option<(&'e [Json<'a>], Option<Misplaced>)> {
         let (mut new, mut misplaced) = (entries, None);
+        // Only its own index tells a dummy entry from a wrong one.
+        if first_term.is_some_and(|term| term <= 0)
+            && entries.first().is_some_and(|first| number(index_field(first)).is_none())
+        {
+            return None;
+        }
         if raw_prev.saturating_add(self.offset) < 0 {
             match entries.split_first() {
                 None => misplaced = Some(Misplaced { prev: raw_prev, first: None }),
@@ -198,11 +204,11 @@ pub(crate) fn is_null(field: Option<&Field<'_>>) -> bool {
 
 /// Returns the value of an entry's own `index` field.
 fn own_index(entry: &Json<'_>) -> Option<i64> {
-    entry
-        .fields()
-        .iter()
-        .find(|field| name_matches(&field.name, "index"))
-        .and_then(|field| field.value.as_i64())
+    index_field(entry)?.value.as_i64()
+}
+
+fn index_field<'f, 'a>(entry: &'f Json<'a>) -> Option<&'f Field<'a>> {
+    entry.fields().iter().find(|field| name_matches(&field.name, "index"))
 }
 
 /// Returns whether every field of an entry is null or 0.

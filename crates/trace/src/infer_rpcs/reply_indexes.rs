@@ -67,6 +67,10 @@ impl ReplyIndexes {
             let Some(raw) = item.value.as_i64() else { continue };
             let Some(field) = self.field(prefix, &item.name) else { continue };
             let value = raw.saturating_add(offset);
+            // No log has a negative length, so this is an unset hint for rejections.
+            if value < 0 && !field.is_match_index() {
+                continue;
+            }
             field.values.push(((line, call.sent), value));
             field.highest = field.highest.max(value);
             if call.is_accepted() {

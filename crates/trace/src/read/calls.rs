@@ -4,7 +4,8 @@ use super::recent_entries::RecentEntries;
 use super::server_ids::{NameStyle, ServerIds};
 use crate::file_formats::json::{Field, Json};
 use crate::infer_rpcs::call_fields::{
-    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, reply_of,
+    args_of, flattened_fields, is_pre_vote, is_response, kind_of_args, may_be_pre_vote, message_term,
+    reply_of,
 };
 use crate::infer_rpcs::clock::CallTimes;
 use crate::infer_rpcs::fields::roles::{ByRole, FieldNames, Role, roles};
@@ -185,8 +186,9 @@ impl CallParser {
             Some("reply") => (request, Outcome::ReplyLost),
             Some(_) => (request, Outcome::NotDelivered),
             None => {
+                let is_readable = matches!(reply_of(object), None | Some(Json::Object(_) | Json::Null));
                 let reply = kind
-                    .filter(|_| request.is_some())
+                    .filter(|kind| request.is_some() && (is_readable || *kind == RpcKind::Snapshot))
                     .and_then(|kind| self.parse_reply(name, kind, &reply_fields));
                 let reply = reply.map(|reply| match &request {
                     // A bare heartbeat can be rejected only for its term, so derive success from the terms.
@@ -341,7 +343,7 @@ impl CallParser {
         args: &[Field<'_>],
         (sender, to): (Option<ServerId>, ServerId),
     ) -> Option<ParsedRequest> {
-        if args.is_empty() || kind == RpcKind::Stateless {
+        if args.is_empty() || kind == RpcKind::Stateless || kind == RpcKind::Vote && may_be_pre_vote(args) {
             return None;
         }
         let names = self.field_names(rpc)?;
@@ -382,7 +384,7 @@ impl CallParser {
         // A null index leaves the index of the first entry open. Only inference over all calls can determine
         // it.
         self.needs_inference |= names.is_none() && is_null(index);
-        let term = Term(unsigned(term)?);
+        let term = message_term(term, args)?;
         let last = self.index_base.entry_id(index, log_term)?;
         // Programs that count from 0 may also send index 0 for an empty log.
         if last.index.0 != 0 || self.index_base.offset() != 0 {
@@ -457,7 +459,7 @@ impl CallParser {
         if names.as_ref().is_some_and(|names| names.reply.term.is_none()) {
             return None;
         }
-        let term = Term(unsigned(found.term)?);
+        let term = message_term(found.term, reply_fields)?;
         // Without a result field only a bare heartbeat can be judged. If the RPC has such a field and this
         // reply omits it, it means `false`.
         if names.as_ref().is_some_and(|names| names.reply.agreed.is_none()) {

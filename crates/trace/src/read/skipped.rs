@@ -1,6 +1,7 @@
 //! Tells malformed trace lines from other JSON output of the program.
 
 use crate::file_formats::json::Json;
+use crate::infer_rpcs::clock::parse_duration;
 
 /// The values of `event` that the reader knows, apart from steps.
 const EVENTS: [&str; 10] =
@@ -10,11 +11,23 @@ const EVENTS: [&str; 10] =
 pub(crate) fn resembles_trace_line(object: &Json<'_>) -> bool {
     let has_any = |names: &[&str]| names.iter().any(|name| object.get(name).is_some());
     match object.get("event") {
-        Some(event) => is_known_event(event) && has_any(&["t", "at", "name", "failed"]),
+        Some(event) => may_be_known_event(event) && has_any(&["t", "at", "name", "failed"]),
         None => has_any(&["rpc", "args", "late"]) && has_any(&["at", "n", "lost"]),
     }
 }
 
-fn is_known_event(event: &Json<'_>) -> bool {
-    event.as_str().is_some_and(|event| EVENTS.contains(&event))
+/// Returns whether a field of a call's line has a value of the wrong type, which must not count as an omitted one.
+pub(crate) fn has_unreadable_field(call: &Json<'_>) -> bool {
+    call.fields().iter().any(|field| match (&*field.name, &field.value) {
+        (_, Json::Null) | ("lost", Json::Bool(false)) => false,
+        ("us" | "way", value) => parse_duration(value).is_none(),
+        ("instance", value) => value.as_u64().is_none(),
+        ("lost", value) => value.as_str().is_none(),
+        ("from", value) => !matches!(value, Json::Number(_) | Json::Text(_)),
+        _ => false,
+    })
+}
+
+fn may_be_known_event(event: &Json<'_>) -> bool {
+    event.as_str().is_none_or(|event| EVENTS.contains(&event))
 }

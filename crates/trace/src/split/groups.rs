@@ -3,7 +3,7 @@
 use super::test_boundaries::line_count;
 use super::unnamed_groups::{begins_twice, may_hide_groups};
 use crate::file_formats::json::Json;
-use crate::model::{Skipped, Test, Unread};
+use crate::model::{EventKind, Skipped, Test, Unread};
 use std::collections::BTreeMap;
 
 /// Group of the lines that name none.
@@ -62,8 +62,12 @@ impl Groups {
         }
         let group_of = |line, time| self.by_line.get(&(line, time)).map_or(DEFAULT_GROUP, String::as_str);
         let is_default = test.events.iter().all(|event| group_of(event.line, event.time) == DEFAULT_GROUP);
-        if is_default || test.calls().next().is_none() {
+        let has_applies = test.events.iter().any(|event| matches!(event.what, EventKind::Apply { .. }));
+        if is_default || test.calls().next().is_none() && !has_applies {
             return vec![test];
+        }
+        if test.calls().next().is_none() {
+            return vec![Test { unread: Some(Unread::SeveralGroups), ..test }];
         }
         // Steps are not assigned to groups.
         skipped.steps += test.steps.len();

@@ -36,6 +36,12 @@ impl TraceBuilder {
         writeln!(self.text, r#"{{"t":{time},"event":"{event}","at":{server}}}"#).unwrap();
     }
 
+    /// Continues the trace until every candidate has had the time to send its requests.
+    pub fn settle(&mut self) {
+        self.time += 2_000_000;
+        self.event("connect", 0);
+    }
+
     /// Adds a line with the JSON `fields` beside its time.
     pub fn line(&mut self, fields: &str) {
         let time = self.tick();

@@ -5,6 +5,7 @@
 mod cluster;
 mod encoding;
 mod hook;
+mod incomplete;
 mod log;
 mod random;
 mod safety;

@@ -244,7 +244,9 @@ fn shows_wrong_vote(trace: &str) -> bool {
         [first, second].iter().all(|(failed, judgement)| *failed == Some(false) && judgement.first.is_none())
     );
     let fault = judgement.fault().map(|(_, fault)| fault);
-    *failed == Some(true) && matches!(fault, Some(Fault::Answer { vote: true, said, .. }) if said.agreed)
+    *failed == Some(true)
+        && judgement.unsure == 0
+        && matches!(fault, Some(Fault::Answer { vote: true, said, .. }) if said.agreed)
 }
 
 #[test]

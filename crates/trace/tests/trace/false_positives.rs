@@ -10,6 +10,7 @@ fn handlers_that_overlap_may_have_come_in_either_order() {
     lines.handler_micros = 5_000;
     lines.vote(2, 1, 2, (0, 0), (2, false));
     lines.vote(0, 1, 2, (0, 0), (2, true));
+    lines.settle();
     assert_correct(&lines.text);
     let apart = lines.text.replace("\"us\":5000", "\"us\":50");
     assert!(matches!(judged(&apart).0, Some((_, Fault::Answer { .. }))));
@@ -383,6 +384,7 @@ fn election_may_end_before_any_request_is_sent() {
         lines.vote(2, 1, 2, (0, 0), (2, false));
         lines.time += pause;
         lines.vote(2, 1, 3, (0, 0), (3, true));
+        lines.settle();
         judged(&lines.text).0
     };
     assert_eq!(refused(0), None);

@@ -32,7 +32,15 @@ fn a_vote_for_an_older_log() {
 fn a_vote_that_is_refused_without_a_reason() {
     let mut lines = TraceBuilder::elected("no reason");
     lines.vote(2, 1, 2, (0, 0), (2, false));
-    assert!(matches!(reason(&lines), Decision::GrantVote { .. }));
+    assert_eq!(
+        super::builder::judged(&lines.text),
+        (None, 1),
+        "the server may be a candidate that has not sent yet"
+    );
+    let refusal = lines.count();
+    lines.settle();
+    let (line, fault) = super::builder::judged(&lines.text).0.expect("a fault");
+    assert!(line == refusal && matches!(fault, Fault::Answer { why: Some(Decision::GrantVote { .. }), .. }));
 }
 
 #[test]

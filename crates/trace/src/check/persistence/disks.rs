@@ -110,8 +110,18 @@ fn uptimes(test: &Test) -> BTreeMap<ServerId, Vec<Range<u64>>> {
     let test_end = test.end.unwrap_or(u64::MAX);
     let mut uptimes: BTreeMap<ServerId, Vec<Range<u64>>> =
         test.members().iter().map(|server| (server, iter::once(0..test_end).collect())).collect();
-    for event in &test.events {
-        let (EventKind::Start(server) | EventKind::Crash(server)) = event.what else { continue };
+    let has_crashes = test.events.iter().any(|event| matches!(event.what, EventKind::Crash(_)));
+    for (event_index, event) in test.events.iter().enumerate() {
+        let server = match event.what {
+            EventKind::Start(server) | EventKind::Crash(server) => server,
+            // The tester saves an empty state when it stops a server.
+            EventKind::Save(server)
+                if !has_crashes && test.saved_state(event_index).is_ok_and(SavedState::is_empty) =>
+            {
+                server
+            }
+            _ => continue,
+        };
         let uptimes = uptimes.entry(server).or_default();
         if let Some(uptime) = uptimes.last_mut() {
             uptime.end = event.time.min(uptime.end);

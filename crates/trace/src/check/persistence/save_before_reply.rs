@@ -74,7 +74,9 @@ pub(crate) fn persists(test: &Test, disks: &Disks<'_>) -> bool {
                     && saves_between(message.from, before, after)
         })
     };
-    test.saved.iter().any(|(_, state)| state.as_ref().is_some_and(|state| !state.is_empty()))
+    let mut saves =
+        test.saved.iter().filter(|(event, _)| matches!(test.events[*event].what, EventKind::Save(_)));
+    saves.any(|(_, state)| state.as_ref().is_some_and(|state| !state.is_empty()))
         || test.events.iter().any(saves_for_call)
 }
 

@@ -95,7 +95,7 @@ pub(crate) fn next_states(
     }
     if states.is_empty() {
         let by_missing_append =
-            || explain_by_missing_append(facts, state, message, observed, facts.last_gap(call)?);
+            || explain_by_missing_append(facts, state, message, observed, facts.last_gap(call));
         // A refusal without a term may be due to any later term. A server that is shutting down may also
         // reply without processing the request.
         let may_refuse = || current > Term::ZERO && facts.may_have_later_term(message.term, call);
@@ -175,7 +175,9 @@ fn explain_refusal(
             let until = call.handled()?.0.saturating_add(MAX_SEND_DELAY);
             let may_have_voted = state.hidden_vote
                 || !facts.all_elections_recorded(message.to, since, until)
-                || facts.later_term_follows_soon(call);
+                || facts.later_term_follows_soon(call)
+                || call.handled()?.1.term > current
+                    && facts.may_have_stood_silently(message.to, message.term, until);
             let vote_is_free = observed.term > current || state.server.voted_for().is_none();
             (may_have_voted && vote_is_free).then(|| PossibleState { hidden_vote: true, ..refused() })
         }
@@ -203,16 +205,19 @@ fn explain_by_missing_append(
     state: &PossibleState,
     message: &Message,
     observed: Reply,
-    gap: u64,
+    gap: Option<u64>,
 ) -> Option<PossibleState> {
+    let last = state.server.log().last();
+    // An unreadable line may be a restart, in which a leader loses its unsaved entries.
+    let may_have_restarted = facts.test.torn > 0 && facts.leads(message.to, last.term);
     let other_log = match &message.body {
         Body::AppendEntries { prev_log, .. }
-            if observed.agreed && facts.may_have_been_sent(*prev_log, gap) =>
+            if observed.agreed && facts.may_have_been_sent(*prev_log, gap?) =>
         {
             facts.log_up_to(*prev_log)?
         }
         Body::AppendEntries { prev_log, .. }
-            if !observed.agreed && facts.may_have_overwritten(*prev_log, observed.term, gap) =>
+            if !observed.agreed && facts.may_have_overwritten(*prev_log, observed.term, gap?) =>
         {
             let mut log = state.log();
             log.truncate_from(prev_log.index);
@@ -220,7 +225,7 @@ fn explain_by_missing_append(
         }
         Body::RequestVote { last_log }
             if observed.agreed
-                && facts.may_have_overwritten(state.server.log().last(), observed.term, gap) =>
+                && (may_have_restarted || facts.may_have_overwritten(last, observed.term, gap?)) =>
         {
             facts.log_up_to(*last_log)?
         }

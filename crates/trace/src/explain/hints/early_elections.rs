@@ -1,5 +1,6 @@
 //! Detects followers whose election timer is not reset by AppendEntries.
 
+use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
 use crate::model::{EventKind, Hint, Test};
 use raftglass_raft::{Body, Message, ServerId, Term};
 use std::collections::BTreeMap;
@@ -12,6 +13,10 @@ const MIN_EARLY_ELECTIONS: usize = 4;
 
 /// Returns [`Hint::TimerNotReset`] if most elections that end a server's time as a follower are early.
 pub(crate) fn find(test: &Test) -> Option<Hint> {
+    // A leadership transfer causes an early election too. It needs another RPC, which etcd's traces omit.
+    if !test.told.is_empty() || test.events.iter().any(is_unparsed_call) {
+        return None;
+    }
     // For each follower, the term and the end time of the last AppendEntries that it accepted.
     let mut accepted: BTreeMap<ServerId, (Term, u64)> = BTreeMap::new();
     let mut delays = Vec::new();

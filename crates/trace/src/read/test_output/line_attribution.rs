@@ -81,6 +81,10 @@ pub(crate) struct LineAttributor {
     /// something else, such as a term.
     leading_number_then_server: usize,
     columns: Columns,
+    /// The first number of each line that has any, and the number of lines that mention just one server, and several.
+    first_numbers: BTreeSet<u64>,
+    lines_with_one: usize,
+    lines_with_several: usize,
 }
 
 /// A number in a line that may identify a server.
@@ -102,6 +106,11 @@ impl LineAttributor {
         if mentions.first().is_some_and(|first| first.word.is_empty()) {
             self.leading_number_lines += 1;
             self.leading_number_then_server += usize::from(mentions.get(1).is_some_and(|next| next.is_first));
+        }
+        if let Some(first) = mentions.first() {
+            self.first_numbers.insert(first.number);
+            let has_several = mentions.iter().any(|other| other.number != first.number);
+            *if has_several { &mut self.lines_with_several } else { &mut self.lines_with_one } += 1;
         }
         self.columns.observe(strip_source_location(text));
         for Mention { word, number, .. } in mentions {
@@ -127,7 +136,13 @@ impl LineAttributor {
             let non_role = mentions.iter().filter(|mention| !mention.is_role).find(names_servers);
             non_role.or_else(|| mentions.iter().find(names_servers)).map(|mention| mention.number)
         };
-        let first = self.columns.server(strip_source_location(text)).or_else(first)?;
+        // If every line lists the cluster, its first number does not show which server printed it.
+        let lists_cluster =
+            self.first_numbers.len() == 1 && self.lines_with_one == 0 && self.lines_with_several > 1;
+        let json_id = || Json::read(text)?.0.get("node_id")?.as_u64();
+        let first = json_id()
+            .or_else(|| self.columns.server(strip_source_location(text)))
+            .or_else(|| first().filter(|_| !lists_cluster))?;
         ServerId::new(u8::try_from(first).ok()?.checked_add(1)?)
     }
 }
@@ -287,6 +302,15 @@ mod tests {
             for line in lines {
                 assert_eq!(attribute(&[line]), [expected], "{line}");
             }
+        }
+    }
+
+    #[test]
+    fn a_list_of_the_cluster_does_not_name_the_printing_server() {
+        for (key, expected) in [("node_id", [Some(2), Some(3)]), ("who", [None; 2])] {
+            let lines = [2, 3]
+                .map(|id| format!(r#"{{"cluster":{{"node_1":"follower","node_2":"leader"}},"{key}":{id}}}"#));
+            assert_eq!(attribute(&[&lines[0], &lines[1]]), expected);
         }
     }
 
