@@ -31,6 +31,7 @@ mod result;
 mod run_script;
 #[cfg(any(feature = "npm_cli", feature = "serve"))]
 mod scorm;
+mod script_file;
 mod search;
 mod storyboard;
 mod suggestions;

@@ -29,7 +29,7 @@ pub fn has(name: &str) -> bool {
     scripts(name).next().is_some()
 }
 
-fn scripts(name: &str) -> impl Iterator<Item = Script> {
+pub(crate) fn scripts(name: &str) -> impl Iterator<Item = Script> {
     let paths = [format!("lessons/{name}"), format!("challenges/{name}")];
     paths.into_iter().filter_map(|path| script(&path))
 }

@@ -1,6 +1,7 @@
 //! Tests of the shipped scripts, lessons and challenges, and of their result codes.
 
 mod challenges;
+mod dead_ends;
 mod golden;
 mod lessons;
 mod playback;

@@ -19,6 +19,7 @@ const ENGLISH = {
   loading: "Loading…",
   fileNext: "Loading… Your file opens next.",
   late: "Still nothing? This page's scripts may be blocked or missing. Reload the page, or ask its host.",
+  download: "Download this file, and open it in a current browser on a computer.",
   details: "Details",
   record: "The run, as text",
   reload: "Reload",
@@ -60,6 +61,7 @@ const ENGLISH = {
     what: "The site that hosts this page forbids WebAssembly.",
     todo: "Its host must add 'wasm-unsafe-eval' to script-src in the Content-Security-Policy.",
   },
+  restricted: { what: "Its host blocks a part of it, or this copy is incomplete." },
   damaged: {
     title: "Raftglass could not be started",
     what: "The program is damaged, or this browser is too old for it.",
@@ -79,6 +81,7 @@ const CHINESE = {
   loading: "正在加载…",
   fileNext: "正在加载…随后打开你的文件。",
   late: "仍然没有反应？本页面的脚本可能被阻止或缺失。请重新加载页面，或询问托管者。",
+  download: "请下载此文件，然后在电脑上用新版浏览器打开。",
   details: "详情",
   record: "运行的文本",
   reload: "重新加载",
@@ -120,6 +123,7 @@ const CHINESE = {
     what: "托管本页面的网站禁止 WebAssembly。",
     todo: "托管者须在其 Content-Security-Policy 的 script-src 中加入 'wasm-unsafe-eval'。",
   },
+  restricted: { what: "托管方阻止了它的一部分，或者这个副本不完整。" },
   damaged: {
     title: "Raftglass 无法启动",
     what: "程序已损坏，或此浏览器太旧。",
@@ -205,7 +209,9 @@ function showFailure(error) {
   const openSingleFile = () => location.assign(`raftglass.html${location.search}${location.hash}`);
   const action = kind === "file" ? button(TEXT.openSingleFile, openSingleFile) : button(TEXT.reload, reload);
   const actions = element("p", { className: "boot-actions" }, action);
-  cover("failed", TEXT[kind], actions, folded(TEXT.details, said));
+  // The reader of a saved page is a student, who needs the advice first and cannot change the host.
+  const forStudent = { title: document.title, what: TEXT.download, todo: TEXT[kind].what };
+  cover("failed", "singleFile" in root.dataset ? forStudent : TEXT[kind], actions, folded(TEXT.details, said));
 }
 
 function saveRun(record) {
@@ -365,7 +371,7 @@ async function isOutdated() {
 
 /** Why files are missing, as far as that can be found out. */
 async function reason() {
-  if ("singleFile" in root.dataset) return "damaged";
+  if ("singleFile" in root.dataset) return "restricted";
   if (location.protocol === "file:") return "file";
   // Where only the header for it is missing, a file comes to those who do not look into it.
   const comes = (mode) => ask(made.js, { mode }).then(() => true, () => false);
@@ -385,7 +391,7 @@ async function load({ css, js, wasm }) {
   if (still?.isConnected) await painted();
   if (!isStyled()) throw new Failure("missing", css);
   const [glue, response] = await Promise.all([
-    importGlue(new URL(js, document.baseURI).href),
+    globalThis.raftglassProgram ?? importGlue(new URL(js, document.baseURI).href),
     fetchProgram(new URL(wasm, document.baseURI).href),
   ]);
   watchForTraps();
@@ -395,7 +401,7 @@ async function load({ css, js, wasm }) {
 async function boot() {
   const [late, others] = panel.querySelectorAll(".boot-late");
   panel.querySelector("[role=status]").textContent = TEXT.loading;
-  late.textContent = TEXT.late;
+  late.textContent = "singleFile" in root.dataset ? TEXT.download : TEXT.late;
   others?.remove();
   const hanging = new Promise((_, reject) => { despair = reject; });
   wait();

@@ -36,6 +36,7 @@ const LATE = "the frame was not ready in time";
 
 const ENGLISH = {
   title: "A Raft cluster",
+  question: "A question about Raft",
   start: "Start the cluster",
   silent: "Raftglass does not answer.",
   open: "Open in a new tab",
@@ -45,6 +46,7 @@ const ENGLISH = {
 };
 const CHINESE = {
   title: "Raft 集群",
+  question: "一道关于 Raft 的题目",
   start: "启动集群",
   silent: "Raftglass 没有回应。",
   open: "在新标签页中打开",
@@ -298,7 +300,7 @@ class RaftGlass extends HTMLElement {
   }
 
   #title() {
-    return this.getAttribute("title") || this.#words().title;
+    return this.getAttribute("title") || this.#words()[this.hasAttribute("practice") ? "question" : "title"];
   }
 
   #words() {

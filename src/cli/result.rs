@@ -1,27 +1,30 @@
 //! `raftglass result`: verifies students' result codes, given as arguments or in a CSV file.
 
-mod codes;
-mod grading;
-mod table;
-
 use super::arguments::ResultArgs;
 use super::error_formatting::{escape_control, fail_at, read_error_message, warn};
 use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
+use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
+use super::question_kinds::parse_filter;
+use super::script_file::{self, ScriptFile};
 use super::verdict::print_verdict;
-use grading::Assignment;
-use raftglass_run::student_result::is_code;
+use crate::lessons;
+use raftglass_run::share::{FromFile, from_file};
+use raftglass_run::student_result::{is_code, name_of_file};
 use raftglass_text::{self as text, cli};
+use raftglass_view::share::grading::{Assignment, Table};
 use std::path::Path;
-use table::{MAX_CELLS, Table};
+
+/// The argument that selects practice questions instead of a lesson or file.
+const PRACTICE: &str = "practice";
 
 /// Extensions of the spreadsheet formats that their programs cannot open as CSV.
 const BINARY_SPREADSHEETS: [&str; 3] = ["xlsx", "ods", "numbers"];
 
 /// Verifies each student's result code and prints its score. Returns the worst outcome.
 pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
-    let assignment = match Assignment::load(&args.target, host) {
-        Ok(assignment) => assignment,
+    let (name, assignment) = match load(&args.target, host) {
+        Ok(loaded) => loaded,
         Err(outcome) => return outcome,
     };
     let outcome = match args.codes.as_slice() {
@@ -33,19 +36,46 @@ pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
             if args.output.is_some() {
                 warn(&cli::OUTPUT_IGNORED, host);
             }
-            let outcomes =
-                codes.iter().zip(1..).map(|(code, number)| check_one(&assignment, code, number, host));
+            let outcomes = codes
+                .iter()
+                .zip(1..)
+                .map(|(code, number)| check_one(&assignment, code, &format!("{name}: code {number}"), host));
             outcomes.max().unwrap_or(Outcome::INVALID_INPUT)
         }
     };
     if matches!(assignment, Assignment::Practice(None)) {
-        host.print_error(&format!("{}: note: {}", assignment.name(), cli::QUESTIONS_UNCHECKED));
+        host.print_error(&format!("{name}: note: {}", cli::QUESTIONS_UNCHECKED));
     }
     outcome
 }
 
-fn check_one(assignment: &Assignment, code: &str, number: usize, host: &mut dyn Host) -> Outcome {
-    let location = format!("{}: code {number}", assignment.name());
+/// Returns the name and the assignment of the task called `target`, or else of the script or saved page in that
+/// file. Prints an error if there is neither.
+fn load(target: &str, host: &mut dyn Host) -> Result<(String, Assignment), Outcome> {
+    if target == PRACTICE {
+        return Ok((PRACTICE.to_owned(), Assignment::Practice(None)));
+    }
+    if let Some(filter) = target.strip_prefix(PRACTICE).and_then(|rest| rest.strip_prefix([':', '='])) {
+        let filter = parse_filter(filter).map_err(|error| fail_at(target, &error, host))?;
+        return Ok((PRACTICE.to_owned(), Assignment::Practice(Some(filter))));
+    }
+    if let Some(name) = BuiltIn::named(target).map(BuiltIn::name).filter(|name| lessons::has(name)) {
+        return Ok((name.to_owned(), Assignment::of_scripts(Some(name), lessons::scripts(name))));
+    }
+    let (file, bytes) = match script_file::read(target, host)? {
+        ScriptFile::Text { file, bytes } => (file, bytes),
+        ScriptFile::BuiltIn(task) => return load(&task, host),
+    };
+    match from_file(&bytes) {
+        Ok(FromFile::Script(script)) => {
+            Ok((target.to_owned(), Assignment::of_scripts(name_of_file(&file), [script])))
+        }
+        Ok(FromFile::Run(_)) => Err(fail_at(target, &cli::NO_MARK, host)),
+        Err(error) => Err(fail_at(target, &text::share_error(&error), host)),
+    }
+}
+
+fn check_one(assignment: &Assignment, code: &str, location: &str, host: &mut dyn Host) -> Outcome {
     let checked = if !is_code(code) && host.read(code).is_ok() {
         Err(cli::one_file_at_a_time(code))
     } else {
@@ -54,13 +84,13 @@ fn check_one(assignment: &Assignment, code: &str, number: usize, host: &mut dyn 
     match checked {
         Ok(grade) => {
             let verdict = if grade.is_full() { "ok" } else { "failed" };
-            print_verdict(Some(&location), verdict, &grade.summary, host);
+            print_verdict(Some(location), verdict, &grade.summary, host);
             if grade.lacks_lesson_name {
                 host.print_error(&escape_control(&format!("{location}: note: {}", cli::LESSON_UNCHECKED)));
             }
-            grade.outcome()
+            if grade.is_full() { Outcome::Passed } else { Outcome::Failed }
         }
-        Err(error) => fail_at(&location, &error, host),
+        Err(error) => fail_at(location, &error, host),
     }
 }
 
@@ -79,18 +109,12 @@ fn check_table(
         ReadError::Missing => cli::NEITHER_CODE_NOR_FILE.to_string(),
         error => read_error_message(&error, cli::too_long(MAX_SCRIPT_BYTES)),
     })?;
-    let mut table = Table::read(&bytes).ok_or_else(|| cli::NO_TABLE.to_string())?;
-    if table.is_too_large() {
-        return Err(cli::too_many_cells(MAX_CELLS));
-    }
+    let mut table = Table::read(&bytes)?;
     if output.is_none() && table.is_legacy() {
         return Err(cli::LEGACY_TABLE.to_string());
     }
-    if table.is_legacy() {
-        // A legacy encoding cannot represent other languages, so use English.
-        text::set_language(None);
-    }
-    let tally = table.add_grades(assignment).ok_or_else(|| cli::NO_CODES.to_string())?;
+    while table.grade_next(assignment) {}
+    let tally = table.tally();
     match output {
         None => host.print(table.text().trim_end()),
         Some(output) => {
@@ -98,5 +122,9 @@ fn check_table(
             host.print(&escape_control(&cli::marks_written(output, tally.graded, tally.students)));
         }
     }
-    Ok(tally.worst)
+    Ok(match (tally.invalid, tally.perfect == tally.students) {
+        (0, true) => Outcome::Passed,
+        (0, false) => Outcome::Failed,
+        _ => Outcome::INVALID_INPUT,
+    })
 }

@@ -4,8 +4,9 @@
 use super::error_formatting::{escape_control, fail_at};
 use super::host::Host;
 use super::key_warnings;
-use super::lesson_names::{BuiltIn, report_unreadable};
+use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
+use super::script_file;
 use super::verdict::print_verdict;
 use raftglass_input as typed;
 use raftglass_raft::ServerId;
@@ -29,9 +30,11 @@ pub(super) fn run_file(file: &str, args: &RunArgs, host: &mut dyn Host) -> Outco
     let name = if file == "-" { "<stdin>" } else { file };
     let mut checker = Checker { name, only_failures: args.only_failures, host, reported: Vec::new() };
     let built_in = BuiltIn::unless_file(file, checker.host).and_then(BuiltIn::source);
-    let outcome = match built_in.map_or_else(|| checker.host.read(file), |source| Ok(source.into())) {
+    let outcome = match built_in
+        .map_or_else(|| script_file::read_bytes(file, checker.host), |source| Ok(source.into()))
+    {
         Ok(bytes) => checker.check_bytes(&bytes),
-        Err(error) => report_unreadable(name, &error, checker.host),
+        Err(outcome) => outcome,
     };
     // The errors went to standard error, but the list on standard output should still include every file.
     if outcome == Outcome::INVALID_INPUT && args.files.len() > 1 {
@@ -44,13 +47,8 @@ pub(super) fn run_file(file: &str, args: &RunArgs, host: &mut dyn Host) -> Outco
 pub(super) fn open(file: &str, host: &mut dyn Host) -> Option<FromFile> {
     let name = if file == "-" { "<stdin>" } else { file };
     let mut checker = Checker { name, only_failures: false, host, reported: Vec::new() };
-    match checker.host.read(file) {
-        Ok(bytes) => from_file(&bytes).map_err(|error| checker.report_open_error(&bytes, &error)).ok(),
-        Err(error) => {
-            report_unreadable(name, &error, host);
-            None
-        }
-    }
+    let bytes = script_file::read_bytes(file, checker.host).ok()?;
+    from_file(&bytes).map_err(|error| checker.report_open_error(&bytes, &error)).ok()
 }
 
 /// Runs one script or saved run, checks its expectations and invariants, and prints the results.

@@ -5,9 +5,10 @@
 use super::arguments::ScormArgs;
 use super::error_formatting::{escape_control, fail, fail_at, warn_at};
 use super::host::Host;
-use super::lesson_names::{BuiltIn, report_unreadable};
+use super::lesson_names::BuiltIn;
 use super::outcome::Outcome;
 use super::question_kinds::parse_filter;
+use super::script_file::{self, ScriptFile};
 use super::{key_warnings, run_script};
 use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Challenge, Line, Script};
@@ -102,8 +103,11 @@ impl Unit {
             let (name, result_id) = (name.to_owned(), (kind, name.to_owned()));
             return Ok(Unit { name, title: title.to_string(), result_id, script: packed(&script), scripts });
         }
-        let bytes = host.read(target).map_err(|error| report_unreadable(target, &error, host))?;
-        let file = target.rsplit(['/', '\\']).next().unwrap_or(target);
+        let (file, bytes) = match script_file::read(target, host)? {
+            ScriptFile::Text { file, bytes } => (file, bytes),
+            ScriptFile::BuiltIn(task) => return Unit::load(&task, site, host),
+        };
+        let file = file.rsplit(['/', '\\']).next().unwrap_or(&file);
         let name = file.strip_suffix(".raft").unwrap_or(file).to_owned();
         match from_file(&bytes) {
             Ok(FromFile::Script(script)) if is_gradable(&script) => {

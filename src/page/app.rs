@@ -43,7 +43,7 @@ use navigation::Navigation;
 use notices::Notices;
 use open_requests::PendingRequest;
 use open_run::OpenRun;
-use raftglass_embed::{self as embed, Layout, Options, Speed};
+use raftglass_embed::{Layout, Options, Speed};
 use raftglass_text::{self as text, Catalogue, Language};
 use std::cell::Cell;
 use std::pin::Pin;
@@ -148,7 +148,7 @@ impl Component for App {
     fn create(ctx: &Context<App>) -> App {
         let window = web_sys::window();
         let startup_source = import::startup_source();
-        let (mut options, problems) = embed::parse(&url::query());
+        let (mut options, problems) = url::parse();
         let problems = problems.iter().take(MAX_URL_NOTICES);
         let course_offer = CourseOffer::new(startup_source.is_none() && opening::is_plain_visit(&options));
         let write_page = WritePage::new(&mut options);

@@ -20,6 +20,7 @@ pub mod next_task;
 pub mod practice;
 pub mod progress_storage;
 mod reload_position;
+mod saved_page_attempt;
 mod score;
 pub mod script_loading;
 mod script_origin;

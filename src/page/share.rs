@@ -1,8 +1,10 @@
 //! Links, files, saved runs and pictures.
 
 pub mod dropped_and_pasted;
+pub mod grades;
 pub mod import;
 pub mod links_and_files;
 pub mod picture;
 pub mod saved_runs;
 pub mod storyboard;
+mod teaching_files;

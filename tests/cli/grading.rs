@@ -211,3 +211,62 @@ fn a_table_with_too_many_cells_is_refused() {
     assert_eq!((printed.output.as_str(), printed.status), ("", Some(2)));
     assert!(printed.errors.contains("more than 5\u{202f}000\u{202f}000 cells"), "{}", printed.errors);
 }
+
+/// Returns a page with a content that release 0.5.0 has saved, and that content.
+fn released_page(name: &str) -> (String, serde_json::Value) {
+    let fixture: serde_json::Value =
+        serde_json::from_str(include_str!("../released/saved_pages.json")).unwrap();
+    let content = fixture["contents"][name].clone();
+    (page_with(&content.to_string()), content)
+}
+
+fn page_with(content: &str) -> String {
+    format!(
+        "\u{feff}<!doctype html>\n<script type=\"application/json\" id=\"page-content\">{content}</script>"
+    )
+}
+
+#[test]
+fn a_saved_page_or_a_copy_stands_for_the_script() {
+    let (page, content) = released_page("custom");
+    let code = raftglass_run::student_result::code_of_lesson(Some("week 1"), &[1]);
+    let grade = |file: &str, text: &str| {
+        TestDir::new().with_file(file, text).run(&["result", file, &code], "").output
+    };
+    assert_eq!(
+        grade("renamed.html", &page),
+        "renamed.html: code 1: ok: 1 of 1 questions answered correctly\n"
+    );
+    let script = content["script"].as_str().unwrap();
+    for file in ["week 1 (1).raft", "week 1(2).raft", "week 1.raft.txt", "week 1 - Copy (2).raft"] {
+        assert!(grade(file, script).contains("ok: 1 of 1"), "{file}");
+    }
+    assert_eq!(grade("week 2 (1).raft", script), "");
+    for page in [page, released_page("builtIn").0] {
+        let folder = TestDir::new().with_file("page.html", page);
+        for command in ["run", "storyboard", "picture"] {
+            assert_eq!(folder.run(&[command, "page.html"], "").status, Some(0), "{command}");
+        }
+    }
+}
+
+#[test]
+fn a_saved_page_names_its_built_in_task_or_its_problem() {
+    for (content, expected) in [
+        (r#"{"query":"lesson=figure-8"}"#, "ok: 3 of 3"),
+        ("{}", "plain web app"),
+        (r#"{"query":"page.html"}"#, "has no script"),
+        (r#"{"name":"qu"#, "is damaged"),
+    ] {
+        let printed =
+            TestDir::new().with_file("page.html", page_with(content)).run(&["result", "page.html", FULL], "");
+        assert!((printed.output + &printed.errors).contains(expected), "{content}");
+    }
+}
+
+#[test]
+fn an_intact_code_needs_no_prefix() {
+    let lines = graded_lines("figure-8", "Name,Code\nA,figure-8-2.2.2-2724\nB,figure-8-2.2.1-2724\n");
+    assert_eq!(lines[1], "A,figure-8-2.2.2-2724,3,3,");
+    assert!(lines[2].starts_with("B,figure-8-2.2.1-2724,,,"), "{lines:?}");
+}

@@ -31,12 +31,10 @@ test("somebody whose test fails finds out what the page can do, and sees a mista
     await page.getByRole("option", { name: "Debug your own Raft" }).waitFor();
     await page.keyboard.press("Escape");
   }
-  for (const door of ["Share", "Learn"]) {
-    await page.getByRole("button", { name: door, exact: true }).click();
-    await page.getByRole("dialog").getByRole("button", { name: /^Debug your own Raft/ }).click();
-    await debugging(page).getByRole("button", { name: "Close" }).click();
-    await debugging(page).waitFor({ state: "detached" });
-  }
+  await page.getByRole("button", { name: "Learn", exact: true }).click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Debug your own Raft/ }).click();
+  await debugging(page).getByRole("button", { name: "Close" }).click();
+  await debugging(page).waitFor({ state: "detached" });
 });
 
 test("the next trace opens at its verdict, and Back and a reload do what they do elsewhere", async (t) => {

@@ -95,7 +95,7 @@ test("working in a figure that is partly visible leaves the scroll position", as
 });
 
 for (const id of ["#challenge", "#plain"]) {
-  test(`a swipe over ${id} scrolls the page, except between a tap on it and leaving it`, async (t) => {
+  test(`a vertical swipe over ${id} scrolls the page, and a sideways one after a tap draws a partition`, async (t) => {
     const { page, frameOf } = await open(t, PHONE);
     await place(page, id, 100);
     const frame = id === "#plain" ? await (await page.waitForSelector(id)).contentFrame() : await frameOf(id);
@@ -130,7 +130,13 @@ for (const id of ["#challenge", "#plain"]) {
     await frame.locator("html[data-passive]").waitFor({ state: "attached" });
     assert.deepEqual(await swipeOverRing(), passive, "after the figure has left the screen");
     await tap();
-    assert.equal((await swipeOverRing()).scrolled, false);
+    assert.deepEqual(await swipeOverRing(), passive, "after a tap on the figure");
+    await place(page, id, 100);
+    const { x, y, width, height } = await frame.locator(".ring").boundingBox();
+    await page.touchscreen.tap(x + 4, y + height / 2);
+    assert.deepEqual(await swipeOverRing(), passive, "after a tap on the stage");
+    await place(page, id, 100);
+    await swipe(page, [[x + width * 0.05, y + height * 0.55], [x + width * 0.95, y + height * 0.55]]);
     await heal.waitFor();
   });
 }

@@ -6,6 +6,7 @@ import { violations } from "./harness/axe.mjs";
 import { advanceUntil } from "./harness/frames.mjs";
 import { bootState, openCluster } from "./harness/open.mjs";
 import { Student } from "./harness/student.mjs";
+import { press, reload, shows } from "./harness/tasks.mjs";
 
 async function openChallenge(t, name) {
   const { page, cluster } = await openCluster(t, { query: `?challenge=${name}&speed=0.2` });
@@ -82,4 +83,39 @@ test("an action in the past brings no notice about branches", async (t) => {
   assert.doesNotMatch(await page.locator("body").innerText(), /[Bb]ranch \d starts|old timeline/);
   await page.keyboard.press("Control+z");
   await advanceUntil(page.getByText("Undone: disconnect S3.", { exact: true }));
+});
+
+test("a dead end is named, has no tick and no hint, and leads back to where the puzzle can be won", async (t) => {
+  const { cluster, student } = await openChallenge(t, "early-commit");
+  await student.press(student.card.getByRole("button", { name: "Hint 1 of 3" }));
+  await student.press(cluster.button("Heal the network"));
+  await student.actOn("S1", "Time out");
+  await cluster.play();
+  await advanceUntil(student.card.getByText("You can no longer win: entry 1 cannot be lost."));
+  await cluster.until(({ servers }) => servers[0].commitIndex === 1, "the commit");
+  assert.equal(await student.card.locator(".goals .good, .needed").count(), 0);
+  await student.press(student.card.getByRole("button", { name: "Go back to just before" }));
+  await advanceUntil(student.card.locator(".needed"));
+  await student.actOn("S3", "Disconnect");
+  await student.actOn("S1", "Time out");
+  await cluster.play();
+  await advanceUntil(student.card.locator(".goals .good"));
+  assert.equal(await student.card.locator(".needed").count(), 1);
+  await student.actOn("S3", "Crash");
+  await advanceUntil(student.card.getByText("The hints no longer fit this cluster."));
+});
+
+test("a lesson about a mistake ends by playing it, and keeps its result", async (t) => {
+  const { page } = await openCluster(t, { query: "?lesson=commit-index&speed=10" });
+  for (const name of ["Next", "Not at all", "Next", "Next", "Next"]) await press(page, name);
+  for (const leave of [() => reload(page), () => press(page, "Your result")]) {
+    await press(page, "Watch it go wrong");
+    await shows(page, "A follower that commits too far");
+    await press(page, "Next");
+    await shows(page, "S1 has applied x=1, and S2 x=2.");
+    await shows(page, /^Next lesson:/);
+    assert.equal(await page.locator(".notice, [role=alert]:visible").count(), 0);
+    await leave();
+    await shows(page, "0 of 1");
+  }
 });

@@ -180,7 +180,7 @@ test("what cannot be opened is told, and the page goes on", async (t) => {
     assert.equal((await living.drawn()).digest, digest, what);
   }
   const moved = text.replace(/^@\d+ #(\d+) crash/m, "@1 #$1 crash");
-  for (const [file, sentence] of [[moved, /cannot be replayed/], ["<html>", /not a saved run, a script or a Raft trace/]]) {
+  for (const [file, sentence] of [[moved, /cannot be replayed/], ["<html>", /format of this file is not supported/]]) {
     await dropFile(other, file);
     await other.getByRole("alert").filter({ hasText: sentence }).waitFor();
     assert.equal((await living.drawn()).digest, digest);

@@ -1,7 +1,7 @@
 // `raftglass.html` from a file: URL, and a lesson that a teacher hands out with it.
 
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { test } from "node:test";
 import { Cluster, allCommitted } from "./harness/cluster.mjs";
@@ -13,7 +13,7 @@ import { SINGLE_FILE, offlineProfile, savePage } from "./harness/single-file.mjs
 import { card, press, shows } from "./harness/tasks.mjs";
 
 const MARKUP = `</script><script>document.title = 'ran'</script><!-- {archive} $& 日志`;
-const LESSON = `// A follower crashes
+const LESSON = `// A follower crashes ${MARKUP}
 raftglass servers=3 noop=off election-timeout=60..60s heartbeat=60s
 elect S1
 wait 30ms
@@ -49,7 +49,7 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   const open = await offlineProfile(t);
   const first = await open(file);
   await shows(first, MARKUP);
-  assert.equal(await first.title(), "Raftglass");
+  assert.equal(await first.title(), `A follower crashes ${MARKUP}`);
   assert.equal(await first.getByRole("button", { name: "Share" }).count(), 0);
   await press(first, "Next");
   await shows(first, "Will S1 commit a command?");
@@ -58,10 +58,7 @@ test("a dropped lesson is handed out, stays text, resumes in a later visit, and 
   const second = await open(file);
   await press(second, "Yes");
   await shows(second, "1 of 1");
-  await card(second).getByText("Result code").click();
   const code = await card(second).getByLabel("Result code").inputValue();
-  const script = file.replace(/html$/, "raft");
-  await writeFile(script, LESSON);
   assert.match(code, /^answers=run-2-/);
-  assert.match(await raftglass(["result", script, code]), /ok: 1 of 1/);
+  assert.match(await raftglass(["result", file, code]), /ok: 1 of 1/);
 });

@@ -164,7 +164,7 @@ test("what comes with traces and is none is shown as it is, and other files are 
   for (const [file, sentence] of [
     ["", "This file is empty."],
     [Buffer.from([0, 1, 2, 255, 0]), /^This file is not plain text/],
-    ["Results\nThe third group has finished 12 experiments.\n", /or a Raft trace or log\. To record a trace/],
+    ["Results\nThe third group has finished 12 experiments.\n", /format of this file is not supported/],
   ]) {
     await dropTrace(page, file);
     await page.getByRole("alert").filter({ hasText: sentence }).waitFor();

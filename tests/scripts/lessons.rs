@@ -267,3 +267,15 @@ fn lesson_is_recognized_from_its_record() {
     let [one_entry, _] = translated("lessons", "one-entry");
     assert_eq!([1, 2, 9].map(|step| one_entry.is_prefix_of(step, own.record())), [true, false, false]);
 }
+
+#[test]
+fn each_mistake_does_damage_only_with_its_rule_off() {
+    let names = || LESSONS.iter().filter(|lesson| lesson.mistake_path().is_some()).map(|lesson| lesson.name);
+    assert_files("lessons/mistakes", names());
+    for mut script in names().flat_map(|name| translated("lessons/mistakes", name)) {
+        assert_ne!(raftglass::script::run(&script).expect("it runs").violations(), []);
+        let Line::Setup(header) = &mut script.lines[1] else { panic!("no setup") };
+        header.setup.rules = raftglass::raft::Rules::default();
+        assert!(raftglass::script::run(&script).is_err(), "{script}");
+    }
+}

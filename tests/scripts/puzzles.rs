@@ -15,7 +15,7 @@ use raftglass_view::stage::quick_actions::next_command;
 /// which take 50 minutes at the default speed.
 const PATIENCE: Micros = Micros::from_millis(30_000);
 
-fn puzzles() -> impl Iterator<Item = &'static ChallengeCard> {
+pub fn puzzles() -> impl Iterator<Item = &'static ChallengeCard> {
     course::steps().into_iter().filter_map(|step| match step {
         Step::Challenge(card) => Some(card),
         _ => None,
@@ -23,7 +23,7 @@ fn puzzles() -> impl Iterator<Item = &'static ChallengeCard> {
 }
 
 /// Returns the effect of each enabled row of the action table, with a few values for the rows that need one.
-fn moves(world: &World, forbidden: &[&str]) -> Vec<Vec<Action>> {
+pub fn moves(world: &World, forbidden: &[&str]) -> Vec<Vec<Action>> {
     let mut subjects = vec![Subject::Cluster];
     subjects.extend(world.in_flight().map(|flight| Subject::Message(flight.id)));
     for server in world.servers() {

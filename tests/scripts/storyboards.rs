@@ -32,3 +32,21 @@ fn a_step_has_the_markers_that_it_shows() {
         assert!(html.contains(marker), "{name}");
     }
 }
+
+#[test]
+fn a_key_that_pending_messages_would_change_gets_a_warning() {
+    for (wait, has_warning) in
+        [("", true), ("wait 5ms", true), ("wait 100ms", false), ("wait until S2 last 1", false)]
+    {
+        let script = raftglass::script::Script::parse(&format!(
+            "raftglass servers=3 noop=off\nelect S1\nwait 30ms\n? Does S1 commit?\nanswer \"Yes\" when S1 commit 1\n\
+             answer \"No\" when S1 commit 0\npropose S1 \"set x 5\"\n{wait}\n> The end."
+        ));
+        let warning = located_doubt(&script.unwrap().review(1_000).keys[0]);
+        assert_eq!(
+            warning.map(|text| text.contains("“No”, but it changes")),
+            has_warning.then_some(true),
+            "{wait}"
+        );
+    }
+}

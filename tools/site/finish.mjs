@@ -45,6 +45,7 @@ async function emitAssets() {
   for (const name of matching(/^((write\/)?\w+\.css|search\.js|translated\.js|(questions|traces|single_file)\/.*)$/)) await emit(name);
   // An unsupported browser must be able to run these, to show its message. Chinese is half as long in UTF-8 as in escapes.
   for (const name of ["visit.js", "boot.js"]) await emit(name, { format: "iife", charset: "utf8", target: "es2018", supported: { "dynamic-import": true } });
+  await emit("single_file/loader.js", { ...bundled, format: "iife" }, "www/single_file/loader.js");
   await emit("recover.js", { entryNames: "recover" }, "www/recover.js");
   fs.copyFileSync(join(site, "recover.js"), join(site, "boot.js"));
   await emit("embed.js", { ...bundled, entryNames: "embed" });
@@ -75,12 +76,18 @@ async function emitProgram() {
 
 /** Writes the list from which www/single_file/pack.js packs the site. @param {string} index the text of index.html */
 async function emitPackingList(index) {
+  /** @param {string} name */
+  const attribute = (name) => index.split(`data-${name}="`)[1].replace(/^\.?\/|".*/gs, "");
+  // A classic script, because a module can only be imported from a URL, which a host's policy may forbid.
+  await emit("single_file/program.js", {
+    format: "iife", globalName: "raftglassProgram", define: { "import.meta.url": '"raftglass:/"' }, logLevel: "error",
+  }, join(site, attribute("js")));
   const page = read("www/single_file/page.html")
-    .replace(/\{(version|js|wasm)\}/g, (_, name) => index.split(`data-${name}="`)[1].replace(/^\.?\/|".*/gs, ""))
+    .replace(/\{(version|wasm)\}/g, (_, name) => attribute(name))
     .replace("{icon}", () => `data:image/svg+xml,${encodeURIComponent(read("www/icon.svg"))}`)
     .replace("{still}", () => read("www/still.html"));
   const modules = pathsOf(site, "first", "later").filter((path) => path.endsWith(".wasm"));
-  const compressed = [...modules, ...pathsOf(site, "lesson"), ...pathsOf(site, "data").map((path) => path.replace(NAME_HASH, "")), "single_file/pack.js"];
+  const compressed = [...modules, ...pathsOf(site, "lesson"), ...pathsOf(site, "data").map((path) => path.replace(NAME_HASH, ""))];
   fs.writeFileSync(join(site, "single_file/list.json"), JSON.stringify({ page, notices: pathsOf(site, "licence"), compressed }));
   await emit("single_file/list.json");
 }
@@ -99,7 +106,7 @@ if (mode !== "manifest") {
   const index = withFinalPaths(read(site, "index.html"));
   writeManifest(site);
   await emitPackingList(index);
-  const attributes = `data-files="${requestedByName.join(" ")} ${paths.get("single_file/list.json")}"${mode === "release" ? ' data-offline="./service-worker.js"' : ""}`;
+  const attributes = `data-files="${requestedByName.join(" ")} ${paths.get("single_file/list.json")} ${paths.get("single_file/program.js")}"${mode === "release" ? ' data-offline="./service-worker.js"' : ""}`;
   const recover = `<script defer src="./recover.js?${hashOf(read(site, "recover.js"))}"></script>`;
   fs.writeFileSync(join(site, "index.html"), index.replace(/data-css=.*?<\/script>/, (rest) => `${attributes} ${rest}${recover}`));
 }

@@ -39,7 +39,7 @@ join_sheets() {
 
 join_sheets
 cp -r www/questions www/lessons www/challenges www/traces www/single_file "$site/"
-rm "$site/single_file/page.html"
+rm "$site/single_file/"{page.html,loader.js}
 cp LICENSE-* "$site/"
 place_examples
 if [ "$TRUNK_PROFILE" = release ] && [ ! -d node_modules/binaryen ]; then

@@ -9,6 +9,7 @@
  * @property {string} [query] the URL parameter of a built-in task, such as `lesson=figure-8`
  * @property {string} [script] the text of a custom lesson or challenge
  * @property {string} [name] the script's name, which is part of a result code
+ * @property {string} [title] the task's title, which the page shows even where it cannot run
  * @property {string} [run] the text of a run file
  */
 
@@ -24,9 +25,9 @@
 
 const LIST = "single_file/list.json";
 /** The places in the page that are filled: an empty element for a file, or a placeholder. */
-const SLOT = /(?<=data-file="([^"]+)">)(?=<\/)|\{content\}|\{archive\}/g;
-/** Text that would end an inline element early, or keep it from ending. */
-const MARKUP = /<\/(script|style)|<!--/i;
+const SLOT = /(?<=data-file="([^"]+)">)(?=<\/)|\{(?:content|archive|title)\}/g;
+/** Text that would end an inline element early, or keep it from ending. This module is inline too, and must not match. */
+const MARKUP = /<\/(script|style)|<!-{2}/i;
 /** A byte order mark overrides a wrong `charset` from a web server. */
 const BYTE_ORDER_MARK = "\uFEFF";
 /** How many bytes are passed to a function as arguments at once. */
@@ -46,8 +47,11 @@ export async function pack(content, read = download) {
     ...[LIST, ...compressed].map(async (name) => element("application/gzip", name, await compress(await read(name)))),
     ...notices.map(async (name) => element("text/plain", name, await readInline(name, read))),
   ]);
+  const title = (content.title ?? "Raftglass").replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+  /** @type {Record<string, string>} */
+  const placeholders = { "{content}": serialize(content), "{archive}": archive.join("\n"), "{title}": title };
   // One pass, so that no inserted text is searched for slots.
-  return BYTE_ORDER_MARK + page.replace(SLOT, (slot, name) => inline.get(name) ?? (slot === "{content}" ? serialize(content) : archive.join("\n")));
+  return BYTE_ORDER_MARK + page.replace(SLOT, (slot, name) => inline.get(name) ?? placeholders[slot]);
 }
 
 /**

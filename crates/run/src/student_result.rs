@@ -103,11 +103,12 @@ pub fn series(code: &str) -> Option<Result<Series, Uncheckable>> {
 }
 
 /// Returns whether `text` contains the prefix of a result code (`answers=`, `practice=` or `run=`), even if
-/// the code is corrupt.
+/// the code is corrupt, or is an intact code of a named lesson without its prefix.
 #[must_use]
 pub fn is_code(text: &str) -> bool {
     let text = text.to_lowercase();
     [ANSWERS_PREFIX, PRACTICE_PREFIX, RUN_PREFIX].iter().any(|kind| text.contains(kind))
+        || Answers::from_code(&text).is_some()
 }
 
 /// Returns whether `rest` continues the `practice=` result code `code`, which was split at a comma.
@@ -168,7 +169,7 @@ pub fn check_with_key(
     match (Challenge::of(script), answers) {
         (Some(challenge), None) => check_run(&challenge, key, code),
         (None, Some(Answers { lesson: Some(lesson), .. }))
-            if name.is_some_and(|name| slugify(name) != lesson) =>
+            if name.is_some_and(|name| ![name, original_name(name)].map(slugify).contains(&lesson)) =>
         {
             Err(Uncheckable::OtherLesson(lesson))
         }
@@ -195,7 +196,12 @@ impl Answers {
     /// Decodes an `answers=` result code. Returns `None` for other kinds of code.
     fn from_code(code: &str) -> Option<Result<Answers, Uncheckable>> {
         let code = normalize_code(code);
-        let text = code.strip_prefix(ANSWERS_PREFIX)?;
+        let Some(text) = code.strip_prefix(ANSWERS_PREFIX) else {
+            let is_named = |answers: &Answers| {
+                answers.lesson.as_ref().is_some_and(|name| name.contains(char::is_alphabetic))
+            };
+            return Answers::parse(&code).filter(is_named).map(Ok);
+        };
         Some(Answers::parse(text).ok_or(Uncheckable::Code(ShareError::Damaged)))
     }
 
@@ -217,6 +223,26 @@ impl Answers {
 fn normalize_code(code: &str) -> String {
     let code = code.to_lowercase().replace(['\u{2010}', '\u{2011}', '–', '−'], "-");
     code.trim_matches(|ch: char| !ch.is_alphanumeric()).to_owned()
+}
+
+/// Removes what browsers, file managers and editors add to the name of a copy: `quiz` for `quiz (1)`,
+/// `quiz - Copy` and `quiz.raft`.
+fn original_name(mut name: &str) -> &str {
+    loop {
+        let number = name
+            .strip_suffix(')')
+            .and_then(|rest| rest.rsplit_once('('))
+            .filter(|(_, number)| is_number(number));
+        let suffix = || {
+            [".raft", " - Copy", " copy", " (copy)", " - 副本"]
+                .iter()
+                .find_map(|suffix| name.strip_suffix(suffix))
+        };
+        match number.map(|(rest, _)| rest).or_else(suffix) {
+            Some(rest) => name = rest.trim_end(),
+            None => return name,
+        }
+    }
 }
 
 /// Lowercases a lesson name and replaces non-alphanumeric characters with hyphens, so that it is safe in

@@ -110,6 +110,7 @@ mod message;
 mod normalize_command;
 mod parser_expectations;
 mod pasted;
+mod permanent_entries;
 mod player;
 mod quiz;
 mod quote;

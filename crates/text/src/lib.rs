@@ -96,7 +96,7 @@ pub use common::violations::*;
 pub use common::why::*;
 pub use i18n::catalogue::Catalogue;
 pub use i18n::label::Label;
-pub use i18n::language::{Language, language, set_language};
+pub use i18n::language::{Language, in_english, language, set_language};
 pub use panels::details::*;
 pub use panels::entry_details::*;
 pub use panels::names::*;

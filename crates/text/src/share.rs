@@ -1,5 +1,6 @@
 //! Links, files, saved runs, pictures and storyboards.
 
+pub mod grading;
 pub(crate) mod links_and_files;
 pub mod picture;
 pub(crate) mod saved_runs;

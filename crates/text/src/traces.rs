@@ -136,7 +136,7 @@ pub fn unreadable(why: Unreadable) -> String {
         }
         Unreadable::NoTrace => {
             t!(
-                "no Raft messages found: the file is empty, or its log format is not supported. A trace has lines with {begin} and {rpc}: see docs/reference/trace-format.md",
+                "no Raft messages found: the file is empty, or its log format is not supported. A trace has lines with {begin} and {rpc} (see docs/reference/trace-format.md)",
                 begin = "\"t\":",
                 rpc = "\"rpc\":"
             )

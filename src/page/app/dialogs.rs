@@ -54,6 +54,7 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
         Dialog::Share
         | Dialog::Picture
         | Dialog::Storyboard
+        | Dialog::Grades
         | Dialog::File
         | Dialog::Embed
         | Dialog::Learn => Html::default(),

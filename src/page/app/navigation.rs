@@ -70,8 +70,8 @@ impl Navigation {
 }
 
 impl App {
-    /// Changes the URL and the tab's history. Does nothing in an iframe, whose history belongs to the host
-    /// page.
+    /// Changes the URL and the tab's history. Does nothing in an iframe or a saved page, where they belong to
+    /// the host.
     pub(super) fn change_url(&mut self, change: UrlChange) {
         let (url, push) = match change {
             UrlChange::Keep => return,

@@ -2,9 +2,11 @@
 
 use super::lesson_tools::LessonTools;
 use super::tools::{RunEvent, Slot, Tools, downcast};
+use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::panels::DiagramMsg;
 use crate::page::common::message::script_start::ScriptStart;
+use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::run_state::RunState;
@@ -15,6 +17,7 @@ use crate::page::learn::script_loading;
 use crate::page::panels::all::Panels;
 use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
+use crate::page::share::grades::GradesDialog;
 use crate::page::share::links_and_files::Share;
 use crate::page::share::picture::SvgExportTool;
 use crate::page::share::storyboard::{self, StoryboardDialog};
@@ -34,6 +37,7 @@ pub struct PanelTools {
     files: DownloadFallback,
     picture: SvgExportTool,
     storyboard: Option<StoryboardDialog>,
+    grades: Option<GradesDialog>,
     palette: PaletteTool,
 }
 
@@ -55,6 +59,7 @@ pub fn extend(
         files: DownloadFallback::default(),
         picture: SvgExportTool::default(),
         storyboard: None,
+        grades: None,
         palette: PaletteTool::default(),
     }))
 }
@@ -109,6 +114,7 @@ impl Tools for PanelTools {
             Slot::Dialog(Dialog::Storyboard) => {
                 self.storyboard.iter().map(|dialog| dialog.view(on)).collect()
             }
+            Slot::Dialog(Dialog::Grades) => self.grades.iter().map(|dialog| dialog.view(on)).collect(),
             Slot::Dialog(Dialog::File) => self.files.view(on),
             Slot::Dialog(Dialog::Embed) => self.embedding.view(on),
             Slot::Dialog(Dialog::Palette) => self.palette.view(on),
@@ -176,6 +182,7 @@ impl PanelTools {
             ToolMsg::Storyboard(msg) => {
                 self.storyboard.iter_mut().for_each(|dialog| dialog.handle_message(msg, context.run.on));
             }
+            ToolMsg::Grades(msg) => self.handle_grades_message(msg, context.run.on),
             ToolMsg::Embedding(msg) => self.embedding.handle_message(msg),
             ToolMsg::Palette(msg) => {
                 self.palette.handle_message(context.run, context.timeline, msg);
@@ -184,6 +191,26 @@ impl PanelTools {
             _ => return self.lessons.handle_message(context, msg),
         }
         true
+    }
+
+    fn handle_grades_message(&mut self, msg: &GradesMsg, on: &Callback<Msg>) {
+        if let GradesMsg::Open(table) = msg {
+            let (learning, table) = (&self.lessons.learning, table.take());
+            self.grades = table.zip(learning.assignment()).map(|(table, assignment)| GradesDialog {
+                table,
+                assignment,
+                title: learning.title(),
+            });
+            on.emit(match self.grades {
+                Some(_) => Msg::Dialog(Some(Dialog::Grades)),
+                None => ImportMsg::Notice(raftglass_text::share::grading::NO_TASK.to_string()).into(),
+            });
+        }
+        match (msg, &mut self.grades) {
+            (GradesMsg::Save, Some(dialog)) => dialog.save(on),
+            (_, Some(dialog)) => dialog.grade_slice(on),
+            (_, None) => {}
+        }
     }
 
     /// Opens the counterexample that the Rules panel has found, if the user wants to watch it.
@@ -216,7 +243,9 @@ impl PanelTools {
         let learning = &self.lessons.learning;
         let task = dialog.and_then(|_| storyboard::offered_script(learning));
         self.share.has_storyboard = task.is_some();
+        self.grades.take_if(|_| dialog != Some(Dialog::Grades));
         if dialog == Some(Dialog::Share) {
+            (self.share.title, self.share.can_grade) = (learning.title(), learning.assignment().is_some());
             self.share.begin(
                 run,
                 &timeline.branch_heads(run.session),

@@ -27,7 +27,8 @@ use open_request::{OpenRequest, Ticket, UrlChange};
 use panels::{DiagramMsg, EventsMsg, InvariantsMsg, NetworkMsg, RulesMsg, ScriptMsg};
 use timeline::{Gesture, TimelineMsg};
 use tools::{
-    EmbedMsg, FileMsg, HostMsg, MenuMsg, PaletteMsg, PresenterMsg, ShareMsg, StoryboardMsg, SvgExportMsg,
+    EmbedMsg, FileMsg, GradesMsg, HostMsg, MenuMsg, PaletteMsg, PresenterMsg, ShareMsg, StoryboardMsg,
+    SvgExportMsg,
 };
 
 /// Attribute of a message's element that holds the message id.
@@ -168,6 +169,7 @@ tool_messages! {
     Task(TaskMsg),
     Embedding(EmbedMsg),
     File(FileMsg),
+    Grades(GradesMsg),
     Host(HostMsg),
     Menu(MenuMsg),
     Palette(PaletteMsg),
@@ -258,6 +260,8 @@ pub enum Dialog {
     Picture,
     /// All steps of a lesson on one page.
     Storyboard,
+    /// The grades of a list of result codes.
+    Grades,
     /// The fallback for a download that may be blocked.
     File,
     /// The embed code for a course page.

@@ -1,6 +1,7 @@
-//! Leaves swipes over a figure to its host page, until the reader taps the figure. The figure is passive again
-//! once it loses the focus or is scrolled out of view.
+//! Leaves swipes over a figure to its host page, until the reader taps the figure outside of its task's card.
+//! The figure is passive again once it loses the focus or is scrolled out of view. Vertical swipes always scroll.
 
+use crate::page::common::dom::key_press::target;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
 use wasm_bindgen::JsCast as _;
@@ -18,7 +19,13 @@ pub fn listen(window: &Window) -> Option<()> {
     // A swipe ends with `pointercancel` instead. Safari sends no `click` for a tap on plain text.
     for name in ["pointerup", "contextmenu"] {
         let root = root.clone();
-        EventListener::new_with_options(window, name, capture, move |_| set_passive(&root, false)).forget();
+        EventListener::new_with_options(window, name, capture, move |event| {
+            let card = target(event).and_then(|target| target.closest(".lesson-card").ok()?);
+            if card.is_none() {
+                set_passive(&root, false);
+            }
+        })
+        .forget();
     }
     // The timeline would seek before the browser has recognized the swipe.
     for name in ["pointerdown", "pointermove"] {

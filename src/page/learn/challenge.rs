@@ -3,7 +3,7 @@
 
 use super::card::{Card, checklist_item, shows_links};
 use super::next_task::{FinishedTask, next_button};
-use super::{Score, progress_storage, script_loading};
+use super::{Score, progress_storage, saved_page_attempt, script_loading};
 use crate::page::common::message::exits;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart};
@@ -34,6 +34,10 @@ pub struct ChallengeTask {
     attempt: Attempt,
     /// The run that solved the challenge. The shown run lacks its later actions while the past is viewed.
     solving_run: Option<Record>,
+    /// The numbers of actions and of reached goals at the last evaluation.
+    progress: Option<(usize, usize)>,
+    /// The number of actions for which `hints_fit` was computed.
+    hints_checked_at: Option<usize>,
     pub view: ChallengeView,
 }
 
@@ -46,6 +50,8 @@ pub struct ChallengeView {
     best_actions: usize,
     /// The number of hints shown.
     hints_shown: usize,
+    /// Whether the solution that the hints describe still works. Only puzzles check that.
+    hints_fit: bool,
     pub score: Option<Score>,
     /// Whether any action or event has happened since the start.
     begun: bool,
@@ -113,12 +119,19 @@ impl ChallengeTask {
             judgement: Judgement::default(),
             best_actions,
             hints_shown: 0,
+            hints_fit: true,
             score: None,
             begun: false,
             blocker: None,
             idle: None,
         };
-        Some(Box::new(ChallengeTask { attempt, solving_run: None, view }))
+        Some(Box::new(ChallengeTask {
+            attempt,
+            solving_run: None,
+            progress: None,
+            hints_checked_at: None,
+            view,
+        }))
     }
 
     pub fn handle_message(&mut self, run: &RunState, msg: &TaskMsg) {
@@ -158,13 +171,30 @@ impl ChallengeTask {
         self.view.damage = latest_damage(run.session.world());
         if run.session.is_past() {
             // A blocker that arose later does not apply in the past.
-            (self.view.blocker, self.view.idle) = (None, None);
-        } else if !self.judge(run.session.world()) {
+            (self.view.blocker, self.view.idle, self.view.hints_fit) = (None, None, true);
+            self.hints_checked_at = None;
+        } else if self.judge(run.session.world()) {
+            self.remember_work(run);
+        } else {
             emit_deferred(run.on, TaskMsg::RunSlice);
         }
         if self.view.score.is_some() && !was_solved && !*run.panels_open {
             // The selection's card could hide the result.
             *run.selection = Selection::Nothing;
+        }
+    }
+
+    fn remember_work(&mut self, run: &RunState) {
+        let progress = (self.view.judgement.actions, self.view.judgement.reached);
+        let is_reload = run
+            .session
+            .world()
+            .record()
+            .actions()
+            .last()
+            .is_some_and(|last| last.action == Action::ReloadAll);
+        if !is_reload && self.progress.replace(progress).is_some_and(|before| before != progress) {
+            saved_page_attempt::remember(run.session.run());
         }
     }
 
@@ -184,6 +214,13 @@ impl ChallengeTask {
                 progress_storage::update_progress(|progress| progress.solve(card, view.judgement.actions));
             }
         }
+        let actions = view.judgement.actions;
+        if view.has_wrong_rule
+            && view.hints_shown > 0
+            && self.hints_checked_at.replace(actions) != Some(actions)
+        {
+            view.hints_fit = actions == 0 || self.attempt.fits_solution(&view.loaded.challenge);
+        }
         view.begun = self.attempt.has_begun();
         view.blocker = self.attempt.blocker().cloned();
         let in_progress = view.begun && view.judgement.solved.is_none() && view.blocker.is_none();
@@ -201,19 +238,25 @@ impl ChallengeView {
         let ChallengeView { loaded, hints_shown, judgement, score, .. } = self;
         let (card, challenge) = (loaded.card, &loaded.challenge);
         let goals = challenge.goals.iter().enumerate();
+        let is_lost =
+            self.has_wrong_rule && self.blocker.as_ref().is_some_and(|(blocker, _)| blocker.is_final());
         let body = html! {
             <>
                 <p>{ &challenge.task }</p>
                 <ul class="goals" aria-label={text::GOALS}>
-                    { for goals.map(|(index, item)| checklist_item((&item.text).into(), index < judgement.reached)) }
+                    { for goals.map(|(index, item)| checklist_item((&item.text).into(), index < judgement.reached && !is_lost)) }
                 </ul>
                 <div>
                     { self.status() }
                     if let Some(score) = score {
                         { score.view() }
-                    } else {
+                    } else if !self.has_wrong_rule || self.blocker.is_none() {
                         <p class="hint">{ if self.has_wrong_rule && self.idle.is_some() { text::NO_TIMERS } else { CHALLENGE_CONTROLS } }</p>
-                        { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                        if self.hints_fit {
+                            { for challenge.hints.iter().take(*hints_shown).map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                        } else {
+                            <p>{ text::HINTS_NEED_START }</p>
+                        }
                     }
                 </div>
             </>
@@ -226,6 +269,11 @@ impl ChallengeView {
             buttons: self.buttons(on),
             ..Card::default()
         }
+    }
+
+    /// Returns `false` in a puzzle whose hints describe a state that is gone.
+    fn shows_hints(&self) -> bool {
+        self.hints_fit && !(self.has_wrong_rule && self.blocker.is_some())
     }
 
     fn status(&self) -> Html {
@@ -303,7 +351,7 @@ impl ChallengeView {
                 if (judgement.begins_otherwise || self.begun && !solved) && !exits::can_start_again() {
                     { button(text::START_AGAIN.to_string(), TaskMsg::Restart) }
                 }
-                if !solved && *hints_shown < hint_count {
+                if !solved && *hints_shown < hint_count && self.shows_hints() {
                     { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
                 }
                 if solved && self.has_wrong_rule {

@@ -273,11 +273,11 @@ impl Learning {
 
     /// Restores the cluster to normal operation once the lesson, challenge or question is over.
     fn recover_if_finished(&mut self, run: &mut RunState) {
-        // The last text of a solution describes its faults, so they stay until the run continues.
+        // The last text of a solution or mistake describes its faults, so they stay until the run continues.
         let ended = |player: &Player| {
             player.has_ended()
                 && !player.is_fast_forwarding()
-                && (player.solution_of().is_none() || run.playback.playing)
+                && (player.solution_of().is_none() && player.mistake_of().is_none() || run.playback.playing)
         };
         let finished = self.task.is_none() && self.player.as_ref().is_none_or(ended);
         if self.is_teaching() && !finished {

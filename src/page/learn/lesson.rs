@@ -337,8 +337,9 @@ impl Player {
             verdict: verdict.clone(),
             score: if let StepContent::End(_) = content { self.score() } else { None },
             content,
-            recovers: self.is_teaching() && self.solution_of().is_none(),
+            recovers: self.is_teaching() && self.solution_of().is_none() && self.mistake_of().is_none(),
             lesson,
+            mistake_of: self.mistake_of().map(|end| end.lesson),
             solution: self.solution_of().map(|_| self.solution()),
             challenge,
             ..StepView::default()

@@ -3,6 +3,7 @@
 use super::Score;
 use super::card::{Card, checklist_item, digit_key, practice_msg, shows_links};
 use super::next_task::{FinishedTask, next_button};
+use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::{LearnMsg, LearnTab, TaskMsg};
 use crate::page::common::widgets::buttons::Button;
@@ -65,6 +66,8 @@ pub struct StepView {
     pub offers_replay: bool,
     pub score: Option<Score>,
     pub lesson: Option<&'static Lesson>,
+    /// The lesson whose mistake is shown.
+    pub mistake_of: Option<&'static Lesson>,
     /// The actions of a challenge's solution, or of the replay of an attempt, and whether each is done.
     pub solution: Option<Vec<(String, bool)>>,
     /// The built-in challenge whose solution is shown.
@@ -173,14 +176,21 @@ impl StepView {
         if self.can_continue() {
             return Button::new(text::GO_ON, TaskMsg::Continue.into()).primary().view(on);
         }
-        if !matches!(self.content, StepContent::End(_) | StepContent::Difference(_)) || !shows_links() {
+        if !matches!(self.content, StepContent::End(_) | StepContent::Difference(_)) {
             return Html::default();
         }
-        let finished = self.lesson.map(FinishedTask::Lesson).or(self.challenge.map(FinishedTask::Challenge));
-        let next = finished.and_then(next_button);
+        // A package for a learning platform has only the lesson's own script.
+        if self.lesson.is_some_and(|lesson| lesson.mistake_path().is_some()) && shows_exits() {
+            return Button::new(lessons::SHOW_MISTAKE, TaskMsg::Solution.into()).primary().view(on);
+        }
+        let finished = self.lesson.or(self.mistake_of).map(FinishedTask::Lesson);
+        let next = finished.or(self.challenge.map(FinishedTask::Challenge)).and_then(next_button);
         html! {
             <>
-                if let Some(lesson) = self.lesson {
+                if self.mistake_of.is_some() {
+                    { Button::new(lessons::BACK_TO_RESULT, TaskMsg::OpenPreviousRun.into()).view(on) }
+                }
+                if let Some(lesson) = self.lesson.filter(|_| shows_links()) {
                     { Button::new(lessons::ALL_LESSONS, LearnMsg::ShowTab(LearnTab::Lessons).into()).view(on) }
                     { Button { tooltip: practice::kind(lesson.questions).as_str(),
                         ..Button::new(lessons::EXAM_QUESTIONS, practice_msg(lesson.questions)) }.view(on) }

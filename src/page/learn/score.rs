@@ -1,6 +1,8 @@
 //! The result of a lesson, challenge or series of exam questions: its score, and the result code with which a
 //! teacher can check it.
 
+use crate::page::common::dom::url;
+use crate::page::common::widgets::copy_field::CopyField;
 use raftglass_practice::Series;
 use raftglass_run::student_result::{code_of_lesson, code_of_run, code_of_series};
 use raftglass_script::script::Judgement;
@@ -22,7 +24,7 @@ pub struct Score {
     #[serde(skip_serializing_if = "Option::is_none")]
     actions: Option<usize>,
     /// The result code with which a teacher can verify the score.
-    code: String,
+    pub code: String,
 }
 
 impl Score {
@@ -50,15 +52,21 @@ impl Score {
     }
 
     pub fn view(&self) -> Html {
+        let is_assignment = url::saved_task().is_some();
         let select_all =
             |event: FocusEvent| event.target_dyn_into().iter().for_each(HtmlInputElement::select);
         html! {
             <>
             if self.actions.is_none() { { self.view_points() } }
-            <details class="result-code">
+            <details class="result-code" open={is_assignment}>
                 <summary>{ text::RESULT_CODE }</summary>
                 <p>{ text::RESULT_CODE_ABOUT }</p>
-                <input readonly=true value={self.code.clone()} aria-label={text::RESULT_CODE} onfocus={select_all} />
+                if is_assignment {
+                    <CopyField label={text::RESULT_CODE} text={self.code.clone()} rows=1 copy={text::COPY_CODE}
+                        copied={text::CODE_IS_COPIED} class="main" />
+                } else {
+                    <input readonly=true value={self.code.clone()} aria-label={text::RESULT_CODE} onfocus={select_all} />
+                }
             </details>
             </>
         }

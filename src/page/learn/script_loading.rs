@@ -5,7 +5,7 @@ use crate::page::common::browser::host_settings;
 use crate::page::common::dom::url::options;
 use crate::page::common::dom::{fetch, single_file, site_file};
 use crate::page::common::message::ScriptProblem;
-use crate::page::common::message::open_request::{OpenRequest, OpenStepResult};
+use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::page::common::opening;
 use js_sys::Uint8Array;
@@ -48,6 +48,22 @@ pub fn open_lesson(mark: Bookmark, previous_run: Option<RunId>, replaced: Option
         Box::pin(
             async move { Ok(fetch_lesson(mark, previous_run).await?.into_request().replacing(replaced)) },
         )
+    }))
+}
+
+/// Returns the request that plays the lesson's mistake in place of `run`. `end` is the end of that lesson.
+pub fn open_mistake(end: Bookmark, run: Option<RunId>) -> OpenRequest {
+    request_after_fetch(Box::new(move || {
+        let (end, run) = (end.clone(), run.clone());
+        Box::pin(async move {
+            let script = Rc::new(fetch_script(&end.lesson.mistake_path().unwrap_or_default()).await?);
+            let start = ScriptStart {
+                shows_panel: false,
+                task: Some(Task::Mistake(end)),
+                ..ScriptStart::new(script, None)
+            };
+            Ok(start.into_request().replacing(run).with_url(UrlChange::Keep))
+        })
     }))
 }
 
@@ -176,6 +192,9 @@ fn known_names(url: &str) -> Option<String> {
 pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
     if let Some(name) = dropped_lesson::name_in(path) {
         return parse_script(&dropped_lesson::stored_text(name)?);
+    }
+    if let Some(text) = single_file::field("script").filter(|_| single_file::is_packed_script(path)) {
+        return parse_script(&text);
     }
     match options().script {
         // The page is part of a package for a learning platform, which contains the script.

@@ -197,7 +197,7 @@ impl Player {
             // A lesson that starts at its end only shows its final state.
             Some(Task::Lesson(_)) => self.start.at != SCRIPT_END,
             Some(Task::CustomLesson(custom)) => custom.recovers && self.start.at != SCRIPT_END,
-            Some(Task::Challenge(_) | Task::Solution(_) | Task::Question(_)) => true,
+            Some(Task::Challenge(_) | Task::Solution(_) | Task::Question(_) | Task::Mistake(_)) => true,
         }
     }
 
@@ -264,9 +264,19 @@ impl Player {
         }
     }
 
-    /// Returns whether the script is a built-in lesson or the solution of a built-in challenge.
+    /// Returns the end of the lesson whose mistake is being played, if any.
+    pub fn mistake_of(&self) -> Option<&Bookmark> {
+        match &self.start.task {
+            Some(Task::Mistake(end)) => Some(end),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the script is a built-in lesson, its mistake, or the solution of a built-in challenge.
     fn is_built_in(&self) -> bool {
-        self.lesson().is_some() || self.solution_of().is_some_and(|loaded| loaded.card.is_some())
+        self.lesson().is_some()
+            || self.mistake_of().is_some()
+            || self.solution_of().is_some_and(|loaded| loaded.card.is_some())
     }
 
     /// Returns whether the script is built in or dropped, is a replay, or has questions with answers.

@@ -30,7 +30,7 @@ const HINTS_KEY: &str = "hints";
 pub fn save(run: &RunId, start: &ScriptStart) {
     let Some(task) = &start.task else { return script_origin::save_if_in_url(run, &start.script) };
     let note = match task {
-        Task::Lesson(mark) => TaskNote::Lesson(mark.clone()),
+        Task::Lesson(mark) | Task::Mistake(mark) => TaskNote::Lesson(mark.clone()),
         Task::CustomLesson(custom) => {
             let (step, answers) = custom.resume_at.clone().unwrap_or_default();
             TaskNote::OwnLesson(step, answers)

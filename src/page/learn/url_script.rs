@@ -9,7 +9,7 @@ use super::practice::question_generation;
 use super::script_loading::{self, Problems, challenge_start, fetch_script, parse_script};
 use super::script_origin::{self, has_user_actions, is_outdated};
 use super::task_resumption::{self, StoredTask};
-use super::{dropped_lesson, figure_task, progress_storage, reload_position};
+use super::{dropped_lesson, figure_task, progress_storage, reload_position, saved_page_attempt};
 use crate::page::common::browser::{self, Area, KeepReplaced, RunChoice, course_scope, host_settings};
 use crate::page::common::dom::{single_file, site_file, url};
 use crate::page::common::message::exits;
@@ -46,7 +46,9 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
     let (run, embed_area) = match opening::embed_run(options) {
         Some(RunChoice::Own(run, area)) => (Some(run), Some(area)),
         Some(_) => (None, None),
-        None => (browser::last_run_of_tab(), None),
+        None => {
+            (browser::last_run_of_tab().filter(browser::is_stored).or_else(saved_page_attempt::last), None)
+        }
     };
     let run = run.filter(browser::is_stored);
     let stored = run.as_ref().and_then(StoredTask::of);
@@ -98,8 +100,14 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
 
 /// Returns the request that opens the URL's task at its start, in place of the figure's run.
 fn start_again() -> OpenRequest {
-    script_loading::request_after_fetch(Box::new(|| {
-        Box::pin(async { start_or_resume(&Options { paused: false, ..url::options() }, None, None).await })
+    open_at_start(Options { paused: false, ..url::options() })
+}
+
+/// Returns the request that opens the task of `options` at its start.
+pub fn open_at_start(options: Options) -> OpenRequest {
+    script_loading::request_after_fetch(Box::new(move || {
+        let options = options.clone();
+        Box::pin(async move { start_or_resume(&options, None, None).await })
     }))
 }
 

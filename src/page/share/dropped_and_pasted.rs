@@ -1,15 +1,18 @@
-//! Receives dropped files, pasted traces and lessons, and links in the URL, and owns the trace viewer. `browser/import.rs`
+//! Receives dropped files, pasted traces, lessons and result codes, and links in the URL, and owns the trace viewer. `browser/import.rs`
 //! decodes imported runs.
 
-use super::import::run_fragment;
+use super::import::saved_run;
+use super::teaching_files::{self, TeachingFile};
 use crate::page::common::browser::{self, ImportSource, Opened, import};
 use crate::page::common::dom::key_press::{is_field, target};
-use crate::page::common::message::exits::can_leave;
+use crate::page::common::dom::url::run_fragment;
+use crate::page::common::message::exits::accepts_files;
 use crate::page::common::message::imports::{AttachResult, ImportMsg, ParsedFile, TraceMsg, TraceViewer};
 use crate::page::common::message::open_request::{
     Fetch, Fetching, OpenRequest, OpenStepResult, RunSource, Ticket,
 };
 use crate::page::common::message::take_once::TakeOnce;
+use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::embedding::host::report_url_error;
 use crate::page::learn::dropped_lesson;
@@ -19,6 +22,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Reflect};
 use raftglass_run::share::MAX_FILE_BYTES;
 use raftglass_text as text;
+use raftglass_view::share::grading::contains_code;
 use std::cell::RefCell;
 use std::mem::{replace, take};
 use std::rc::Rc;
@@ -72,7 +76,7 @@ impl Inbox {
             history_entry: if reloaded { HistoryEntry::current() } else { None },
             going_back: false,
             watch: fetching::open(on),
-            early_file: browser::take_early_file(),
+            early_file: browser::take_early_file().or_else(|| text_file(&saved_run()?, "run.txt")),
             may_restore: true,
             notices: Vec::new(),
             open,
@@ -227,10 +231,22 @@ fn fetch_request(on: &Callback<Msg>, begin: impl Fn(Ticket, Callback<Msg>) -> Fe
 }
 
 /// Opens the run or lesson in a link or file, or shows the file if it is a trace.
-pub fn open(source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
+pub fn open(mut source: ImportSource, ticket: Ticket, on: Callback<Msg>) -> Fetching {
     Box::pin(async move {
         let (mut label, mut parser_missing) = (text::ARRIVING, false);
-        if let ImportSource::File(file) = &source {
+        if let ImportSource::File(file) = &mut source {
+            match teaching_files::read(file).await {
+                Err(reason) => return reject(reason, &ticket, &on),
+                Ok(TeachingFile::Codes(table)) => {
+                    on.emit(GradesMsg::Open(TakeOnce::new(table)).into());
+                    return OpenStepResult::Aborted(Vec::new());
+                }
+                Ok(TeachingFile::Task(request)) => return OpenStepResult::Next(*request),
+                Ok(TeachingFile::Packed { name, text }) => {
+                    *file = text_file(&text, &name).unwrap_or(file.clone())
+                }
+                Ok(TeachingFile::Other) => {}
+            }
             label = text::ARRIVING_FILE;
             // The parser may have to be loaded first.
             on.emit(Msg::Progress(ticket.clone(), label, (0, 0)));
@@ -301,7 +317,7 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     let leave = move |event: &Event| (*left.borrow() == event.target()).then_some(ImportMsg::Dragging(false));
     let dropped = on.clone();
     let ondrop = move |event: &Event| {
-        let files = dragged_files(event)?.files().filter(|_| can_leave());
+        let files = dragged_files(event)?.files().filter(|_| accepts_files());
         event.prevent_default();
         let Some((files, first)) = files.and_then(|files| files.get(0).map(|first| (files, first))) else {
             return Some(ImportMsg::Dragging(false));
@@ -314,19 +330,22 @@ fn listeners(window: &Window, on: &Callback<Msg>) -> Vec<EventListener> {
     let paste = move |event: &Event| {
         let text = pasted_text(event)?;
         let is_trace = text.contains(TRACE_LINE_PREFIX) && text.contains("\"rpc\":");
+        let is_in_field = target(event).is_some_and(|element| is_field(&element));
         let name = if is_trace {
             "trace"
+        } else if contains_code(&text) && !is_in_field {
+            "lesson.txt"
         } else if text.len() > MAX_FILE_BYTES || text.lines().nth(MAX_PASTE_LINES).is_some() {
             notices.emit(Msg::Notice(text::panels::scripts::TOO_LONG_TO_EDIT.to_string()));
             "pasted.raft"
-        } else if looks_like_lesson(&text) && !target(event).is_some_and(|element| is_field(&element)) {
+        } else if looks_like_lesson(&text) && !is_in_field {
             // Result codes treat this name as none.
             "lesson.raft"
         } else {
             return None;
         };
         event.prevent_default();
-        File::new_with_str_sequence(&Array::of1(&text.into()), name).ok().map(ImportMsg::File)
+        text_file(&text, name).map(ImportMsg::File)
     };
     let listen = |name, msg| {
         EventListener::new_with_options(window, name, EventListenerOptions::enable_prevent_default(), msg)
@@ -357,9 +376,13 @@ fn handler(
 
 /// Accepts dragged files anywhere on the page, and ignores other drags.
 fn drag_over(event: &Event) -> Option<ImportMsg> {
-    dragged_files(event)?.set_drop_effect(if can_leave() { "copy" } else { "none" });
+    dragged_files(event)?.set_drop_effect(if accepts_files() { "copy" } else { "none" });
     event.prevent_default();
     Some(ImportMsg::Dragging(true))
+}
+
+fn text_file(text: &str, name: &str) -> Option<File> {
+    File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()
 }
 
 /// Returns the text of a `paste` event.

@@ -6,14 +6,12 @@ mod web_page;
 use crate::page::common::browser::{PageSession, RunSlot, yield_now};
 use crate::page::common::dom::clipboard::{self, CopyResult};
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::dom::single_file::PageContent;
 use crate::page::common::dom::url;
 use crate::page::common::message::take_once::TakeOnce;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection};
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download;
-use crate::page::share::import;
 use raftglass_embed::{Panel, Speed};
 use raftglass_run::share::{
     Export, Selected, SharedRun, View, to_file, to_fragment_with, to_plain_fragment, with_script,
@@ -22,6 +20,7 @@ use raftglass_run::{ImportMetadata, OpenResult};
 use raftglass_script::script::Script;
 use raftglass_sim::{Place, ReplayError, World};
 use raftglass_text as text;
+use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen_futures::spawn_local;
 use web_page::Saving;
 use web_sys::window;
@@ -37,6 +36,10 @@ pub struct Share {
     saving_page: Saving,
     /// Whether the dialog offers the storyboard of a lesson or challenge.
     pub has_storyboard: bool,
+    /// Whether the open task gives result codes.
+    pub can_grade: bool,
+    /// The title of the open task.
+    pub title: Option<String>,
     field: NodeRef,
     copied: Option<CopyResult>,
     /// Whether the file is saved as soon as it is ready.
@@ -83,7 +86,7 @@ struct LinkInUrl(String);
 
 impl Drop for LinkInUrl {
     fn drop(&mut self) {
-        let Some(window) = window().filter(|_| import::run_fragment().as_ref() == Some(&self.0)) else {
+        let Some(window) = window().filter(|_| url::run_fragment().as_ref() == Some(&self.0)) else {
             return;
         };
         let location = window.location();
@@ -103,7 +106,7 @@ impl Share {
     pub fn new(run: &RunState) -> Share {
         let banner = banner_text(run.session);
         Share {
-            _link_in_url: banner.as_ref().and_then(|_| import::run_fragment()).map(LinkInUrl),
+            _link_in_url: banner.as_ref().and_then(|_| url::run_fragment()).map(LinkInUrl),
             banner,
             ..Share::default()
         }
@@ -191,9 +194,9 @@ impl Share {
             (ShareMsg::Save, State::Ready(ready)) => ready.save(run.on),
             (ShareMsg::SavePage, State::Ready(ready)) => {
                 let content = self.task.clone().unwrap_or_else(|| PageContent::Run(ready.file.to_string()));
-                self.saving_page.start(content, ready.run.setup.seed, run.on);
+                self.saving_page.start(Some(content), self.title.clone(), ready.run.setup.seed, run.on);
             }
-            (ShareMsg::SaveApp, _) => self.saving_page.start(PageContent::Empty, 0, run.on),
+            (ShareMsg::SaveApp, _) => self.saving_page.start(None, None, 0, run.on),
             (ShareMsg::PageSaved(result), _) => self.saving_page = Saving::Finished(result.clone()),
             (ShareMsg::Download, _) => {
                 self.downloads = true;

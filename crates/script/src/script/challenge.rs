@@ -5,9 +5,13 @@ use super::failure::{Failure, WhyFailed};
 use super::goal_blockers::Blocker;
 use super::lines::{Line, Script};
 use super::quiz::MAX_EVENTS;
-use super::runner::{Runner, run};
+use super::runner::{Runner, is_settled, run};
 use raftglass_sim::{Action, Place, Record, ReplayEnd, ReplayError, World};
 use std::mem::discriminant;
+
+/// Limits for trying a reference solution from the middle of an attempt: its lines, and the steps of one try.
+const MAX_TRIED_LINES: usize = 20;
+const MAX_TRIED_STEPS: usize = 1_000;
 
 /// A script with goals that a user has to reach. The lines before the first goal set up the starting state;
 /// the lines after it are a reference solution.
@@ -184,7 +188,28 @@ impl Attempt {
     /// before that reason appeared.
     #[must_use]
     pub fn blocker(&self) -> Option<&(Blocker, ReplayEnd)> {
-        self.blocker.as_ref()
+        // A released vote may still reach the goal.
+        let is_open = |blocker: &Blocker| {
+            matches!(blocker, Blocker::HeldVoteGone { .. }) && !is_settled(&self.current.world)
+        };
+        self.blocker.as_ref().filter(|(blocker, _)| !is_open(blocker))
+    }
+
+    /// Returns whether the challenge's reference solution, or the rest of it from some line on, reaches the goals
+    /// once the pending messages have arrived.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fits_solution(&self, challenge: &Challenge) -> bool {
+        let solution = challenge.script.lines.iter().skip_while(|line| !matches!(line, Line::Goal { .. }));
+        let steps: Vec<Line> = solution.filter(|line| matches!(line, Line::Step { .. })).cloned().collect();
+        let mut settled = self.current.clone();
+        settled.runner.settle(&mut settled.world);
+        (0..steps.len().min(MAX_TRIED_LINES)).any(|first| {
+            let Checkpoint { mut world, mut runner } = settled.clone();
+            runner.pursue_goals_with(&Script { lines: steps[first..].to_vec() });
+            let _ = (0..MAX_TRIED_STEPS).find(|_| runner.advance(&mut world) != Ok(true));
+            runner.goals_reached(&world) == self.goal_count
+        })
     }
 
     /// Returns whether any action or event has occurred since the starting state.
@@ -246,9 +271,24 @@ impl Attempt {
         self.judgement.reached = self.current.runner.goals_reached(world);
         self.judgement.actions = world.record().actions().len() - before;
         self.judgement.solved = (self.judgement.reached == self.goal_count).then(|| Place::of(world));
-        let blocker = self.current.runner.blocker(world, &self.forbidden);
+        let is_about_logs =
+            |blocker: &Blocker| matches!(blocker, Blocker::EntryStays(_) | Blocker::EntryDisplaced(_));
+        // Such a proof holds for good, although it cannot be repeated at every moment.
+        if self.judgement.solved.is_none()
+            && self.blocker.as_ref().is_some_and(|(known, _)| is_about_logs(known))
+        {
+            return;
+        }
+        let blocker = self.current.runner.blocker(&self.start_state.world, world, &self.forbidden);
+        // The event before the proof is too late: the entry is already on its way.
+        let actions = world.record().actions();
+        let before_action = actions
+            .last()
+            .filter(|_| actions.len() > before)
+            .map(|last| ReplayEnd::Steps { events: last.after, actions: actions.len() - 1 });
         self.blocker = blocker.map(|blocker| match &self.blocker {
             Some((known, since)) if discriminant(known) == discriminant(&blocker) => (blocker, *since),
+            _ if is_about_logs(&blocker) => (blocker, before_action.unwrap_or(previous)),
             _ => (blocker, previous),
         });
     }

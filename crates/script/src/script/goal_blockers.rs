@@ -4,9 +4,10 @@ use super::client_results::{Asker, ClientOutcome};
 use super::condition::{Condition, Fact, Number, ServerSelector};
 use super::condition_eval::{RunStats, voted_for};
 use super::message::Pattern;
+use super::permanent_entries::is_permanent;
 use raftglass_node::kv::Command;
-use raftglass_raft::{ServerId, Term};
-use raftglass_sim::World;
+use raftglass_raft::{Body, Index, Role, ServerId, Term};
+use raftglass_sim::{InFlight, Invariant, World};
 
 /// A reason why waiting will not reach the next goal of a challenge.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,17 +48,67 @@ pub enum Blocker {
         /// The key that was read.
         key: String,
     },
+    /// A goal requires that no log has the entry at this index, but every future leader will have it.
+    EntryStays(Index),
+    /// A goal requires a reply to the last proposal, but every future leader will have another entry at its
+    /// index.
+    EntryDisplaced(Index),
+    /// The goal is two leaders in one term, and the vote that was held at the start has been released or lost.
+    HeldVoteGone {
+        /// The server to which the vote was addressed.
+        candidate: ServerId,
+        /// The term that it leads now, if any.
+        leads: Option<Term>,
+    },
 }
 
 impl Blocker {
     /// Returns whether the goal can be reached only by rewinding the run.
     #[must_use]
     pub fn is_final(&self) -> bool {
-        !matches!(self, Blocker::ReadThroughLog { .. })
+        !matches!(self, Blocker::ReadThroughLog { .. } | Blocker::HeldVoteGone { .. })
     }
 }
 
 impl Condition {
+    /// Returns a proof from the logs that this condition will never hold, if there is one.
+    pub(super) fn log_blocker(&self, world: &World, forbidden: &[&str]) -> Option<Blocker> {
+        match self {
+            _ if !forbidden.contains(&"disk") => None,
+            Condition::And(all) => all.iter().find_map(|part| part.log_blocker(world, forbidden)),
+            Condition::Servers(ServerSelector::None, Fact::Has(entry)) => {
+                world.servers().find_map(|server| {
+                    let (index, _) =
+                        server.log().iter_from(Index(1)).find(|(_, found)| entry.matches(found))?;
+                    is_permanent(world, server.log(), index).then_some(Blocker::EntryStays(index))
+                })
+            }
+            Condition::Asked(Asker::Request, ClientOutcome::Answered(_))
+                if forbidden.contains(&"propose")
+                    && Asker::Request.last_outcome(world)? == ClientOutcome::Waits =>
+            {
+                let entry = world.requests().last()?.entry;
+                let mut others = world.servers().filter(|server| !server.log().contains(entry));
+                others
+                    .any(|server| is_permanent(world, server.log(), entry.index))
+                    .then_some(Blocker::EntryDisplaced(entry.index))
+            }
+            _ => None,
+        }
+    }
+
+    /// Detects that this condition asks for two leaders, and that no vote is held any more as it was in `start`.
+    pub(super) fn held_vote_blocker(&self, start: &World, world: &World) -> Option<Blocker> {
+        let is_held_vote = |flight: &&InFlight| {
+            flight.held.is_some() && flight.message.body == Body::RequestVoteReply { vote_granted: true }
+        };
+        let Condition::Violated(Invariant::ElectionSafety, _) = self else { return None };
+        let candidate = start.in_flight().find(is_held_vote)?.message.to;
+        let leader = world.server(candidate)?.raft().filter(|raft| matches!(raft.role(), Role::Leader(_)));
+        let is_gone = world.in_flight().find(is_held_vote).is_none();
+        is_gone.then(|| Blocker::HeldVoteGone { candidate, leads: leader.map(|raft| raft.term()) })
+    }
+
     /// Returns the reason why waiting will not make this condition true, if one is known. `forbidden` lists
     /// the action keywords that the challenge does not allow.
     pub(super) fn blocker(&self, world: &World, stats: &RunStats, forbidden: &[&str]) -> Option<Blocker> {

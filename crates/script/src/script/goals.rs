@@ -29,6 +29,11 @@ impl Goals {
         self.reached
     }
 
+    /// Returns the conditions of the unreached goals.
+    pub(super) fn remaining(&self) -> impl Iterator<Item = &Condition> {
+        self.all[self.reached..].iter().map(|(_, when)| when)
+    }
+
     /// Returns the zero-based line index and condition of the first unreached goal, or `None` if all are
     /// reached.
     pub(super) fn next(&self) -> Option<(usize, &Condition)> {

@@ -3,7 +3,8 @@
 use super::answers::JudgedAnswer;
 use super::failure::{Failure, WhyFailed};
 use super::lines::{Line, Script};
-use super::runner::{NextStep, Runner};
+use super::runner::{NextStep, Runner, is_settled};
+use super::step::{Step, Wait};
 use raftglass_sim::{Micros, Place, World};
 
 /// The result of running a lesson for its author.
@@ -56,6 +57,8 @@ pub enum Doubt {
     SeveralCorrect,
     /// All answers are marked as wrong.
     NoneCorrect,
+    /// The key changes once the pending messages and disk writes have finished.
+    Unfinished,
 }
 
 /// The position in a run, and the number of actions up to there.
@@ -89,7 +92,11 @@ impl Script {
             };
             if let Some((line, asked_at)) = open.take() {
                 let answers = self.keyed_answers(line, runner.judged());
-                let doubt = doubt(&answers, asked_at != moment(&world));
+                let steps = &self.lines[line..evaluated_at.unwrap_or(self.lines.len())];
+                let is_unfinished =
+                    || !chooses_moment(steps) && changes_when_settled(&answers, &runner, &world);
+                let doubt = doubt(&answers, asked_at != moment(&world))
+                    .or_else(|| is_unfinished().then_some(Doubt::Unfinished));
                 keys.extend((!answers.is_empty()).then_some(Key { line, answers, evaluated_at, doubt }));
             }
             let Some(line) = evaluated_at else { return Ok(()) };
@@ -118,6 +125,27 @@ impl Script {
         }
         answers
     }
+}
+
+/// Returns whether the last action in `lines` is followed by a wait for an event or a state, with which an author
+/// stops halfway on purpose.
+fn chooses_moment(lines: &[Line]) -> bool {
+    let last = lines.iter().rev().find_map(|line| match line {
+        Line::Step { step: Step::Wait(Wait::Time(_)) | Step::Mark(_) | Step::Expect(_), .. } => None,
+        Line::Step { step, .. } => Some(step),
+        _ => None,
+    });
+    matches!(last, Some(Step::Wait(_)))
+}
+
+fn changes_when_settled(answers: &[KeyedAnswer], runner: &Runner, world: &World) -> bool {
+    let mut judged = answers.iter().filter_map(|answer| answer.judged.as_ref()).peekable();
+    if judged.peek().is_none() || is_settled(world) {
+        return false;
+    }
+    let (mut runner, mut world) = (runner.clone(), world.clone());
+    runner.settle(&mut world);
+    judged.any(|answer| answer.right != runner.holds(&answer.when, &world))
 }
 
 /// Returns the most specific doubt about a key. Several `+` marks are deliberate, and raise none.

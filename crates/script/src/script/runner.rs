@@ -266,8 +266,36 @@ impl Runner {
 
     /// Returns the reason why waiting will not reach the next goal, if one is known. `forbidden` lists the
     /// action keywords that the challenge does not allow.
-    pub(super) fn blocker(&self, world: &World, forbidden: &[&str]) -> Option<Blocker> {
-        self.goals.next()?.1.blocker(world, &self.stats, forbidden)
+    pub(super) fn blocker(&self, start: &World, world: &World, forbidden: &[&str]) -> Option<Blocker> {
+        let (_, next) = self.goals.next()?;
+        next.blocker(world, &self.stats, forbidden)
+            .or_else(|| self.goals.remaining().find_map(|goal| goal.log_blocker(world, forbidden)))
+            .or_else(|| next.held_vote_blocker(start, world))
+    }
+
+    /// Lets the pending messages and disk writes finish, outside of the script. Stops before an election timeout.
+    pub(super) fn settle(&mut self, world: &mut World) {
+        for _ in 0..MAX_SETTLING_EVENTS {
+            let times_out = world
+                .servers()
+                .filter_map(|server| server.election_timer())
+                .any(|timer| Some(timer.fires) == world.next_event_at());
+            if times_out || is_settled(world) || world.step().is_none() {
+                break;
+            }
+            self.observe(world);
+        }
+    }
+
+    /// Replaces the remaining lines as [`continue_with`](Runner::continue_with) does, but keeps the goals.
+    pub(super) fn pursue_goals_with(&mut self, script: &Script) {
+        let goals = mem::take(&mut self.goals);
+        self.continue_with(script);
+        self.goals = goals;
+    }
+
+    pub(super) fn holds(&self, condition: &Condition, world: &World) -> bool {
+        condition.holds(world, &self.stats)
     }
 
     /// Creates the failure to report when the cluster rejected the last requested action.
@@ -412,6 +440,15 @@ impl Runner {
 fn advance_until(deadline: Micros, world: &World) -> Option<NextStep> {
     let more = world.now() < deadline || world.next_event_at().is_some_and(|at| at <= deadline);
     more.then_some(NextStep::Pass(deadline))
+}
+
+/// Maximum number of events for [`Runner::settle`]. A cluster with frequent heartbeats is never settled.
+const MAX_SETTLING_EVENTS: usize = 500;
+
+/// Returns whether no disk is writing, and all messages in the network are held.
+pub(super) fn is_settled(world: &World) -> bool {
+    world.in_flight().all(|flight| flight.held.is_some())
+        && world.servers().all(|server| server.disk().pending().len() == 0)
 }
 
 fn find_message(name: &MessageName, world: &World) -> Result<raftglass_sim::MessageId, WhyFailed> {

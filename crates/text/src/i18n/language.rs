@@ -75,6 +75,14 @@ pub fn set_language(catalogue: Option<Catalogue>) {
     CURRENT.set(catalogue);
 }
 
+/// Calls `create` with English as the current language.
+pub fn in_english<T>(create: impl FnOnce() -> T) -> T {
+    let catalogue = CURRENT.take();
+    let texts = create();
+    CURRENT.set(catalogue);
+    texts
+}
+
 /// Returns the current language.
 pub fn language() -> Language {
     CURRENT.get().map_or(Language::English, Catalogue::language)

@@ -245,8 +245,28 @@ pub fn hindrance(hindrance: &Blocker) -> String {
             key,
             server
         ),
+        Blocker::EntryStays(index) => t!(
+            "You can no longer win: entry {index} cannot be lost. A majority has it, and no server without it can be elected.",
+            index
+        ),
+        Blocker::EntryDisplaced(index) => t!(
+            "You can no longer win: a majority has another entry {index}, and no server with the client's command can be elected.",
+            index
+        ),
+        Blocker::HeldVoteGone { candidate, leads: Some(term) } => t!(
+            "The vote is no longer held. {candidate} is the only winner of term {term}: a candidate gives up once it hears from a leader. Let the other server win first, where {candidate} cannot hear it.",
+            candidate,
+            term
+        ),
+        Blocker::HeldVoteGone { candidate, leads: None } => t!(
+            "The vote is no longer held, and {candidate} does not lead. A vote counts only if it arrives while {candidate} is a candidate, and {candidate} gives up once it hears from a leader.",
+            candidate
+        ),
     }
 }
+
+pub const HINTS_NEED_START: Label =
+    label!("The hints no longer fit this cluster. Start again to follow them, or find your own way.");
 
 fn kind_name(messages: &Pattern) -> &'static str {
     messages.kind.map_or("RPC", Kind::name)

@@ -289,6 +289,12 @@ impl Lesson {
         localized_path(FOLDER, self.name)
     }
 
+    /// Returns the path of the script that plays the lesson's mistake with the rule off, in the current language.
+    pub fn mistake_path(&self) -> Option<String> {
+        let has_switch = ["late-message", "heartbeat", "commit-index", "old-reply"].contains(&self.name);
+        has_switch.then(|| localized_path("lessons/mistakes/", self.name))
+    }
+
     /// Returns the following lesson in `LESSONS`, or `None` after the last one.
     pub fn next(&self) -> Option<&'static Lesson> {
         let index = LESSONS.iter().position(|lesson| lesson == self)?;
@@ -353,6 +359,14 @@ pub(crate) fn format_names(title: Label, names: impl Iterator<Item = &'static st
     format!("{title}: {}", names.collect::<Vec<_>>().join(", "))
 }
 
+pub fn previous_code(code: &str) -> String {
+    t!("The result code of your previous attempt: {code}", code)
+}
+
+pub const COPY_CODE: Label = label!("Copy the code");
+pub const CODE_IS_COPIED: Label = label!("The result code is copied.");
+pub const SHOW_MISTAKE: Label = label!("Watch it go wrong");
+pub const BACK_TO_RESULT: Label = label!("Your result");
 pub const LEARN: Label = label!("Learn");
 pub const BACK: Label = super::introduction::BACK;
 pub const STRAYED: Label = label!("You have changed this run. The script will continue from where it was.");

@@ -256,7 +256,12 @@ fn describe_failure(why: &WhyFailed) -> String {
 }
 
 fn join_conditions(observed: &[Condition]) -> String {
-    join_limited(observed, observed.len())
+    let found = join_limited(observed, observed.len());
+    if observed.contains(&Condition::History(raftglass_script::script::HistoryStatus::NotChecked)) {
+        let limit = raftglass_sim::HistoryVerdict::MAX_REQUESTS;
+        return t!("{found} (the check has limits, such as {limit} requests)", found, limit);
+    }
+    found
 }
 
 fn join_limited(items: &[impl Display], max: usize) -> String {

@@ -73,6 +73,11 @@ pub fn doubt(key: &Key) -> Option<String> {
             answers,
             place
         ),
+        Doubt::Unfinished => t!(
+            "The key is {answers}, but it changes once the messages and disk writes that are pending at {place} have finished. Wait longer before that point. To stop halfway on purpose, use “wait until” or “wait for”.",
+            answers,
+            place
+        ),
         Doubt::NoneCorrect => t!("No answer is correct. Mark the correct one with +.").to_owned(),
     })
 }

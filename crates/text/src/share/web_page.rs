@@ -32,3 +32,12 @@ pub fn not_in_file(path: &str) -> String {
         path
     )
 }
+
+pub const DAMAGED: Label =
+    label!("The task in this saved page is damaged. Use the file that was handed out.");
+pub const NO_CONTENT: Label =
+    label!("This is the plain web app, without a lesson. Use the page that was handed out.");
+pub const NO_SCRIPT: Label = label!("The task in this saved page has no script. Open the page in a browser.");
+pub const ONLY_ITS_TASK: Label = label!(
+    "This page only opens its own task, and grades lists of result codes. Open other files in raftglass.html."
+);

@@ -81,11 +81,20 @@ pub fn storyboard(script: &Script, title: &str, form: Form, max_events: u64) -> 
     if !is_lesson_or_challenge(script) {
         return Err(labels::NO_STEPS.to_string());
     }
+    let challenge = Challenge::of(script);
+    if challenge.is_none() && steps::count_without_prompts(script) > MAX_STEPS {
+        return Err(labels::too_many_steps(MAX_STEPS));
+    }
     let review = script.review(max_events);
-    let steps = match Challenge::of(script) {
+    let steps = match challenge {
         Some(challenge) => markup::challenge(&challenge, form, max_events),
         None => {
-            let steps = steps::of(script, max_events).ok_or_else(|| labels::too_many_steps(MAX_STEPS))?;
+            // The line that reaches the event limit need not run a second time.
+            let end = review.failure.as_ref().filter(|failure| {
+                matches!(failure.why, raftglass_script::script::WhyFailed::TooManyEvents(_))
+            });
+            let steps = steps::of(script, end.map_or(usize::MAX, |failure| failure.line - 1))
+                .ok_or_else(|| labels::too_many_steps(MAX_STEPS))?;
             steps.iter().map(|step| markup::step(step, script, &review, form)).collect()
         }
     };

@@ -14,6 +14,8 @@ pub struct File {
 pub enum Content {
     /// Text and its media type.
     Text(AttrValue, &'static str),
+    /// A CSV file in any encoding, and its text.
+    Table(Vec<u8>, AttrValue),
     /// An image and its data URL.
     Picture(Blob, AttrValue),
 }

@@ -1,12 +1,13 @@
 //! The web app as one HTML file, `raftglass.html`. `www/single_file/` packs and loads it.
 
 use super::site_file;
-use js_sys::{Object, Promise, Reflect};
+use js_sys::{JSON, Object, Promise, Reflect};
+use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::window;
 
-/// The folder under which `www/single_file/loader.js` serves a packed script.
+/// The folder in the URL of a packed script, which keeps it apart from the built-in lessons.
 const SCRIPT_FOLDER: &str = "custom/";
 
 #[wasm_bindgen]
@@ -16,26 +17,22 @@ extern "C" {
     fn start_packing(content: &Object) -> Result<Promise, JsValue>;
 }
 
-/// The lesson, challenge or run that a packed page opens.
-#[derive(Clone)]
-pub enum PageContent {
-    /// Nothing: the plain web app.
-    Empty,
-    /// A built-in task, as a URL parameter such as `lesson=figure-8`.
-    Query(String),
-    /// A custom lesson or challenge. Its name is part of a result code.
-    Script { name: String, text: String },
-    /// The text of a run file.
-    Run(String),
+thread_local! {
+    static CONTENT: Option<JsValue> = read_content();
 }
 
-fn root_attribute(name: &str) -> Option<String> {
-    window()?.document()?.document_element()?.get_attribute(name)
+fn read_content() -> Option<JsValue> {
+    JSON::parse(&window()?.document()?.get_element_by_id("page-content")?.text_content()?).ok()
 }
 
 /// Returns whether this page is the single file.
 pub fn is_active() -> bool {
-    root_attribute("data-single-file").is_some()
+    CONTENT.with(Option::is_some)
+}
+
+/// Returns a field of the content that was saved with this page.
+pub fn field(name: &str) -> Option<String> {
+    CONTENT.with(|content| Reflect::get(content.as_ref()?, &name.into()).ok()?.as_string())
 }
 
 /// Returns whether `url` names the script that a teacher has packed into this page.
@@ -43,23 +40,28 @@ pub fn is_packed_script(url: &str) -> bool {
     is_active() && url.starts_with(SCRIPT_FOLDER)
 }
 
-/// Returns the query that opens the file's content, if the browser did not allow it in the URL.
-pub fn fallback_query() -> Option<String> {
-    root_attribute("data-query")
+/// Returns the URL parameter that selects the task that was saved with this page.
+pub fn task_parameter() -> Option<String> {
+    field("query").or_else(|| {
+        let name = String::from(js_sys::encode_uri_component(&field("name")?));
+        Some(format!("script-url={SCRIPT_FOLDER}{name}.raft"))
+    })
 }
 
-/// Returns the text of a single file with this content. The error names a file that could not be fetched.
-pub async fn pack(content: &PageContent) -> Result<String, String> {
-    let fields: &[(&str, &String)] = match content {
-        PageContent::Empty => &[],
-        PageContent::Query(query) => &[("query", query)],
-        PageContent::Script { name, text } => &[("name", name), ("script", text)],
-        PageContent::Run(text) => &[("run", text)],
+/// Returns the text of a single file with this content, or of the plain web app. The error names a file that could
+/// not be fetched.
+pub async fn pack(content: Option<&PageContent>, title: Option<&String>) -> Result<String, String> {
+    let mut fields = match content {
+        None => vec![],
+        Some(PageContent::Query(query)) => vec![("query", query)],
+        Some(PageContent::Script { name, text }) => vec![("name", name), ("script", text)],
+        Some(PageContent::Run(text)) => vec![("run", text)],
     };
+    fields.extend(title.map(|title| ("title", title)));
     let packed = async {
         let object = Object::new();
         for (key, value) in fields {
-            Reflect::set(&object, &(*key).into(), &(*value).into())?;
+            Reflect::set(&object, &key.into(), &value.into())?;
         }
         let page = JsFuture::from(start_packing(&object)?).await?;
         page.as_string().ok_or(page)

@@ -1,16 +1,52 @@
 //! The page's URL, its query parameters and the tab's history.
 
 use super::single_file;
-use raftglass_embed::{self as embed, Options, ScriptSource};
+use raftglass_embed::{self as embed, Options, Problem, ScriptSource};
+use raftglass_run::share::names_run;
 use web_sys::{History, window};
 
-pub fn query() -> String {
-    single_file::fallback_query().or_else(|| window()?.location().search().ok()).unwrap_or_default()
+thread_local! {
+    /// Whether this is a saved page whose URL asks for nothing else than its content. That URL belongs to the host,
+    /// and never changes.
+    static SHOWS_SAVED_CONTENT: bool = ["query", "name", "run"].into_iter().any(|name| single_file::field(name).is_some()) && !selects_content();
 }
 
-/// Returns the options in the URL's query string, ignoring invalid ones.
+fn selects_content() -> bool {
+    let Options { script, servers, seed, write, learn, .. } = embed::parse(&query()).0;
+    script.is_some() || servers.is_some() || seed.is_some() || write || learn || run_fragment().is_some()
+}
+
+pub fn shows_saved_content() -> bool {
+    SHOWS_SAVED_CONTENT.with(|shows| *shows)
+}
+
+/// Returns the parameter that selects the task of a saved page, unless the URL asks for something else.
+pub fn saved_task() -> Option<String> {
+    single_file::task_parameter().filter(|_| shows_saved_content())
+}
+
+pub fn query() -> String {
+    window().and_then(|window| window.location().search().ok()).unwrap_or_default()
+}
+
+/// Returns the URL's fragment if it has the form of a shared run.
+pub fn run_fragment() -> Option<String> {
+    window()?.location().hash().ok().filter(|fragment| names_run(fragment))
+}
+
+/// Returns the options in the URL's query string, with the task of a saved page, and the problems to report.
+pub fn parse() -> (Options, Vec<Problem>) {
+    let (options, mut problems) = embed::parse(&format!("{}&{}", query(), saved_task().unwrap_or_default()));
+    if single_file::is_active() {
+        // A file store adds parameters of its own, which may even have our names.
+        problems.retain(|problem| !shows_saved_content() && !matches!(problem, Problem::Unknown { .. }));
+    }
+    (options, problems)
+}
+
+/// Returns the page's options, ignoring invalid ones.
 pub fn options() -> Options {
-    embed::parse(&query()).0
+    parse().0
 }
 
 /// Returns `false` with `hide=exits`, with which a host page grades its task. See also `exits::can_leave`.
@@ -51,8 +87,8 @@ pub fn edited(remove: &[&str], add: Option<String>) -> Option<String> {
     Some(if query.is_empty() { path } else { format!("{path}?{query}") })
 }
 
-/// Returns the tab's history, or `None` in an iframe, whose history belongs to the host page.
+/// Returns the tab's history, or `None` in an iframe or a saved page, where that belongs to the host.
 pub fn history() -> Option<History> {
     let window = window().filter(|window| window.parent().ok().flatten().as_ref() == Some(window))?;
-    window.history().ok()
+    window.history().ok().filter(|_| !shows_saved_content())
 }

@@ -1,4 +1,4 @@
-//! The messages that close the host's task or open another run. They are disabled in a figure with a task, and
+//! The messages that close the host's task or open another run. They are disabled in a figure or saved page with a task, and
 //! by `hide=exits`. Buttons and the palette omit them, and the app ignores them.
 
 use super::imports::ImportMsg;
@@ -7,7 +7,7 @@ use super::open_request::OpenRequest;
 use super::panels::{QuestionMsg, RulesMsg, ScriptMsg};
 use super::tools::ShareMsg;
 use super::{Dialog, Msg, ToolMsg};
-use crate::page::common::dom::url::{options, shows_exits};
+use crate::page::common::dom::url::{options, saved_task, shows_exits};
 use raftglass_embed::{RULES, ScriptSource};
 use raftglass_view::common::keys::Command;
 use std::cell::{Cell, RefCell};
@@ -19,9 +19,9 @@ thread_local! {
     static HAS_FIGURE_TASK: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Sets or removes the task of a figure. `restart` opens it at its start. Does nothing in the full page.
+/// Sets or removes the task of a figure or saved page. `restart` opens it at its start. Does nothing in the full page.
 pub fn set_figure_task(restart: Option<OpenRequest>) {
-    let restart = restart.filter(|_| options().embed);
+    let restart = restart.filter(|_| options().embed || saved_task().is_some());
     HAS_FIGURE_TASK.set(restart.is_some());
     FIGURE_TASK.set(restart);
 }
@@ -34,6 +34,11 @@ pub fn figure_task() -> Option<OpenRequest> {
 /// Returns whether the user may close the open task or open another run.
 pub fn can_leave() -> bool {
     !HAS_FIGURE_TASK.get() && shows_exits()
+}
+
+/// Returns whether files can be dropped, pasted and picked. A saved page takes them for grading.
+pub fn accepts_files() -> bool {
+    can_leave() || saved_task().is_some() && shows_exits()
 }
 
 /// Returns whether cards offer *Start again*. A host page that hides the exits, such as a SCORM package,
@@ -56,7 +61,9 @@ pub fn is_disabled(msg: &Msg) -> bool {
         | Msg::WriteRaft(true) => !can_leave(),
         // A task opens runs itself, for its next question or its solution.
         Msg::Open(request) => request.options.starts_introduction && !can_leave(),
-        Msg::Import(msg) => !matches!(**msg, ImportMsg::HashChange | ImportMsg::Notice(_)) && !can_leave(),
+        Msg::Import(msg) => {
+            !matches!(**msg, ImportMsg::HashChange | ImportMsg::Notice(_)) && !accepts_files()
+        }
         Msg::Tool(msg) => match **msg {
             ToolMsg::Share(ShareMsg::Download) => !shows_exits(),
             // Watching a run is a part of *Write the rules*, but leaves any other task.

@@ -77,7 +77,7 @@ pub enum TaskMsg {
     /// Shows or hides the right answer to an exam question, without counting an answer.
     Reveal(bool),
     Hint,
-    /// Plays the solution of a challenge, or the demonstration of the right answer.
+    /// Plays the solution of a challenge, the demonstration of the right answer, or a lesson's mistake.
     Solution,
     /// Replays the attempt at a challenge with its wrong rule restored.
     ReplayCorrectly,

@@ -95,6 +95,8 @@ pub enum PlayMode {
 pub enum Task {
     /// A built-in lesson, fast-forwarded to the bookmarked step.
     Lesson(Bookmark),
+    /// A built-in lesson's mistake, played with the rule off. It is stored as the bookmarked end of that lesson.
+    Mistake(Bookmark),
     CustomLesson(CustomLesson),
     Challenge(Rc<LoadedChallenge>),
     /// The playback of a challenge's solution, or of an attempt at it with the wrong rule restored.
@@ -110,7 +112,7 @@ pub enum Task {
 impl Task {
     pub fn kind(&self) -> Option<TaskKind> {
         match self {
-            Task::Lesson(_) | Task::CustomLesson(_) => Some(TaskKind::Lesson),
+            Task::Lesson(_) | Task::Mistake(_) | Task::CustomLesson(_) => Some(TaskKind::Lesson),
             Task::Challenge(_) | Task::Solution(_) => Some(TaskKind::Challenge),
             Task::Question(posed) => Some(posed.kind()),
             Task::Rules => Some(TaskKind::Rules),
@@ -121,7 +123,7 @@ impl Task {
     /// Returns the change to the URL when the task starts.
     pub fn url(&self) -> UrlChange {
         UrlChange::Push(match self {
-            Task::Lesson(mark) => Some(format!("lesson={}", mark.lesson.name)),
+            Task::Lesson(mark) | Task::Mistake(mark) => Some(format!("lesson={}", mark.lesson.name)),
             Task::CustomLesson(_) => None,
             Task::Challenge(loaded) | Task::Solution(loaded) => {
                 loaded.card.map(|card| format!("challenge={}", card.name))
@@ -223,6 +225,7 @@ pub fn has_questions(script: &Script) -> bool {
 pub fn resume_point(start: &ScriptStart) -> Option<(usize, &[usize])> {
     match &start.task {
         Some(Task::Lesson(mark)) => Some((mark.step.max(1), &mark.answers)),
+        Some(Task::Mistake(_)) => Some((1, &[])),
         Some(Task::CustomLesson(custom)) => {
             custom.resume_at.as_ref().map(|(step, answers)| (*step, answers.as_slice()))
         }

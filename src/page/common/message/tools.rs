@@ -8,6 +8,7 @@ use crate::page::common::dom::generated_file::File;
 use raftglass_node::store::StorageError;
 use raftglass_view::embedding::embed_code::Embedding;
 use raftglass_view::embedding::presenter_keys::Press;
+use raftglass_view::share::grading::Table;
 use raftglass_view::share::storyboard::Form;
 use raftglass_view::stage::menu_placement::Area;
 use std::rc::Rc;
@@ -53,6 +54,14 @@ pub struct MenuAnchor {
 #[derive(Debug)]
 pub enum PaletteMsg {
     Run(String),
+}
+
+#[derive(Debug)]
+pub enum GradesMsg {
+    Open(TakeOnce<Table>),
+    /// Grades the next rows.
+    Continue,
+    Save,
 }
 
 #[derive(Debug)]

@@ -9,7 +9,7 @@ use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::widgets::copy_field::CopyField;
 use crate::page::common::widgets::dialog::dialog_header;
 use gloo_timers::callback::Timeout;
-use js_sys::Array;
+use js_sys::{Array, Uint8Array};
 use raftglass_text as text;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -29,6 +29,12 @@ pub fn save(file: File, on: &Callback<Msg>) -> Option<()> {
             let options = BlobPropertyBag::new();
             options.set_type(mime_type);
             Blob::new_with_str_sequence_and_options(&Array::of1(&JsValue::from_str(text)), &options).ok()?
+        }
+        Content::Table(bytes, _) => {
+            let options = BlobPropertyBag::new();
+            options.set_type("text/csv");
+            Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(&bytes[..])), &options)
+                .ok()?
         }
         Content::Picture(blob, _) => blob.clone(),
     };
@@ -80,7 +86,7 @@ impl DownloadFallback {
             <div class="share doubted">
                 { dialog_header(text::SAVE_FILE, on) }
                 { match &file.content {
-                    Content::Text(content, _) => html! {
+                    Content::Text(content, _) | Content::Table(_, content) => html! {
                         <>
                             <p>{ text::text_not_saved(&file.name) }</p>
                             <CopyField label={file.name.clone()} text={content} rows=8 copy={text::COPY_FILE} class="main"

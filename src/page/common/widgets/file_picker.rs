@@ -8,7 +8,7 @@ use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// Renders a file picker for runs, scripts and traces. It accepts any file, since a trace may have any name.
 pub fn file_picker(label: Label, on: &Callback<Msg>) -> Html {
-    if !exits::can_leave() {
+    if !exits::accepts_files() {
         return Html::default();
     }
     let on = on.clone();

@@ -45,7 +45,12 @@ impl Loading {
             Dialog::Panels => text::PANELS,
             Dialog::Legend => text::LEGEND,
             Dialog::Help => text::KEYS_TITLE,
-            Dialog::Picture | Dialog::Storyboard | Dialog::File | Dialog::Embed | Dialog::Debug => text::NAME,
+            Dialog::Picture
+            | Dialog::Storyboard
+            | Dialog::Grades
+            | Dialog::File
+            | Dialog::Embed
+            | Dialog::Debug => text::NAME,
         };
         html! {
             <div class="coming">

@@ -4,7 +4,7 @@
 //! any origin.
 
 use super::ReadyEvent;
-use crate::page::common::dom::url::query;
+use crate::page::common::dom::url::{self, query};
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, Outcome};
 use crate::page::common::message::tools::HostMsg;
@@ -84,7 +84,7 @@ impl Channel {
     fn connect(on: Callback<Msg>) -> Option<Rc<Channel>> {
         let window = web_sys::window()?;
         let host = window.parent().ok()?.filter(|parent| *parent != window)?;
-        let (options, problems) = embed::parse(&query());
+        let (options, problems) = url::parse();
         if !options.embed {
             return None;
         }

@@ -2,7 +2,7 @@
 
 use super::{Learning, OpenTask, position};
 use crate::page::common::browser::task_runs;
-use crate::page::common::dom::url::options;
+use crate::page::common::dom::url::{options, saved_task};
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource, UrlChange};
 use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
@@ -15,14 +15,18 @@ use crate::page::learn::challenge::ChallengeTask;
 use crate::page::learn::lesson_card::StepContent;
 use crate::page::learn::practice::question_code::QuestionCode;
 use crate::page::learn::task_resumption::{self, StoredTask};
-use crate::page::learn::{progress_storage, script_loading};
+use crate::page::learn::{progress_storage, saved_page_attempt, script_loading};
 use crate::page::timeline::Timeline;
 use raftglass_sim::Action;
+use raftglass_view::learn::lesson_bookmark::Bookmark;
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
 
 impl Learning {
     pub fn handle_message(&mut self, run: &mut RunState, timeline: &mut Timeline, msg: &TaskMsg) {
+        if matches!(msg, TaskMsg::Choose(_) | TaskMsg::Submit | TaskMsg::Hint) {
+            saved_page_attempt::remember(run.session.run());
+        }
         match (msg, &mut self.task) {
             (TaskMsg::Stop, _) => self.stop(run, timeline),
             (TaskMsg::Close, _) if self.is_task_run && opening::embed_run(&options()).is_none() => {
@@ -30,6 +34,9 @@ impl Learning {
             }
             (TaskMsg::Close, _) => self.close(run, timeline),
             (TaskMsg::StartAgain, _) => {
+                if let (Some((.., score)), Some(_)) = (self.result(), saved_task()) {
+                    run.on.emit(Msg::Notice(raftglass_text::learn::lessons::previous_code(&score.code)));
+                }
                 return exits::figure_task().into_iter().for_each(|request| run.on.emit(request.into()));
             }
             (TaskMsg::NextLine, _) => {
@@ -40,6 +47,13 @@ impl Learning {
                 }
             }
             (TaskMsg::OpenPreviousRun, _) => self.open_previous_run(run),
+            (TaskMsg::Solution, None) => {
+                // The end comes after the last step.
+                if let Some(last) = self.player.as_ref().and_then(|player| player.bookmark()) {
+                    let end = Bookmark { step: last.step + 1, ..last };
+                    run.on.emit(script_loading::open_mistake(end, run.session.run().cloned()).into());
+                }
+            }
             (TaskMsg::Recover(id), _) => self.needs_recovery |= run.session.run() == Some(id),
             (TaskMsg::ChallengeFetched(loaded), _) => self.set_challenge(loaded, run),
             (msg, Some(OpenTask::Challenge(challenge))) => {
@@ -103,9 +117,13 @@ impl Learning {
         }
     }
 
-    /// Opens the previous run. Without one, opens the challenge whose solution is shown.
+    /// Opens the previous run. Without one, opens the challenge whose solution is shown, or the lesson whose mistake is.
     fn open_previous_run(&self, run: &RunState) {
         let Some(player) = &self.player else { return };
+        if let Some(end) = player.mistake_of() {
+            let lesson = script_loading::open_lesson(end.clone(), None, run.session.run().cloned());
+            return run.on.emit(lesson.with_url(UrlChange::Keep).into());
+        }
         let previous_run = player.start.previous_run.as_ref();
         let request =
             match player.solution_of() {

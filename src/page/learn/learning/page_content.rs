@@ -1,14 +1,42 @@
-//! Describes the open task for *Save as a web page*.
+//! Describes the open task for *Save as a web page*, and for grading.
 
 use super::{Learning, OpenTask, TaskScript};
-use crate::page::common::dom::single_file::PageContent;
 use crate::page::common::message::open_request::UrlChange;
-use crate::page::common::message::script_start::Task;
+use crate::page::common::message::script_start::{Task, has_questions};
+use raftglass_practice::QuestionFilter;
+use raftglass_script::script::Challenge;
+use raftglass_view::share::grading::Assignment;
+use raftglass_view::share::saved_page::PageContent;
 
 /// The name of a script without one. Result codes leave it out.
 const UNNAMED: &str = "lesson";
 
 impl Learning {
+    pub fn title(&self) -> Option<String> {
+        let lesson =
+            self.player.as_ref().and_then(|player| Some(player.mistake_of()?.lesson.title.to_string()));
+        lesson.or_else(|| self.task_script()?.title)
+    }
+
+    /// Returns the open task for grading, or `None` if it gives no result codes.
+    pub fn assignment(&self) -> Option<Assignment> {
+        if let Some(OpenTask::Question(question)) = &self.task {
+            let filter = question.view.posed.filter;
+            // A link or page passes a seed on only as a part of a question's full name.
+            return Some(Assignment::Practice(Some(QuestionFilter {
+                seed: filter.name().map(|name| name.seed),
+                ..filter
+            })));
+        }
+        let TaskScript { script, name, .. } = self.task_script()?;
+        let name = match self.player.as_ref().and_then(|player| player.start.task.as_ref()) {
+            Some(Task::CustomLesson(custom)) => custom.file.as_deref(),
+            _ => name.as_deref(),
+        };
+        (has_questions(&script) || Challenge::of(&script).is_some())
+            .then(|| Assignment::of_scripts(name, [script]))
+    }
+
     /// Returns the content of a page that opens this task at its beginning, or `None` if no task is open.
     pub fn page_content(&self) -> Option<PageContent> {
         self.kind().filter(|_| self.is_task_run)?;

@@ -5,7 +5,7 @@ use crate::page::common::browser::{self, task_runs};
 use crate::page::common::dom::url::{self, shows_exits};
 use crate::page::common::message::script_start::Task;
 use crate::page::learn::lesson::{locate_answer, question_lines};
-use crate::page::learn::{Player, progress_storage, reload_position, script_origin};
+use crate::page::learn::{Player, progress_storage, reload_position, saved_page_attempt, script_origin};
 use raftglass_embed::ScriptSource;
 use raftglass_run::RunId;
 use raftglass_text::learn::lessons::Lesson;
@@ -22,7 +22,12 @@ impl Learning {
         if !player.is_paused() && !is_over || self.saved_step == Some((step, is_over)) {
             return None;
         }
-        self.saved_step = Some((step, is_over));
+        if self.saved_step.replace((step, is_over)).is_some()
+            && player.is_lesson()
+            && player.solution_of().is_none()
+        {
+            saved_page_attempt::remember(run);
+        }
         // The end comes after the last step, which may be a question.
         let position = task_note(player, step + usize::from(player.is_done()), player.choices());
         if let Some((run, position)) = run.zip(position.as_ref()) {
@@ -78,6 +83,7 @@ pub(super) fn save_answer(player: &Player, line: usize, run: &RunId) -> Option<(
 fn task_note(player: &Player, step: usize, answers: Vec<usize>) -> Option<TaskNote> {
     match player.start.task.as_ref()? {
         Task::Lesson(mark) => Some(TaskNote::Lesson(Bookmark { lesson: mark.lesson, step, answers })),
+        Task::Mistake(end) => Some(TaskNote::Lesson(end.clone())),
         Task::CustomLesson(_) => Some(TaskNote::OwnLesson(step, answers)),
         Task::Solution(loaded) => Some(TaskNote::Solution(loaded.card, step)),
         Task::Challenge(_) | Task::Question(_) | Task::Rules | Task::RulesRun => None,

@@ -3,12 +3,12 @@
 use super::{BannerText, CopyResult, Ready, Share};
 use crate::page::common::dom::{single_file, url};
 use crate::page::common::message::tools::ShareMsg;
-use crate::page::common::message::{Dialog, Msg};
+use crate::page::common::message::{Dialog, Msg, exits};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::file_picker::file_picker;
 use raftglass_run::share::ShareError;
-use raftglass_text::share::{picture, storyboard, web_page};
+use raftglass_text::share::{grading, picture, storyboard, web_page};
 use raftglass_text::{self as text, Label};
 use web_sys::HtmlInputElement;
 use yew::{Callback, FocusEvent, Html, TargetCast as _, html};
@@ -84,6 +84,9 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
                 if share.has_storyboard {
                     { Button::new(storyboard::STORYBOARD, Msg::Dialog(Some(Dialog::Storyboard))).view(on) }
                 }
+                if share.can_grade {
+                    { file_picker(grading::GRADE_CODES, on) }
+                }
                 if !single_file::is_active() {
                     { button(web_page::DOWNLOAD_APP, web_page::DOWNLOAD_APP_ABOUT, ShareMsg::SaveApp.into()) }
                 }
@@ -92,8 +95,9 @@ pub fn ready(share: &Share, ready: &Ready, on: &Callback<Msg>) -> Html {
             <p class="hint">{ text::FILE_ABOUT }</p>
             <div class="share-file">
                 { Button { class: save_class, ..Button::new(text::SAVE_FILE, ShareMsg::Save.into()) }.view(on) }
-                { file_picker(text::OPEN_FILE, on) }
-                { Button::new(text::traces::debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug))).view(on) }
+                if exits::can_leave() {
+                    { file_picker(text::OPEN_FILE, on) }
+                }
             </div>
             <h3>{ picture::FOR_MATERIAL }</h3>
             <div class="share-file">

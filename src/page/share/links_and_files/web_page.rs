@@ -1,11 +1,12 @@
 //! *Save as a web page*: the whole web app in one HTML file, with a lesson, challenge or run inside.
 
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::dom::single_file::{self, PageContent};
+use crate::page::common::dom::single_file;
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::widgets::download;
 use raftglass_text::share::web_page as text;
+use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, html};
 
@@ -21,15 +22,24 @@ pub enum Saving {
 
 impl Saving {
     /// Packs a page and downloads it, unless one is being packed. A run's page is named after `seed`.
-    pub fn start(&mut self, content: PageContent, seed: u64, on: &Callback<Msg>) {
+    pub fn start(
+        &mut self,
+        content: Option<PageContent>,
+        title: Option<String>,
+        seed: u64,
+        on: &Callback<Msg>,
+    ) {
         if matches!(std::mem::replace(self, Saving::Packing), Saving::Packing) {
             return;
         }
         let on = on.clone();
         spawn_local(async move {
-            let name = file_name(&content, seed);
-            let message =
-                single_file::pack(&content).await.map_err(|cause| text::not_packed(&cause)).map(|page| {
+            let name =
+                content.as_ref().map_or("raftglass.html".to_owned(), |content| file_name(content, seed));
+            let message = single_file::pack(content.as_ref(), title.as_ref())
+                .await
+                .map_err(|cause| text::not_packed(&cause))
+                .map(|page| {
                     let message = text::packed(&name);
                     download::save(File { name, content: Content::Text(page.into(), "text/html") }, &on);
                     message
@@ -58,7 +68,6 @@ impl Saving {
 
 fn file_name(content: &PageContent, seed: u64) -> String {
     match content {
-        PageContent::Empty => "raftglass.html".to_owned(),
         PageContent::Query(query) => format!("{}.html", query.replace(['=', '*'], "-")),
         PageContent::Script { name, .. } => format!("{name}.html"),
         PageContent::Run(_) => format!("raftglass-{seed}.html"),

@@ -17,13 +17,19 @@ pub struct Step {
     pub svg: String,
 }
 
-/// Returns the steps up to the script's end, its first failure or the event limit. Returns `None` if there are
+/// Returns the number of paragraphs and questions, without running the script.
+pub fn count_without_prompts(script: &Script) -> usize {
+    let texts = script.lines.chunk_by(|line, next| matches!((line, next), (Line::Prose(_), Line::Prose(_))));
+    texts.filter(|lines| matches!(lines[0], Line::Prose(_) | Line::Question(_))).count()
+}
+
+/// Returns the steps up to the script's end, its first failure or the line with index `end`. Returns `None` if there are
 /// more than [`MAX_STEPS`].
-pub fn of(script: &Script, max_events: u64) -> Option<Vec<Step>> {
+pub fn of(script: &Script, end: usize) -> Option<Vec<Step>> {
     let mut steps: Vec<Step> = Vec::new();
     let Ok(mut world) = script.world() else { return Some(steps) };
     let mut player = ScriptPlayer::new(script);
-    while !player.is_over() && world.events() <= max_events {
+    while !player.is_over() && player.line() < end {
         player.resume();
         player.step(&mut world);
         let number = steps.last().map_or(0, |step| step.number);

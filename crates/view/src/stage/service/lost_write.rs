@@ -5,7 +5,7 @@ use super::shortened;
 use super::values::MAX_IN_SENTENCE;
 use super::wrong_answer::NEWS_FOR;
 use crate::common::shape::Shape;
-use crate::common::views::LogView;
+use crate::common::views::{self, LogView};
 use crate::stage::logs::cell::LETTER;
 use crate::stage::reason::{Grid, ReasonWords};
 use raftglass_node::kv::{Answer, ClientId, Command, Proposal};
@@ -14,7 +14,7 @@ use raftglass_sim::{JourneyEnd, RequestOutcome, Server, World};
 use raftglass_text::stage::service as text;
 use raftglass_text::{Sentence, command_in_short};
 
-/// A confirmed write that no log has, or at whose index another entry is committed.
+/// A confirmed write that no log has, or at whose index another entry is committed while the leader lacks it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LostWrite {
     /// The server that confirmed the write.
@@ -79,7 +79,8 @@ impl LostWrite {
             !has_it(server) && server.raft().is_some_and(|raft| raft.commit_index() >= id.index)
         };
         let replacer = world.servers().find(has_replaced_it);
-        if replacer.is_none() && world.servers().any(has_it) {
+        let leader = views::leader(world).and_then(|(leader, _)| world.server(leader));
+        if replacer.is_none() && world.servers().any(has_it) || leader.is_some_and(has_it) {
             return None;
         }
         let Proposal { tag, command } = command.parse().ok()?;

@@ -1,42 +1,35 @@
 //! Grades result codes for a lesson, a challenge, practice questions or a teacher's own script.
 
-use super::codes;
-use crate::cli::error_formatting::fail_at;
-use crate::cli::host::Host;
-use crate::cli::lesson_names::{BuiltIn, report_unreadable};
-use crate::cli::outcome::Outcome;
-use crate::cli::question_kinds::parse_filter;
-use crate::lessons;
+mod codes;
+mod table;
+
+pub use codes::contains_code;
+pub use table::{Table, Tally};
+
 use raftglass_practice::{Kind, QuestionFilter, Series};
-use raftglass_run::share::{FromFile, from_file};
 use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
 use raftglass_text::learn::lessons::questions_right;
 use raftglass_text::{self as text, cli};
 
-/// Argument of `raftglass result` that selects practice questions instead of a lesson or file.
-const PRACTICE: &str = "practice";
-
 /// The exercise against which students' result codes are verified.
-pub(super) enum Assignment {
+pub enum Assignment {
     /// Practice questions, with their kind and number if the teacher has given them.
     Practice(Option<QuestionFilter>),
-    /// A built-in lesson or challenge, by name.
-    BuiltIn(String),
-    /// A script read from a file.
-    Custom { file: String, script: Box<Script>, key: Box<AnswerKey> },
+    /// The name that codes must have, if any, and the scripts with that name: a lesson, a challenge or both.
+    Scripts(Option<String>, Vec<(Script, AnswerKey)>),
 }
 
 /// The score that a student's result code certifies.
-pub(super) struct Grade {
-    pub(super) points: usize,
-    pub(super) total: usize,
+pub struct Grade {
+    pub points: usize,
+    pub total: usize,
     /// The score as a sentence.
-    pub(super) summary: String,
+    pub summary: String,
     /// Text for the remark column of a graded table.
-    pub(super) remark: String,
+    pub remark: String,
     /// Whether the code could belong to another lesson with as many questions.
-    pub(super) lacks_lesson_name: bool,
+    pub lacks_lesson_name: bool,
 }
 
 impl Grade {
@@ -44,52 +37,22 @@ impl Grade {
         Grade { points, total, summary, remark, lacks_lesson_name: false }
     }
 
-    pub(super) fn is_full(&self) -> bool {
+    pub fn is_full(&self) -> bool {
         self.points == self.total
-    }
-
-    pub(super) fn outcome(&self) -> Outcome {
-        if self.is_full() { Outcome::Passed } else { Outcome::Failed }
     }
 }
 
 impl Assignment {
-    /// Returns the lesson or challenge named `target`, or else reads the script in that file. Prints an error
-    /// if there is neither.
-    pub(super) fn load(target: &str, host: &mut dyn Host) -> Result<Assignment, Outcome> {
-        if target == PRACTICE {
-            return Ok(Assignment::Practice(None));
-        }
-        if let Some(filter) = target.strip_prefix(PRACTICE).and_then(|rest| rest.strip_prefix([':', '='])) {
-            let filter = parse_filter(filter).map_err(|error| fail_at(target, &error, host))?;
-            return Ok(Assignment::Practice(Some(filter)));
-        }
-        if let Some(name) = BuiltIn::named(target).map(BuiltIn::name).filter(|name| lessons::has(name)) {
-            return Ok(Assignment::BuiltIn(name.to_owned()));
-        }
-        let bytes = host.read(target).map_err(|error| report_unreadable(target, &error, host))?;
-        let error = match from_file(&bytes) {
-            Ok(FromFile::Script(script)) => {
-                let (file, script) = (target.to_owned(), Box::new(script));
-                return Ok(Assignment::Custom { file, script, key: Box::default() });
-            }
-            Ok(FromFile::Run(_)) => cli::NO_MARK.to_string(),
-            Err(error) => text::share_error(&error),
-        };
-        Err(fail_at(target, &error, host))
-    }
-
-    pub(super) fn name(&self) -> &str {
-        match self {
-            Assignment::Practice(_) => PRACTICE,
-            Assignment::BuiltIn(name) => name,
-            Assignment::Custom { file, .. } => file,
-        }
+    pub fn of_scripts(name: Option<&str>, scripts: impl IntoIterator<Item = Script>) -> Assignment {
+        Assignment::Scripts(
+            name.map(str::to_owned),
+            scripts.into_iter().map(|script| (script, AnswerKey::default())).collect(),
+        )
     }
 
     /// Returns the best grade of all result codes in `texts`, or else the first error. Returns `None` if there
     /// is nothing like a code.
-    pub(super) fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, String>> {
+    pub fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, String>> {
         let checked = texts.into_iter().flat_map(codes::candidates).map(|code| self.check(code));
         checked.reduce(|best, next| match (&best, &next) {
             (Ok(one), Ok(other)) if other.points > one.points => next,
@@ -102,12 +65,12 @@ impl Assignment {
     fn check(&self, code: &str) -> Result<Grade, String> {
         let reached = match self {
             Assignment::Practice(filter) => return grade_practice(code, *filter),
-            Assignment::BuiltIn(name) => lessons::check(name, code).unwrap_or(Err(Uncheckable::Other)),
-            Assignment::Custom { file, script, key } => {
-                student_result::check_with_key(student_result::name_of_file(file), script, key, code)
-            }
+            Assignment::Scripts(name, scripts) => scripts.iter().map(|(script, key)| {
+                student_result::check_with_key(name.as_deref(), script, key, code)
+                    .map_err(|error| text::result_error(&error))
+            }),
         };
-        let grade = Grade::from(reached.map_err(|error| text::result_error(&error))?);
+        let grade = Grade::from(reached.reduce(Result::or).unwrap_or_else(|| Err(cli::NO_MARK.to_string()))?);
         Ok(Grade { lacks_lesson_name: codes::lacks_lesson_name(code), ..grade })
     }
 }

@@ -51,3 +51,14 @@ pub(super) fn lacks_lesson_name(code: &str) -> bool {
         rest.trim_end_matches(|ch: char| !ch.is_ascii_digit()).matches(HYPHENS).count() < 2
     })
 }
+
+/// Returns whether a text has something that begins like a result code, and is not part of a URL.
+pub fn contains_code(text: &str) -> bool {
+    text.split([' ', '\t', '\r', '\n', ',', ';', '"', '>', ':']).any(|word| {
+        let starts_with =
+            |prefix: &str| word.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
+        // A run on its own is meant to be opened.
+        let is_run = starts_with("run=1.") && word.len() > 20 && word != text.trim();
+        is_run || (starts_with(ANSWERS) || starts_with(PRACTICE)) && word.contains(['.', '-'])
+    })
+}

@@ -1,7 +1,6 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
-use super::grading::{Assignment, Grade};
-use crate::cli::outcome::Outcome;
+use super::{Assignment, Grade};
 use csv::{ReaderBuilder, StringRecord};
 use raftglass_input as typed;
 use raftglass_practice::Series;
@@ -12,10 +11,16 @@ use std::iter;
 
 /// A CSV file. It is written with its original separator and encoding, so that the same spreadsheet program
 /// can open it.
-pub(super) struct Table {
+pub struct Table {
     rows: Vec<Vec<String>>,
     separator: u8,
     encoding: Encoding,
+    code_columns: BTreeSet<usize>,
+    /// The index of the header row.
+    header: usize,
+    /// The index of the row to grade next.
+    next: usize,
+    tally: Tally,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,15 +33,21 @@ enum Encoding {
 }
 
 /// Summary of a graded table.
-pub(super) struct Tally {
-    pub(super) students: usize,
+#[derive(Clone, Copy, Default, Debug)]
+pub struct Tally {
+    pub students: usize,
     /// Number of students whose code could be verified.
-    pub(super) graded: usize,
-    pub(super) worst: Outcome,
+    pub graded: usize,
+    /// Number of students with all points.
+    pub perfect: usize,
+    /// Number of students with a code that could not be verified.
+    pub invalid: usize,
 }
 
+/// Points, total and remark.
+const ADDED_COLUMNS: usize = 3;
 /// Maximum number of cells, after all rows are padded to the length of the longest.
-pub(super) const MAX_CELLS: usize = 5_000_000;
+const MAX_CELLS: usize = 5_000_000;
 /// Maximum number of cells that are joined into one code: more than its questions and check digits.
 const MAX_JOINED_CELLS: usize = 2 * Series::MAX_QUESTIONS;
 /// Candidate CSV separators, in order of preference.
@@ -47,9 +58,29 @@ const HEADING_WORDS: [&str; 10] =
 /// Characters that start a formula in a spreadsheet, including their full-width forms.
 const FORMULA_PREFIXES: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
+impl Encoding {
+    /// Creates texts in a language that the encoding can represent.
+    fn translate<T>(self, create: impl FnOnce() -> T) -> T {
+        if self == Encoding::Legacy { raftglass_text::in_english(create) } else { create() }
+    }
+}
+
+impl Tally {
+    fn count(&mut self, grade: Option<&Result<Grade, String>>) {
+        self.students += 1;
+        self.graded += usize::from(matches!(grade, Some(Ok(_))));
+        self.perfect += usize::from(matches!(grade, Some(Ok(grade)) if grade.is_full()));
+        self.invalid += usize::from(matches!(grade, Some(Err(_))));
+    }
+}
+
 impl Table {
-    /// Parses a CSV file, and detects its encoding and separator. Returns `None` if it is not text.
-    pub(super) fn read(bytes: &[u8]) -> Option<Table> {
+    /// Parses a CSV file, and detects its encoding and separator. Adds the headings of three columns: points,
+    /// total and remark.
+    ///
+    /// # Errors
+    /// Returns a message for the user if the file is not text, is too large, or has no code.
+    pub fn read(bytes: &[u8]) -> Result<Table, String> {
         let encoding = match std::str::from_utf8(bytes) {
             _ if bytes.contains(&0) => Encoding::Utf16,
             Ok(_) => Encoding::Utf8,
@@ -57,7 +88,7 @@ impl Table {
         };
         let text = match encoding {
             Encoding::Legacy => bytes.iter().copied().map(char::from).collect(),
-            _ => typed::decode(bytes).ok()?.into_owned(),
+            _ => typed::decode(bytes).map_err(|_| text::NO_TABLE.to_string())?.into_owned(),
         };
         // Excel may name the separator in a first line such as `sep=;`.
         let hint = text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n'));
@@ -66,56 +97,79 @@ impl Table {
             _ => (detect_separator(&text), text.as_str()),
         };
         let rows = records(text, separator).filter(|record| !is_code_fence(record));
-        let rows = rows.map(cells).collect();
-        Some(Table { rows, separator, encoding })
+        let mut rows: Vec<Vec<String>> = rows.map(cells).collect();
+        let width = rows.iter().map(Vec::len).max().unwrap_or_default();
+        if rows.len().saturating_mul(width) > MAX_CELLS {
+            return Err(text::too_many_cells(MAX_CELLS));
+        }
+        let code_columns = rows.iter().flat_map(|row| columns_where(row, is_code)).collect();
+        let first = rows.iter().position(|row| row.iter().any(|cell| is_code(cell)));
+        let header = find_header(&rows[..first.ok_or_else(|| text::NO_CODES.to_string())?], &code_columns);
+        let header = header.unwrap_or_else(|| {
+            rows.insert(0, Vec::new());
+            0
+        });
+        rows[header].resize(width, String::new());
+        rows[header].extend(encoding.translate(grade_headers));
+        Ok(Table {
+            rows,
+            separator,
+            encoding,
+            code_columns,
+            header,
+            next: header + 1,
+            tally: Tally::default(),
+        })
     }
 
-    pub(super) fn is_legacy(&self) -> bool {
+    /// Returns whether the encoding is unknown. Each character of the file's cells then stands for one byte.
+    pub fn is_legacy(&self) -> bool {
         self.encoding == Encoding::Legacy
     }
 
-    pub(super) fn is_too_large(&self) -> bool {
-        self.rows.len().saturating_mul(self.width()) > MAX_CELLS
-    }
-
-    fn width(&self) -> usize {
-        self.rows.iter().map(Vec::len).max().unwrap_or_default()
-    }
-
-    /// Grades each student's result code, and appends three columns: points, total and remark.
-    /// Returns `None` if the table contains no code.
-    pub(super) fn add_grades(&mut self, assignment: &Assignment) -> Option<Tally> {
-        let code_columns: BTreeSet<usize> =
-            self.rows.iter().flat_map(|row| columns_where(row, is_code)).collect();
-        let first = self.rows.iter().position(|row| row.iter().any(|cell| is_code(cell)))?;
-        let header = find_header(&self.rows[..first], &code_columns);
-        let width = self.width();
-        let mut tally = Tally { students: 0, graded: 0, worst: Outcome::Passed };
-        for (number, row) in self.rows.iter_mut().enumerate() {
-            let added = match header {
-                Some(header) if number < header => continue,
-                Some(header) if number == header => grade_headers(),
-                _ if row.iter().all(|cell| cell.trim().is_empty()) => continue,
-                _ => {
-                    let candidates = code_columns.iter().filter_map(|column| row.get(*column));
-                    let (added, outcome) = grade_cells(assignment.best(candidates.map(String::as_str)));
-                    tally.students += 1;
-                    tally.graded += usize::from(!added[0].is_empty());
-                    tally.worst = tally.worst.max(outcome);
-                    added
-                }
-            };
+    /// Grades the next row. Returns `false` if none is left.
+    pub fn grade_next(&mut self, assignment: &Assignment) -> bool {
+        let width = self.input_width();
+        let Some(row) = self.rows.get_mut(self.next) else { return false };
+        self.next += 1;
+        if row.iter().any(|cell| !cell.trim().is_empty()) {
+            let added = self.encoding.translate(|| {
+                let grade = assignment
+                    .best(self.code_columns.iter().filter_map(|column| Some(row.get(*column)?.as_str())));
+                self.tally.count(grade.as_ref());
+                grade_cells(grade)
+            });
             row.resize(width, String::new());
             row.extend(added);
         }
-        if header.is_none() {
-            self.rows.insert(0, vec![String::new(); width].into_iter().chain(grade_headers()).collect());
-        }
-        Some(tally)
+        true
+    }
+
+    /// Returns the number of rows that are done, and that of all rows.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.next, self.rows.len())
+    }
+
+    pub fn tally(&self) -> Tally {
+        self.tally
+    }
+
+    /// Returns the number of columns before the added ones.
+    pub fn input_width(&self) -> usize {
+        self.rows[self.header].len() - ADDED_COLUMNS
+    }
+
+    pub fn is_code_column(&self, column: usize) -> bool {
+        self.code_columns.contains(&column)
+    }
+
+    /// Returns the header and the graded rows.
+    pub fn graded_rows(&self) -> impl Iterator<Item = &[String]> {
+        self.rows[self.header..].iter().map(Vec::as_slice).filter(|row| row.len() > self.input_width())
     }
 
     /// Returns the table as CSV text.
-    pub(super) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let separator = char::from(self.separator);
         let mut text = String::new();
         for row in &self.rows {
@@ -127,7 +181,7 @@ impl Table {
     }
 
     /// Returns the table as CSV in its original encoding.
-    pub(super) fn bytes(&self) -> Vec<u8> {
+    pub fn bytes(&self) -> Vec<u8> {
         let text = self.text();
         match self.encoding {
             Encoding::Utf8 => text.into_bytes(),
@@ -221,21 +275,20 @@ fn find_header(rows: &[Vec<String>], code_columns: &BTreeSet<usize>) -> Option<u
 }
 
 /// Returns the headers of the added columns.
-fn grade_headers() -> [String; 3] {
+fn grade_headers() -> [String; ADDED_COLUMNS] {
     [text::POINTS, text::OF, text::REMARK].map(|name| name.to_string())
 }
 
-/// Returns the points, total and remark to add for a student's grade, and its outcome.
-fn grade_cells(grade: Option<Result<Grade, String>>) -> ([String; 3], Outcome) {
+/// Returns the points, total and remark to add for a student's grade.
+fn grade_cells(grade: Option<Result<Grade, String>>) -> [String; ADDED_COLUMNS] {
     let remark = |remark| [String::new(), String::new(), remark];
     match grade {
-        None => (remark(text::WITHOUT_CODE.to_string()), Outcome::Failed),
-        Some(Err(error)) => (remark(error), Outcome::INVALID_INPUT),
+        None => remark(text::WITHOUT_CODE.to_string()),
+        Some(Err(error)) => remark(error),
         Some(Ok(grade)) => {
-            let outcome = grade.outcome();
             let remark =
                 if grade.lacks_lesson_name { text::LESSON_UNCHECKED.to_string() } else { grade.remark };
-            ([grade.points.to_string(), grade.total.to_string(), remark], outcome)
+            [grade.points.to_string(), grade.total.to_string(), remark]
         }
     }
 }

@@ -1,0 +1,107 @@
+//! The dialog that grades a list of result codes for the open task.
+
+use crate::page::common::dom::generated_file::{Content, File};
+use crate::page::common::message::Msg;
+use crate::page::common::message::tools::GradesMsg;
+use crate::page::common::widgets::buttons::Button;
+use crate::page::common::widgets::dialog::dialog_header;
+use crate::page::common::widgets::download;
+use crate::page::timeline::emit_deferred;
+use js_sys::Date;
+use raftglass_text::share::grading as text;
+use raftglass_text::{Language, language};
+use raftglass_view::share::grading::{Assignment, Table};
+use wasm_bindgen::prelude::wasm_bindgen;
+use yew::{Callback, Html, html};
+
+/// Time for which rows are graded before yielding to the browser, in milliseconds.
+const SLICE_MS: f64 = 30.0;
+/// Maximum numbers of the students and of the list's own columns that are shown.
+const MAX_ROWS: usize = 1_000;
+const MAX_COLUMNS: usize = 12;
+
+#[wasm_bindgen]
+extern "C" {
+    type TextDecoder;
+    #[wasm_bindgen(constructor)]
+    fn new(encoding: &str) -> TextDecoder;
+    #[wasm_bindgen(method)]
+    fn decode(decoder: &TextDecoder, bytes: &[u8]) -> String;
+}
+
+pub struct GradesDialog {
+    pub table: Table,
+    pub assignment: Assignment,
+    /// The title of the task.
+    pub title: Option<String>,
+}
+
+impl GradesDialog {
+    /// Grades some rows, and schedules the rest.
+    pub fn grade_slice(&mut self, on: &Callback<Msg>) {
+        let deadline = Date::now() + SLICE_MS;
+        while self.table.grade_next(&self.assignment) {
+            if Date::now() > deadline {
+                return emit_deferred(on, GradesMsg::Continue);
+            }
+        }
+    }
+
+    pub fn save(&self, on: &Callback<Msg>) {
+        let name = match &self.assignment {
+            Assignment::Scripts(Some(name), _) => format!("{name}-grades.csv"),
+            _ => "grades.csv".to_owned(),
+        };
+        let content = Content::Table(self.table.bytes(), self.readable(&self.table.text()).into());
+        download::save(File { name, content }, on);
+    }
+
+    /// Decodes a text of the table. For an unknown encoding, it takes the one that Excel uses in the page's language.
+    fn readable(&self, text: &str) -> String {
+        if !self.table.is_legacy() || text.is_ascii() {
+            return text.to_owned();
+        }
+        let bytes: Vec<u8> = text.chars().map(|byte| u8::try_from(byte).unwrap_or(b'"')).collect();
+        TextDecoder::new(if language() == Language::Chinese { "gbk" } else { "windows-1252" }).decode(&bytes)
+    }
+
+    pub fn view(&self, on: &Callback<Msg>) -> Html {
+        let ((done, total), tally) = (self.table.progress(), self.table.tally());
+        let mut rows = self.table.graded_rows();
+        html! {
+            <div class="share grades">
+                { dialog_header(text::GRADES, on) }
+                if done < total {
+                    <progress max={total.to_string()} value={done.to_string()} aria-label={text::GRADES}></progress>
+                } else {
+                    <div class="grades-summary">
+                        <p role="status"><b>{ self.title.clone() }</b>{ text::graded(tally.graded, tally.students) }</p>
+                        { Button::new(text::DOWNLOAD, GradesMsg::Save.into()).primary().view(on) }
+                    </div>
+                    <div class="grades-table" tabindex="0" role="group" aria-label={text::GRADES}>
+                        <table>
+                            <thead>{ for rows.next().map(|header| self.row("th", header)) }</thead>
+                            <tbody>{ for rows.take(MAX_ROWS).map(|row| self.row("td", row)) }</tbody>
+                        </table>
+                    </div>
+                    if tally.students > MAX_ROWS {
+                        <p class="hint">{ text::first_rows(MAX_ROWS) }</p>
+                    }
+                }
+            </div>
+        }
+    }
+
+    fn row(&self, tag: &'static str, cells: &[String]) -> Html {
+        let (own, added) = cells.split_at(self.table.input_width());
+        let own_cell = |(column, cell): (usize, &String)| {
+            html! { <@{tag} class={self.table.is_code_column(column).then_some("code")}>{ self.readable(cell) }</@> }
+        };
+        html! {
+            <tr>
+                { for own.iter().take(MAX_COLUMNS).enumerate().map(own_cell) }
+                { for added.iter().map(|cell| html! { <@{tag}>{ cell }</@> }) }
+            </tr>
+        }
+    }
+}
