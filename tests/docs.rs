@@ -138,3 +138,13 @@ fn tutorial_and_rustdoc_begin_with_the_same_program_of_at_most_30_lines() {
     assert!(program.lines().count() <= 30);
     assert_eq!(first_program(include_str!("../src/getting_started.md")), Some(program));
 }
+
+#[test]
+fn readme_is_short_and_quotes_the_tested_example() {
+    let readme = include_str!("../README.md");
+    assert!(readme.lines().count() <= 100);
+    let snippet =
+        readme.split("```rust").nth(1).and_then(|rest| rest.split("```").next()).expect("a snippet");
+    let compact = |text: &str| text.split_whitespace().collect::<String>();
+    assert!(compact(include_str!("../src/getting_started.md")).contains(&compact(snippet)));
+}

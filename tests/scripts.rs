@@ -1,5 +1,6 @@
 //! Tests of the shipped scripts, lessons and challenges, and of their result codes.
 
+mod article;
 mod challenges;
 mod dead_ends;
 mod golden;

@@ -136,11 +136,13 @@ impl Unit {
     /// Builds the zip file from the page's files and this unit. With `first_result`, a student's first result
     /// counts instead of the best one.
     fn package(&self, site: Vec<File>, first_result: bool) -> Vec<u8> {
-        // Omit the scripts of other lessons, the Write Raft editor, the packer of the single file, and the module that
+        // Omit the scripts of other lessons, the article, the Write Raft editor, the packer of the single file, and the module that
         // prints figures.
         let is_needed = |name: &str| {
             !name.ends_with(".raft")
-                && !["write/", "single_file/", "still.wasm"].iter().any(|omitted| name.starts_with(omitted))
+                && !["learn/", "write/", "single_file/", "still.wasm"]
+                    .iter()
+                    .any(|omitted| name.starts_with(omitted))
         };
         let mut files: Vec<File> = site.into_iter().filter(|(name, _)| is_needed(name)).collect();
         files.push(("start.html".to_owned(), self.launch_page(first_result).into_bytes()));

@@ -46,6 +46,26 @@ async function tutorialTrace() {
   }
 }
 
+/**
+ * The parts that docs/guides/web-app.md lists, each with the offset of its number from its top left corner, in pixels.
+ * @type {[selector: string, x: number, y: number][]}
+ */
+const PARTS = [[".ring", 110, 70], [".narration", -42, 0], [".logs", -42, 0], [".action-bar", 1036, 14], [".deck", 285, 9], [".strip", 500, 9]];
+
+/**
+ * Draws a number beside each part. Runs in the page.
+ * @param {typeof PARTS} parts
+ */
+function addNumbers(parts) {
+  parts.forEach(([selector, x, y], index) => {
+    const { left, top } = /** @type {Element} */ (document.querySelector(selector)).getBoundingClientRect();
+    const label = document.body.appendChild(document.createElement("b"));
+    label.textContent = String(index + 1);
+    label.style.cssText = `position: fixed; left: ${left + x}px; top: ${top + y}px; z-index: 9999; width: 30px; border-radius: 50%;
+      background: #191c28; color: #fff; font-size: 18px; line-height: 30px; text-align: center`;
+  });
+}
+
 /** A course page with a figure. */
 const NOTES = `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="stylesheet" href="examples/examples.css">
 <script type="module" src="embed.js"></script><h1>Lecture 5: Raft</h1><raft-glass lesson="figure-8"></raft-glass>`;
@@ -63,6 +83,8 @@ export const PICTURES = {
     query: `${DIVERGED}&theme=light`,
     bring: async (page) => {
       await page.locator(".entry.doomed").first().waitFor();
+      await fontsAreThere(page.mainFrame());
+      await page.evaluate(addNumbers, PARTS);
     },
   },
   "panels.png": {

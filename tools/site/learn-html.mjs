@@ -24,7 +24,7 @@ import { courseHtml, escaped, placeInCourse } from "./learn-course.mjs";
  * @property {string} [lesson] that shows more of a short answer
  * @typedef {Topic & { picture: Picture }} Illustrated Any topic except a short answer, which shows the picture of its lesson.
  * @typedef {{ name: "lessons" | "challenges" | "rules" | "answers", title: string, pages: Topic[] }} Section
- * @typedef {{ course: Chapter[], sections: Section[] }} Content
+ * @typedef {{ course: Chapter[], sections: Section[], stills?: Record<string, { text: string, svg: string }[]> }} Content
  * @typedef {{ path: string, html: string, title: string, kind: string, picture: string }} Page with its place in the site, and what its preview shows
  */
 
@@ -117,9 +117,9 @@ const KINDS = {
   },
 };
 
-/** What all pages have. The site's address is known if `url` is set.
- * @param {{ title: string, about: string, path: string, up: string, url: string | null, main: string }} page */
-function html({ title, about, path, up, url, main }) {
+/** Returns the tags from which chats and search engines make a page's preview.
+ * @param {{ title: string, about: string, path: string, url: string | null }} page */
+export function previewTags({ title, about, path, url }) {
   const tags = { "og:type": "article", "og:site_name": "Raftglass", "og:title": title, "og:description": about };
   // Chats and search engines take only whole addresses.
   const known = url && {
@@ -130,6 +130,12 @@ function html({ title, about, path, up, url, main }) {
   };
   const meta = Object.entries({ ...tags, ...known }).map(([name, value]) => `<meta property="${name}" content="${escaped(value)}">`);
   if (url) meta.push(`<meta name="twitter:card" content="summary_large_image">\n<link rel="canonical" href="${escaped(url + path)}">`);
+  return meta.join("\n");
+}
+
+/** What all pages have. The site's address is known if `url` is set.
+ * @param {{ title: string, about: string, path: string, up: string, url: string | null, main: string }} page */
+function html({ title, about, path, up, url, main }) {
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -138,7 +144,7 @@ function html({ title, about, path, up, url, main }) {
 <meta name="color-scheme" content="light dark">
 <title>${escaped(title)} – Raftglass</title>
 <meta name="description" content="${escaped(about)}">
-${meta.join("\n")}
+${previewTags({ title, about, path, url })}
 <link rel="icon" href="${up}learn/icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="${up}learn/learn.css">
 </head>
@@ -200,7 +206,7 @@ export function indexPage({ course, sections }, url) {
   const practice = `<section><h2>Practice</h2>
 <p>With JavaScript, the page asks <a href="../?practice">exam questions</a> that are new each time, and <a href="../?practice=study">the quiz of the Raft user study</a>.</p>
 <p>To use it without a network, download <a href="../raftglass.html" download>the web app in one file</a>.</p></section>`;
-  const main = `<h1>${INDEX.title}</h1>\n<p class="about">${INDEX.about}</p>\n${courseHtml(course)}\n${practice}\n${lists.join("\n")}`;
+  const main = `<h1>${INDEX.title}</h1>\n<p class="about">${INDEX.about} For an overview, read <a href="raft/index.html">Raft in ten minutes</a>.</p>\n${courseHtml(course)}\n${practice}\n${lists.join("\n")}`;
   const { picture } = /** @type {Illustrated} */ (sections[0].pages[0]);
   return { path, html: html({ ...INDEX, path, up: "../", url, main }), title: INDEX.title, kind: "Raft in your browser", picture: picture.file };
 }

@@ -8,6 +8,7 @@ import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
+import { articlePages } from "./learn-article.mjs";
 import { escaped } from "./learn-course.mjs";
 import { indexPage, pageOf } from "./learn-html.mjs";
 import { hashOf } from "./manifest.mjs";
@@ -16,7 +17,7 @@ import { hashOf } from "./manifest.mjs";
 
 const WWW = new URL("../../www/", import.meta.url);
 /** What the program reads. */
-const SCRIPTS = ["www/lessons", "www/challenges", "tests/scripts"];
+const SCRIPTS = ["www/lessons", "www/challenges", "www/learn/raft", "www/learn/raft/zh", "tests/scripts"];
 
 /** The site's address, with a slash at its end; null if it is not set. */
 function siteUrl() {
@@ -98,13 +99,13 @@ const [program, kept, site] = process.argv.slice(2);
 const url = siteUrl();
 const content = await texts(program, kept);
 const folder = join(site, "learn");
-await fs.rm(folder, { recursive: true, force: true });
 await fs.cp(kept, folder, { recursive: true, filter: (file) => !file.endsWith(".json") });
 await fs.copyFile(new URL("icon.svg", WWW), join(folder, "icon.svg"));
 const sheet = await style();
 await fs.writeFile(join(folder, "learn.css"), sheet);
 
 const pages = [indexPage(content, url), ...content.sections.flatMap((section) => section.pages.map((_, place) => pageOf(content, section, place, url)))];
+pages.push(...await articlePages(content, url, pages[0].picture));
 for (const { path, html } of pages) {
   const file = join(site, path);
   await fs.mkdir(dirname(file), { recursive: true });

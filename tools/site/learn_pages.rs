@@ -10,10 +10,12 @@ use raftglass::text::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass::text::faq::{QUESTIONS, Question, SHORT_ANSWERS};
 use raftglass::text::lessons::{self, LESSONS, Lesson};
 use raftglass::text::rules::{self, RULES, Rule};
-use raftglass::text::{scripts, write_raft};
+use raftglass::text::{chinese, scripts, set_language, write_raft};
 use raftglass::ui::kit::paper::references;
 use raftglass::ui::learn::course::{CHAPTERS, FINAL_STEPS, Step};
 use raftglass::ui::picture::{Clip, picture};
+use raftglass_view::share::picture::still;
+use raftglass_view::share::storyboard::steps;
 use serde_json::{Value, json};
 use std::error::Error;
 use std::ops::Range;
@@ -39,6 +41,8 @@ const RULE_SCRIPTS: [(&str, &str); RULES.len()] = [
     ("commit-only-current-term", "figure_8_without_its_rule"),
 ];
 
+const ARTICLE: &str = "www/learn/raft/";
+
 /// Minimum virtual time covered by a picture.
 const MIN_DURATION: Micros = Micros(100_000);
 
@@ -58,8 +62,38 @@ fn main() -> Fallible<()> {
         section("rules", rules::TITLE.as_str(), RULES.iter().map(|item| rule_page(item, &folder)))?,
         section("answers", SHORT_ANSWERS.as_str(), QUESTIONS.iter().map(|item| Ok(answer_page(item))))?,
     ]);
-    fs::write(folder.join("pages.json"), json!({ "course": chapters(), "sections": sections }).to_string())?;
+    fs::write(
+        folder.join("pages.json"),
+        json!({ "course": chapters(), "sections": sections, "stills": article_stills()? }).to_string(),
+    )?;
     Ok(())
+}
+
+/// Returns the text and the picture of each step of the article's figures, by the script's relative path.
+fn article_stills() -> Fallible<Value> {
+    let mut stills = json!({});
+    for (folder, catalogue) in [("zh/", Some(chinese::catalogue())), ("", None)] {
+        set_language(catalogue);
+        for file in fs::read_dir(format!("{ARTICLE}{folder}"))? {
+            let file = file?.path();
+            if file.extension().is_none_or(|extension| extension != "raft") {
+                continue;
+            }
+            let path = file.to_string_lossy();
+            let script = read_script(&path)?;
+            let end = run(&script).map_err(|failure| scripts::failure(&failure))?;
+            let steps = steps::of(&script, usize::MAX).ok_or("too many steps")?;
+            stills[path.trim_start_matches(ARTICLE)] = if steps.is_empty() {
+                json!([{ "text": "", "svg": still(&end, None).svg }])
+            } else {
+                steps
+                    .into_iter()
+                    .map(|step| json!({ "text": steps::text(&script, step.lines), "svg": step.svg }))
+                    .collect()
+            };
+        }
+    }
+    Ok(stills)
 }
 
 /// Returns the chapters of the course, followed by an unnumbered one with its final steps.

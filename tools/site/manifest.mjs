@@ -9,6 +9,7 @@ export const NAME_HASH = /-[A-Z2-7]{8}(?=(_bg)?\.\w+$)/;
 
 /** The first match is a file's role. All other files are `public`, such as embed.js and the hook. */
 const ROLES = Object.entries({
+  article: /^learn\/raft\//,
   hosted: /^((api|examples|learn)\/|robots\.txt|sitemap\.xml|raftglass\.html)/, // Left out of the CLI's copy.
   first: /^(index\.html|recover\.js|(boot|icon|page|raftglass|translated|visit)-)/, // Fetched before the first picture.
   editor: /^write\/(editor|worker|quickjs)-/, // The large files of *Write Raft*.

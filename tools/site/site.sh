@@ -40,6 +40,7 @@ join_sheets() {
 join_sheets
 cp -r www/questions www/lessons www/challenges www/traces www/single_file "$site/"
 rm "$site/single_file/"{page.html,loader.js}
+mkdir -p "$site/learn" && cp -r www/learn/raft "$site/learn/" && cp www/icon.svg "$site/learn/raft/"
 cp LICENSE-* "$site/"
 place_examples
 if [ "$TRUNK_PROFILE" = release ] && [ ! -d node_modules/binaryen ]; then

@@ -6,6 +6,7 @@ mod exam_printing;
 use super::card::{lesson_button, practice_msg};
 use super::practice::question_generation;
 use super::{next_task, progress_storage, script_loading};
+use crate::page::common::dom::single_file;
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
 use crate::page::common::message::{Dialog, Msg};
 use crate::page::common::run_state::RunState;
@@ -211,6 +212,9 @@ impl LearnDialog {
                 if self.answer.is_some() { { short_answers(self.answer, on) } }
                 { course.view() }
                 <p class="course-more">
+                    if !single_file::is_active() {
+                        <a href={text::learn::course::article_path()} target="_blank">{ text::learn::course::ARTICLE }</a>
+                    }
                     { Button { tooltip: debug_dialog::DEBUG_IN_SHORT.as_str(), ..debug }.view(on) }
                     <span class="hint">{ text::learn::course::lessons_done(status.progress.done(), LESSONS.len()) }</span>
                 </p>

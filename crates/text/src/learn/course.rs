@@ -10,6 +10,16 @@ pub const SAFETY: Label = label!("Safety");
 pub const PERSISTENCE_AND_CLIENTS: Label = label!("Persistence and clients");
 pub const TYPICAL_MISTAKES: Label = label!("Typical mistakes");
 
+pub const ARTICLE: Label = label!("Raft in ten minutes");
+
+/// Returns the path of the article in the current language.
+pub fn article_path() -> &'static str {
+    match crate::language() {
+        crate::Language::English => "learn/raft/index.html",
+        crate::Language::Chinese => "learn/raft/zh.html",
+    }
+}
+
 pub const START: Label = label!("Start lesson 1");
 pub const CONTINUE: Label = label!("Continue");
 pub const CONTINUE_COURSE: Label = label!("Continue the course");

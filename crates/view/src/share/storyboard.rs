@@ -2,7 +2,7 @@
 //! With the answer key, it is the author's check; without, it is the handout.
 
 mod markup;
-mod steps;
+pub mod steps;
 #[cfg(test)]
 mod tests;
 
