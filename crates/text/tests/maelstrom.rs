@@ -68,8 +68,12 @@ fn unsafe_step_fails_a_run_that_the_clients_survived() {
 
 #[test]
 fn needless_refusal_is_a_warning() {
-    let refusal =
-        outcome(&[request_vote(0, 2, 1), vote(2, 0, 1, true), request_vote(1, 2, 2), vote(2, 1, 2, false)]);
+    let mut messages =
+        vec![request_vote(0, 2, 1), vote(2, 0, 1, true), request_vote(1, 2, 2), vote(2, 1, 2, false)];
+    assert_eq!(fails(&outcome(&messages)), [false, false], "n2 may be a candidate that has not sent yet");
+    // The run goes on for more than a second.
+    messages.extend((3..40).flat_map(|term| [request_vote(1, 0, term), vote(0, 1, term, true)]));
+    let refusal = outcome(&messages);
     assert_eq!(fails(&refusal), [false, true]);
     assert!(NodeReport::of(&refusal, false).slow_step.is_some());
 }

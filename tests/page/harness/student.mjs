@@ -244,8 +244,17 @@ export class Student {
 
   /** @param {CardState} state the card that has to return */
   async reload(state) {
+    const isMistake = this.page.url().includes("lesson=") && await this.page.getByText("Not Raft", { exact: true }).isVisible();
     await this.page.reload();
     await bootState(this.page, "running");
+    // The demonstration of a mistake is not stored: the end of its lesson returns, with the result.
+    if (isMistake) {
+      let shown = await this.waitForCard(({ primary }) => primary === "Watch it go wrong", "the lesson's end");
+      while (shown.place !== state.place) {
+        await this.press(this.card.locator(PRIMARY));
+        shown = await this.waitForCardAfter(shown);
+      }
+    }
     // The result of a round of questions is not stored: its last question returns.
     if (state.kind === "end" && (await this.waitForCard(() => true, "a card")).primary === "Show the result") {
       await this.press(this.card.locator(PRIMARY));

@@ -81,7 +81,9 @@ mod tests {
     fn a_vote_for_an_older_log_is_a_lost_log_only_after_a_restart() {
         let sentence = vote_after("");
         assert!(sentence.ends_with("than S2's (empty). S1 accepted its last entry in line 5."), "{sentence}");
-        let sentence = vote_after(r#"{"t":4000,"event":"start","at":1}"#);
+        let sentence = vote_after(
+            &[r#"{"t":3900,"event":"crash","at":1}"#, r#"{"t":4000,"event":"start","at":1}"#].join("\n"),
+        );
         assert!(sentence.contains("had in line 5. It has probably lost its log in a restart."), "{sentence}");
     }
 }
