@@ -101,7 +101,8 @@ test("the safety part tells its story, and a wrong vote is named and shown", asy
   const { tests } = await open(t, changed(RAFT, "Object.assign(this.save, { term, vote });", "Object.assign(this.save, { term });"));
   await tests.click(/^Safety/, "Run part");
   await tests.shows(/safety failed[^]*First wrong step: S\d votes for S\d.*The earlier vote is at \d\.\d+ s\.[^]*\n1\. S\d's timer fires[^]*crashes and restarts/);
-  assert.ok((await tests.shown.locator(".tests-step").count()) <= 8);
+  assert.ok((await tests.shown.locator(".tests-step", { hasText: /^\d/ }).count()) <= 8);
+  await tests.shows(/S\d to S\d at \d\.\d+ s: RequestVote \{"term":1,/);
   assert.doesNotMatch(await tests.shown.innerText(), OUT_OF_PLACE);
   await tests.player.waitFor();
 
@@ -110,6 +111,12 @@ test("the safety part tells its story, and a wrong vote is named and shown", asy
   await tests.shows(/FailAgree failed[^]*First wrong step: S\d votes for S\d in term \d+\. According to Figure 2, it must not: its own log .*\(§5\.4\.1\)/);
   assert.doesNotMatch(await tests.shown.innerText(), OUT_OF_PLACE);
   await tests.player.getByText(/first wrong/).first().waitFor();
+});
+
+test("a candidate that forgets its own vote is named", async (t) => {
+  const { tests } = await open(t, changed(RAFT, "new Set([this.id])", "new Set()"));
+  await tests.click("Run all 21");
+  await tests.shows(/ReElection failed[^]*had a majority.*including its own vote/);
 });
 
 test("tests with restarts are skipped for a program without a disk", async (t) => {

@@ -63,7 +63,7 @@ pub fn describe(
     }
     for line in findings.story_and_evidence() {
         match line.starts_with(' ') {
-            true => add(RemarkKind::StoryStep, line),
+            true => add(RemarkKind::StoryStep, with_times(&line)),
             false => add(RemarkKind::Sentence, capitalized(&line)),
         }
     }
