@@ -5,7 +5,7 @@ use super::host::Host;
 use super::http_settings::{TRACE, file_of, headers, ports, trace_fragment, trace_headers};
 use super::outcome::Outcome;
 use raftglass_text::cli as text;
-use raftglass_trace::LARGEST;
+use raftglass_trace::MAX_TRACE_BYTES;
 use std::borrow::Cow;
 use std::ffi::OsString;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
@@ -48,7 +48,7 @@ impl ServedTrace {
         }
         // Read one byte more than the limit, so that the page detects an oversized trace.
         let mut trace = Vec::new();
-        fs::File::open(path).ok()?.take(LARGEST as u64 + 1).read_to_end(&mut trace).ok()?;
+        fs::File::open(path).ok()?.take(MAX_TRACE_BYTES as u64 + 1).read_to_end(&mut trace).ok()?;
         Some(Cow::Owned(trace))
     }
 }

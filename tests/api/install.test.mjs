@@ -44,7 +44,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
   // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
     .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join(relative("dist", path), name)));
-  const parts = ["", "lessons", "challenges", "hook", "questions", "single_file", "traces", "write"];
+  const parts = ["", "learn/raft", "lessons", "challenges", "hook", "questions", "single_file", "traces", "write"];
   const site = (await Promise.all(parts.map(inside))).flat().filter((file) => !["manifest.txt", "still.wasm", "raftglass.html"].includes(file));
   assert.deepEqual(page, site.sort());
   for (const file of ["index.html", "LICENSES.txt"]) assert.ok(page.includes(file), file);
