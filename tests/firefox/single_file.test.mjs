@@ -50,6 +50,6 @@ test("the single file in Firefox", async (t) => {
     await driver.get("about:blank");
     await driver.get(String(pathToFileURL(file)));
     await press("Only S1");
-    assert.match(await page.until(() => document.querySelector(".result-code input")?.value), /^answers=quiz-1-/);
+    assert.match(await page.until(() => document.querySelector(".result-code textarea")?.value), /^answers=quiz-1-/);
   });
 });
