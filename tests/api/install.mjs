@@ -25,6 +25,6 @@ export async function installed() {
 
 /** Returns the names of the page's files in the package at `folder`. */
 export async function packedPageFiles(folder) {
-  const archive = brotliDecompressSync(await fs.readFile(join(folder, "page.br")));
-  return JSON.parse(archive.toString("utf8", 0, archive.indexOf("\n"))).map(([name]) => name);
+  const archive = brotliDecompressSync(await fs.readFile(join(folder, "cli.br")));
+  return JSON.parse(archive.toString("utf8", 0, archive.indexOf("\n"))).slice(1).map(([name]) => name);
 }

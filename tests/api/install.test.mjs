@@ -37,10 +37,10 @@ function expected() {
 test("the tarball holds what the package needs and nothing else", async () => {
   const files = packed.files.map(({ path }) => path).sort();
   const page = await packedPageFiles(PACKAGE);
-  assert.deepEqual(files, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
+  assert.deepEqual(files, ["LICENSE-APACHE", "LICENSE-MIT", "LICENSES.txt", "README.md", "cli.br", "cli.js", "cluster.js", "events.d.ts", "hook/raftglass.go",
     "hook/raftglass.sh", "hook/raftglass_failures.go", "hook/raftglass_hang.go", "hook/raftglass_lists.go",
     "hook/raftglass_service.go", "hook/raftglass_state.go",
-    "index.d.ts", "index.js", "node.js", "npm_cli.js", "npm_cli_bg.wasm.br", "package.json", "page.br", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
+    "index.d.ts", "index.js", "node.js", "npm_cli.js", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
   // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
     .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join(relative("dist", path), name)));
@@ -61,7 +61,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
 });
 
 test("the module that browsers load does not contain the CLI", async () => {
-  const [api, cli] = await Promise.all(["raftglass_bg.wasm", "npm_cli_bg.wasm.br"].map((file) => fs.readFile(join(PACKAGE, file))));
+  const [api, cli] = await Promise.all(["raftglass_bg.wasm", "cli.br"].map((file) => fs.readFile(join(PACKAGE, file))));
   assert.deepEqual([api, brotliDecompressSync(cli)].map((module) => module.includes("clap_builder")), [false, true]);
 });
 
@@ -125,8 +125,8 @@ test("from the repository, npm installs what `./dev build` makes", async (t) => 
   await fs.writeFile(join(folder, "lesson.raft"), "raftglass servers=3\nelect S1\nexpect S1 leader\n");
   const { stdout: verdict } = await run("npx", ["--offline", "raftglass", "run", "lesson.raft"], { cwd: folder, env: { ...process.env, LC_ALL: "C" } });
   assert.match(verdict, /^lesson\.raft: ok/m);
-  const page = join(folder, "node_modules/raftglass/dist/api/page.br");
-  assert.ok((await fs.stat(page)).isFile(), "which `npx raftglass serve` shows");
+  const page = await packedPageFiles(join(folder, "node_modules/raftglass/dist/api"));
+  assert.ok(page.includes("index.html"), "which `npx raftglass serve` shows");
 });
 
 test("from the repository without what the build needs, npm says what is missing", async (t) => {

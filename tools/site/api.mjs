@@ -1,6 +1,6 @@
 // Makes the JavaScript API's package: `node tools/site/api.mjs PROGRAM FOLDER`, where PROGRAM is the library as cargo has built
-// it for wasm32 with the feature `api`. FOLDER is then an npm package with the page of dist/, if one is there, and an ES
-// module for browsers as it stands. `node tools/site/api.mjs --cli PROGRAM FOLDER` then adds the CLI's module, the program `npm_cli`.
+// it for wasm32 with the feature `api`. FOLDER is then an npm package, and an ES module for browsers as it stands.
+// `node tools/site/api.mjs --cli PROGRAM FOLDER` then adds the program `npm_cli`, with the page of dist/ if one is there.
 // `node tools/site/api.mjs --still PROGRAM FOLDER` optimizes the program `still`, which is built with it but belongs to the site.
 // `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
 
@@ -38,23 +38,20 @@ async function bind(program, folder, name) {
 }
 
 /**
- * Adds the CLI's module.
+ * Adds the CLI's bindings, and `cli.br` with its module and the page. They form one Brotli stream, because the modules repeat
+ * much of each other: first a line of JSON with each file's name and length, then their bytes. The CLI's module comes first.
  * @param {string} program
  * @param {string} folder
  */
 async function addCli(program, folder) {
-  if (await isCurrent(program, folder, "npm_cli_bg.wasm.br")) return;
-  await bind(program, folder, "npm_cli");
-  await compress(join(folder, "npm_cli_bg.wasm"));
-}
-
-/**
- * Replaces a file that only the CLI reads with `FILE.br`. Brotli compresses better than the tarball's gzip.
- * @param {string} file
- */
-async function compress(file) {
-  await fs.writeFile(`${file}.br`, brotliCompressSync(await fs.readFile(file)));
-  await fs.rm(file);
+  const bound = join(folder, "..");
+  await bind(program, bound, "npm_cli");
+  await fs.copyFile(join(bound, "npm_cli.js"), join(folder, "npm_cli.js"));
+  const files = [{ name: "npm_cli_bg.wasm", bytes: await fs.readFile(join(bound, "npm_cli_bg.wasm")) }, ...await pageFiles("dist")];
+  const index = Buffer.from(`${JSON.stringify(files.map(({ name, bytes }) => [name, bytes.length]))}\n`);
+  const archive = Buffer.concat([index, ...files.map(({ bytes }) => bytes)]);
+  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
+  await fs.writeFile(join(folder, "cli.br"), brotliCompressSync(archive, { params }));
 }
 
 /**
@@ -67,31 +64,24 @@ async function optimizeStill(program, folder) {
 }
 
 /**
- * Writes the files of the built page to `archive`, without this package, the example hosts, and what only a hosted site
- * needs. They form one Brotli stream, because the page's modules repeat much of each other: first a line of JSON with
- * each file's name and length, then their bytes.
+ * Returns the files of the built page, without this package, the example hosts, and what only a hosted site needs.
  * @param {string} site
- * @param {string} archive
+ * @returns {Promise<{name: string, bytes: Buffer}[]>}
  */
-async function packPage(site, archive) {
-  await fs.rm(archive, { force: true });
-  if (!(await made(join(site, "manifest.txt")))) return;
+async function pageFiles(site) {
+  if (!(await made(join(site, "manifest.txt")))) return [];
   const names = readManifest(site).filter(({ role }) => role !== "hosted" && role !== "print").map(({ path }) => path);
   // The copy has no learn/ to link to.
   const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
-  const contents = await Promise.all(names.map(async (name) => {
+  return Promise.all(names.map(async (name) => {
     const bytes = await fs.readFile(join(site, name));
-    return name === "index.html" ? Buffer.from(bytes.toString().replace(link, "")) : bytes;
+    return { name, bytes: name === "index.html" ? Buffer.from(bytes.toString().replace(link, "")) : bytes };
   }));
-  const index = Buffer.from(`${JSON.stringify(names.map((name, file) => [name, contents[file].length]))}\n`);
-  const params = { [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS };
-  await fs.writeFile(archive, brotliCompressSync(Buffer.concat([index, ...contents]), { params }));
 }
 
 async function make(program, folder) {
   if (!(await isCurrent(program, folder, "raftglass_bg.wasm"))) await fs.rm(folder, { recursive: true, force: true });
   await bind(program, folder, "raftglass");
-  await packPage("dist", join(folder, "page.br"));
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));
   await fs.cp("hook", join(folder, "hook"), { recursive: true });

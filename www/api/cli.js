@@ -4,17 +4,16 @@
 
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
 import { STATUS_CODES, createServer } from "node:http";
-import { fileURLToPath } from "node:url";
 import { brotliDecompressSync } from "node:zlib";
 import {
   fileOf, headersOf, initSync, longestFile, notServed, opened, outputLost, portsFor, runCommand, served, traceHeaders,
 } from "./npm_cli.js";
 
-initSync({ module: brotliDecompressSync(readFileSync(new URL("./npm_cli_bg.wasm.br", import.meta.url))) });
-
-const PAGE = fileURLToPath(new URL("./page.br", import.meta.url));
+const [[, module], ...pageFiles] = unpack();
+initSync({ module });
+const hasSite = pageFiles.length > 0;
 
 const [, , ...words] = process.argv;
 /** Standard input, if it is asked for: it cannot be read while the program waits for it. */
@@ -69,15 +68,15 @@ process.stdout.on("error", ({ code, message }) => {
 });
 
 /**
- * The name and the bytes of each file of the page; nothing else can be asked for. tools/site/api.mjs describes the archive.
- * @returns {Map<string, Buffer>}
+ * Returns the name and bytes of the CLI's module, and then of each file of the page. tools/site/api.mjs describes the archive.
+ * @returns {[string, Buffer][]}
  */
-function site() {
-  const archive = brotliDecompressSync(readFileSync(PAGE));
+function unpack() {
+  const archive = brotliDecompressSync(readFileSync(new URL("./cli.br", import.meta.url)));
   let offset = archive.indexOf("\n") + 1;
   /** @type {[string, number][]} */
   const index = JSON.parse(archive.toString("utf8", 0, offset));
-  return new Map(index.map(([name, length]) => [name, archive.subarray(offset, offset += length)]));
+  return index.map(([name, length]) => [name, archive.subarray(offset, offset += length)]);
 }
 
 /** Writes a file; why it was not, if it was not. */
@@ -91,11 +90,7 @@ function write(name, bytes) {
 
 /** Each file's name and bytes in turn, if this package has the page. */
 function listed() {
-  try {
-    return [...site()].flat();
-  } catch {
-    return null;
-  }
+  return hasSite ? pageFiles.flat() : null;
 }
 
 /** The trace beside the page; null if it has grown no further than the page knows it. */
@@ -140,12 +135,8 @@ function browse(address) {
  * one; false if this package has no page.
  */
 function serve(asked, shown) {
-  let files;
-  try {
-    files = site();
-  } catch {
-    return false;
-  }
+  if (!hasSite) return false;
+  const files = new Map(pageFiles);
   const ports = [...portsFor(asked)];
   const server = createServer((request, response) => answer(files, shown, request, response));
   const listen = () => server.listen(ports[0], "127.0.0.1");
@@ -172,5 +163,4 @@ const { CLICOLOR, CLICOLOR_FORCE, LANG, LC_ALL, LC_MESSAGES, NO_COLOR, TERM } = 
 const systemLocale = () => (["win32", "darwin"].includes(process.platform) ? new Intl.DateTimeFormat().resolvedOptions().locale : "");
 const locale = (LC_ALL || LC_MESSAGES || LANG || systemLocale()).split(".")[0].replace("_", "-");
 const hasColour = !NO_COLOR && Boolean(CLICOLOR_FORCE || (process.stdout.isTTY && TERM !== "dumb" && CLICOLOR !== "0"));
-const hasSite = existsSync(PAGE);
 process.exitCode = runCommand(words, locale, { read, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });
