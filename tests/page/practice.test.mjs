@@ -16,6 +16,7 @@ test("a question from the address is answered, explained and watched", async (t)
   const { page, cluster } = await openCluster(t, { query: "?practice=elected-2-71&speed=1" });
   await advanceUntil(card(page).getByText("Which servers can become the next leader?"));
   await cluster.until(({ playing }) => !playing, "time to stand still while somebody reads");
+  assert.deepEqual(await page.locator(".column > :not(.texts):visible").allTextContents(), [], "remarks on the hidden cluster");
   assert.deepEqual(await violations(page), []);
   assert.equal(await button(page, "Answer").isEnabled(), false);
   await card(page).getByRole("listitem").getByRole("button").first().click();
