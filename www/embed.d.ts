@@ -195,6 +195,8 @@ export interface State extends Where {
   speed: number;
   /** Whether an earlier moment is shown than the one from which the run goes on. */
   past: boolean;
+  /** Whether the run survives a reload. It is `false` without `persist`, and if the browser's storage is blocked or full. */
+  saved: boolean;
 }
 
 /** Why a call has failed. */

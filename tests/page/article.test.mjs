@@ -4,11 +4,13 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
+import { withoutCustomSections } from "../../tools/site/wasm-opt.mjs";
 import { violations } from "./harness/axe.mjs";
 import { advance, advanceUntil, passing } from "./harness/frames.mjs";
 import { openPage } from "./harness/open.mjs";
 import { DIST } from "./harness/server.mjs";
 import { soon } from "./harness/soon.mjs";
+import { fillStorage } from "./harness/storage.mjs";
 import { card, shows } from "./harness/tasks.mjs";
 
 const FOLDER = "learn/raft/";
@@ -18,6 +20,21 @@ const MAX_WORDS = 1_800;
 
 const open = (t, file, options) => openPage(t, { query: FOLDER + file, ready: null, policy: { "frame-src": "'self'" }, ...options });
 const notesOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^> ).*/gm) ?? [];
+
+const sizes = new Map();
+
+/**
+ * Returns a file's size with Brotli. The quick round builds its own site without wasm-opt, which removes the debug names.
+ * They are not counted there, and the rest is an upper bound.
+ */
+function downloadSize(name) {
+  if (!sizes.has(name)) {
+    const bytes = readFileSync(DIST + name);
+    const hasDebugNames = process.env.RAFTGLASS_DIST && name.endsWith(".wasm");
+    sizes.set(name, brotliCompressSync(hasDebugNames ? withoutCustomSections(bytes) : bytes).length);
+  }
+  return sizes.get(name);
+}
 
 /** Scrolls to a figure, and returns its frame once that runs the element's script. */
 async function visit(figure) {
@@ -70,7 +87,7 @@ for (const [file, context] of [["index.html", {}], ["zh.html", { ...PHONE, color
 
     const modules = requests.filter((name) => name.endsWith(".wasm"));
     assert.deepEqual(modules, [...new Set(modules)]);
-    const bytes = requests.reduce((sum, name) => sum + brotliCompressSync(readFileSync(DIST + name)).length, 0);
+    const bytes = requests.reduce((sum, name) => sum + downloadSize(name), 0);
     t.diagnostic(`${bytes} bytes with Brotli`);
     assert.ok(bytes <= MAX_BYTES, `${bytes} bytes`);
   });
@@ -101,6 +118,16 @@ test("the word returns after a reload, at the reader's place, and only from the 
   const frame = await visit(figure);
   await advance(page, 20_000);
   assert.equal(await frame.locator(".stored", { hasText: "Zebra" }).count(), 0);
+});
+
+test("the word is not called stored if the storage is blocked or full", async (t) => {
+  const block = () => Object.defineProperty(window, "localStorage", { get() { throw new DOMException("", "SecurityError"); } });
+  const { page: blocked } = await open(t, "index.html", { before: (page) => page.addInitScript(block) });
+  assert.match(await store(blocked, "Zebra"), /^Not stored.*blocked or full/);
+
+  const { page: full } = await open(t, "index.html");
+  await fillStorage(full);
+  assert.match(await store(full, "Zebra"), /^Not stored.*blocked or full/);
 });
 
 test("without JavaScript and in print, every step has its picture and text", async (t) => {

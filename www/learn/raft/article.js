@@ -13,13 +13,15 @@ async function storeWord(form, figure) {
   const output = /** @type {HTMLOutputElement} */ (form.querySelector("output"));
   const typed = String(new FormData(form).get("word")).trim();
   const word = /^[\p{L}\p{N}]+$/u.test(typed) ? typed : JSON.stringify(typed);
+  const isSaved = async () => (await figure.state()).saved;
   if (output.value === output.dataset.pending) return;
   output.value = output.dataset.pending ?? "";
   try {
     // The reader may have paused the cluster, or crashed its servers.
     await figure.reset();
-    await figure.run(`propose S1 ${JSON.stringify(`set x ${word}`)}\nwait until all durable 3 and all applied 3`);
-    output.value = output.dataset.done ?? "";
+    // A full storage pauses the cluster, so `run` would not finish.
+    if (await isSaved()) await figure.run(`propose S1 ${JSON.stringify(`set x ${word}`)}\nwait until all durable 3 and all applied 3`);
+    output.value = output.dataset[await isSaved() ? "done" : "unsaved"] ?? "";
   } catch {
     output.value = output.dataset.failed ?? "";
   }

@@ -88,7 +88,11 @@ impl dyn Hosted {
                 channel.send_result(call_id, &ReadyEvent::of(run.session.world()));
                 return height::send_height(channel);
             }
-            Method::State => return channel.send_result(call_id, &State::of(run)),
+            Method::State => {
+                // A pending write may still fail, which changes `saved`.
+                run.session.flush();
+                return channel.send_result(call_id, &State::of(run));
+            }
             Method::Play => run.playback.playing = true,
             Method::Pause => {
                 run.playback.playing = false;

@@ -5,6 +5,7 @@ use crate::page::common::run_state::RunState;
 use crate::page::learn::Score;
 use raftglass_embed::event::{Event, EventKind};
 use raftglass_embed::view::{View, ViolationView, Window, millis};
+use raftglass_run::Persistence;
 use raftglass_sim::{ENGINE, Notification, Violation, World};
 use raftglass_text as text;
 use raftglass_view::embedding::host_page_events::FollowedEvent;
@@ -45,6 +46,8 @@ pub struct State {
     speed: f64,
     /// Whether the page shows a moment in the past rather than the run's latest state.
     past: bool,
+    /// Whether the run is in the browser's storage, and so survives a reload.
+    saved: bool,
 }
 
 impl State {
@@ -54,6 +57,7 @@ impl State {
             playing: run.playback.playing,
             speed: f64::from(run.playback.speed.millionths()) / 1e6,
             past: run.session.is_past(),
+            saved: run.session.persistence() == Persistence::Saved,
         }
     }
 }
