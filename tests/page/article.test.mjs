@@ -109,7 +109,7 @@ test("the word returns after a reload, at the reader's place, and only from the 
 
   const other = await page.context().newPage();
   await other.goto(page.url());
-  assert.match(await store(other, "Other"), /^Not stored/);
+  assert.match(await store(other, "Other"), /^Not stored.*other tabs/);
   await other.close();
 
   await page.goto(new URL("article.css", page.url()).href);
@@ -147,6 +147,15 @@ test("without JavaScript and in print, every step has its picture and text", asy
   await printed.emulateMedia({ media: "print" });
   assert.equal(await printed.locator(".stills > li > svg:visible").count(), notes.length + 1);
   assert.equal(await printed.locator(":is(raft-glass, button, input):visible").count(), 0);
+});
+
+test("without `show consequences`, a violation stops a figure", async (t) => {
+  const { page } = await open(t, "index.html");
+  const figure = page.locator("#fsync > figure");
+  const frame = await visit(figure);
+  const script = readFileSync(`${DIST}${FOLDER}fake-fsync.raft`, "utf8").replace(" consequences", "");
+  await figure.locator("raft-glass").evaluate((element, script) => element.reset(script), script.replace(/^> The .*/gm, ""));
+  await advanceUntil(frame.getByText("Stopped at event"));
 });
 
 test("Learn links to the article in the reader's language", async (t) => {

@@ -12,7 +12,7 @@ use crate::page::common::run_state::RunState;
 use raftglass_embed::{MAX_SEEK_TIME, SCRIPT_END};
 use raftglass_run::Pace;
 use raftglass_run::share::performance_at;
-use raftglass_script::script::{Condition, Line, PlayerState, Script, ScriptPlayer, Step};
+use raftglass_script::script::{Detail, Line, PlayerState, Script, ScriptPlayer, Subject};
 use raftglass_sim::{Actions, BranchId, Invariant, Micros, Place};
 use raftglass_text::learn::lessons::Lesson;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
@@ -59,8 +59,8 @@ pub struct Player {
     pub history: StepHistory,
     /// Whether the page is embedded without panels.
     pub in_figure: bool,
-    /// Whether the figure has no playback controls, and its notes tell of a violation, which then does not stop it.
-    explains_violations: bool,
+    /// Whether the script has `show consequences`, so that no violation stops it.
+    shows_consequences: bool,
 }
 
 /// The view model of a playing script, for the script panel.
@@ -88,21 +88,12 @@ impl PlayerView {
     }
 }
 
-/// Returns whether a script expects a violation, and has a note after that.
-fn explains_violation(script: &Script) -> bool {
-    let expects_it =
-        |line: &&Line| matches!(line, Line::Step { step: Step::Expect(Condition::Violated(..)), .. });
-    script.lines.iter().skip_while(|line| !expects_it(line)).any(Line::is_text)
-}
-
 impl Player {
     fn new(script_player: ScriptPlayer, start: ScriptStart) -> Player {
         let options = url::options();
         Player {
             in_figure: options.embed && options.panels.is_none(),
-            explains_violations: options.embed
-                && options.hide.has(raftglass_embed::Part::Controls)
-                && explains_violation(&start.script),
+            shows_consequences: start.script.lines.iter().any(|line| matches!(line, Line::Show(items) if items.contains(&Subject::Detail(Detail::Consequences)))),
             script_player,
             seeking_start: start.at > Micros::ZERO,
             target_step: resume_point(&start).map_or(0, |(step, _)| step),
@@ -366,7 +357,7 @@ impl Player {
             PlayMode::ToTheEnd => self.play_fast(run.session),
         }
         let ignores_violations = self.is_built_in()
-            || self.explains_violations
+            || self.shows_consequences
             || run.session.has_accepted_cause()
             || self.start.expected_violation.is_some_and(|invariant| !is_violated(invariant, run));
         if ignores_violations {

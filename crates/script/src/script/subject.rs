@@ -38,6 +38,8 @@ pub enum Detail {
     Reason,
     /// `conclusions`: what only an observer knows, such as "no majority", even while a question is open.
     Conclusions,
+    /// `consequences`: what follows a safety violation, which otherwise stops the lesson.
+    Consequences,
 }
 
 impl Detail {
@@ -50,6 +52,7 @@ impl Detail {
         Detail::Client,
         Detail::Reason,
         Detail::Conclusions,
+        Detail::Consequences,
     ];
 
     /// Returns the keyword in a script.
@@ -60,8 +63,18 @@ impl Detail {
 }
 
 /// The words that can start an item. The first ones are in the order of [`Detail`].
-const KEYWORDS: &[&str] =
-    &["votes", "values", "commit-index", "next-index", "client", "reason", "conclusions", "entry", "message"];
+const KEYWORDS: &[&str] = &[
+    "votes",
+    "values",
+    "commit-index",
+    "next-index",
+    "client",
+    "reason",
+    "conclusions",
+    "consequences",
+    "entry",
+    "message",
+];
 
 impl Subject {
     /// Parses the items up to the end of the line.

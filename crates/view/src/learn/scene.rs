@@ -58,7 +58,7 @@ impl Scene {
     pub fn after(lines: &[Line], line: usize) -> Scene {
         let subjects = subjects(lines, line);
         let is_shown = |detail: &Detail| match detail {
-            Detail::Reason => false,
+            Detail::Reason | Detail::Consequences => false,
             _ if has_show(lines) => subjects.contains(&Subject::Detail(*detail)),
             Detail::Conclusions => false,
             Detail::CommitIndex => mentions(lines, ["commitIndex", "lastApplied"]),
