@@ -154,7 +154,9 @@ test("without `show consequences`, a violation stops a figure", async (t) => {
   const figure = page.locator("#fsync > figure");
   const frame = await visit(figure);
   const script = readFileSync(`${DIST}${FOLDER}fake-fsync.raft`, "utf8").replace(" consequences", "");
-  await figure.locator("raft-glass").evaluate((element, script) => element.reset(script), script.replace(/^> The .*/gm, ""));
+  await figure.locator("raft-glass").evaluate((element, script) => element.reset(script), script);
+  await shows(frame, notesOf("fake-fsync.raft")[0]);
+  await card(frame).locator(".main").click();
   await advanceUntil(frame.getByText("Stopped at event"));
 });
 
