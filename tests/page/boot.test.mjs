@@ -41,7 +41,7 @@ test("fetches nothing but its own files", async (t) => {
 });
 
 test("has nothing inline in its markup", async (t) => {
-  const { page } = await openPage(t, { ready: null });
+  const { page } = await openPage(t, { ready: null, context: { javaScriptEnabled: false } });
   const inline = await page.evaluate(() => document.querySelectorAll("script:not([src]), style, [style], [onclick]").length);
   assert.equal(inline, 0);
 });
