@@ -7,7 +7,7 @@ const REFERENCE: &str = include_str!("../../../../docs/reference/script-language
 
 /// Keywords that the reference explains without an example.
 const MORE: &str =
-    "show S1 entry any 1 message RequestVote S1 any votes values commit-index next-index client reason
+    "show S1 entry any 1 message RequestVote S1 any votes values commit-index next-index client reason conclusions consequences
 drop m17
 wait for lost AppendEntriesReply any S1
 wait for timeout S1

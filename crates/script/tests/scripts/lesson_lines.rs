@@ -5,7 +5,7 @@ use raftglass_sim::Micros;
 
 const LESSON: &str = "raftglass servers=3
 elect S1
-show S2 entry S1 1 entry any 2 message AppendEntries S1 any votes values commit-index next-index client reason
+show S2 entry S1 1 entry any 2 message AppendEntries S1 any votes values commit-index next-index client reason conclusions consequences
 ? Does S1 run?
 answer \"Yes\" when S1 running
 because \"A crash stops it.\"
