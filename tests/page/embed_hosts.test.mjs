@@ -84,6 +84,8 @@ test("slides: the clicker advances the lesson on the last slide", async (t) => {
   const { page, frameOf } = await openExample(t, "slides.html#/2");
   const frame = await frameOf("raft-glass[src]");
   await shows(frame, "(a) S1 leads term 2.");
+  // The element takes keys once it is ready, which can be just after its frame shows the lesson.
+  await state(page, "raft-glass[src]");
   await page.keyboard.press("PageDown");
   await shows(frame, "(b) S5 won term 3");
 });

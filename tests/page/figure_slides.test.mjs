@@ -87,6 +87,8 @@ for (const [forward, back] of [["PageDown", "PageUp"], ["ArrowRight", "ArrowLeft
       };
       const arrive = async () => {
         await shows(frame, FIRST_NOTE);
+        // The element takes keys once it is ready, which can be just after its frame shows the lesson.
+        await page.locator("#file raft-glass").evaluate((glass) => glass.state());
         if (clicked) await card(frame).getByText(FIRST_NOTE).click();
       };
       await arrive();
