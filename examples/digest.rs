@@ -1,4 +1,4 @@
-//! Computes the running digests of runs with random faults. `tests/digest` checks that native and wasm32
+//! Computes the running digests of runs with random faults. `tests/wasm/digest` checks that native and wasm32
 //! builds agree.
 //!
 //! Natively, `digest FILE SEEDS SECONDS` writes for each run its seed, the number of pairs, and the pairs. A

@@ -5,7 +5,7 @@
 //! rendered again, and `motion` updates messages, timers and the clock directly in the DOM. The view models
 //! that the components render are in [`raftglass_view`].
 //!
-//! Imports point one way: `app`, the features, `stage`, `timeline`, `common`. `tests/workspace_layout.rs` has the order.
+//! Imports point one way: `app`, the features, `stage`, `timeline`, `common`. `tests/native/workspace_layout.rs` has the order.
 
 mod app;
 pub(crate) mod common;

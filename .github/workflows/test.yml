@@ -51,7 +51,7 @@ jobs:
       - if: env.ROUND == 'long'
         run: ./dev test --all
       # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.
-      # A failure prints its seed, the command that repeats it, and a line for tests/seeds.txt.
+      # A failure prints its seed, the command that repeats it, and a line for tests/support/seeds.txt.
       - name: Try new seeds
         if: ${{ !cancelled() && github.event_name == 'schedule' }}
         env:

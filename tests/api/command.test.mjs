@@ -12,7 +12,7 @@ const { folder } = await installed();
 const start = starter([join(folder, "node_modules", ".bin", "raftglass")], folder);
 
 test("each command line prints what the other program does", async (t) => {
-  const cases = JSON.parse(await fs.readFile("tests/cli/cases.json", "utf8"));
+  const cases = JSON.parse(await fs.readFile("tests/native/cli/cases.json", "utf8"));
   assert.ok(cases.length > 10);
   for (const { case: name, arguments: words, files = {}, input, output, errors = "", status } of cases) {
     const cwd = await fs.mkdtemp(join(tmpdir(), "raftglass-command-"));

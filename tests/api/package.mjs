@@ -8,9 +8,9 @@ export const PACKAGE = process.env.RAFTGLASS_API ?? fileURLToPath(new URL("../..
 
 export const { Cluster, checkResult, readTrace, searchRuns } = await import(pathToFileURL(`${PACKAGE}/node.js`).href);
 
-/** A script of tests/scripts. */
+/** A script of tests/fixtures/scripts. */
 export function script(name) {
-  return readFile(new URL(`../scripts/${name}.raft`, import.meta.url), "utf8");
+  return readFile(new URL(`../fixtures/scripts/${name}.raft`, import.meta.url), "utf8");
 }
 
 /** What a function throws; fails if it throws nothing. */

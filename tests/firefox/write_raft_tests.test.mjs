@@ -7,7 +7,7 @@ import { serve } from "../page/harness/server.mjs";
 import { soon } from "../page/harness/soon.mjs";
 import { openFirefox } from "./driver.mjs";
 
-const RAFT = await readFile(new URL("../programs/raft.js", import.meta.url), "utf8");
+const RAFT = await readFile(new URL("../fixtures/programs/raft.js", import.meta.url), "utf8");
 
 test("Ctrl+Enter in the editor runs the first test, whose servers appear on the ring", async (t) => {
   const server = await serve();

@@ -13,7 +13,7 @@ const [command, rounds = "3"] = process.argv.slice(2);
 const AIM = 3;
 const MIT_PARTS = ["elections", "agreement", "persistence"];
 /** @param {string} name */
-const program = (name) => fileURLToPath(new URL(`../../tests/programs/${name}`, import.meta.url));
+const program = (name) => fileURLToPath(new URL(`../../tests/fixtures/programs/${name}`, import.meta.url));
 /** The interpreter itself: what stands for it on the path may be a script that looks for it at each start. */
 const python = execFileSync("python3", ["-c", "import sys; print(sys.executable)"], { encoding: "utf8" }).trim();
 const PROGRAMS = { Python: [python, program("raft.py")], JavaScript: [process.execPath, program("raft.js")] };
@@ -31,7 +31,7 @@ function measure(parts, words, folder) {
 }
 
 const folder = mkdtempSync(join(tmpdir(), "raftglass-lab-"));
-console.log(`Seconds that \`raftglass lab\` takes for one seed with the correct Rafts in \`tests/programs\`: median (fastest to slowest)
+console.log(`Seconds that \`raftglass lab\` takes for one seed with the correct Rafts in \`tests/fixtures/programs\`: median (fastest to slowest)
 of ${rounds} rounds.
 
 | language | MIT's tests | with \`safety\` |

@@ -9,7 +9,7 @@ import { dropTrace } from "../../tests/page/harness/traces.mjs";
 
 /** @import { Page } from "playwright-core" */
 
-const RAFT = fileURLToPath(new URL("../../tests/programs/raft.js", import.meta.url));
+const RAFT = fileURLToPath(new URL("../../tests/fixtures/programs/raft.js", import.meta.url));
 /** Maximum time to read and check a trace, in milliseconds. */
 const PATIENCE = 60_000;
 

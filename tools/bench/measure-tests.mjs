@@ -5,7 +5,7 @@ import { TestsPanel } from "../../tests/page/harness/tests-panel.mjs";
 
 /** @import { Browser, ViewportSize } from "playwright-core" */
 
-const RAFT = await readFile(new URL("../../tests/programs/raft.js", import.meta.url), "utf8");
+const RAFT = await readFile(new URL("../../tests/fixtures/programs/raft.js", import.meta.url), "utf8");
 
 /** The measured runs: the buttons to press, the text that ends the run, and the goal in milliseconds. */
 const RUNS = [

@@ -1,4 +1,4 @@
-# Fuzzing: the targets of tests/fuzz under libFuzzer, which looks for inputs that reach new code.
+# Fuzzing: the targets of tests/native/fuzz under libFuzzer, which looks for inputs that reach new code.
 # shellcheck shell=bash
 
 # fuzz TARGET [SECONDS]: runs one target, `server::a_server_keeps_what_it_has_promised`, for so long. What it has found

@@ -168,7 +168,7 @@ need_mdbook() {
   cached_tool mdbook "$MDBOOK_VERSION" mdbook "1 minute" --locked --no-default-features
 }
 
-# Builds the course site of tests/page/figure_mkdocs.test.mjs.
+# Builds the course site of tests/page/embedding/figure_mkdocs.test.mjs.
 need_mkdocs() {
   local name=mkdocs-material-$MKDOCS_MATERIAL_VERSION
   [ -x "$CACHE/$name/bin/mkdocs" ] || with_lock "$name" install_mkdocs "$CACHE/$name"

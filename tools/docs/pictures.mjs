@@ -1,5 +1,5 @@
 // The pictures in README.md and in docs/, taken from the page in dist/ and set in fonts of the tests' own:
-// `./dev pictures`. The words on them are written down, and tests/page/pictures.test.mjs holds them against the page.
+// `./dev pictures`. The words on them are written down, and tests/page/common/pictures.test.mjs holds them against the page.
 
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -18,7 +18,7 @@ import { FILM, film } from "./film.mjs";
 /** @typedef {{ size: [width: number, height: number], query: string, host?: boolean, bring: (page: Page) => Promise<void> }} Picture */
 
 const DOCS = new URL("../../docs/pictures/", import.meta.url);
-const WORDS = new URL("../../tests/page/pictures.json", import.meta.url);
+const WORDS = new URL("../../tests/page/common/pictures.json", import.meta.url);
 
 /** A leader copies a command, and one server is cut off: the reason for the last commit stands beside it. */
 const BUSY = `raftglass seed=7

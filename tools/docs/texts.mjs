@@ -83,7 +83,7 @@ function messages(file) {
 /** The notes, questions and answers of the example scripts, and what they say to those who read the script. */
 function notes() {
   const examples = read("src/page/panels/script/examples.rs").matchAll(/script!\("(\w+)"\)/g);
-  return [...examples].map(([, name]) => `tests/scripts/${name}.raft`).flatMap((file) => read(file).split("\n").flatMap((line, at) => {
+  return [...examples].map(([, name]) => `tests/fixtures/scripts/${name}.raft`).flatMap((file) => read(file).split("\n").flatMap((line, at) => {
     const note = line.match(/^(?:\/\/|[>?+-]) (.+)/);
     return note ? [{ texts: [note[1]], file, line: at + 1 }] : [];
   }));

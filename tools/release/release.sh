@@ -31,7 +31,7 @@ pack_site() {
 }
 
 try_site() {
-  node --test --test-reporter=spec tests/release/*.test.mjs
+  node --test --test-reporter=spec tests/tools/release/*.test.mjs
 }
 
 # The program for this machine, with the page in it, which `release_site` has made here or elsewhere.
@@ -60,7 +60,7 @@ release_program() {
 
 # It runs a script, tests a Raft, and has the page, without which it could pack no lesson.
 try_program() {
-  "$1" run tests/scripts/figure_8.raft && "$1" lab elections -- node tests/programs/raft.js &&
+  "$1" run tests/fixtures/scripts/figure_8.raft && "$1" lab elections -- node tests/fixtures/programs/raft.js &&
     "$1" scorm figure-8 -o "$1.zip" && rm "$1.zip"
 }
 

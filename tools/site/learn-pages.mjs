@@ -17,7 +17,7 @@ import { hashOf } from "./manifest.mjs";
 
 const WWW = new URL("../../www/", import.meta.url);
 /** What the program reads. */
-const SCRIPTS = ["www/lessons", "www/challenges", "www/learn/raft", "www/learn/raft/zh", "tests/scripts"];
+const SCRIPTS = ["www/lessons", "www/challenges", "www/learn/raft", "www/learn/raft/zh", "tests/fixtures/scripts"];
 
 /** The site's address, with a slash at its end; null if it is not set. */
 function siteUrl() {

@@ -24,7 +24,7 @@ use std::{env, fs};
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
-/// For each rule, the script in tests/scripts that shows what goes wrong without it.
+/// For each rule, the script in tests/fixtures/scripts that shows what goes wrong without it.
 const RULE_SCRIPTS: [(&str, &str); RULES.len()] = [
     ("adopt-higher-term", "higher_term_not_adopted"),
     ("ignore-old-replies", "old_reply_counts"),
@@ -186,7 +186,7 @@ fn challenge_page(card: &ChallengeCard, folder: &Path) -> Fallible<Value> {
 fn rule_page(rule: &Rule, folder: &Path) -> Fallible<Value> {
     let (_, name) =
         RULE_SCRIPTS.iter().find(|(setting, _)| *setting == rule.setting).ok_or("a run without the rule")?;
-    let source = format!("tests/scripts/{name}.raft");
+    let source = format!("tests/fixtures/scripts/{name}.raft");
     let script = read_script(&source)?;
     // The script's title names the violation after a colon.
     let (_, violation) = script.title().and_then(|title| title.split_once(": ")).ok_or("what breaks")?;

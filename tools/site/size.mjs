@@ -1,6 +1,6 @@
 // The size budget: what a first visit fetches before its first picture, as a host with brotli sends it.
 // `node tools/site/size.mjs dist` prints the list and fails when the sum is over the budget. That the list is what a
-// browser fetches is tested in tests/page/parts.test.mjs. With `--estimate`, the site was built without wasm-opt.
+// browser fetches is tested in tests/page/app/parts.test.mjs. With `--estimate`, the site was built without wasm-opt.
 
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";

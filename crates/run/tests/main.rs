@@ -5,7 +5,7 @@
 #[path = "../../script/tests/proptest_generators.rs"]
 #[allow(dead_code, reason = "the tests of the script crate use the rest")]
 mod any;
-#[path = "../../../tests/links/outcome.rs"]
+#[path = "../../../tests/fixtures/links/outcome.rs"]
 mod links;
 mod program;
 mod session;

@@ -2,7 +2,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../../tests/seeds.rs"]
+#[path = "../../../tests/support/seeds.rs"]
 mod seeds;
 mod sim;
 mod swarm;

@@ -2,6 +2,6 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../../tests/seeds.rs"]
+#[path = "../../../tests/support/seeds.rs"]
 mod seeds;
 mod trace;

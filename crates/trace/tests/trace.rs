@@ -1,6 +1,6 @@
 //! Tests of reading and judging traces of other Raft implementations.
 //!
-//! Cases that need only a trace and its verdict are data, in `tests/traces` of the workspace.
+//! Cases that need only a trace and its verdict are data, in `tests/fixtures/traces` of the workspace.
 
 mod acknowledgements;
 mod apply_order;

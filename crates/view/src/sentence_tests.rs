@@ -192,7 +192,7 @@ fn there_is_an_election_only_while_there_is_a_candidate() {
 
 #[test]
 fn vote_is_split_once_no_candidate_can_win() {
-    let script = include_str!("../../../tests/scripts/split_vote.raft");
+    let script = include_str!("../../../tests/fixtures/scripts/split_vote.raft");
     let (split, won) = script.split_once("elect S5").expect("the second election");
     let is_split = |world: &World| is_split_vote(&views(world), latest_term(world));
     assert!(is_split(&run_script(split)));

@@ -5,7 +5,7 @@ use crate::api::open;
 use raftglass_script::script;
 use raftglass_sim::Generator;
 
-const FIGURE_8: &str = include_str!("../../../tests/scripts/figure_8.raft");
+const FIGURE_8: &str = include_str!("../../../tests/fixtures/scripts/figure_8.raft");
 
 fn new_run() -> Run {
     Run::new(Setup::new(1, 3)).expect("a world")

@@ -23,7 +23,8 @@ fn to_json(events: &[Event]) -> Vec<Value> {
 
 #[test]
 fn every_event_comes_once_and_in_order() {
-    let events = collect_events(include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft"));
+    let events =
+        collect_events(include_str!("../../../../tests/fixtures/scripts/figure_8_without_its_rule.raft"));
     let numbers: Vec<u64> = events.iter().map(|event| event.number).collect();
     assert_eq!(numbers, (1..=events.len() as u64).collect::<Vec<_>>());
     assert!(events.is_sorted_by(|one, next| one.at <= next.at && one.step <= next.step));

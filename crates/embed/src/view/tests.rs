@@ -84,7 +84,7 @@ crash S1\ndisk S1 set \"state\" \"nonsense\"\nrestart S1\npause S2",
 
 #[test]
 fn view_reports_violations() {
-    let text = include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft");
+    let text = include_str!("../../../../tests/fixtures/scripts/figure_8_without_its_rule.raft");
     let view = view_json(&world(text), Window::DEFAULT);
     let violations = view["violations"].as_array().expect("a list");
     let first = violations.first().expect("the run violates an invariant");

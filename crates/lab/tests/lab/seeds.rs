@@ -1,6 +1,6 @@
 //! Runs each lab test with many seeds.
 
-#[path = "../../../../tests/seeds.rs"]
+#[path = "../../../../tests/support/seeds.rs"]
 mod selection;
 
 use super::node_servers::NodeServers;

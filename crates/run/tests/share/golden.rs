@@ -1,4 +1,4 @@
-//! Golden tests: each link in `tests/links` must open to the outcome in the adjacent file, natively and in
+//! Golden tests: each link in `tests/fixtures/links` must open to the outcome in the adjacent file, natively and in
 //! browsers.
 //!
 //! `UPDATE_EXPECT=1 cargo test share::golden` regenerates the outcomes and the links defined here. Links
@@ -14,7 +14,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/links")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/fixtures/links")
 }
 
 #[test]

@@ -76,7 +76,7 @@ mod tests {
     use super::*;
     use raftglass_script::script::{Script, ScriptPlayer};
 
-    const SCRIPT: &str = include_str!("../../../../tests/scripts/figure_8_without_its_rule.raft");
+    const SCRIPT: &str = include_str!("../../../../tests/fixtures/scripts/figure_8_without_its_rule.raft");
 
     #[test]
     fn lists_each_violated_property_once_with_its_first_violation() {

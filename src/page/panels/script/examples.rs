@@ -5,7 +5,7 @@ use raftglass_text::panels::scripts as text;
 
 macro_rules! script {
     ($name:literal) => {
-        include_str!(concat!("../../../../tests/scripts/", $name, ".raft"))
+        include_str!(concat!("../../../../tests/fixtures/scripts/", $name, ".raft"))
     };
 }
 

@@ -9,9 +9,11 @@ fn world(script: &str) -> World {
     run(&script).expect("a run")
 }
 
-const ONCE: &str = include_str!("../../../../../../tests/scripts/retried_command_counts_once.raft");
-const TWICE: &str = include_str!("../../../../../../tests/scripts/retried_command_counts_twice.raft");
-const REDIRECTED: &str = include_str!("../../../../../../tests/scripts/client_finds_the_leader.raft");
+const ONCE: &str = include_str!("../../../../../../tests/fixtures/scripts/retried_command_counts_once.raft");
+const TWICE: &str =
+    include_str!("../../../../../../tests/fixtures/scripts/retried_command_counts_twice.raft");
+const REDIRECTED: &str =
+    include_str!("../../../../../../tests/fixtures/scripts/client_finds_the_leader.raft");
 
 fn paths(world: &World) -> Vec<CommandPath> {
     let entries = CommandEntries::of(world);

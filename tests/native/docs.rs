@@ -1,0 +1,150 @@
+//! Tests that the documentation's links lead to existing files and headings, and that its figures match the
+//! measurements.
+
+mod limits;
+mod lists;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Component, Path, PathBuf};
+
+const FOLDERS: [&str; 9] = [
+    "docs",
+    "docs/dev",
+    "docs/guides",
+    "docs/reference",
+    "docs/tutorials",
+    "examples/autograder",
+    "examples/kv_server",
+    "benches",
+    "tests/released",
+];
+
+/// Returns the text of each Markdown page, without code blocks.
+fn pages() -> BTreeMap<PathBuf, String> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let files = FOLDERS.iter().flat_map(|folder| fs::read_dir(root.join(folder)).expect("the folder"));
+    let paths = files
+        .map(|file| file.expect("its files").path())
+        .chain(["README.md", "CHANGELOG.md", "CONTRIBUTING.md"].map(|page| root.join(page)));
+    let pages = paths.filter(|path| path.extension().is_some_and(|kind| kind == "md"));
+    pages.map(|path| (path.clone(), prose(&fs::read_to_string(path).expect("UTF-8")))).collect()
+}
+
+fn prose(text: &str) -> String {
+    let mut fence = None;
+    let mut prose = String::new();
+    for line in text.lines() {
+        let ticks = line.len() - line.trim_start_matches('`').len();
+        match fence {
+            None if ticks >= 3 => fence = Some(ticks),
+            None => prose.extend([line, "\n"]),
+            Some(open) if ticks >= open => fence = None,
+            Some(_) => {}
+        }
+    }
+    prose
+}
+
+/// Returns the anchors that GitHub generates for the headings of a page.
+fn anchors(page: &str) -> BTreeSet<String> {
+    let headings = page.lines().filter(|line| line.starts_with('#')).map(|line| line.trim_start_matches('#'));
+    let anchor = |heading: &str| -> String {
+        let kept = heading.trim().chars().filter(|sign| sign.is_alphanumeric() || " -_".contains(*sign));
+        kept.flat_map(char::to_lowercase).map(|sign| if sign == ' ' { '-' } else { sign }).collect()
+    };
+    headings.map(anchor).collect()
+}
+
+/// Resolves `..` components, so that `docs/dev/../page.md` becomes `docs/guides/web-app.md`.
+fn normalize(path: &Path) -> PathBuf {
+    path.components().fold(PathBuf::new(), |mut normalized, part| {
+        if part == Component::ParentDir {
+            normalized.pop();
+        } else {
+            normalized.push(part);
+        }
+        normalized
+    })
+}
+
+#[test]
+fn all_links_resolve() {
+    let pages = pages();
+    assert!(pages.len() > 18, "{} pages", pages.len());
+    for (path, text) in &pages {
+        let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for link in links.filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target =
+                if file.is_empty() { path.clone() } else { normalize(&path.parent().unwrap().join(file)) };
+            assert!(target.exists(), "{}: {link} is not there", path.display());
+            let headings = pages.get(&target).map(|page| anchors(page));
+            assert!(
+                anchor.is_empty() || headings.is_some_and(|headings| headings.contains(anchor)),
+                "{}: {link} has no such heading",
+                path.display()
+            );
+        }
+    }
+}
+
+#[test]
+fn the_readme_has_the_measured_figures() {
+    let speed = include_str!("../../docs/reference/speed.md");
+    let (_, table) = speed.split_once("| × raft 0.7 | × raft-io 1.0 |\n").expect("the table of commits");
+    let rows = table.lines().skip(1).take_while(|line| line.starts_with('|'));
+    let cells: Vec<Vec<&str>> = rows.map(|row| row.split('|').map(str::trim).collect()).collect();
+    let range = |from_the_end: usize| {
+        let value = |row: &Vec<&str>| row[row.len() - from_the_end].parse::<f64>().expect("a number");
+        let values = || cells.iter().map(value);
+        format!("{:.1} to {:.1} times", values().fold(f64::MAX, f64::min), values().fold(0.0, f64::max))
+    };
+    let readme = include_str!("../../README.md").split_whitespace().collect::<Vec<_>>().join(" ");
+    let stated = format!("{} as many commands per second as the crate `raft`", range(3));
+    assert!(readme.contains(&stated), "README.md does not say “{stated}”");
+}
+
+/// Checks the number of days until a log fills 4 GB, extrapolated from the memory use of five million
+/// commands.
+#[test]
+fn crate_docs_match_kv_server_measurements() {
+    let cells = |page: &str, row: &str| -> Vec<String> {
+        let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).expect("a page");
+        let row = text.lines().find(|line| line.trim_start().starts_with(row)).expect("the row");
+        row.split('|').map(|cell| cell.trim().to_owned()).collect()
+    };
+    let measured = cells("examples/kv_server/README.md", "| 5 million, of 1,000 clients |");
+    let megabytes: f64 = measured[3].strip_suffix(" MB").expect("memory").parse().expect("a number");
+    let days = 5e6 * 4000.0 / megabytes / 86_400.0;
+    for (stated, rate) in
+        cells("docs/guides/operating-a-service.md", "| days |")[2..6].iter().zip([1.0, 10.0, 100.0, 1000.0])
+    {
+        let stated: f64 = stated.parse().expect("a number");
+        assert!(
+            (stated * rate / days - 1.0).abs() < 0.05,
+            "{stated} days at {rate} a second, not {}",
+            days / rate
+        );
+    }
+}
+
+#[test]
+fn tutorial_and_rustdoc_begin_with_the_same_program_of_at_most_30_lines() {
+    let first_program = |page: &'static str| {
+        page.split("```").find_map(|block| block.trim_start_matches("rust").strip_prefix("\nuse "))
+    };
+    let program = first_program(include_str!("../../docs/tutorials/build-a-service.md")).expect("a program");
+    assert!(program.lines().count() <= 30);
+    assert_eq!(first_program(include_str!("../../src/getting_started.md")), Some(program));
+}
+
+#[test]
+fn readme_is_short_and_quotes_the_tested_example() {
+    let readme = include_str!("../../README.md");
+    assert!(readme.lines().count() <= 100);
+    let snippet =
+        readme.split("```rust").nth(1).and_then(|rest| rest.split("```").next()).expect("a snippet");
+    let compact = |text: &str| text.split_whitespace().collect::<String>();
+    assert!(compact(include_str!("../../src/getting_started.md")).contains(&compact(snippet)));
+}

@@ -1,0 +1,26 @@
+//! End-to-end tests of the `kv_server` example, with real processes, sockets, files and SIGKILL.
+
+mod chaos;
+#[path = "../../examples/kv_server/client.rs"]
+mod client;
+mod cluster;
+mod cluster_identity;
+mod command_line;
+#[path = "../../crates/node/tests/node/elections.rs"]
+mod elections;
+mod faults;
+mod invalid_connections;
+mod load;
+mod lost_disks;
+mod process;
+mod protocol_helpers;
+#[path = "../../crates/node/tests/node/proxy.rs"]
+mod proxy;
+#[path = "../released/server.rs"]
+mod released;
+#[path = "../released/generations.rs"]
+mod released_generations;
+mod startup;
+mod waiting;
+
+use raftglass::lab::linearizability;

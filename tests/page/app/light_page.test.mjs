@@ -1,0 +1,75 @@
+// A screen loads only its own tools, and a frame only moves layers. `./dev bench page` measures the effect.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { rendered, settled } from "../harness/activity.mjs";
+import { showsStep } from "../harness/course-pages.mjs";
+import { advance } from "../harness/frames.mjs";
+import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
+import { arcOffsets } from "../harness/timers.mjs";
+
+async function openDefault(t, query, options = {}) {
+  const requested = [];
+  const before = (page) => page.on("request", (request) => requested.push(/split_(\w+)/.exec(request.url())?.[1]));
+  const opened = await openCluster(t, { query, before, ...options });
+  return { ...opened, chunks: () => requested.filter(Boolean).sort() };
+}
+
+test("the default screen loads the panels only when Inspect is pointed at", async (t) => {
+  const { page, cluster, chunks } = await openDefault(t, "?seed=1&at=1000&paused");
+  await cluster.button("Send a command").click();
+  await page.locator("[data-server=S2]").click();
+  await cluster.button("Crash S2").click();
+  await cluster.until(({ servers }) => servers[1].role === "stopped", "the crash");
+  assert.deepEqual(chunks(), ["stage"]);
+  await cluster.button("Inspect").hover();
+  await soon(chunks, ["lessons", "panels", "stage"]);
+  await cluster.button("Inspect").click();
+  await page.locator(".dock .details").waitFor();
+  assert.equal(chunks().length, 3);
+});
+
+test("a lesson loads no panels, and keeps its step when they arrive", async (t) => {
+  const { page, cluster, chunks } = await openDefault(t, "?lesson=figure-8&speed=10");
+  await showsStep(page, /1 of 10/);
+  await cluster.button("Next").click();
+  await showsStep(page, /2 of 10/);
+  assert.deepEqual(chunks(), ["lessons", "stage"]);
+  await cluster.button("Inspect").click();
+  await page.locator(".dock .details").waitFor();
+  await cluster.button("Back").click();
+  await showsStep(page, /1 of 10/);
+});
+
+test("a script line waits for the panels, also after a failed download", async (t) => {
+  const { page, cluster } = await openDefault(t, "?seed=1&at=1000&paused", { troublesExpected: true });
+  await page.route(/split_panels/, (route) => route.fulfill({ status: 503 }));
+  await page.keyboard.press("/");
+  await cluster.propose("crash S2");
+  await page.locator(".notice", { hasText: "could not be loaded" }).waitFor();
+  await page.unroute(/split_panels/);
+  await cluster.propose("crash S3");
+  const stopped = () => page.locator("[data-role=stopped]").evaluateAll((all) => all.map(({ dataset }) => dataset.server));
+  await soon(stopped, ["S2", "S3"]);
+});
+
+test("moving messages, timers and the playhead cause no layout", async (t) => {
+  const { page, context, cluster } = await openDefault(t, "?seed=1&at=1000&speed=0.005");
+  await page.locator(".tl-strip").waitFor();
+  await cluster.until(({ messages }) => messages.length === 0, "an empty network");
+  await cluster.until(({ messages }) => messages.length === 4, "heartbeats");
+  const session = await context.newCDPSession(page);
+  await session.send("Performance.enable");
+  const layouts = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "LayoutCount").value;
+  const left = async (selector) => (await page.locator(selector).first().boundingBox()).x;
+  const places = async () => [await left("[data-message]"), await left(".tl-knob"), (await arcOffsets(page))[0]];
+  await settled(page);
+  const [before, count] = [await places(), await layouts()];
+  for (let step = 0; step < 4; step += 1) {
+    await advance(page);
+    await rendered(page);
+  }
+  assert.deepEqual((await places()).map((place, index) => place !== before[index]), [true, true, true]);
+  assert.equal(await layouts(), count);
+});

@@ -1,0 +1,165 @@
+// A saved page as an assignment: students take it in two tabs and on restrictive hosts, and the teacher grades with it.
+
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { test } from "node:test";
+import { violations } from "../harness/axe.mjs";
+import { dropFile } from "../harness/drop.mjs";
+import { framesOnDemand } from "../harness/frames.mjs";
+import { raftglass } from "../harness/native.mjs";
+import { bootState, browser } from "../harness/open.mjs";
+import { SINGLE_FILE, offlineProfile, savePage, temporaryFolder } from "../harness/single-file.mjs";
+import { answer, card, command, press, reload, shows } from "../harness/tasks.mjs";
+import { Cluster } from "../harness/cluster.mjs";
+
+const LESSON = "// Week 1\nraftglass servers=3\nelect S1\n> First.\nwait 30ms\n? Who leads?\n+ One\n- Two\n> Last.\n";
+const SIGNED = "?Expires=1&Signature=a%2Bb&Key-Pair-Id=K1&at=token&theme=dark";
+const INLINE_ONLY = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'";
+
+async function handOut(t, query) {
+  const teacher = await (await offlineProfile(t))(SINGLE_FILE, query ?? "?seed=1");
+  if (!query) await dropFile(teacher, LESSON, "week 1.raft");
+  await shows(teacher, /./);
+  await command(teacher, "Share");
+  return savePage(t, teacher);
+}
+
+async function resultCode(page) {
+  await shows(page, "Result code");
+  await card(page).getByRole("button", { name: "Copy the code" }).waitFor();
+  return card(page).getByLabel("Result code").inputValue();
+}
+
+async function take(page, choice) {
+  await press(page, "Next");
+  await press(page, choice);
+  return resultCode(page);
+}
+
+/** Opens a file at phone size, from a host that signs the whole query. */
+async function openHosted(t, file, policy) {
+  const html = await readFile(file);
+  const server = createServer(({ url }, response) => {
+    if (url === `/${SIGNED}`) response.writeHead(200, { "content-type": "text/html", "content-security-policy": policy }).end(html);
+    else response.writeHead(403).end();
+  });
+  await new Promise((resolve) => { server.listen(0, "127.0.0.1", resolve); });
+  const context = await (await browser()).newContext({ viewport: { width: 390, height: 844 } });
+  t.after(() => context.close().then(() => server.close()));
+  await framesOnDemand(context);
+  const page = await context.newPage();
+  await page.goto(`http://127.0.0.1:${server.address().port}/${SIGNED}#top`);
+  return page;
+}
+
+function paste(page, text) {
+  return page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text", text);
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, text);
+}
+
+async function gradedRows(page) {
+  await page.locator(".grades tbody").waitFor();
+  return page.locator(".grades tbody tr").evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll("td:not(.code)")].map((cell) => cell.textContent).join("|")));
+}
+
+test("the attempt that was last worked on resumes, whatever other tabs do", async (t) => {
+  const [file, open] = [await handOut(t), await offlineProfile(t)];
+  const [first, second] = [await open(file), await open(file)];
+  const code = await take(first, "One");
+  await reload(second);
+  await shows(second, "First.");
+  await Promise.all([first.close(), second.close()]);
+  const again = await open(file);
+  assert.equal(await resultCode(again), code);
+  assert.equal(await again.getByRole("button", { name: /^(Leave|Close|Learn)$/ }).count(), 0);
+  await press(again, "Start again");
+  await shows(again, "First.");
+  await again.getByText(`your previous attempt: ${code}`).waitFor();
+  const otherCode = await take(again, "Two");
+  assert.notEqual(otherCode, code);
+  assert.equal(await resultCode(await open(file)), otherCode);
+
+  const copy = join(await temporaryFolder(t), "copy.html");
+  await writeFile(copy, await again.content());
+  const fromCopy = await (await offlineProfile(t))(copy);
+  assert.equal(await take(fromCopy, "One"), code);
+});
+
+test("a page runs behind a signed link without blob: URLs, and otherwise gives its title and advice first", async (t) => {
+  const file = await handOut(t);
+  const page = await openHosted(t, file, `${INLINE_ONLY} 'wasm-unsafe-eval'`);
+  const code = await take(page, "Two");
+  assert.equal(await page.locator(".notice").count(), 0);
+  assert.equal(await page.locator("html").getAttribute("data-theme"), "dark");
+  await reload(page);
+  assert.equal(await resultCode(page), code);
+  assert.ok(page.url().endsWith(`/${SIGNED}#top`));
+
+  for (const [policy, state] of [[INLINE_ONLY, "failed"], ["default-src 'self'", "loading"]]) {
+    const blocked = await openHosted(t, file, policy);
+    await bootState(blocked, state);
+    const text = await blocked.locator("body").innerText();
+    assert.match(text, /^Week 1\s+(If nothing appears, )?download this file/i);
+    assert.doesNotMatch(text, /damaged|S1/);
+  }
+});
+
+test("the page grades Excel's CSV as the CLI does, and the app opens the page as data", async (t) => {
+  const [file, open] = [await handOut(t), await offlineProfile(t)];
+  const page = await open(file);
+  const code = await take(page, "One");
+  const list = Buffer.from(`Name;Code\r\nZoë;${code}\r\n=1+1;${code.replace("-1-1-", "-1-2-")}\r\n<b>A</b>;\r\n`, "latin1");
+  await dropFile(page, list, "codes.csv");
+  const rows = await gradedRows(page);
+  assert.deepEqual(rows.map((row) => row.replace(/[^|]+$/, "remark")), ["Zoë|1|1|", "=1+1|||remark", "<b>A</b>|||remark"]);
+  assert.deepEqual(await violations(page, ".grades"), []);
+  const download = await savePage(t, page, "Download as CSV");
+  await writeFile(`${file}.csv`, list);
+  await assert.rejects(raftglass(["result", file, `${file}.csv`, "-o", `${download}.cli`]));
+  assert.deepEqual(await readFile(download), await readFile(`${download}.cli`));
+  assert.match(await readFile(download, "latin1"), /Zoë;.*\n"'=1\+1";/);
+  await page.keyboard.press("Escape");
+  await dropFile(page, LESSON);
+  await page.getByText("This page only opens its own task").waitFor();
+
+  const app = await open(SINGLE_FILE, "?seed=1");
+  await paste(app, `A\t${code}`);
+  await app.getByText("This is a list of result codes.").waitFor();
+  await dropFile(app, `${await readFile(file, "utf8")}<script>top.hasRun = true</script>`, "renamed.html");
+  await shows(app, "First.");
+  await paste(app, `A\t${code}\nB\tanswers=figure-8-2.2.2-2724`);
+  assert.deepEqual(await gradedRows(app), ["A|1|1|", "B|||this code belongs to the lesson figure-8"]);
+  assert.equal(await app.evaluate(() => globalThis.hasRun), undefined);
+});
+
+test("pages with a built-in challenge or exam questions resume and grade", async (t) => {
+  const open = await offlineProfile(t);
+  const challenge = await handOut(t, "?challenge=elect-s3");
+  const page = await open(challenge);
+  await new Cluster(page).until(({ playing, timeUs }) => !playing && timeUs > 0, "the start of the challenge");
+  await command(page, "timeout S3");
+  await new Cluster(page).play();
+  const app = await open(SINGLE_FILE, "?seed=1");
+  await dropFile(app, await readFile(challenge, "utf8"), "page.html");
+  await shows(app, "Make S3 the leader.");
+  await paste(app, `A,${await resultCode(page)}`);
+  assert.match((await gradedRows(app))[0], /^A\|1\|1\|solved/);
+
+  const questions = await handOut(t, "?practice=elected*2");
+  const first = await open(questions);
+  await answer(first);
+  await press(first, "Next question");
+  await shows(first, /^2 of 2/);
+  await first.close();
+  const second = await open(questions);
+  await shows(second, /^2 of 2/);
+  await answer(second);
+  await card(second).locator(".lesson-go .main").click();
+  await paste(second, `A\t${await resultCode(second)}`);
+  assert.match((await gradedRows(second))[0], /^A\|\d\|2\|elected/);
+});

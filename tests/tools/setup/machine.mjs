@@ -1,0 +1,54 @@
+// A machine for the set-up of ./dev, with only basic programs and those that a test adds.
+
+import { execFile, execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+const BASIC = "bash cat chmod curl cut env find grep gzip head ln mkdir mktemp mv paste rm sed sha256sum shasum sleep tail tar tr uname";
+const BASIC_PATHS = execFileSync("bash", ["-c", `type -P ${BASIC} || true`], { encoding: "utf8" }).trim().split("\n");
+const SOURCES = "say progress prebuilt cache packages setup browsers";
+
+export class Machine {
+  constructor(t) {
+    this.home = mkdtempSync(join(tmpdir(), "raftglass set-up "));
+    t.after(() => rmSync(this.home, { recursive: true }));
+    mkdirSync(this.path("bin"));
+    for (const program of [...BASIC_PATHS, process.execPath]) symlinkSync(program, this.path("bin", basename(program)));
+    writeFileSync(this.path("calls"), "");
+  }
+
+  path(...names) {
+    return join(this.home, ...names);
+  }
+
+  /** Writes a shell script, by default on the PATH, and returns its path. */
+  program(name, script, folder = "bin") {
+    const file = this.path(folder, name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    return file;
+  }
+
+  /** Adds a program whose command lines appear in `calls`. */
+  recorded(name, script = "") {
+    this.program(name, `echo "${name} $*" >>"$HOME/calls"\n${script}`);
+  }
+
+  get calls() {
+    return readFileSync(this.path("calls"), "utf8").split("\n").filter(Boolean);
+  }
+
+  /** Runs shell commands with the functions of ./dev. `last` is the last line of standard output. */
+  run(commands, variables = {}) {
+    const script = `set -euo pipefail; for part in ${SOURCES}; do . tools/dev/$part.sh; done\n${commands}`;
+    const env = { HOME: this.home, PATH: this.path("bin"), ...variables };
+    return new Promise((resolve) => {
+      execFile("bash", ["--norc", "-c", script], { cwd: ROOT, env }, (error, stdout, stderr) => {
+        resolve({ status: error?.code ?? 0, output: stdout + stderr, last: stdout.trim().split("\n").at(-1) });
+      });
+    });
+  }
+}
