@@ -19,8 +19,6 @@ mod mutation;
 mod node;
 mod runs;
 mod scripts;
-#[path = "../support/seeds.rs"]
-mod seeds;
 mod server;
 mod traces;
 mod user_input;

@@ -6,16 +6,12 @@ mod client;
 mod cluster;
 mod cluster_identity;
 mod command_line;
-#[path = "../../crates/node/tests/node/elections.rs"]
-mod elections;
 mod faults;
 mod invalid_connections;
 mod load;
 mod lost_disks;
 mod process;
 mod protocol_helpers;
-#[path = "../../crates/node/tests/node/proxy.rs"]
-mod proxy;
 #[path = "../released/server.rs"]
 mod released;
 #[path = "../released/generations.rs"]

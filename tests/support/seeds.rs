@@ -1,10 +1,8 @@
-//! Seed selection for the randomized tests. Each crate that has such tests includes this file by its path.
+//! Seed selection for the randomized tests.
 //!
 //! Seeds are fixed by default. `RAFTGLASS_SEED_OFFSET=1000000` is added to all of them, which gives the
 //! nightly round new ones, and `RAFTGLASS_SEED=7` selects a single one. `seeds.txt` lists seeds that once
 //! failed.
-
-#![allow(dead_code, reason = "each crate uses a part")]
 
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};

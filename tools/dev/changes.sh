@@ -17,7 +17,7 @@ affected_packages() {
   {
     echo raftglass
     for folder in crates/*; do
-      grep -qE "^($folder/|Cargo\.(toml|lock)$|\.cargo/|clippy\.toml$)" <<<"$1" || continue
+      grep -qE "^($folder/|tests/support/|Cargo\.(toml|lock)$|\.cargo/|clippy\.toml$)" <<<"$1" || continue
       cargo tree --locked --workspace --edges normal --prefix none --invert "raftglass-${folder#crates/}"
     done
   } | cut -d' ' -f1 | sort -u

@@ -2,10 +2,8 @@
 
 mod availability;
 mod clocks;
-mod elections;
 mod event_loop;
 mod fault_injection;
-mod proxy;
 mod tcp;
 mod tcp_clients;
 pub mod tcp_cluster;

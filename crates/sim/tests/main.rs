@@ -2,7 +2,5 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../../tests/support/seeds.rs"]
-mod seeds;
 mod sim;
 mod swarm;

@@ -27,8 +27,8 @@ const SEEDS: std::ops::Range<u64> = 0..4000;
 const LYING_SEEDS: std::ops::Range<u64> = 0..400;
 
 fn swarm(kind: FaultModel, seeds: std::ops::Range<u64>) -> Report {
-    let mut report = Report::new(kind, crate::seeds::range(seeds.clone()));
-    crate::seeds::for_each(seeds, |seed| {
+    let mut report = Report::new(kind, raftglass_test_support::seeds::range(seeds.clone()));
+    raftglass_test_support::seeds::for_each(seeds, |seed| {
         let plan = Plan::of(kind, seed);
         if let Some(failure) = report.run(&plan) {
             panic!("{}", report::explain(&plan, &failure));
@@ -42,7 +42,7 @@ fn swarm(kind: FaultModel, seeds: std::ops::Range<u64>) -> Report {
 fn raft_keeps_invariants_under_faults_and_recovers_with_a_healthy_majority() {
     let seeds = seeds::from_env(SEEDS);
     let report = swarm(FaultModel::Tolerated, seeds.clone());
-    if seeds != SEEDS || !crate::seeds::are_fixed() {
+    if seeds != SEEDS || !raftglass_test_support::seeds::are_fixed() {
         return;
     }
     // Verify that the faults occurred.
@@ -57,7 +57,7 @@ fn raft_keeps_invariants_under_faults_and_recovers_with_a_healthy_majority() {
 fn servers_that_forget_writes_cause_no_undetected_inconsistency() {
     let seeds = seeds::from_env(LYING_SEEDS);
     let report = swarm(FaultModel::Lying, seeds.clone());
-    if seeds != LYING_SEEDS || !crate::seeds::are_fixed() {
+    if seeds != LYING_SEEDS || !raftglass_test_support::seeds::are_fixed() {
         return;
     }
     let Report { runs, runs_with_violations: broken, runs_with_wrong_results: wrong, .. } = report;

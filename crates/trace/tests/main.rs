@@ -2,6 +2,4 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../../../tests/support/seeds.rs"]
-mod seeds;
 mod trace;

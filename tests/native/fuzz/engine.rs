@@ -2,9 +2,9 @@
 // Under `cfg(fuzzing)`, libFuzzer is the engine.
 #![cfg_attr(fuzzing, allow(dead_code))]
 
-use super::seeds;
 use bolero::generator::bolero_generator::driver::Options;
 use bolero::{Engine, Test};
+use raftglass_test_support::seeds;
 use rand_pcg::Pcg64;
 use rand_pcg::rand_core::Rng;
 use std::fmt::Debug;

@@ -2,11 +2,11 @@
 //! server's clients.
 
 use super::client::Client;
-use super::elections::{Elections, NO_TIMEOUT};
 use super::process::{Process, place, program};
-use super::proxy::Proxy;
 use super::waiting::wait_for;
 use raftglass::kv::ClientId;
+use raftglass_test_support::elections::{Elections, NO_TIMEOUT};
+use raftglass_test_support::proxy::Proxy;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus};
@@ -62,8 +62,8 @@ impl Cluster {
         let mut cluster = Cluster {
             data,
             running: BTreeMap::new(),
-            links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::new())).collect(),
-            client_proxies: (1..=size).map(|_| Proxy::new()).collect(),
+            links: pairs.filter(|(from, to)| from != to).map(|pair| (pair, Proxy::start())).collect(),
+            client_proxies: (1..=size).map(|_| Proxy::start()).collect(),
             restarts: 0,
             election_timeout,
         };

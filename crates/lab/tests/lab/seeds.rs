@@ -1,11 +1,9 @@
 //! Runs each lab test with many seeds.
 
-#[path = "../../../../tests/support/seeds.rs"]
-mod selection;
-
 use super::node_servers::NodeServers;
 use super::timeouts_and_disk_models::{Disk, Options};
 use raftglass_lab::{ALL, Report, Test};
+use raftglass_test_support::seeds as selection;
 use std::ops::Range;
 
 /// Default number of seeds per test.

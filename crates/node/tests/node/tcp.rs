@@ -1,9 +1,9 @@
 //! Tests a TCP service whose server processes are killed. The test binary runs itself as each server.
 
 use super::id;
-use super::proxy::Proxy;
 use raftglass_node::node::tcp::{Client, Server, Settings};
 use raftglass_node::node::{Replicated, StateMachine};
+use raftglass_test_support::proxy::Proxy;
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
@@ -95,7 +95,7 @@ impl Drop for Servers {
 fn acknowledged_commands_execute_once_despite_killed_servers() {
     let data = format!("{}/node-tcp", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
-    let proxies: Vec<Proxy> = (0..3).map(|_| Proxy::new()).collect();
+    let proxies: Vec<Proxy> = (0..3).map(|_| Proxy::start()).collect();
     let addresses: Vec<String> = proxies.iter().map(|proxy| proxy.address.to_string()).collect();
     let mut servers = Servers { proxies, addresses: addresses.clone(), data, running: Vec::new() };
     for number in 1..=3 {

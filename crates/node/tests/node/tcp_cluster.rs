@@ -1,11 +1,11 @@
 //! A cluster of TCP servers that run in threads, each behind a proxy that keeps its address across restarts.
 
-use super::elections::{Elections, NO_TIMEOUT};
 use super::id;
-use super::proxy::Proxy;
 use raftglass_node::node::tcp::{
     Client, Failure, Journal, LineClient, Server, Settings, Stopper, TextService,
 };
+use raftglass_test_support::elections::{Elections, NO_TIMEOUT};
+use raftglass_test_support::proxy::Proxy;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -32,7 +32,7 @@ impl Cluster {
     pub fn new(test: &str, size: u8) -> Cluster {
         let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("node-cluster-{test}"));
         let _ = fs::remove_dir_all(&directory);
-        let proxies = (0..size).map(|_| Proxy::new()).collect();
+        let proxies = (0..size).map(|_| Proxy::start()).collect();
         Cluster { directory, proxies, running: BTreeMap::new(), server_log: Arc::default() }
     }
 

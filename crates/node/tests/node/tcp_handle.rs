@@ -1,12 +1,12 @@
 //! Tests of TCP servers with handles, and of their rolling restart.
 
-use super::elections::{Elections, NO_TIMEOUT};
 use super::id;
 use super::tcp_cluster::{Cluster, wait_for};
 use crate::handle::List;
 use raftglass_node::handle::{Error, Handle, ServerRole, StateMachine};
 use raftglass_node::node::Replicated;
 use raftglass_node::node::tcp::{Journal, Server, Settings};
+use raftglass_test_support::elections::{Elections, NO_TIMEOUT};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 

@@ -1,7 +1,6 @@
 //! Tests of TCP servers and clients that run in the test's own process.
 
 use super::id;
-use super::proxy::Proxy;
 use super::tcp::Tickets;
 use raftglass_node::node::tcp::{
     AsyncClient, Client, Failure, Journal, LineClient, NoAnswer, NodeEvent, Server, Settings, Wrapper,
@@ -9,6 +8,7 @@ use raftglass_node::node::tcp::{
 use raftglass_node::node::{Leadership, Replicated, Service as _, StateMachine};
 use raftglass_node::store::LogFile;
 use raftglass_raft::{Apply, Index};
+use raftglass_test_support::proxy::Proxy;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -25,7 +25,7 @@ use std::time::Duration;
 fn server_does_not_connect_to_itself() {
     let data = format!("{}/node-tcp-itself", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
-    let proxy = Proxy::new();
+    let proxy = Proxy::start();
     let (log_sender, server_log) = sync_channel(100);
     let mut settings = Settings::new(id(1), "127.0.0.1:0", [(id(1), proxy.address.to_string())], data);
     settings.journal = Journal::new(move |line| log_sender.send(line).expect("the receiver is alive"));
@@ -124,7 +124,7 @@ fn clients_share_limited_slots_and_rejections_state_the_limit() {
 /// election timeout.
 #[test]
 fn stopped_leader_transfers_leadership_and_restarts_in_process() {
-    let proxies: Vec<Proxy> = (1..=3).map(|_| Proxy::new()).collect();
+    let proxies: Vec<Proxy> = (1..=3).map(|_| Proxy::start()).collect();
     let addresses: Vec<String> = proxies.iter().map(|proxy| proxy.address.to_string()).collect();
     let data = format!("{}/node-tcp-stopped", env!("CARGO_TARGET_TMPDIR"));
     let _ = std::fs::remove_dir_all(&data);
@@ -249,7 +249,7 @@ impl Write for XorStream {
 
 #[test]
 fn wrapper_applies_to_peer_and_client_connections() {
-    let proxies: Vec<Proxy> = (1..=3).map(|_| Proxy::new()).collect();
+    let proxies: Vec<Proxy> = (1..=3).map(|_| Proxy::start()).collect();
     let addresses: Vec<String> = proxies.iter().map(|proxy| proxy.address.to_string()).collect();
     let wrapper =
         Wrapper::new(|stream| Ok(Box::new(XorStream(stream))), |stream, _| Ok(Box::new(XorStream(stream))));

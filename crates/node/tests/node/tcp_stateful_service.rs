@@ -1,10 +1,10 @@
 //! Tests of TCP services that persist their own state, and of replaced disks.
 
 use super::id;
-use super::proxy::Proxy;
 use raftglass_node::node::tcp::{Client, Failure, Journal, NoAnswer, Server, Settings, Stopper};
 use raftglass_node::node::{Replicated, StateMachine};
 use raftglass_raft::Index;
+use raftglass_test_support::proxy::Proxy;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, channel};
@@ -94,7 +94,7 @@ fn rejects_a_new_log_with_a_nonzero_applied_index() {
 /// early.
 #[test]
 fn replaced_disk_is_bound_to_the_admitting_cluster() {
-    let (data, proxies) = (empty_directory("replaced"), [Proxy::new(), Proxy::new()]);
+    let (data, proxies) = (empty_directory("replaced"), [Proxy::start(), Proxy::start()]);
     let addresses = proxies.each_ref().map(|proxy| proxy.address.to_string());
     let settings = |number: u8| {
         let peers = (1..).map(id).zip(addresses.clone());

@@ -2,9 +2,9 @@
 
 use super::counting_observer::{Counts, Observer};
 use super::helpers::{advance_ms, leader, outcome, propose};
-use crate::seeds;
 use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{Micros, RequestOutcome, World};
+use raftglass_test_support::seeds;
 use std::ops::Range;
 
 /// Minimum number of seeds. With fewer, the averages that show that the faults happened vary too much.

@@ -13,8 +13,8 @@ mod scenario;
 mod server;
 mod style;
 
-use crate::seeds;
 use encoding::Spare;
+use raftglass_test_support::seeds;
 use raftglass_trace::{Check, Event, EventKind, Fault, Judgement, Request, Trace, Verdict};
 use scenario::{EARLIER_RUN, Loss, Sample, Scenario};
 use std::collections::{BTreeMap, BTreeSet};

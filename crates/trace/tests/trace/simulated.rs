@@ -1,8 +1,8 @@
 //! Tests with traces of this project's servers on a network that loses, delays and reorders messages. Correct
 //! servers must have no fault, and each disabled rule must be detected.
 
-use crate::seeds;
 use raftglass_raft::*;
+use raftglass_test_support::seeds;
 use raftglass_trace::write::{arguments, command, reply as reply_json};
 use raftglass_trace::{Fault, FaultPlace, Trace};
 use std::fmt::Write;

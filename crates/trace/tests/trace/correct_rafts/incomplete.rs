@@ -3,7 +3,7 @@
 use super::random::Random;
 use super::scenario::{Loss, Sample};
 use super::{accusation, usual_seeds};
-use crate::seeds;
+use raftglass_test_support::seeds;
 use raftglass_trace::{Json, Trace};
 use std::collections::BTreeSet;
 use std::fs;

@@ -4,8 +4,6 @@
 //! and steps down, and followers with a long timeout then ignore its pre-vote requests. So all servers get
 //! [`NO_TIMEOUT`], and the test sends `TimeoutNow` in the name of a peer.
 
-#![allow(dead_code, reason = "the tests of the node crate and of `kv_server` each use a part")]
-
 use raftglass_node::node::Packet;
 use raftglass_node::node::tcp::{LineClient, now};
 use raftglass_raft::{Body, Message, ServerId, Term};

@@ -1,8 +1,6 @@
 //! A TCP proxy for simulating network faults. While it is paused, it silently holds all traffic, and delivers
 //! it after it resumes.
 
-#![allow(dead_code, reason = "the tests of the node crate and of `kv_server` each use a part")]
-
 use std::io::{self, Read as _, Write as _};
 use std::mem;
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
@@ -28,7 +26,8 @@ struct ProxyState {
 }
 
 impl Proxy {
-    pub fn new() -> Proxy {
+    /// Starts a proxy without a target, on a free port.
+    pub fn start() -> Proxy {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port");
         let address = listener.local_addr().expect("an address");
         let state = Arc::new(ProxyState {
@@ -68,6 +67,7 @@ impl Proxy {
         self.state.has_dropped.load(Ordering::Relaxed)
     }
 
+    /// Delivers the held traffic, and forwards again.
     pub fn resume(&self) {
         *self.state.paused.lock().unwrap() = false;
         self.state.resumed.notify_all();
@@ -123,6 +123,7 @@ fn forward(
     }
 }
 
+/// Runs `work` in a detached thread with this name.
 pub fn start(name: &str, work: impl FnOnce() + Send + 'static) {
     thread::Builder::new().name(name.into()).spawn(work).expect("a thread");
 }
