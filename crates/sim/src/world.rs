@@ -6,6 +6,8 @@ mod digest;
 mod disk_actions;
 mod effects;
 mod events;
+#[cfg(test)]
+mod fault_tests;
 mod network_actions;
 mod pauses;
 mod reads;
