@@ -4,6 +4,8 @@
 
 #[path = "../fixtures/links/outcome.rs"]
 mod links;
+mod mission;
+mod mounted_page;
 mod web_browser;
 mod web_links;
 mod web_required_apis;
