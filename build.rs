@@ -17,7 +17,7 @@ fn main() {
     }
     if env::var_os("CARGO_FEATURE_SERVE").is_some() {
         println!("cargo::rerun-if-changed=dist");
-        if let Err(error) = embed_site() {
+        if let Err(error) = embed_site().or_else(omit_site) {
             println!(
                 "cargo::error=The feature `serve` needs the built web app in the folder dist ({error}). \
                  Run `./dev install` in a clone of Raftglass, which builds it and installs the CLI."
@@ -76,6 +76,20 @@ fn embed_site() -> io::Result<()> {
             format!("    ({name:?}, include_bytes!(concat!(env!({folder:?}), {file:?}))),\n")
         })
         .collect();
+    write_site(&rows)
+}
+
+/// Generates an empty `site.rs`, so that all features can be checked in a fresh clone. A release build fails with
+/// `error` instead.
+fn omit_site(error: io::Error) -> io::Result<()> {
+    if env::var_os("PROFILE").is_some_and(|profile| profile == "release") {
+        return Err(error);
+    }
+    println!("cargo::warning=This build has no web app to serve. Run `./dev build page` to include it.");
+    write_site(&[])
+}
+
+fn write_site(rows: &[String]) -> io::Result<()> {
     let source = format!("static SITE: &[(&str, &[u8])] = &[\n{}];\n", rows.concat());
     fs::write(env_path("OUT_DIR")?.join("site.rs"), source)
 }

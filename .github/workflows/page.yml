@@ -12,11 +12,11 @@ concurrency:
   group: page
 
 jobs:
-  # The quick test round. It runs in parallel with the build, and must pass before the site is published.
+  # The quick round and all page tests. They run in parallel with the build, and must pass before the site is published.
   test:
     uses: ./.github/workflows/test.yml
     with:
-      round: quick
+      round: site
     permissions:
       contents: read
 

@@ -10,7 +10,7 @@ on:
   workflow_call:
     inputs:
       round:
-        description: quick or long
+        description: quick, site (the quick round and all page tests) or long
         type: string
         required: true
 
@@ -23,7 +23,7 @@ concurrency:
 
 jobs:
   test:
-    # This image has rustup, Node, Go, Java, Chrome with its driver, and a Firefox that is not a snap. ./dev installs the rest.
+    # This image has rustup, Node, Go, Java, and a Firefox that is not a snap. ./dev installs the rest.
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ (inputs.round == 'quick' || github.event_name == 'pull_request') && 60 || 180 }}
     permissions:
@@ -46,8 +46,12 @@ jobs:
           path: ~/.cache/raftglass
           key: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-${{ env.ROUND }}
           restore-keys: test-tools-${{ runner.os }}-${{ hashFiles('tools/dev/setup.sh', 'Cargo.lock') }}-
-      - if: env.ROUND == 'quick'
+      - name: Select the browser of the reference pictures
+        run: echo "RAFTGLASS_CHROME_VERSION=$(cat tests/page/common/looks/chromium.txt)" >>"$GITHUB_ENV"
+      - if: env.ROUND != 'long'
         run: .ci/run
+      - if: env.ROUND == 'site'
+        run: ./dev test size page
       - if: env.ROUND == 'long'
         run: ./dev test --all
       # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.
@@ -68,3 +72,21 @@ jobs:
             target/test-logs
             test-results
           retention-days: 14
+
+  oldest-rust:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - name: Install the rust-version of Cargo.toml
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --target wasm32-unknown-unknown --no-self-update
+          echo "RUSTUP_TOOLCHAIN=$version" >>"$GITHUB_ENV"
+      - run: cargo check --locked --workspace --all-features
+      - run: cargo check --locked --package raftglass --target wasm32-unknown-unknown --features split,api,npm_cli

@@ -99,8 +99,14 @@ impl Host for Terminal {
         self.has_colour
     }
 
+    #[cfg(feature = "serve")]
     fn has_site(&self) -> bool {
-        cfg!(feature = "serve")
+        super::serve::has_site()
+    }
+
+    #[cfg(not(feature = "serve"))]
+    fn has_site(&self) -> bool {
+        false
     }
 
     fn progress(&mut self, text: &str) {
@@ -120,18 +126,19 @@ impl Host for Terminal {
 
     #[cfg(feature = "serve")]
     fn site(&mut self) -> Option<Vec<(String, Vec<u8>)>> {
-        Some(super::serve::site())
+        self.has_site().then(super::serve::site)
     }
 
     #[cfg(feature = "serve")]
     fn serve(&mut self, port: Option<u16>) -> Option<Outcome> {
-        Some(super::serve::serve(port, None, self))
+        self.has_site().then(|| super::serve::serve(port, None, self))
     }
 
     #[cfg(feature = "serve")]
     fn show(&mut self, file: &str, trace: Vec<u8>, grows: bool) -> Option<Outcome> {
         let (name, grows) = (file.to_owned(), grows.then(|| self.path(file)));
-        Some(super::serve::serve(None, Some(super::serve::ServedTrace { name, trace, grows }), self))
+        self.has_site()
+            .then(|| super::serve::serve(None, Some(super::serve::ServedTrace { name, trace, grows }), self))
     }
 
     #[cfg(not(feature = "serve"))]

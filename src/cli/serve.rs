@@ -23,6 +23,11 @@ const MAX_REQUEST_BYTES: u64 = 1 << 20;
 /// Read timeout of a connection. Browsers open connections before they need them, and may never use them.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// Returns whether the page is embedded. A debug build omits it if it has not been built.
+pub(super) fn has_site() -> bool {
+    !SITE.is_empty()
+}
+
 /// Returns the name and contents of each file of the page.
 pub(super) fn site() -> Vec<(String, Vec<u8>)> {
     SITE.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec())).collect()

@@ -58,6 +58,20 @@ fn shipped_scripts_equal_the_tested_ones() {
     }
 }
 
+#[test]
+fn page_tests_are_in_feature_folders() {
+    let page = root().join("tests/page");
+    let mut tests = files(&page);
+    tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
+    for test in &tests {
+        let has_feature = PAGE_PARTS.iter().any(|part| test.starts_with(page.join(part)));
+        assert!(has_feature, "move {} into one of {PAGE_PARTS:?}", test.display());
+    }
+    for slow in include_str!("../page/slow.txt").lines() {
+        assert!(tests.contains(&page.join(slow)), "tests/page/slow.txt lists {slow}, which does not exist");
+    }
+}
+
 /// The parts of the web app. Each may import only from those after it.
 const PAGE_PARTS: [&str; 11] = [
     "app",

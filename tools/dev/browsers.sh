@@ -15,7 +15,11 @@ need_chromium() {
       give_up "$variable is \`${!variable}\`, which is not a program. Correct or unset the variable."
   done
   CHROMIUM_HEADLESS_SHELL=${CHROMIUM_HEADLESS_SHELL:-${CHROMIUM:-}}
-  find_chromium || { install_debian_chromium && find_chromium; } || download_chromium
+  if [ -n "${RAFTGLASS_CHROME_VERSION:-}" ] && [ -z "${CHROMIUM:-}" ]; then
+    download_chromium
+  else
+    find_chromium || { install_debian_chromium && find_chromium; } || download_chromium
+  fi
   export CHROMIUM CHROMEDRIVER CHROMIUM_HEADLESS_SHELL
 }
 
@@ -47,16 +51,17 @@ install_debian_chromium() {
     apt_install "the browser for the tests" "about 1 minute" chromium chromium-driver chromium-headless-shell
 }
 
-# Selects Chrome for Testing in the cache, in the version of the program that the user has chosen, or else in the version
-# that Playwright is tested with.
+# Selects Chrome for Testing in the cache, in the version of the program that the user has chosen, or else in
+# RAFTGLASS_CHROME_VERSION, or else in the version that Playwright is tested with.
 download_chromium() {
   local version
   need_node_modules
   version=$(chromium_version "${CHROMIUM:-${CHROMEDRIVER:-}}")
+  version=${version:-${RAFTGLASS_CHROME_VERSION:-}}
   [ -n "$version" ] ||
     version=$(node -p 'require("./node_modules/playwright-core/browsers.json").browsers.find(({ name }) => name === "chromium").browserVersion')
   compgen -G "$CACHE/chrome-$version/*/*" >/dev/null ||
-    say "No Chromium with a matching driver is installed. Downloading Chrome for Testing $version: once per machine."
+    say "No suitable Chromium with a matching driver is installed. Downloading Chrome for Testing $version: once per machine."
   download_chromium_part CHROMIUM chrome "$version"
   download_chromium_part CHROMEDRIVER chromedriver "$version"
   download_chromium_part CHROMIUM_HEADLESS_SHELL chrome-headless-shell "$version"

@@ -1,13 +1,16 @@
 // Downloads a part of Chrome for Testing, and prints the path of its executable.
 //
 // Usage: node tools/dev/download-chrome.mjs chrome|chromedriver|chrome-headless-shell VERSION FOLDER
+//
+// A major version, such as 156, selects its latest build.
 
-import { install } from "@puppeteer/browsers";
+import { BrowserPlatform, detectBrowserPlatform, install, resolveBuildId } from "@puppeteer/browsers";
 
-const [part, buildId, cacheDir] = process.argv.slice(2);
+const [part, version, cacheDir] = process.argv.slice(2);
 const browser = /** @type {import("@puppeteer/browsers").Browser} */ (part);
 const baseUrl = process.env.RAFTGLASS_CHROME_MIRROR || undefined;
 try {
+  const buildId = await resolveBuildId(browser, detectBrowserPlatform() ?? BrowserPlatform.LINUX, version);
   const { executablePath } = await install({ browser, buildId, cacheDir, baseUrl, downloadProgressCallback: "default" });
   console.log(executablePath);
 } catch (error) {

@@ -46,9 +46,10 @@ run_lint() {
 set_up_clippy() { need_checkers; }
 # What a service of one's own takes stands without the rest, and so does the simulated cluster.
 run_clippy() {
-  cargo clippy --locked "${PACKAGES[@]}" --all-targets --features learn_pages,json,tracing -- -D warnings || return
+  cargo clippy --locked "${PACKAGES[@]}" --all-targets --all-features -- -D warnings || return
   [ "$QUICK" = no ] || return 0
-  cargo clippy --locked --package raftglass --no-default-features --lib -- -D warnings &&
+  cargo clippy --locked --package raftglass -- -D warnings &&
+    cargo clippy --locked --package raftglass --no-default-features --lib -- -D warnings &&
     cargo clippy --locked --package raftglass --no-default-features --features sim --lib -- -D warnings &&
     cargo clippy --locked --manifest-path "$ADAPTER" --target-dir "$(target_folder)/doc-examples" --all-targets -- -D warnings
 }
@@ -126,7 +127,7 @@ run_digest() {
 # in_browser VARIABLE=VALUE...: the tests that need a real browser, tests/wasm/web.rs. The runner's own time limits
 # are far too short for a loaded machine.
 in_browser() {
-  for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$@" WASM_BINDGEN_TEST_TIMEOUT=600 WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
+  for_wasm env -u CHROMEDRIVER -u GECKODRIVER "$@" WASM_BINDGEN_TEST_DRIVER_TIMEOUT=60 \
     cargo test "${DEV_BUILD[@]}" --no-fail-fast --test web
 }
 
@@ -188,11 +189,10 @@ set_up_page() {
 }
 # Two files at a time: much of it is waiting.
 run_page() {
-  local files=(tests/page/*/*.test.mjs) file
-  if [ "$QUICK" = yes ]; then
-    files=()
-    while read -r file; do files+=("tests/page/$file"); done <tests/page/quick.txt
-  fi
+  local files=() file
+  while read -r file; do
+    if [ "$QUICK" = no ] || ! grep -qxF "${file#tests/page/}" tests/page/slow.txt; then files+=("$file"); fi
+  done < <(find tests/page -name '*.test.mjs' | sort)
   node --test --test-concurrency=2 --test-reporter=spec "${files[@]}"
 }
 

@@ -100,6 +100,7 @@ test("everything stands where it should, and looks as it did", async (t) => {
     writeFileSync(file("chromium", ".txt"), `${version}\n`);
   }
   const same = readFileSync(file("chromium", ".txt"), "utf8").trim() === version;
+  assert.ok(same || !process.env.GITHUB_ACTIONS, `the workflow must use the browser of the references, not Chromium ${version}`);
   for (const [name, bring] of Object.entries(STATES)) {
     await bring(page, cluster);
     // One state's faults do not hide another's.

@@ -105,3 +105,9 @@ test("the browser in CHROMIUM is kept, and gets the driver of its version", asyn
   assert.equal((await select({ CHROMIUM })).last, "own 155.0.1.2, downloaded chromedriver 155.0.1.2, own 155.0.1.2");
   assert.match((await select({ CHROMIUM: machine.path("typo") })).output, /CHROMIUM is .*typo.*Correct or unset/);
 });
+
+test("a pinned version is downloaded although another one is installed", async (t) => {
+  const { select } = await setUp(t, { installed: { "google-chrome": "141.0.1.1", chromedriver: "141.0.1.1" } });
+  const { last } = await select({ RAFTGLASS_CHROME_VERSION: "156.0.1.2" });
+  assert.equal(last.match(DOWNLOADED)?.[1], "156.0.1.2");
+});
