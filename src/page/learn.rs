@@ -1,34 +1,27 @@
-//! Lessons, challenges and exam questions in the browser.
+//! Lessons, challenges and exam questions in the browser. Their logic is in [`raftglass_view::learn`].
 //!
-//! A click in `learn_dialog` creates a request to open a run (`script_loading`, `question_generation`). In
-//! that run, `learning` holds the task (the lesson, challenge or question): `script_player` plays its script, and
-//! `lesson`, `challenge` or `question` fills its `card`. After a reload, *Back* or *Forward*, `url_script`
-//! reads the task from the URL, and `task_resumption` restores the position that is stored with its run.
+//! `learn_dialog`, `url_script` and `task_resumption` fetch a task, and request its run. There, `platform` connects the
+//! task to the browser, and `task_card` draws it.
 
 pub mod card;
 pub mod card_focus;
 pub mod card_keys;
-mod challenge;
+mod challenge_card;
 pub mod dropped_lesson;
 pub mod figure_task;
 pub mod introduction;
 pub mod learn_dialog;
-pub mod learning;
-mod lesson;
 mod lesson_card;
 pub mod next_task;
+pub mod platform;
 pub mod practice;
 pub mod progress_storage;
-mod reload_position;
+pub mod reload_position;
 mod saved_page_attempt;
 mod score;
 pub mod script_loading;
-mod script_origin;
-mod script_player;
-mod step_history;
+pub mod task_card;
 pub mod task_resumption;
 pub mod url_script;
 
 pub use practice::question_generation::next_trace_question;
-pub use score::Score;
-pub use script_player::{Player, PlayerView};

@@ -146,7 +146,6 @@ impl Timeline {
             TimelineMsg::Jump { kind, forward } => self.jump_to_mark(run, *kind, *forward),
             TimelineMsg::Dismiss => self.notice = None,
             TimelineMsg::Undo => self.undo(run),
-            TimelineMsg::DiscardRestart => self.discard_restart(run),
             TimelineMsg::Redo => self.redo(run),
             TimelineMsg::BranchesDialog(open) => self.set_dialog_open(run, *open),
             TimelineMsg::Activate(branch) => self.activate(run, *branch),

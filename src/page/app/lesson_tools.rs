@@ -4,19 +4,24 @@ mod remote_control;
 
 use super::stage_tools::{StageTools, reload_with_link};
 use super::tools::{self, RunEvent, Slot, Tools, downcast};
+use crate::page::common::browser::{self, task_runs::Browser};
 use crate::page::common::dom::url;
-use crate::page::common::message::script_start::{ScriptStart, Task};
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
+use crate::page::common::message::{exits, learn::TaskMsg};
 use crate::page::embedding::host::{Host, Hosted};
 use crate::page::learn::learn_dialog::LearnDialog;
-use crate::page::learn::learning::Learning;
-use crate::page::learn::{Player, card_keys};
+use crate::page::learn::platform::with_task_run;
+use crate::page::learn::task_card::CardState;
+use crate::page::learn::{card_keys, reload_position};
 use crate::page::panels::panel::PanelContext;
 use crate::page::stage::ring::Overlay;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_text::Sentence;
+use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::player::Player;
 use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::script_start::{ScriptStart, Task};
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
@@ -26,6 +31,7 @@ pub struct LessonTools {
     pub stage: StageTools,
     pub learning: Learning,
     pub learn_dialog: LearnDialog,
+    card: CardState,
     host: Host,
 }
 
@@ -33,13 +39,14 @@ pub struct LessonTools {
 /// that produced a shared run.
 pub fn extend(
     stage: Box<dyn Tools>,
-    PanelContext { run, .. }: &mut PanelContext,
+    PanelContext { run, timeline, .. }: &mut PanelContext,
     source_script: Option<Script>,
     script_start: Option<Rc<ScriptStart>>,
 ) -> Option<Box<dyn Tools>> {
     Some(Box::new(LessonTools {
         stage: downcast(stage)?,
-        learning: Learning::new(run, source_script, script_start),
+        learning: with_task_run(run, timeline, |run| Learning::new(run, source_script, script_start)),
+        card: CardState::default(),
         learn_dialog: LearnDialog::default(),
         // Must be created after `Learning`, whose script may have started playing.
         host: Host::new(run),
@@ -60,10 +67,19 @@ impl Tools for LessonTools {
                 return false;
             }
             RunEvent::BeforeStep => {
-                return !run.session.is_past() && (self.learning.step(run) || self.stage.network.step(run));
+                return !run.session.is_past()
+                    && (with_task_run(run, timeline, |run| self.learning.step(run))
+                        || self.stage.network.step(run));
             }
             RunEvent::AfterStep => return self.learning.awaits_reader(run.session),
-            RunEvent::BeforeActions(actions) => return self.learning.intercept(run, timeline, actions),
+            RunEvent::BeforeActions(actions) => {
+                let is_handled = with_task_run(run, timeline, |run| self.learning.intercept(run, actions));
+                if is_handled {
+                    // The selection's card closes, together with the focused button.
+                    self.card.focus = Default::default();
+                }
+                return is_handled;
+            }
             RunEvent::Key(command) if card_keys::handle_key(command) => return true,
             RunEvent::Key(_) => self.notify_host(context),
             RunEvent::Message(msg) => return self.handle_message(context, msg),
@@ -74,12 +90,14 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.host.watch_height();
-                self.learning.apply_focus();
+                if self.learning.has_card() {
+                    self.card.focus.apply();
+                }
                 card_keys::after_render();
             }
-            RunEvent::LanguageChanged => self.learning.retranslate(run),
+            RunEvent::LanguageChanged => with_task_run(run, timeline, |run| self.learning.retranslate(run)),
             RunEvent::Dialog(dialog) => self.learn_dialog.set_open(dialog == Some(Dialog::Learn)),
-            RunEvent::Reload if self.learning.reload_at_position().is_some() => return true,
+            RunEvent::Reload if self.reload_at_position().is_some() => return true,
             RunEvent::Reload => return reload_with_link(context, self.learning.script().as_ref()),
             RunEvent::Typed(_)
             | RunEvent::Escape
@@ -93,7 +111,7 @@ impl Tools for LessonTools {
     fn view(&self, slot: Slot, on: &Callback<Msg>) -> Html {
         match slot {
             Slot::Dialog(Dialog::Learn) => self.learn_dialog.view(on),
-            Slot::TaskCard => self.learning.card(on),
+            Slot::TaskCard => self.card.view(&self.learning, on),
             _ => self.stage.view_with_scene(slot, self.scene(), self.learning.prompted(), on),
         }
     }
@@ -170,11 +188,10 @@ impl LessonTools {
         // Lessons and random faults drive only the latest state. The past is replayed as recorded.
         let moved = moved
             || self.host.advance(run, timeline, elapsed_ms)
-            || self.learning.history_forward(run, timeline)
-            || !run.session.is_past()
-                && (self.learning.advance(run, elapsed_ms) || self.stage.network.advance(run, elapsed_ms));
+            || with_task_run(run, timeline, |run| self.learning.advance(run, elapsed_ms))
+            || !run.session.is_past() && self.stage.network.advance(run, elapsed_ms);
         let (scripted, in_challenge) =
-            (self.learning.running_player().is_some(), self.learning.has_challenge());
+            (self.learning.running_player().is_some(), self.learning.challenge().is_some());
         if !moved && (scripted || in_challenge) {
             let past = run.session.is_past();
             timeline.advance(run, elapsed_ms, scripted);
@@ -198,8 +215,10 @@ impl LessonTools {
             }
             ToolMsg::Host(msg) => <dyn Hosted>::handle_host_message(self, context, *msg),
             ToolMsg::Learn(msg) => self.learn_dialog.handle_message(context.run, msg),
+            ToolMsg::Task(TaskMsg::StartAgain) => self.start_again(context.run.on),
             ToolMsg::Task(msg) => {
-                self.learning.handle_message(context.run, context.timeline, msg);
+                with_task_run(context.run, context.timeline, |run| self.learning.handle_message(run, msg));
+                self.card.handle_message(context.run, msg);
                 context.safety.after_change(context.run);
             }
             ToolMsg::Presenter(msg) => self.handle_presenter_message(context, *msg),
@@ -208,14 +227,33 @@ impl LessonTools {
         true
     }
 
+    /// Opens the task of a figure or saved page at its start.
+    fn start_again(&self, on: &Callback<Msg>) {
+        if let (Some(result), Some(_)) = (self.learning.result(), url::saved_task()) {
+            on.emit(Msg::Notice(raftglass_text::learn::lessons::previous_code(&result.marks.code)));
+        }
+        if let Some(request) = exits::figure_task() {
+            on.emit(request.into());
+        }
+    }
+
+    /// Reloads the page at the current step of the URL's lesson. Returns `None` if that lesson is not open.
+    fn reload_at_position(&self) -> Option<()> {
+        reload_position::save(&self.learning.position_in_url_lesson(&Browser)?)?;
+        browser::reload(None);
+        Some(())
+    }
+
     pub fn refresh(&mut self, context: &mut PanelContext) {
-        self.learning.continue_branch_start(context.run, context.timeline);
+        with_task_run(context.run, context.timeline, |run| self.learning.continue_branch_start(run));
+        self.card.refresh(&mut self.learning, context.run);
         <dyn Hosted>::release_held_lines(self, context);
         self.notify_host(context);
-        if let Some(position) = self.learning.save_position(context.run.session.run()) {
+        if let Some(position) = self.learning.save_position(&Browser, context.run.session.run()) {
             self.host.send_position(&position);
         }
-        self.learning.refresh(context.run, context.timeline);
+        with_task_run(context.run, context.timeline, |run| self.learning.refresh(run));
+        *context.run.forbidden = self.scene().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
         self.update_page_keys();
     }
 

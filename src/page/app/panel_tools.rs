@@ -5,7 +5,6 @@ use super::tools::{RunEvent, Slot, Tools, downcast};
 use crate::page::common::message::imports::ImportMsg;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
 use crate::page::common::message::panels::DiagramMsg;
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
@@ -13,7 +12,6 @@ use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::download::DownloadFallback;
 use crate::page::embedding::dialog::EmbeddingTool;
 use crate::page::embedding::host::Hosted as _;
-use crate::page::learn::script_loading;
 use crate::page::panels::all::Panels;
 use crate::page::panels::panel::PanelContext;
 use crate::page::search::palette::PaletteTool;
@@ -23,7 +21,9 @@ use crate::page::share::picture::SvgExportTool;
 use crate::page::share::storyboard::{self, StoryboardDialog};
 use crate::page::stage::ring::Overlay;
 use raftglass_text::Sentence;
+use raftglass_view::learn::resumption::rules_run_start;
 use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::script_start::ScriptStart;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
@@ -216,9 +216,9 @@ impl PanelTools {
     /// Opens the counterexample that the Rules panel has found, if the user wants to watch it.
     fn watch_counterexample(&mut self, run: &RunState) {
         if let Some((script, breach)) = self.panels.rules.take_script() {
-            let start = script_loading::rules_run_start(script, breach, run.session.run().cloned());
+            let start = rules_run_start(script, breach, run.session.run().cloned());
             let shows_panel = !self.panels.rules.is_exercise();
-            run.on.emit(ScriptStart { shows_panel, ..start }.into_request().into());
+            run.on.emit(ScriptStart { shows_panel, ..start }.into());
         }
     }
 

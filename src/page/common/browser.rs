@@ -33,7 +33,7 @@ pub(crate) use page_session::{discard_run, remember_as_last};
 pub use preferences::{preference, set_preference};
 pub(crate) use preferences::{retry_preferences, save_progress};
 pub use run_metadata::{format_date_time, last_used, record_use, run_note, set_run_note};
-pub(crate) use run_metadata::{is_stored, run_header};
+pub(crate) use run_metadata::{is_stored, run_header, storage_of};
 pub use run_replacement::replace_run;
 pub(crate) use run_replacement::{KeepReplaced, ReplacedRun, replace_run_and_report};
 pub use wait::{wait_for_paint, yield_now};

@@ -5,7 +5,6 @@ pub mod imports;
 pub mod learn;
 pub mod open_request;
 pub mod panels;
-pub mod script_start;
 pub mod take_once;
 pub mod timeline;
 pub mod tools;

@@ -7,7 +7,6 @@ use crate::page::common::browser::{
 };
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::Access;
-use crate::page::common::message::script_start::ScriptStart;
 use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
 use raftglass_raft::ServerSet;
@@ -15,6 +14,7 @@ use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, RunId};
 use raftglass_sim::{Micros, Server, Setup, State, StopReason, World};
 use raftglass_text::{self as text, Label};
 use raftglass_view::learn::introduction::with_single_candidate;
+use raftglass_view::learn::script_start::ScriptStart;
 use std::rc::Rc;
 use yew::Callback;
 

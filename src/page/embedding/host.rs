@@ -9,7 +9,6 @@ mod calls_while_writing;
 mod calls_without_open_run;
 mod channel;
 mod events;
-mod expectations;
 mod height;
 mod hidden_page;
 mod pending_calls;
@@ -19,20 +18,19 @@ use crate::page::common::dom::url;
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::HostMsg;
 use crate::page::common::run_state::RunState;
-use crate::page::learn::Score;
-use crate::page::learn::learning::Learning;
 use crate::page::timeline::{Timeline, emit_deferred};
 pub use calls::Hosted;
 pub use calls_while_writing::handle_calls_while_writing;
 pub use calls_without_open_run::handle_no_run;
 pub use channel::{Channel, Failure};
 use events::ReadyEvent;
-use expectations::ExpectationReporter;
 use height::AutoHeight;
 use hidden_page::HiddenPageCheck;
 use pending_calls::PendingCalls;
 use raftglass_run::OpenResult;
 use raftglass_view::embedding::host_page_events::EventFollower;
+use raftglass_view::learn::host_events::ExpectationReporter;
+use raftglass_view::learn::learning::Learning;
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
 use yew::Callback;
@@ -41,11 +39,8 @@ use yew::Callback;
 pub struct Host {
     channel: Option<Rc<Channel>>,
     follower: EventFollower,
-    /// Expectation reporters for the run's own script and for the lines that the host page sends, in this
-    /// order.
-    expectations: [ExpectationReporter; 2],
-    /// The last score that was sent to the host page, so that each score is sent once.
-    last_score: Option<Score>,
+    /// The reporter for the lines that the host page sends.
+    expectations: ExpectationReporter,
     pending_calls: PendingCalls,
     hidden_page: HiddenPageCheck,
     height: AutoHeight,
@@ -71,7 +66,6 @@ impl Host {
                 EventFollower::from_now_on(world).with_latest_violations(run.session.new_violations().len())
             },
             expectations: Default::default(),
-            last_score: None,
             pending_calls: PendingCalls::default(),
             hidden_page: HiddenPageCheck::default(),
             height: AutoHeight::default(),
@@ -106,23 +100,10 @@ impl Host {
                 self.follower.listen(journal, source, &mut |event| events::emit(channel, event));
             });
         }
-        let [script_reporter, host_reporter] = &mut self.expectations;
-        if let Some(player) = &mut learning.player {
-            script_reporter.report(&player.script_player, channel);
-            player
-                .lesson_state
-                .unreported_answer
-                .take()
-                .iter()
-                .for_each(|answer| channel.emit("answer", answer));
-        }
-        if let Some((kind, name, score)) = learning.result()
-            && self.last_score.as_ref() != Some(&score)
-        {
-            self.last_score = Some(score.clone());
-            channel.emit("result", &events::ResultEvent { kind, name, marks: score });
-        }
-        self.pending_calls.for_each_script(|script_player| host_reporter.report(script_player, channel));
+        let mut emit = |event| events::emit_task_event(channel, event);
+        learning.report_to_host(&mut emit);
+        self.pending_calls
+            .for_each_script(|script_player| self.expectations.report(script_player, &mut emit));
         self.send_results();
         if self.pending_calls.needs_seek_slice() {
             emit_deferred(run.on, HostMsg::ContinueCall);

@@ -18,32 +18,18 @@ use raftglass_run::share::{FromFile, from_file};
 use raftglass_script::script::{Script, WhyFailed};
 use raftglass_text::share::storyboard as labels;
 use raftglass_text::{self as text, learn::lessons};
+use raftglass_view::learn::visit::{DROPPED_PREFIX, dropped_file};
 use raftglass_view::share::storyboard::is_lesson_or_challenge;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::Callback;
 
-/// The start of a dropped file's URL, before its name.
-const URL_PREFIX: &str = "dropped:/";
 /// The start of a dropped file's sessionStorage key, before its name.
 const KEY_PREFIX: &str = "raftglass/dropped/";
 /// Maximum number of events for checking a lesson, which blocks the page.
 pub const MAX_CHECKED_EVENTS: u64 = 500_000;
 /// Maximum number of notices about keys. The storyboard has all warnings.
 const MAX_KEY_NOTICES: usize = 3;
-
-/// Returns the file's name if `url` names a dropped file.
-pub fn name_in(url: &str) -> Option<&str> {
-    url.strip_prefix(URL_PREFIX)
-}
-
-/// Returns the name of the dropped file that the page's URL names, if any.
-pub fn open_name() -> Option<String> {
-    match url::options().script? {
-        ScriptSource::Url(url) => name_in(&url).map(str::to_owned),
-        ScriptSource::Text(_) => None,
-    }
-}
 
 /// Returns the script that was last dropped on this tab under `name`.
 pub fn stored_text(name: &str) -> Result<String, Problems> {
@@ -86,15 +72,15 @@ pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<Op
     }
     let script = read(file).await.filter(|script| ticket.is_current() && script.world().is_ok())?;
     let (name, warnings) = (file.name(), warnings(&script));
-    let script_url = format!("{URL_PREFIX}{name}");
+    let script_url = format!("{DROPPED_PREFIX}{name}");
     let appearance = Options { panels: options.panels, ..Options::default() };
-    let request = url_script::start(&script_url, script.clone(), &appearance, None, None).ok()?;
+    let launch = url_script::start(&script_url, script.clone(), &appearance, None, None).ok()?;
     store(&name, &script);
     warnings.into_iter().for_each(|warning| on.emit(ImportMsg::Notice(warning).into()));
     let query = Options { script: Some(ScriptSource::Url(script_url)), ..Options::default() }.to_string();
     // A new version of the open file takes the place of the old one.
-    let replaced = browser::last_run_of_tab().filter(|_| open_name() == Some(name));
-    Some(request.with_url(UrlChange::Push(Some(query))).replacing(replaced))
+    let replaced = browser::last_run_of_tab().filter(|_| dropped_file(&options) == Some(&name));
+    Some(OpenRequest::from(launch).with_url(UrlChange::Push(Some(query))).replacing(replaced))
 }
 
 fn warnings(script: &Script) -> Vec<String> {

@@ -6,6 +6,7 @@ mod exam_printing;
 use super::card::{lesson_button, practice_msg};
 use super::practice::question_generation;
 use super::{next_task, progress_storage, script_loading};
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::dom::single_file;
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
 use crate::page::common::message::{Dialog, Msg};
@@ -26,6 +27,7 @@ use raftglass_text::traces::debug_dialog;
 use raftglass_text::{self as text, Label};
 use raftglass_view::learn::course::{self, CHAPTERS, Chapter, CourseStatus, Step};
 use raftglass_view::learn::lesson_bookmark::Bookmark;
+use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::progress::{ProgressLink, link_fragment};
 use web_sys::window;
 use yew::{AttrValue, Callback, Html, html};
@@ -84,7 +86,7 @@ impl LearnDialog {
                 let saved_mark =
                     progress_storage::progress().left_at(lesson).filter(|mark| mark.step == step).cloned();
                 let mark = saved_mark.unwrap_or_else(|| Bookmark::at(lesson, step));
-                on.emit(script_loading::open_lesson(mark, previous_run, None).into());
+                on.emit(script_loading::open_lesson(mark, previous_run).into());
             }
             LearnMsg::ShowAnswer(question) => {
                 (self.answer, self.tab) = (Some(question), LearnTab::Lessons);
@@ -116,7 +118,7 @@ impl LearnDialog {
         let status = next_task::stored_status();
         if !status.is_finished(step) {
             next_task::move_to(step);
-            let open_task = run.session.run().and_then(progress_storage::open_task);
+            let open_task = run.session.run().and_then(|run| Browser.open_task(run));
             if resume && open_task.is_some_and(|note| step.is_attempted_in(&note)) {
                 return run.on.emit(Msg::Dialog(None));
             }

@@ -1,7 +1,7 @@
 //! The button with which each task ends: it opens the next step of the course.
 
 use super::card::shows_links;
-use super::{Score, progress_storage};
+use super::progress_storage;
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::widgets::buttons::Button;
 use raftglass_practice::{Answer, Question, QuestionFilter};
@@ -10,6 +10,7 @@ use raftglass_text::learn::course as text;
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_view::learn::course::{CourseStatus, Step};
 use raftglass_view::learn::progress::Progress;
+use raftglass_view::learn::score::Score;
 
 /// A task that the learner has reached the end of.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -17,8 +17,8 @@ pub fn last() -> Option<RunId> {
 }
 
 /// Records that the student has worked in `run`. Opening or reloading a tab is not work.
-pub fn remember(run: Option<&RunId>) {
-    if let Some((key, run)) = key().zip(run) {
+pub fn remember(run: &RunId) {
+    if let Some(key) = key() {
         let result = WebStorage::local().and_then(|mut storage| storage.set(&key, &run.to_string().into()));
         failed_writes::check(result, text::PROGRESS_NOT_SAVED);
     }

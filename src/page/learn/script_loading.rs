@@ -6,22 +6,21 @@ use crate::page::common::dom::url::options;
 use crate::page::common::dom::{fetch, single_file, site_file};
 use crate::page::common::message::ScriptProblem;
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
-use crate::page::common::message::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::page::common::opening;
 use js_sys::Uint8Array;
-use raftglass_embed::{SCRIPT_END, ScriptSource};
+use raftglass_embed::ScriptSource;
 use raftglass_input as typed;
 use raftglass_run::RunId;
 use raftglass_run::share::{MAX_FILE_BYTES, ShareError};
 use raftglass_script::script::{Challenge, Script, ScriptError};
-use raftglass_sim::Invariant;
 use raftglass_text as text;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons::{self, Lesson};
 use raftglass_text::panels::scripts;
 use raftglass_text::share::web_page;
 use raftglass_view::learn::lesson_bookmark::Bookmark;
-use raftglass_view::panels::rules::watch_start::shortly_before_failure;
+use raftglass_view::learn::script_start::{LoadedChallenge, ScriptStart, Task};
+use raftglass_view::learn::visit::DROPPED_PREFIX;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast as _, JsValue};
@@ -40,29 +39,27 @@ pub type Problems = Vec<ScriptProblem>;
 /// A future for a request that needs a script, or for the reasons why the script could not be loaded.
 pub type Loading = Pin<Box<dyn Future<Output = Result<OpenRequest, Problems>>>>;
 
-/// Returns the request that opens a lesson at the step `mark`, in a new run or in place of the run
-/// `replaced`. The lesson offers to return to `previous_run`.
-pub fn open_lesson(mark: Bookmark, previous_run: Option<RunId>, replaced: Option<RunId>) -> OpenRequest {
+/// Returns the request that opens a lesson at the step `mark` in a new run, which offers to return to `previous_run`.
+pub fn open_lesson(mark: Bookmark, previous_run: Option<RunId>) -> OpenRequest {
     request_after_fetch(Box::new(move || {
-        let (mark, previous_run, replaced) = (mark.clone(), previous_run.clone(), replaced.clone());
-        Box::pin(
-            async move { Ok(fetch_lesson(mark, previous_run).await?.into_request().replacing(replaced)) },
-        )
+        let lesson = fetch_lesson(mark.clone(), previous_run.clone());
+        Box::pin(async move { Ok(lesson.await?.into()) })
     }))
 }
 
-/// Returns the request that plays the lesson's mistake in place of `run`. `end` is the end of that lesson.
-pub fn open_mistake(end: Bookmark, run: Option<RunId>) -> OpenRequest {
+/// Returns the request that fetches the script at `path`, and continues the open attempt with it in place of `run`.
+pub fn continue_with(
+    path: String,
+    task: Task,
+    previous_run: Option<RunId>,
+    run: Option<RunId>,
+) -> OpenRequest {
+    let inputs = (path, task, previous_run, run);
     request_after_fetch(Box::new(move || {
-        let (end, run) = (end.clone(), run.clone());
+        let (path, task, previous_run, run) = inputs.clone();
         Box::pin(async move {
-            let script = Rc::new(fetch_script(&end.lesson.mistake_path().unwrap_or_default()).await?);
-            let start = ScriptStart {
-                shows_panel: false,
-                task: Some(Task::Mistake(end)),
-                ..ScriptStart::new(script, None)
-            };
-            Ok(start.into_request().replacing(run).with_url(UrlChange::Keep))
+            let start = ScriptStart::of_task(fetch_script(&path).await?, task, previous_run);
+            Ok(OpenRequest::from(start.replacing(run)).with_url(UrlChange::Keep))
         })
     }))
 }
@@ -73,32 +70,20 @@ pub fn open_challenge(card: &'static ChallengeCard, previous_run: Option<RunId>)
     request_after_fetch(Box::new(move || {
         let previous_run = previous_run.clone();
         Box::pin(
-            async move { Ok(challenge_start(fetch_challenge(card).await?, previous_run).into_request()) },
+            async move { Ok(ScriptStart::of_challenge(fetch_challenge(card).await?, previous_run).into()) },
         )
     }))
 }
 
 /// Returns the request that opens *Write the rules* in a run of its own. `TaskMsg::Close` leaves it.
 pub fn open_rules() -> OpenRequest {
-    rules_start().into_request()
+    rules_start().into()
 }
 
 pub fn rules_start() -> ScriptStart {
     let setup = format!("raftglass servers={} seed={}", opening::DEFAULT_SERVERS, opening::random_seed());
     let script = parse_script(&setup).unwrap_or(Script { lines: Vec::new() });
     ScriptStart { autoplay: false, task: Some(Task::Rules), ..ScriptStart::new(Rc::new(script), None) }
-}
-
-/// Returns the options for watching a run that the rules panel has found. Violations of properties other than
-/// `expected_violation` do not stop it.
-pub fn rules_run_start(
-    script: Script,
-    expected_violation: Option<Invariant>,
-    previous_run: Option<RunId>,
-) -> ScriptStart {
-    let at = shortly_before_failure(&script).unwrap_or_default();
-    let start = ScriptStart::new(Rc::new(script), previous_run);
-    ScriptStart { at, expected_violation, task: Some(Task::RulesRun), ..start }
 }
 
 /// Returns a request that continues with the one that `load` produces.
@@ -115,33 +100,13 @@ pub fn request_after_fetch(load: Box<dyn Fn() -> Loading>) -> OpenRequest {
 
 /// Fetches a built-in lesson, and returns the options that start it at the step `mark`.
 pub async fn fetch_lesson(mark: Bookmark, previous_run: Option<RunId>) -> Result<ScriptStart, Problems> {
-    let script = Rc::new(fetch_script(&mark.lesson.path()).await?);
-    let task = Some(Task::Lesson(mark));
-    Ok(ScriptStart { shows_panel: false, task, ..ScriptStart::new(script, previous_run) })
+    Ok(ScriptStart::of_task(fetch_script(&mark.lesson.path()).await?, Task::Lesson(mark), previous_run))
 }
 
 pub async fn fetch_challenge(card: &'static ChallengeCard) -> Result<Rc<LoadedChallenge>, Problems> {
     let script = fetch_script(&card.path()).await?;
     let challenge = Challenge::of(&script).ok_or_else(|| fetch_errors(&card.path(), ""))?;
     Ok(Rc::new(LoadedChallenge { challenge, card: Some(card) }))
-}
-
-/// Returns the script options that fast-forward a challenge to where the learner takes over, and pause there.
-pub fn challenge_start(loaded: Rc<LoadedChallenge>, previous_run: Option<RunId>) -> ScriptStart {
-    let start = Rc::new(loaded.challenge.start());
-    ScriptStart {
-        at: SCRIPT_END,
-        autoplay: false,
-        shows_panel: false,
-        task: Some(Task::Challenge(loaded)),
-        ..ScriptStart::new(start, previous_run)
-    }
-}
-
-/// Returns the script options that play `script`: a challenge's solution, or the replay of an attempt at it.
-pub fn solution_start(loaded: Rc<LoadedChallenge>, script: Script, attempt: Option<RunId>) -> ScriptStart {
-    let task = Some(Task::Solution(loaded));
-    ScriptStart { task, shows_panel: false, ..ScriptStart::new(Rc::new(script), attempt) }
 }
 
 /// Fails if a challenge's script runs for too long.
@@ -190,7 +155,7 @@ fn known_names(url: &str) -> Option<String> {
 /// Fetches and parses a script. Only the page's own origin is allowed, because files on other hosts are
 /// untrusted.
 pub async fn fetch_script(path: &str) -> Result<Script, Problems> {
-    if let Some(name) = dropped_lesson::name_in(path) {
+    if let Some(name) = path.strip_prefix(DROPPED_PREFIX) {
         return parse_script(&dropped_lesson::stored_text(name)?);
     }
     if let Some(text) = single_file::field("script").filter(|_| single_file::is_packed_script(path)) {

@@ -10,10 +10,8 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::exits::can_leave;
 use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::panels::{ScriptMsg, ScriptTab};
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::on_click;
-use crate::page::learn::{Player, PlayerView};
 use crate::page::panels::panel::{PanelContext, PanelState};
 use editor::Editor;
 use listing::{Listing, Source};
@@ -21,6 +19,8 @@ use raftglass_script::script::{PlayerState, Script};
 use raftglass_sim::{Actions, Micros, Setup, World};
 use raftglass_text::panels::scripts as text;
 use raftglass_text::{Label, language};
+use raftglass_view::learn::player::{Player, PlayerView};
+use raftglass_view::learn::script_start::ScriptStart;
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -64,8 +64,9 @@ impl ScriptPanel {
             }
             ScriptMsg::Run { script, mode } => {
                 let previous_run = run.session.run().cloned();
-                let start = ScriptStart { mode: *mode, ..ScriptStart::new(script.clone(), previous_run) };
-                run.on.emit(start.into_request().into());
+                let start =
+                    ScriptStart { play_mode: *mode, ..ScriptStart::new(script.clone(), previous_run) };
+                run.on.emit(start.into());
             }
         }
     }
@@ -140,7 +141,7 @@ fn player_view(played: &PlayerView, on: &Callback<Msg>) -> Html {
     let current = (*state != PlayerState::Done).then_some(*line);
     let done = if *state == PlayerState::Done { lines.len() } else { *line };
     // A lesson's later lines would give away the answer.
-    let shown = if played.is_lesson && !finished { lines.len().min(line + 1) } else { lines.len() };
+    let shown = if played.hides_later_lines && !finished { lines.len().min(line + 1) } else { lines.len() };
     html! {
         <>
             <div class="bar">

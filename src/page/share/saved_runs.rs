@@ -1,15 +1,17 @@
 //! The *New run* dialog with its list of saved runs, and the cleanup of runs that need not be kept.
 
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage, run_header};
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::memoized_component::{Part, on_enter, on_event};
-use crate::page::learn::{progress_storage, task_resumption};
+use crate::page::learn::task_resumption;
 use raftglass_embed::{MAX_SEED, MAX_SERVERS};
 use raftglass_run::{Header, RunId, StoredRun, has_branches, run_names};
 use raftglass_sim::Setup;
 use raftglass_text as text;
+use raftglass_view::learn::platform::RunNotes as _;
 use raftglass_view::learn::task::TaskNote;
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -58,7 +60,8 @@ fn describe(
 ) -> SavedRun {
     let (name, mut details) = match header {
         Some(header) => (
-            progress_storage::task_of(&run.id)
+            Browser
+                .task_of(&run.id)
                 .and_then(|task| task.title())
                 .unwrap_or_else(|| text::run_name(header.setup.seed, header.setup.servers.into())),
             text::stored_run(header.place.at, run.characters),
@@ -81,7 +84,7 @@ fn is_listed(storage: &WebStorage, run: &RunId, header: Option<&Header>) -> bool
         return true;
     }
     if run.is_of_task() {
-        let task = progress_storage::task_of(run);
+        let task = Browser.task_of(run);
         return matches!(task, Some(TaskNote::Lesson(_) | TaskNote::OwnLesson(..) | TaskNote::Challenge(_)));
     }
     !is_disposable(run, header, true)
@@ -95,7 +98,7 @@ fn is_disposable(run: &RunId, header: Option<&Header>, untouched: bool) -> bool 
         |header: &Header| header.actions == 0 && header.incarnations.iter().all(|starts| *starts == 1);
     let untouched =
         || untouched && run.is_generated() && !run.is_of_script() && header.is_some_and(is_untouched);
-    let is_question = || matches!(progress_storage::open_task(run), Some(TaskNote::Questions(..)));
+    let is_question = || matches!(Browser.open_task(run), Some(TaskNote::Questions(..)));
     !run.is_of_task() && browser::last_used(run).is_some() && (is_question() || untouched())
 }
 

@@ -8,11 +8,12 @@ use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
 use crate::page::common::widgets::memoized_component::on_event;
-use crate::page::learn::dropped_lesson::{self, MAX_CHECKED_EVENTS};
-use crate::page::learn::learning::{Learning, TaskScript};
+use crate::page::learn::dropped_lesson::MAX_CHECKED_EVENTS;
 use gloo_events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use raftglass_text::share::storyboard as text;
+use raftglass_view::learn::learning::{Learning, TaskScript};
+use raftglass_view::learn::visit::dropped_file;
 use raftglass_view::share::storyboard::{Form, STYLE, Storyboard, storyboard};
 use wasm_bindgen::JsCast as _;
 use web_sys::{HtmlIFrameElement, HtmlInputElement, Window};
@@ -45,7 +46,7 @@ fn render(task: &TaskScript, form: Form) -> Result<(Storyboard, AttrValue), Stri
 impl StoryboardDialog {
     /// Creates the dialog. Only the author, who has dropped the file, sees the key without asking for it.
     pub fn new(task: TaskScript) -> StoryboardDialog {
-        let form = if dropped_lesson::open_name().is_some() { Form::WithKey } else { Form::Handout };
+        let form = if dropped_file(&url::options()).is_some() { Form::WithKey } else { Form::Handout };
         let preview = render(&task, form);
         StoryboardDialog { task, form, preview, frame: NodeRef::default(), _escape_listener: None }
     }

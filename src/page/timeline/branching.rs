@@ -27,14 +27,24 @@ impl Timeline {
         Ok(outcome)
     }
 
-    /// Continues the run from the position `place` on `branch`, after its first `actions` actions. Returns
-    /// `false` if that is not possible.
-    pub fn return_to(&mut self, run: &mut RunState, branch: BranchId, place: Place, actions: usize) -> bool {
-        let travel = self.access.travel_mut();
-        let switch = travel.and_then(|travel| travel.return_to(run.session, branch, place, actions));
-        self.on_switch(run, switch);
-        self.report_jumps(run);
-        switch.is_some()
+    /// Lets a task seek and change branches. It has its own ways back, so there is no notification.
+    pub fn lend<T>(
+        &mut self,
+        run: &mut RunState,
+        change: impl FnOnce(&mut RunState, Option<&mut Travel>) -> T,
+    ) -> T {
+        let summary =
+            |travel: &Travel| (travel.jumps(), travel.active(), travel.history().branches().count());
+        let before = self.access.travel().map(summary);
+        let was_past = run.session.is_past();
+        let result = change(run, self.access.travel_mut());
+        if self.access.travel().map(summary) != before {
+            self.after_navigation(run, was_past, false);
+            self.branches_changed(run, None);
+            self.save_branches(run);
+            self.report_jumps(run);
+        }
+        result
     }
 
     /// Returns whether the run has jumped to another branch since the last call. Message IDs and log indexes
@@ -106,39 +116,6 @@ impl Timeline {
             parent.filter(|(parent, _)| run.task.is_none() && travel.history().branch(*parent).is_some());
         let parent = parent.map(|(parent, _)| labels::branch_name(travel, parent));
         self.notify(text::undone(&action, parent.as_deref()), text::REDO_IT, TimelineMsg::Redo);
-    }
-
-    pub(super) fn discard_restart(&mut self, run: &mut RunState) {
-        let last = run.session.world().record().actions().last();
-        let has_restarted = last.is_some_and(|last| last.action == Action::ReloadAll);
-        let Some(travel) = self.access.travel_mut().filter(|_| has_restarted) else { return };
-        let restarted = travel.active();
-        let Some(switch) = travel.undo(run.session) else { return };
-        self.branches_changed(run, Some(switch));
-        if let Some(travel) = self.access.travel_mut() {
-            travel.replace_with_active(run.session, restarted);
-        }
-        self.branches_changed(run, None);
-    }
-
-    /// Starts a reopened run again at time zero, in a new branch. Returns `false` if its past is not available.
-    pub fn start_over(&mut self, run: &mut RunState) -> bool {
-        self.discard_restart(run);
-        let Some(travel) = self.access.travel_mut() else { return false };
-        let switch = travel.return_to(run.session, travel.active(), Place::default(), 0);
-        self.branches_changed(run, switch);
-        self.report_jumps(run);
-        switch.is_some()
-    }
-
-    /// Lets the active branch take the place of an identical one, with its name and number.
-    pub fn merge_duplicate(&mut self, run: &mut RunState) {
-        let Some(travel) = self.access.travel_mut() else { return };
-        if let Some(duplicate) = travel.duplicate_of_active(run.session) {
-            travel.replace_with_active(run.session, duplicate);
-            self.branches_changed(run, None);
-            self.save_branches(run);
-        }
     }
 
     pub(super) fn redo(&mut self, run: &mut RunState) {

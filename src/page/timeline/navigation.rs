@@ -93,6 +93,11 @@ impl Timeline {
     fn navigate(&mut self, run: &mut RunState, travel: impl FnOnce(&mut PastAccess, &mut PageSession)) {
         let (past, playing) = (run.session.is_past(), run.playback.playing);
         travel(&mut self.access, run.session);
+        self.after_navigation(run, past, playing);
+    }
+
+    /// Completes a move of the playhead. `past` and `playing` describe the run before it.
+    pub(super) fn after_navigation(&mut self, run: &mut RunState, past: bool, playing: bool) {
         match (past, run.session.is_past()) {
             (false, true) => {
                 self.was_playing = playing;

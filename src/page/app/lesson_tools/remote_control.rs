@@ -29,7 +29,7 @@ impl LessonTools {
             true => self.learning.step_message(*press).is_some(),
             false => *press == Press::Next && self.stage.presenter.may_have_events(context.run),
         };
-        if let Some(msg) = press(key).and_then(|press| self.learning.question_message(press)) {
+        if let Some(msg) = press(key).and_then(|press| self.card.question_message(press)) {
             self.handle_message(context, &ToolMsg::Task(msg));
         } else if let Some(press) = press(key).filter(has_step) {
             self.handle_presenter_message(context, PresenterMsg::Press(press));

@@ -2,20 +2,22 @@
 
 use super::OpenRun;
 use crate::page::app::lazy::{self, Level, Loaded};
-use crate::page::common::browser::{PageSession, task_runs};
+use crate::page::common::browser::PageSession;
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::message::learn::{LearnMsg, PrintMsg};
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Msg, ToolMsg};
 use raftglass_node::kv;
 use raftglass_script::script;
 use raftglass_sim::Setup;
 use raftglass_view::common::keys::Command;
+use raftglass_view::learn::platform::RunNotes as _;
+use raftglass_view::learn::script_start::ScriptStart;
 use std::mem;
 use std::rc::Rc;
 
 /// Returns whether a task is stored with the run, or whether it has the long timeouts of an abandoned one.
 pub(super) fn may_have_task(session: &PageSession) -> bool {
-    session.run().and_then(task_runs::stored_task).is_some()
+    session.run().and_then(|run| Browser.stored_task(run)).is_some()
         || session.world().dials().election_timeout.min >= Setup::MAX_DURATION
 }
 

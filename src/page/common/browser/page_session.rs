@@ -4,6 +4,7 @@ use super::lock::{self, Locked, TabLock, lock};
 use super::random::random_bits;
 use super::web_storage::{Area, WebStorage};
 use super::{failed_writes, rescue, task_runs, wait};
+use crate::page::common::browser::task_runs::Browser;
 use raftglass_node::store::{Storage as _, StorageError};
 use raftglass_run::saved_run::{self, Unreadable};
 use raftglass_run::{
@@ -12,6 +13,7 @@ use raftglass_run::{
 };
 use raftglass_sim::{Micros, Setup, SetupError};
 use raftglass_text as text;
+use raftglass_view::learn::platform::RunNotes as _;
 use std::rc::Rc;
 use web_sys::History;
 
@@ -147,7 +149,7 @@ fn find_last_run(storage: &WebStorage, servers: Option<u8>, seed: Option<u64>) -
     // A run that was opened in this tab takes precedence over the URL's parameters, unless it belongs to a
     // task that cannot be resumed.
     let can_resume =
-        |run: &RunId| header(run).is_some() && (!run.is_of_task() || task_runs::stored_task(run).is_some());
+        |run: &RunId| header(run).is_some() && (!run.is_of_task() || Browser.stored_task(run).is_some());
     last_run_of_tab().filter(can_resume).or_else(|| run::last(storage).filter(is_match))
 }
 

@@ -26,7 +26,8 @@ pub fn is_stored(run: &RunId) -> bool {
     storage_of(run).is_some()
 }
 
-fn storage_of(run: &RunId) -> Option<WebStorage> {
+/// Returns the storage that holds a run.
+pub fn storage_of(run: &RunId) -> Option<WebStorage> {
     let storages = [Area::Local, Area::Session].into_iter().filter_map(|area| WebStorage::open(area).ok());
     storages.into_iter().find(|storage| storage.get(&run.header_key()).is_some())
 }

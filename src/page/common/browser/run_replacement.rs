@@ -1,10 +1,12 @@
 //! Replaces a stored run with a new one under the same ID, as tasks and embedded pages do.
 
 use super::page_session::{Opened, ProgressCallback, RunInOtherTab, Target, in_memory};
-use super::{Area, Locked, WebStorage, task_runs};
+use super::{Area, Locked, WebStorage};
+use crate::page::common::browser::task_runs::Browser;
 use raftglass_node::store::StorageError;
 use raftglass_run::{self as run, MemoryOnlyReason, RunId};
 use raftglass_sim::Setup;
+use raftglass_view::learn::platform::RunNotes as _;
 
 /// The condition under which a stored run is kept when a new one takes its ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -76,7 +78,7 @@ impl Target {
                 let moved = self.clone().with_new_id().run;
                 run::rename(&mut self.storage, &self.run, &moved)?;
                 // Otherwise opening it would resume its task, which replaces the run again.
-                task_runs::close_task(&moved);
+                Browser.close_task(&moved);
                 Some(ReplacedRun::Kept)
             }
             (true, _) => Some(ReplacedRun::Deleted),

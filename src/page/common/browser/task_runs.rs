@@ -8,43 +8,35 @@ use super::run_metadata::{LAST_USED_KEY, run_note, set_run_note};
 use super::web_storage::WebStorage;
 use raftglass_run::{self as run, RunId};
 use raftglass_text as text;
-
-/// The metadata key under which a run's task is stored.
-pub const TASK_KEY: &str = "task";
-/// The suffix that marks a stored task as closed. The task is kept for its title in the list of runs.
-pub const CLOSED_SUFFIX: &str = " over";
-
-/// The preference keys under which earlier releases stored each run's lesson, question or challenge, as
-/// space-separated `RUN=TASK` pairs. They are read but never written.
-const LEGACY_KEYS: [&str; 3] = ["lesson-runs", "practice-runs", "challenge-runs"];
+use raftglass_view::learn::platform::{CLOSED_SUFFIX, RunNotes};
+use std::sync::Arc;
 
 #[must_use]
 pub fn new_task_run_id() -> RunId {
     RunId::of_task(random_bits())
 }
 
-/// Returns the text of the task that is stored with a run, if any.
-#[must_use]
-pub fn stored_task(run: &RunId) -> Option<String> {
-    run_note(run, TASK_KEY).or_else(|| {
-        let prefix = format!("{run}=");
-        let find =
-            |key| Some(preference(key)?.split(' ').find_map(|pair| pair.strip_prefix(&prefix))?.into());
-        LEGACY_KEYS.into_iter().find_map(find)
-    })
-}
+/// The browser's storage and clock, for the logic of tasks.
+pub struct Browser;
 
-/// Marks the task that is stored with a run as closed, so that opening the run does not resume it.
-pub fn close_task(run: &RunId) {
-    if let Some(task) = stored_task(run).filter(|task| !task.ends_with(CLOSED_SUFFIX)) {
-        set_run_note(run, TASK_KEY, &format!("{task}{CLOSED_SUFFIX}"));
+impl RunNotes for Browser {
+    fn note(&self, run: &RunId, key: &str) -> Option<String> {
+        run_note(run, key)
+    }
+
+    fn set_note(&self, run: &RunId, key: &str, value: &str) {
+        set_run_note(run, key, value);
+    }
+
+    fn preference(&self, name: &str) -> Option<Arc<str>> {
+        preference(name)
     }
 }
 
 /// Returns whether a run belongs to a task. Those of earlier releases are recognized by their stored task.
 #[must_use]
 pub fn is_task_run(run: &RunId) -> bool {
-    run.is_of_task() || stored_task(run).is_some()
+    run.is_of_task() || Browser.stored_task(run).is_some()
 }
 
 /// Repairs the last run if an earlier release has left that of a task there: the most recently used own run
@@ -58,7 +50,7 @@ pub fn take_last_task() -> Option<RunId> {
         Some(own) => failed_writes::check(run::try_remember(&mut storage, &own), text::RUN_DETAILS_NOT_SAVED),
         None => run::forget_last(&mut storage).ok()?,
     }
-    let task = stored_task(&last)?;
+    let task = Browser.stored_task(&last)?;
     let is_custom = task.starts_with('@');
     (last.is_generated() && !is_custom && !task.ends_with(CLOSED_SUFFIX)).then_some(last)
 }

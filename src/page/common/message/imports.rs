@@ -5,6 +5,7 @@ use super::Msg;
 use super::take_once::TakeOnce;
 use raftglass_raft::ServerId;
 use raftglass_trace::{Note, Notes};
+use raftglass_view::learn::script_start::TracedQuestion;
 use web_sys::File;
 use yew::{Callback, Html};
 
@@ -125,4 +126,12 @@ pub enum TraceMsg {
     ShowNotes {
         from: usize,
     },
+}
+
+impl From<&TracedQuestion> for TraceMsg {
+    /// Returns the message that shows the question's event in the trace viewer.
+    fn from(question: &TracedQuestion) -> TraceMsg {
+        let (test, event) = question.event_index;
+        TraceMsg::ShowEvent { test, event }
+    }
 }

@@ -1,11 +1,11 @@
 //! Requests to open a run: the run's source, and what starts in it. A later request cancels an earlier one.
 
-use super::script_start::ScriptStart;
 use super::{Msg, ScriptProblem};
 use crate::page::common::browser::{KeepReplaced, Opened, ProgressCallback, RunInOtherTab, UnreadableRun};
 use raftglass_run::RunId;
 use raftglass_sim::{Setup, World};
 use raftglass_text::Label;
+use raftglass_view::learn::script_start::{Launch, Placement, ScriptStart, Task};
 use std::cell::Cell;
 use std::fmt;
 use std::pin::Pin;
@@ -64,6 +64,17 @@ pub enum UrlChange {
     Push(Option<String>),
     /// Puts a task's query parameter into the current history entry; `None` removes the task.
     Replace(Option<String>),
+}
+
+impl UrlChange {
+    /// Returns the change when a task starts.
+    pub fn for_task(task: &Task) -> UrlChange {
+        match task {
+            // Questions about a trace share the trace viewer's history entry.
+            Task::Question(posed) if !posed.traced.is_empty() => UrlChange::Replace(None),
+            _ => UrlChange::Push(task.url_parameter()),
+        }
+    }
 }
 
 /// The way to open a run that another tab has locked.
@@ -150,6 +161,35 @@ impl OpenRequest {
     /// Returns a request with the same options for another source, without the reply callback.
     pub fn with_source(&self, source: RunSource) -> OpenRequest {
         OpenRequest { source, options: OpenOptions { reply: None, ..self.options.clone() } }
+    }
+}
+
+impl From<ScriptStart> for OpenRequest {
+    fn from(start: ScriptStart) -> OpenRequest {
+        let url = start.task.as_ref().map_or(UrlChange::LeaveTask, UrlChange::for_task);
+        OpenRequest {
+            source: RunSource::New(Rc::new(start.script.setup())),
+            options: OpenOptions { script: Some(Rc::new(start)), url, ..OpenOptions::default() },
+        }
+    }
+}
+
+impl From<Launch> for OpenRequest {
+    fn from(Launch { start, run }: Launch) -> OpenRequest {
+        match run {
+            Placement::New => start.into(),
+            Placement::Replace(run) => OpenRequest::from(start).replacing(Some(run)),
+            Placement::Continue(run) => OpenRequest {
+                source: RunSource::Continue(run, Rc::new(start.script.setup())),
+                ..start.into()
+            },
+        }
+    }
+}
+
+impl From<ScriptStart> for Msg {
+    fn from(start: ScriptStart) -> Msg {
+        OpenRequest::from(start).into()
     }
 }
 

@@ -1,11 +1,11 @@
 //! Messages for the panels.
 
-use super::script_start::PlayMode;
 use raftglass_raft::ServerId;
 use raftglass_script::script::Script;
 use raftglass_script::search::{Answer, SearchProgress};
 use raftglass_sim::chaos::Dose;
 use raftglass_text::panels::events::Kind;
+use raftglass_view::learn::script_start::PlayMode;
 use raftglass_view::panels::network::knobs::Knob;
 use std::rc::Rc;
 

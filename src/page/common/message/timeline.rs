@@ -48,8 +48,6 @@ pub enum TimelineMsg {
         forward: bool,
     },
     Undo,
-    /// Takes back the restart of all servers that reopening the run has caused, without a notice or a branch.
-    DiscardRestart,
     Redo,
     /// Closes the notification.
     Dismiss,

@@ -6,15 +6,15 @@ use super::{Channel, Failure, Host, height, starts_paused};
 use crate::page::common::dom::clock::now_ms;
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenOptions, OpenRequest, RunSource};
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::tools::HostMsg;
 use crate::page::common::run_state::RunState;
-use crate::page::learn::learning::Learning;
-use crate::page::learn::{Player, figure_task};
+use crate::page::learn::figure_task;
 use crate::page::panels::panel::PanelContext;
 use crate::page::timeline::emit_deferred;
 use raftglass_embed::{self as embed, Call, CallError, Method, Problem, Speed};
 use raftglass_text as text;
+use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::script_start::ScriptStart;
 use std::mem;
 use std::rc::Rc;
 
@@ -160,13 +160,10 @@ impl dyn Hosted {
     fn reset_request(&mut self, run: &RunState, script: Option<&str>) -> Result<OpenRequest, Failure> {
         let script = script.map(parse_script).transpose()?;
         let watch = |script| ScriptStart::new(Rc::new(script), run.session.run().cloned());
-        let start = script
-            .map(watch)
-            .inspect(figure_task::set)
-            .or_else(|| self.learning().player.as_ref().map(Player::restart_options));
+        let start = script.map(watch).inspect(figure_task::set).or_else(|| self.learning().reset_start());
         let plays = !starts_paused();
         Ok(match start {
-            Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into_request(),
+            Some(start) => ScriptStart { autoplay: start.autoplay && plays, ..start }.into(),
             None => {
                 let source = RunSource::New(Rc::new(run.session.world().setup().clone()));
                 OpenRequest { source, options: OpenOptions { autoplay: plays, ..OpenOptions::default() } }

@@ -4,10 +4,10 @@ use super::channel::{Channel, Failure, to_host};
 use super::pending_calls::parse_script;
 use super::starts_paused;
 use crate::page::common::message::open_request::{OpenRequest, RunSource};
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::learn::figure_task;
 use raftglass_embed::{Call, Method};
+use raftglass_view::learn::script_start::ScriptStart;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -52,7 +52,7 @@ fn reset(channel: &Rc<Channel>, call: &Call, on: &Callback<Msg>) -> Option<Resul
         Some(Ok(script)) => {
             let start = ScriptStart::new(Rc::new(script), None);
             figure_task::set(&start);
-            ScriptStart { autoplay: !starts_paused(), ..start }.into_request()
+            ScriptStart { autoplay: !starts_paused(), ..start }.into()
         }
         Some(Err(failure)) => return Some(Err(failure)),
         // Retry the URL's run: a download that failed may succeed now.

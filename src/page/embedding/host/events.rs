@@ -1,16 +1,15 @@
 //! The payloads of the embedding API's events and results.
 
-use super::channel::Channel;
+use super::channel::{Channel, Failure};
 use crate::page::common::run_state::RunState;
-use crate::page::learn::Score;
 use raftglass_embed::event::{Event, EventKind};
 use raftglass_embed::view::{View, ViolationView, Window, millis};
 use raftglass_run::Persistence;
 use raftglass_sim::{ENGINE, Notification, Violation, World};
 use raftglass_text as text;
 use raftglass_view::embedding::host_page_events::FollowedEvent;
+use raftglass_view::learn::host_events::HostEvent;
 use serde::Serialize;
-use std::borrow::Cow;
 
 /// Payload of the `ready` event for the host page, and result of its calls `hello` and `reset`.
 #[derive(Serialize)]
@@ -62,18 +61,6 @@ impl State {
     }
 }
 
-/// Payload of the `result` event for the host page: the score in a lesson, a challenge or exam questions.
-#[derive(Serialize)]
-pub struct ResultEvent {
-    /// The kind of activity: `lesson`, `challenge` or `practice`.
-    pub kind: &'static str,
-    /// Name of the built-in lesson or challenge, or the question filter; `null` for an external one or for
-    /// unfiltered questions.
-    pub name: Option<Cow<'static, str>>,
-    #[serde(flatten)]
-    pub marks: Score,
-}
-
 /// Result of the host page's calls that return only the current virtual time.
 #[derive(Clone, Copy, Serialize)]
 pub struct TimeResult {
@@ -101,6 +88,17 @@ pub fn emit(channel: &Channel, event: FollowedEvent<'_>) {
             channel.emit(name, &notification_event(notification, kind));
         }
         FollowedEvent::Broken(violation) => channel.emit("violation", &violation_event(violation)),
+    }
+}
+
+pub fn emit_task_event(channel: &Channel, event: HostEvent) {
+    match event {
+        HostEvent::Answer(answer) => channel.emit("answer", &answer),
+        HostEvent::Result(result) => channel.emit("result", &result),
+        HostEvent::Expectation(expectation) => channel.emit("expectation", &expectation),
+        HostEvent::Error { line, message } => {
+            channel.emit("error", &Failure { message, line: Some(line), column: None })
+        }
     }
 }
 

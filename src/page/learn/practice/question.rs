@@ -1,15 +1,17 @@
 //! The state of the open exam question: the selection, the answer, and the question that comes next.
 
 use super::question_generation::{self, QuestionGenerator};
+use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::message::script_start::PosedQuestion;
 use crate::page::common::run_state::RunState;
 use crate::page::learn::card_focus::{CardFocus, Scroll};
 use crate::page::learn::next_task::{record_answer, record_series};
-use crate::page::learn::{Score, progress_storage};
 use crate::page::timeline::emit_deferred;
 use raftglass_practice::{Answer, Answers, Question, Series};
 use raftglass_script::script::{PlayerState, ScriptPlayer};
+use raftglass_view::learn::platform::RunNotes as _;
+use raftglass_view::learn::score::Score;
+use raftglass_view::learn::script_start::PosedQuestion;
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
 
@@ -169,7 +171,7 @@ impl QuestionTask {
         self.series.answer(question, answer.clone());
         // A question about a trace cannot be generated again from its name.
         if let Some(id) = run.session.run().filter(|_| traced.is_empty()) {
-            progress_storage::save_task(id, &TaskNote::Questions(self.series.clone(), *length));
+            Browser.save_task(id, &TaskNote::Questions(self.series.clone(), *length));
         }
         self.view.score = Score::of_series(&self.series, *length);
         if let Some(score) = &self.view.score

@@ -4,8 +4,8 @@ use super::drawn_cluster;
 use super::drawn_logs::{self, sentence};
 use super::question::QuestionView;
 use crate::page::common::message::Msg;
+use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::message::script_start::PosedQuestion;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
@@ -15,6 +15,7 @@ use raftglass_text::learn::practice::log_markup::with_marked_logs;
 use raftglass_text::learn::{exams, lessons, practice as text, practice_ui};
 use raftglass_text::panels::{safety, scripts};
 use raftglass_text::traces;
+use raftglass_view::learn::script_start::PosedQuestion;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, TargetCast as _, classes, html};
 
@@ -247,7 +248,7 @@ impl QuestionView {
         }
         let posed = &self.posed;
         let show_line =
-            posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, traced.show_msg().into()));
+            posed.of_trace().map(|traced| Button::new(traces::SHOW_LINE, TraceMsg::from(traced).into()));
         let watch = Button::new(practice_ui::WATCH, TaskMsg::Solution.into());
         let lesson = posed
             .question

@@ -1,11 +1,9 @@
 //! The entry points of the exam questions. Their code is in the chunk `panels`, so that lessons do not wait for it.
 
 use super::question::{QuestionTask, QuestionView};
-use super::question_generation::{QuestionGenerator, open_question};
+use super::question_generation::{QuestionGenerator, question_script};
 use crate::page::common::chunks::fetched_with;
 use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::message::open_request::OpenRequest;
-use crate::page::common::message::script_start::PosedQuestion;
 use crate::page::common::message::{Msg, ScriptProblem};
 use crate::page::common::run_state::RunState;
 use crate::page::learn::card::Card;
@@ -13,8 +11,8 @@ use crate::page::learn::card_focus::CardFocus;
 use crate::page::learn::script_loading::Problems;
 use raftglass_embed::Speed;
 use raftglass_practice::{Question, QuestionFilter};
-use raftglass_run::RunId;
 use raftglass_text::LATER_NOT_FETCHED;
+use raftglass_view::learn::script_start::{PosedQuestion, ScriptStart};
 use std::cell::Cell;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -25,7 +23,7 @@ type Generating = Pin<Box<dyn Future<Output = Question>>>;
 #[derive(Clone, Copy)]
 pub struct QuestionCode {
     pub generate: fn(QuestionFilter) -> Generating,
-    pub open: fn(PosedQuestion, Option<&RunId>, Speed) -> OpenRequest,
+    pub script: fn(PosedQuestion, Speed) -> ScriptStart,
     pub start: fn(Rc<PosedQuestion>, &RunState, &mut CardFocus) -> QuestionTask,
     pub handle_message: fn(&mut QuestionTask, &RunState, &mut CardFocus, &TaskMsg),
     pub card: fn(&QuestionView, &Callback<Msg>) -> Card,
@@ -34,7 +32,7 @@ pub struct QuestionCode {
 fetched_with!(panels, fetch_questions() -> QuestionCode {
     QuestionCode {
         generate: |filter| Box::pin(QuestionGenerator::new(filter, None).finish()),
-        open: open_question,
+        script: question_script,
         start: QuestionTask::new,
         handle_message: QuestionTask::handle_message,
         card: QuestionView::card,

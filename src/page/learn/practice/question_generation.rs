@@ -5,10 +5,8 @@ use crate::page::common::browser::{self, yield_now};
 use crate::page::common::dom::clock::now_ms;
 use crate::page::common::dom::url::options;
 use crate::page::common::message::open_request::{OpenRequest, OpenStepResult, UrlChange};
-use crate::page::common::message::script_start::{PosedQuestion, ScriptStart, Task, TracedQuestion};
 use crate::page::common::preferences;
 use crate::page::learn::progress_storage;
-use crate::page::learn::task_resumption::StoredTask;
 use raftglass_embed::{Options, SCRIPT_END, Speed};
 use raftglass_practice::{
     self as practice, Kind, Name, NextQuestion, Prompt, Question, QuestionFilter, Quiz, Seed, Series,
@@ -18,6 +16,8 @@ use raftglass_script::script::{Condition, Line, Script, Step};
 use raftglass_sim::{Generator, Invariant};
 use raftglass_text::learn::exams;
 use raftglass_view::learn::course::CHAPTERS;
+use raftglass_view::learn::resumption::StoredTask;
+use raftglass_view::learn::script_start::{Launch, PosedQuestion, ScriptStart, Task, TracedQuestion};
 use raftglass_view::learn::task::TaskNote;
 use std::rc::Rc;
 
@@ -28,9 +28,24 @@ const DEMONSTRATION_SPEED: f64 = 1.0 / 100.0;
 /// or three seconds.
 const STORY_SPEED: f64 = 1.0 / 30.0;
 
-/// Returns the request that opens a run at the state that a question is about. To demonstrate an answer, the
-/// run plays from there. `run` is the open run, and `speed` the page's speed.
+/// Returns the request that opens the run of a question's `start`. `run` is the open run.
+fn request(start: ScriptStart, run: Option<&RunId>) -> OpenRequest {
+    // A series has one run and one history entry, which its first question creates.
+    let continues = matches!(&start.task, Some(Task::Question(posed)) if posed.is_demonstration || posed.series.given().count() > 1);
+    if continues {
+        OpenRequest::from(start.replacing(run.cloned())).with_url(UrlChange::Keep)
+    } else {
+        ScriptStart { previous_run: run.cloned(), ..start }.into()
+    }
+}
+
 pub fn open_question(posed: PosedQuestion, run: Option<&RunId>, speed: Speed) -> OpenRequest {
+    request(question_script(posed, speed), run)
+}
+
+/// Returns the script that leads to the state that a question is about. To demonstrate an answer, it plays from
+/// there. `speed` is the page's speed.
+pub fn question_script(posed: PosedQuestion, speed: Speed) -> ScriptStart {
     let (question, answered) = (
         &posed.question,
         posed.series.last().and_then(|(_, answer)| answer).filter(|_| posed.is_demonstration),
@@ -41,9 +56,7 @@ pub fn open_question(posed: PosedQuestion, run: Option<&RunId>, speed: Speed) ->
     let expected_violation = violated_at_end(&lines);
     let is_long = !question.story.is_empty() || matches!(question.asked, Prompt::Possible(_) | Prompt::Study);
     let pace = if is_long { STORY_SPEED } else { DEMONSTRATION_SPEED };
-    // A series has one run and one history entry, which its first question creates.
-    let continues = posed.is_demonstration || posed.series.given().count() > 1;
-    let start = ScriptStart {
+    ScriptStart {
         at: SCRIPT_END,
         until,
         autoplay: answered.is_some(),
@@ -51,10 +64,8 @@ pub fn open_question(posed: PosedQuestion, run: Option<&RunId>, speed: Speed) ->
         speed_factor: pace * 1e6 / f64::from(speed.millionths()),
         expected_violation,
         task: Some(Task::Question(Rc::new(posed))),
-        ..ScriptStart::new(Rc::new(Script { lines }), run.filter(|_| !continues).cloned())
-    };
-    let request = start.into_request();
-    if continues { request.replacing(run.cloned()).with_url(UrlChange::Keep) } else { request }
+        ..ScriptStart::new(Rc::new(Script { lines }), None)
+    }
 }
 
 /// Returns the safety property that the script's last line expects to be violated.
@@ -62,34 +73,6 @@ fn violated_at_end(lines: &[Line]) -> Option<Invariant> {
     match lines.last()? {
         Line::Step { step: Step::Expect(Condition::Violated(invariant, _)), .. } => Some(*invariant),
         _ => None,
-    }
-}
-
-impl PosedQuestion {
-    /// Appends a question to a series, or starts a new series with it if `length` questions have been
-    /// answered.
-    pub fn next_in_series(
-        series: Series,
-        length: usize,
-        question: Question,
-        filter: QuestionFilter,
-    ) -> PosedQuestion {
-        let (mut series, length) =
-            if series.answered() < length { (series, length) } else { (Series::default(), filter.length()) };
-        series.ask(question.name);
-        PosedQuestion::new(question, filter, series, length)
-    }
-
-    fn new(question: Question, filter: QuestionFilter, series: Series, length: usize) -> PosedQuestion {
-        PosedQuestion {
-            question,
-            filter,
-            series,
-            length,
-            is_demonstration: false,
-            fallback_notice: None,
-            traced: Rc::default(),
-        }
     }
 }
 
@@ -120,18 +103,18 @@ pub fn next_question(
             let Ok(code) = QuestionCode::load().await else { return OpenStepResult::NotFetched };
             let question = (code.generate)(filter).await;
             let posed = PosedQuestion::next_in_series(series, length, question, filter);
-            OpenStepResult::Next((code.open)(posed, run.as_ref(), Speed::START))
+            OpenStepResult::Next(request((code.script)(posed, Speed::START), run.as_ref()))
         }
     })
 }
 
-/// Returns the request that resumes a stored series at its last question, answered or not. `filter` is the
+/// Resumes a stored series at its last question, answered or not. `filter` is the
 /// one in the URL, if any. Returns `None` if the stored task is not a series that began with that filter.
 pub async fn resume(
     code: QuestionCode,
     stored: &StoredTask,
     filter: Option<QuestionFilter>,
-) -> Option<OpenRequest> {
+) -> Option<Launch> {
     let TaskNote::Questions(series, length) = &stored.note else { return None };
     let (first, last) = (series.given().next()?.0, series.last()?.0);
     let filter = filter.unwrap_or_else(|| filter_of(series, first, *length));
@@ -139,9 +122,9 @@ pub async fn resume(
     (matches_filter(&first, &filter) && filter.quiz.is_none_or(is_quiz)).then_some(())?;
     let question = (code.generate)(last.into()).await;
     let posed = PosedQuestion::new(question, filter, series.clone(), *length);
-    let posed = PosedQuestion { is_demonstration: stored.is_demonstration(), ..posed };
+    let posed = PosedQuestion { is_demonstration: stored.is_demonstration, ..posed };
     let speed = preferences::speed(&options()).unwrap_or(Speed::START);
-    Some((code.open)(posed, None, speed).replacing(Some(stored.run.clone())))
+    Some(stored.replay((code.script)(posed, speed)))
 }
 
 /// Returns a filter that fits a series of `length` questions, for one whose own filter is not known.
@@ -161,25 +144,25 @@ fn matches_filter(name: &Name, filter: &QuestionFilter) -> bool {
         && filter.seed.is_none_or(|seed| seed == name.seed)
 }
 
-/// Returns the request for the filter in a URL, which resumes `stored` or starts a series. If the filter is
+/// Resumes `stored` or starts a series, for the filter in a URL. If the filter is
 /// invalid, falls back to any question and shows the error.
 pub async fn open_from_url(
     code: QuestionCode,
     filter: &str,
     options: &Options,
     stored: Option<&StoredTask>,
-) -> OpenRequest {
+) -> Launch {
     let filter = filter.parse::<QuestionFilter>().and_then(|filter| filter.with_seed(options.seed));
     let fallback_notice = filter.as_ref().err().map(exams::unwanted);
     let filter = filter.unwrap_or_default();
     if let Some(stored) = stored
-        && let Some(request) = resume(code, stored, Some(filter)).await
+        && let Some(launch) = resume(code, stored, Some(filter)).await
     {
-        return request;
+        return launch;
     }
     let question = (code.generate)(filter).await;
     let posed = PosedQuestion::next_in_series(Series::default(), filter.length(), question, filter);
-    (code.open)(PosedQuestion { fallback_notice, ..posed }, None, Speed::START)
+    (code.script)(PosedQuestion { fallback_notice, ..posed }, Speed::START).into()
 }
 
 /// The time budget of one slice of generating, in milliseconds: less than half a frame.

@@ -2,10 +2,12 @@
 
 use super::question::QuestionView;
 use crate::page::common::message::Msg;
+use crate::page::common::message::imports::TraceMsg;
 use crate::page::common::message::learn::{LearnMsg, TaskMsg};
 use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::card::{Card, lesson_button, practice_msg, shows_links};
 use crate::page::learn::next_task::{FinishedTask, next_button};
+use crate::page::learn::score;
 use raftglass_practice::{Kind, Level, QuestionFilter, Series, Study, WeakKind};
 use raftglass_text::learn::practice::user_study_quiz as quiz;
 use raftglass_text::learn::{practice as text, practice_ui};
@@ -25,7 +27,7 @@ impl QuestionView {
         let body = html! {
             <div class="result" tabindex="-1">
                 <h2>{ practice_ui::RESULT }</h2>
-                { for self.score.iter().map(|score| if traced { score.view_points() } else { score.view() }) }
+                { for self.score.iter().map(if traced { score::view_points } else { score::view }) }
                 if self.is_study() {
                     { study_comparison(series) }
                 } else if weak.is_empty() && self.posed.filter.quiz.is_none() {
@@ -55,7 +57,7 @@ impl QuestionView {
     /// that the questions were about.
     fn result_buttons(&self, on: &Callback<Msg>) -> Html {
         if let Some(traced) = self.posed.of_trace() {
-            return Button::new(traces::BACK_TO_TRACE, traced.show_msg().into()).primary().view(on);
+            return Button::new(traces::BACK_TO_TRACE, TraceMsg::from(traced).into()).primary().view(on);
         }
         // The study's quiz is fixed, so continue with general questions.
         let more = if self.is_study() {

@@ -58,7 +58,7 @@ impl Component for AnswerSearch {
             ToolMsg::Learn(LearnMsg::ShowAnswer(question)) => self.answer = Some(question),
             ToolMsg::Learn(LearnMsg::OpenLesson(lesson, step)) => {
                 on.emit(Msg::Dialog(None));
-                on.emit(script_loading::open_lesson(Bookmark::at(lesson, step), None, None).into());
+                on.emit(script_loading::open_lesson(Bookmark::at(lesson, step), None).into());
             }
             _ => {}
         }

@@ -3,7 +3,6 @@
 use crate::page::common::browser;
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::{TraceMode, TraceMsg};
-use crate::page::common::message::script_start::TracedQuestion;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::learn::next_trace_question;
 use raftglass_embed::Speed;
@@ -11,6 +10,7 @@ use raftglass_practice::{Kind, Seed, Series, Traced};
 use raftglass_text::learn::exams;
 use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::Trace;
+use raftglass_view::learn::script_start::TracedQuestion;
 use raftglass_view::traces::{first_renamed, members, names_on_page};
 use std::rc::Rc;
 use yew::{Callback, Html, MouseEvent, html};

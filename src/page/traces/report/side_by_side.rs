@@ -2,13 +2,13 @@
 
 use crate::page::common::message::Msg;
 use crate::page::common::message::imports::{TraceMode, TraceMsg};
-use crate::page::common::message::script_start::ScriptStart;
 use crate::page::common::widgets::buttons::Button;
 use raftglass_raft::ServerId;
 use raftglass_script::script::Script;
 use raftglass_sim::Micros;
 use raftglass_text::{Numbering, traces as text};
 use raftglass_trace::{Judgement, Test, Trace};
+use raftglass_view::learn::script_start::ScriptStart;
 use raftglass_view::traces::{Divergence, ReplayScript};
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
@@ -32,7 +32,7 @@ pub fn start_button(replay: Option<&ReplayScript>, on: &Callback<Msg>) -> Html {
     let on_start = move |_: MouseEvent| {
         let Ok(script) = Script::parse(&replay.script) else { return };
         let at = replay.until.since(LEAD_TIME);
-        on.emit(ScriptStart { at, ..ScriptStart::new(Rc::new(script), None) }.into_request().into());
+        on.emit(ScriptStart { at, ..ScriptStart::new(Rc::new(script), None) }.into());
         on.emit(TraceMsg::SetMode(TraceMode::SideBySide).into());
     };
     html! {

@@ -1,10 +1,10 @@
 //! The learning state of the open run: the script that plays, its task (a lesson, challenge or exam
-//! question), and the task's card.
+//! question), and the view model of the task's card.
 
+mod host;
 mod messages;
 mod page_content;
 mod position;
-mod resume;
 mod scene;
 mod start;
 mod steps;
@@ -12,32 +12,26 @@ mod task_script;
 
 pub use task_script::TaskScript;
 
-use super::card_focus::CardFocus;
 use super::challenge::{ChallengeTask, ChallengeView};
-use super::lesson_card::StepView;
-use super::practice::question::{QuestionTask, QuestionView};
-use super::practice::question_code::QuestionCode;
-use super::{Player, Score, card, script_loading};
-use crate::page::common::browser::PageSession;
-use crate::page::common::message::Msg;
-use crate::page::common::message::script_start::ScriptStart;
-use crate::page::common::message::timeline::TimelineMsg;
-use crate::page::common::run_state::RunState;
-use crate::page::common::widgets::memoized_component::{Part, part};
-use crate::page::timeline::Timeline;
-use raftglass_embed::{PRACTICE, RULES, ScriptSource};
+use super::host_events::ExpectationReporter;
+use super::mode::End;
+use super::platform::Platform;
+use super::player::Player;
+use super::scene::Scene;
+use super::score::Score;
+use super::script_start::{PosedQuestion, ScriptStart, Task};
+use super::step::StepView;
+use super::task::TaskKind;
+use super::task_run::{Effect, TaskRun};
+use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
+use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
-use raftglass_run::travel::Travel;
+use raftglass_run::{Session, Travel};
 use raftglass_script::script::Script;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
-use raftglass_text::learn::{lessons, practice_ui};
-use raftglass_text::panels::scripts;
-use raftglass_view::learn::scene::Scene;
-use raftglass_view::learn::task::TaskKind;
-use resume::reload_challenge;
+use raftglass_text::learn::lessons;
 use start::BranchStart;
-use std::borrow::Cow;
-use yew::{Callback, Html};
+use std::rc::Rc;
 
 /// The learning state of the open run: the script player, and the lesson, challenge or exam question.
 #[derive(Default)]
@@ -52,11 +46,14 @@ pub struct Learning {
     scene: Option<Scene>,
     /// Whether the reader has tried another action than the step asks for.
     tried_other_action: bool,
-    /// Whether the script that is played has notes or questions.
-    script_has_text: bool,
     /// The lesson's last stored position: the step, and whether the lesson has ended.
     saved_step: Option<(usize, bool)>,
-    focus: CardFocus,
+    pub options: Options,
+    /// The score of the series of exam questions, which the page keeps up to date.
+    pub question_score: Option<Score>,
+    expectations: ExpectationReporter,
+    /// The last score that was sent to the host page.
+    reported_score: Option<Score>,
     /// Whether a lesson, challenge or question has changed the cluster (slow timers, crashes), so that it has
     /// to be restored afterwards.
     needs_recovery: bool,
@@ -77,7 +74,7 @@ pub struct Learning {
 /// The state of an open task. A lesson's state is all in the [`Player`].
 enum OpenTask {
     Challenge(Box<ChallengeTask>),
-    Question(QuestionTask),
+    Question(Rc<PosedQuestion>),
     /// *Write the rules*, whose state is in the rules panel.
     Rules,
 }
@@ -87,7 +84,7 @@ impl Learning {
     pub fn kind(&self) -> Option<TaskKind> {
         match &self.task {
             Some(OpenTask::Challenge(_)) => Some(TaskKind::Challenge),
-            Some(OpenTask::Question(question)) => Some(question.view.posed.kind()),
+            Some(OpenTask::Question(question)) => Some(question.kind()),
             Some(OpenTask::Rules) => Some(TaskKind::Rules),
             None => self.player.as_ref().filter(|_| !self.is_closed)?.start.task.as_ref()?.kind(),
         }
@@ -105,8 +102,8 @@ impl Learning {
         let challenge = match &self.task {
             Some(OpenTask::Challenge(challenge)) => Some(&challenge.view.loaded),
             // A question about a trace cannot be generated again from its name.
-            Some(OpenTask::Question(question)) if question.view.posed.traced.is_empty() => {
-                let name = QuestionFilter::from(question.view.posed.question.name);
+            Some(OpenTask::Question(question)) if question.traced.is_empty() => {
+                let name = QuestionFilter::from(question.question.name);
                 return Some(ScriptSource::Url(format!("{PRACTICE}{name}")));
             }
             Some(OpenTask::Question(_)) => return None,
@@ -123,25 +120,6 @@ impl Learning {
         })
     }
 
-    /// Returns the result for the host page: the kind (`lesson`, `challenge` or `practice`), the name if
-    /// known, and the score. Returns `None` until there is a score.
-    pub fn result(&self) -> Option<(&'static str, Option<Cow<'static, str>>, Score)> {
-        Some(match &self.task {
-            Some(OpenTask::Challenge(challenge)) => {
-                let name = challenge.view.loaded.card.map(|card| card.name.into());
-                ("challenge", name, challenge.view.score.clone()?)
-            }
-            Some(OpenTask::Question(question)) => {
-                let name = Some(question.view.posed.filter.to_string()).filter(|name| !name.is_empty());
-                ("practice", name.map(Cow::Owned), question.view.score.clone()?)
-            }
-            Some(OpenTask::Rules) | None => {
-                let player = self.player.as_ref()?;
-                ("lesson", player.lesson().map(|lesson| lesson.name.into()), player.score()?)
-            }
-        })
-    }
-
     /// Returns whether the script is still fast-forwarding to its start position.
     pub fn is_fast_forwarding(&self) -> bool {
         matches!(self.branch_start, BranchStart::Waiting(_))
@@ -149,15 +127,30 @@ impl Learning {
     }
 
     fn built_in_challenge(&self) -> Option<&'static ChallengeCard> {
+        self.challenge()?.loaded.card
+    }
+
+    pub fn challenge(&self) -> Option<&ChallengeView> {
         match &self.task {
-            Some(OpenTask::Challenge(challenge)) => challenge.view.loaded.card,
+            Some(OpenTask::Challenge(challenge)) => Some(&challenge.view),
             _ => None,
         }
     }
 
-    /// Returns whether a challenge is open.
-    pub fn has_challenge(&self) -> bool {
-        matches!(self.task, Some(OpenTask::Challenge(_)))
+    pub fn question(&self) -> Option<&Rc<PosedQuestion>> {
+        match &self.task {
+            Some(OpenTask::Question(question)) => Some(question),
+            _ => None,
+        }
+    }
+
+    /// Returns the step on the card, as of the last [`refresh`](Learning::refresh).
+    pub fn shown_step(&self) -> Option<&StepView> {
+        self.step.as_ref()
+    }
+
+    fn shows_exits(&self) -> bool {
+        !self.options.hide.has(Part::Exits)
     }
 
     /// Returns the player unless its script has ended or was stopped.
@@ -166,14 +159,14 @@ impl Learning {
     }
 
     /// Returns whether the script is paused for the reader, and the reader has not changed the run.
-    pub fn awaits_reader(&mut self, session: &PageSession) -> bool {
+    pub fn awaits_reader(&mut self, session: &Session<impl Storage>) -> bool {
         self.running_player()
             .is_some_and(|player| player.is_paused() && player.diverged_at(session).is_none())
     }
 
     /// Returns the player if the run is at the position where the script left it. Otherwise stops the script,
     /// unless the reader can return to that position.
-    fn active_player(&mut self, run: &RunState) -> Option<&mut Player> {
+    fn active_player(&mut self, run: &mut TaskRun<impl Platform>) -> Option<&mut Player> {
         let player = self.running_player()?;
         player.detect_reader_actions(run.session);
         if player.is_in_sync(run.session) {
@@ -186,28 +179,35 @@ impl Learning {
     }
 
     /// Plays the script for one frame. Returns `false` if no script is running.
-    pub fn advance(&mut self, run: &mut RunState, elapsed_ms: f64) -> bool {
+    pub fn advance(&mut self, run: &mut TaskRun<impl Platform>, elapsed_ms: f64) -> bool {
+        if self.history_forward(run) {
+            return true;
+        }
+        // The past is replayed as recorded.
+        if run.session.is_past() {
+            return false;
+        }
         let played = self.active_player(run).map(|player| player.advance(run, elapsed_ms)).is_some();
         self.recover_if_finished(run);
         played
     }
 
     /// Steps to the script's next event, action or line. Returns `false` if no script is running.
-    pub fn step(&mut self, run: &mut RunState) -> bool {
+    pub fn step(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
         let played = self.active_player(run).map(|player| player.step_once(run.session)).is_some();
         self.recover_if_finished(run);
         played
     }
 
     /// Updates the card's view model.
-    pub fn refresh(&mut self, run: &mut RunState, timeline: &Timeline) {
-        if timeline.past_access().travel().is_some() && std::mem::take(&mut self.undoes_restart) {
-            run.on.emit(TimelineMsg::DiscardRestart.into());
+    pub fn refresh(&mut self, run: &mut TaskRun<impl Platform>) {
+        if run.travel.is_some() && std::mem::take(&mut self.undoes_restart) {
+            run.discard_restart();
         }
         let step = self.player.as_mut().and_then(|player| {
-            player.refresh(run.session, timeline.past_access().travel().map(Travel::active));
+            player.refresh(run.session, run.travel.as_deref().map(Travel::active));
             let step = player.history.view(player.step_view())?;
-            self.tried_other_action &= !run.playback.playing;
+            self.tried_other_action &= !run.playing;
             let diverged = player.diverged_at(run.session).is_some();
             Some(StepView { diverged, tried_other_action: self.tried_other_action, ..step })
         });
@@ -215,19 +215,12 @@ impl Learning {
             None if !self.offers_replay => None,
             step => Some(StepView { offers_replay: self.offers_replay, ..step.unwrap_or_default() }),
         };
-        let fast_forwarding = self.is_fast_forwarding();
-        match &mut self.task {
-            Some(OpenTask::Challenge(challenge)) if !fast_forwarding => challenge.refresh(run),
-            Some(OpenTask::Question(question)) => {
-                question.refresh(
-                    self.player.as_ref().map(|player| &player.script_player),
-                    run.session.has_new_violations(),
-                );
-            }
-            _ => {}
+        if !self.is_fast_forwarding()
+            && let Some(OpenTask::Challenge(challenge)) = &mut self.task
+        {
+            challenge.refresh(run);
         }
         self.scene = self.build_scene(run.session.world());
-        *run.forbidden = self.scene.as_ref().and_then(|scene| scene.forbidden.clone()).unwrap_or_default();
     }
 
     pub fn has_card(&self) -> bool {
@@ -236,51 +229,43 @@ impl Learning {
 
     /// Returns whether a task or a script has a text for the reader, now or at a later step.
     pub fn has_text(&self) -> bool {
-        let is_running = self.player.as_ref().is_some_and(|player| !player.is_over());
-        self.kind().is_some() || self.has_card() || is_running && self.script_has_text
-    }
-
-    /// Moves the keyboard focus after the card is rendered.
-    pub fn apply_focus(&mut self) {
-        if self.has_card() {
-            self.focus.apply();
-        }
+        let has_later_text =
+            self.player.as_ref().is_some_and(|player| !player.is_over() && player.mode.has_text);
+        self.kind().is_some() || self.has_card() || has_later_text
     }
 
     /// Reloads the lesson or challenge after the language has changed.
-    pub fn retranslate(&mut self, run: &RunState) {
+    pub fn retranslate(&mut self, run: &mut TaskRun<impl Platform>) {
         if let Some(card) = self.built_in_challenge() {
-            reload_challenge(card, run.on);
+            run.emit(Effect::FetchChallenge(card));
         }
         // The file in the other language has the same steps.
         if let Some(player) = self.running_player()
             && let Some(mark) = player.bookmark()
         {
-            let request = script_loading::open_lesson(
-                mark,
-                player.start.previous_run.clone(),
-                run.session.run().cloned(),
-            );
-            run.on.emit(request.into());
+            let previous_run = player.start.previous_run.clone();
+            run.emit(Effect::ContinueWith {
+                path: mark.lesson.path(),
+                task: Task::Lesson(mark),
+                previous_run,
+            });
         }
     }
 
-    /// Returns whether the run belongs to a lesson, challenge or exam question, rather than to the user's own
-    /// script.
-    fn is_teaching(&self) -> bool {
-        self.task.is_some() || self.player.as_ref().is_some_and(Player::is_teaching)
+    /// Returns whether the cluster is restored to normal operation after the task.
+    fn recovers(&self) -> bool {
+        self.task.is_some() || self.player.as_ref().is_some_and(|player| player.mode.end != End::Unchanged)
     }
 
     /// Restores the cluster to normal operation once the lesson, challenge or question is over.
-    fn recover_if_finished(&mut self, run: &mut RunState) {
-        // The last text of a solution or mistake describes its faults, so they stay until the run continues.
+    fn recover_if_finished(&mut self, run: &mut TaskRun<impl Platform>) {
         let ended = |player: &Player| {
             player.has_ended()
                 && !player.is_fast_forwarding()
-                && (player.solution_of().is_none() && player.mistake_of().is_none() || run.playback.playing)
+                && (player.mode.end != End::RecoverOnPlay || run.playing)
         };
         let finished = self.task.is_none() && self.player.as_ref().is_none_or(ended);
-        if self.is_teaching() && !finished {
+        if self.recovers() && !finished {
             self.needs_recovery = true;
         } else if !run.session.is_past() && std::mem::take(&mut self.needs_recovery) {
             for action in run.session.world().recovery() {
@@ -288,50 +273,5 @@ impl Learning {
                 let _ = run.session.act(action);
             }
         }
-    }
-
-    pub fn card(&self, on: &Callback<Msg>) -> Html {
-        let view = match &self.task {
-            Some(OpenTask::Challenge(challenge)) => TaskView::Challenge(challenge.view.clone()),
-            // Only a demonstration waits for its cluster.
-            Some(OpenTask::Question(question))
-                if !question.view.posed.is_demonstration || !self.is_fast_forwarding() =>
-            {
-                TaskView::Question(question.view.clone())
-            }
-            _ if self.player.is_none() && self.step.is_none() => return Html::default(),
-            _ => TaskView::Lesson(self.step.clone()),
-        };
-        part(TaskCard { view, on: on.clone() })
-    }
-}
-
-#[derive(PartialEq)]
-struct TaskCard {
-    view: TaskView,
-    on: Callback<Msg>,
-}
-
-#[derive(PartialEq)]
-enum TaskView {
-    /// A lesson's step. `None` renders an empty live region, which has to exist before the first text for
-    /// screen readers to announce it.
-    Lesson(Option<StepView>),
-    Challenge(ChallengeView),
-    Question(QuestionView),
-}
-
-impl Part for TaskCard {
-    fn view(&self) -> Html {
-        let on = &self.on;
-        let (name, live, card) = match &self.view {
-            TaskView::Lesson(step) => (scripts::LESSON, true, step.as_ref().map(|step| step.card(on))),
-            TaskView::Challenge(view) => (challenges::TITLE, true, Some(view.card(on))),
-            // No live region is needed, because the focus moves to the new content.
-            TaskView::Question(view) => {
-                (practice_ui::TITLE, false, QuestionCode::loaded().map(|code| (code.card)(view, on)))
-            }
-        };
-        card::region(name, live, card, on)
     }
 }

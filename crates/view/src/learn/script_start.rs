@@ -1,22 +1,22 @@
 //! The options with which a script starts in a new run, and the lesson, challenge or exam question that it
 //! belongs to.
 
-use super::imports::TraceMsg;
-use super::open_request::{OpenOptions, OpenRequest, RunSource, UrlChange};
+use super::mode::{Mode, Origin, Resume};
+use crate::learn::lesson_bookmark::Bookmark;
+use crate::learn::task::TaskKind;
+use raftglass_embed::{Options, SCRIPT_END};
 use raftglass_practice::{Kind, Question, QuestionFilter, Series};
 use raftglass_run::RunId;
 use raftglass_script::script::{Challenge, Line, Script};
 use raftglass_sim::{Invariant, Micros};
 use raftglass_text::learn::challenges::ChallengeCard;
-use raftglass_view::learn::lesson_bookmark::Bookmark;
-use raftglass_view::learn::task::TaskKind;
 use std::rc::Rc;
 
 /// A script with the options for starting it in a new run.
 #[derive(Clone)]
 pub struct ScriptStart {
     pub script: Rc<Script>,
-    pub mode: PlayMode,
+    pub play_mode: PlayMode,
     /// The virtual time to which the script is fast-forwarded.
     pub at: Micros,
     /// The index of the line at which fast-forwarding stops, if that comes before `at`.
@@ -46,7 +46,7 @@ impl ScriptStart {
     pub fn new(script: Rc<Script>, previous_run: Option<RunId>) -> ScriptStart {
         ScriptStart {
             script,
-            mode: PlayMode::Watch,
+            play_mode: PlayMode::Watch,
             at: Micros::ZERO,
             until: None,
             is_resumed: false,
@@ -67,17 +67,92 @@ impl ScriptStart {
         matches!(self.task, Some(Task::Solution(_))) && !self.script.lines.iter().any(is_goal)
     }
 
-    /// Returns the request that opens a new run with this script.
-    pub fn into_request(self) -> OpenRequest {
-        OpenRequest {
-            source: RunSource::New(Rc::new(self.script.setup())),
-            options: self.into_open_options(),
+    /// Creates the options for a script from a file, a URL or a shared run. It is a task if its [`Mode`] resumes.
+    pub fn custom(
+        script: Rc<Script>,
+        origin: Origin,
+        file: Option<&str>,
+        at: Micros,
+        options: &Options,
+    ) -> ScriptStart {
+        let is_task = Mode::of(&script, origin, at, options).resume != Resume::Cluster;
+        let lesson = CustomLesson { file: file.map(Rc::from), resume_at: None, origin };
+        ScriptStart {
+            at,
+            task: is_task.then_some(Task::CustomLesson(lesson)),
+            ..ScriptStart::new(script, None)
         }
     }
 
-    pub fn into_open_options(self) -> OpenOptions {
-        let url = self.task.as_ref().map_or(UrlChange::LeaveTask, Task::url);
-        OpenOptions { script: Some(Rc::new(self)), url, ..OpenOptions::default() }
+    /// Creates the options for playing a task's script without the script panel.
+    pub fn of_task(script: Script, task: Task, previous_run: Option<RunId>) -> ScriptStart {
+        ScriptStart {
+            task: Some(task),
+            shows_panel: false,
+            ..ScriptStart::new(Rc::new(script), previous_run)
+        }
+    }
+
+    /// Creates the options that fast-forward a challenge to where the learner takes over, and pause there.
+    pub fn of_challenge(loaded: Rc<LoadedChallenge>, previous_run: Option<RunId>) -> ScriptStart {
+        let start = ScriptStart::of_task(loaded.challenge.start(), Task::Challenge(loaded), previous_run);
+        ScriptStart { at: SCRIPT_END, autoplay: false, ..start }
+    }
+
+    /// Returns how the script is shown, resumed and ended on a page with these options.
+    pub fn mode(&self, options: &Options) -> Mode {
+        let origin = match &self.task {
+            None => Origin::Direct,
+            Some(Task::Lesson(_)) => Origin::BuiltIn,
+            Some(Task::Mistake(_)) => Origin::BuiltInDemo,
+            Some(Task::CustomLesson(custom)) => custom.origin,
+            Some(Task::Solution(loaded)) if loaded.card.is_some() => Origin::BuiltInDemo,
+            Some(Task::Solution(_)) if self.is_replay() => Origin::CustomReplay,
+            Some(Task::Solution(_)) => Origin::CustomSolution,
+            Some(Task::Challenge(_) | Task::Question(_)) => Origin::Exercise,
+            Some(Task::Rules | Task::RulesRun) => Origin::Rules,
+        };
+        Mode::of(&self.script, origin, self.at, options)
+    }
+
+    /// Returns the options for restarting the script.
+    pub fn restarted(&self) -> ScriptStart {
+        let ScriptStart { at, until, autoplay, shows_panel, ref script, ref task, .. } = *self;
+        let task = task.clone().map(|task| match task {
+            Task::Lesson(mark) => Task::Lesson(Bookmark::at(mark.lesson, 0)),
+            Task::CustomLesson(custom) => Task::CustomLesson(CustomLesson { resume_at: None, ..custom }),
+            task => task,
+        });
+        let again = ScriptStart { task, ..ScriptStart::new(script.clone(), None) };
+        if at == SCRIPT_END { ScriptStart { at, until, autoplay, shows_panel, ..again } } else { again }
+    }
+
+    /// Starts the script in place of the stored run `replaced`, or else in a new run.
+    pub fn replacing(self, replaced: Option<RunId>) -> Launch {
+        Launch { start: self, run: replaced.map_or(Placement::New, Placement::Replace) }
+    }
+}
+
+/// A script together with the run in which it starts.
+#[derive(Clone)]
+pub struct Launch {
+    pub start: ScriptStart,
+    pub run: Placement,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Placement {
+    /// A new run. On a page with a single run, it replaces that one.
+    New,
+    /// A new run in place of this stored one.
+    Replace(RunId),
+    /// This stored run, which continues.
+    Continue(RunId),
+}
+
+impl From<ScriptStart> for Launch {
+    fn from(start: ScriptStart) -> Launch {
+        Launch { start, run: Placement::New }
     }
 }
 
@@ -120,16 +195,15 @@ impl Task {
         }
     }
 
-    /// Returns the change to the URL when the task starts.
-    pub fn url(&self) -> UrlChange {
-        UrlChange::Push(match self {
+    /// Returns the URL parameter that opens the task, or `None` for a custom task or a question about a trace.
+    pub fn url_parameter(&self) -> Option<String> {
+        match self {
             Task::Lesson(mark) | Task::Mistake(mark) => Some(format!("lesson={}", mark.lesson.name)),
             Task::CustomLesson(_) => None,
             Task::Challenge(loaded) | Task::Solution(loaded) => {
                 loaded.card.map(|card| format!("challenge={}", card.name))
             }
-            // Questions about a trace have no URL, and share the trace viewer's history entry.
-            Task::Question(posed) if !posed.traced.is_empty() => return UrlChange::Replace(None),
+            Task::Question(posed) if !posed.traced.is_empty() => None,
             Task::Question(posed) => {
                 // A seed selects the first question only as a part of its full name.
                 let filter =
@@ -137,11 +211,11 @@ impl Task {
                 Some(format!("practice={filter}").trim_end_matches('=').to_owned())
             }
             Task::Rules | Task::RulesRun => Some("rules".to_owned()),
-        })
+        }
     }
 }
 
-/// A custom lesson: a script with questions from a user's file or a host page.
+/// A custom lesson: a script from a user's file or a host page.
 #[derive(Clone)]
 pub struct CustomLesson {
     /// The file's name, which is part of the code with which a teacher verifies the score.
@@ -149,12 +223,7 @@ pub struct CustomLesson {
     /// The point at which to resume: the step, and the number of the chosen answer for each question (0 if
     /// unanswered).
     pub resume_at: Option<(usize, Vec<usize>)>,
-    /// Whether the cluster is restored to normal operation at the end. Otherwise the host page continues with
-    /// it as it is.
-    pub recovers: bool,
-    /// Whether its author has dropped the file on this page, or on the one that saved it. It is then a lesson even
-    /// without questions.
-    pub is_dropped: bool,
+    pub origin: Origin,
 }
 
 /// A challenge whose script has been loaded.
@@ -193,15 +262,33 @@ pub struct TracedQuestion {
     pub event_index: (usize, usize),
 }
 
-impl TracedQuestion {
-    /// Returns the message that shows the question's event in the trace viewer.
-    pub fn show_msg(&self) -> TraceMsg {
-        let (test, event) = self.event_index;
-        TraceMsg::ShowEvent { test, event }
-    }
-}
-
 impl PosedQuestion {
+    /// Appends a question to a series, or starts a new series with it if `length` questions have been
+    /// answered.
+    pub fn next_in_series(
+        series: Series,
+        length: usize,
+        question: Question,
+        filter: QuestionFilter,
+    ) -> PosedQuestion {
+        let (mut series, length) =
+            if series.answered() < length { (series, length) } else { (Series::default(), filter.length()) };
+        series.ask(question.name);
+        PosedQuestion::new(question, filter, series, length)
+    }
+
+    pub fn new(question: Question, filter: QuestionFilter, series: Series, length: usize) -> PosedQuestion {
+        PosedQuestion {
+            question,
+            filter,
+            series,
+            length,
+            is_demonstration: false,
+            fallback_notice: None,
+            traced: Rc::default(),
+        }
+    }
+
     pub fn kind(&self) -> TaskKind {
         if self.question.name.kind == Kind::Study { TaskKind::StudyQuiz } else { TaskKind::Question }
     }
@@ -214,10 +301,6 @@ impl PosedQuestion {
     pub fn has_next(&self) -> bool {
         self.traced.is_empty() || self.series.given().count() < self.traced.len()
     }
-}
-
-pub fn has_questions(script: &Script) -> bool {
-    script.lines.iter().any(|line| matches!(line, Line::Question(_)))
 }
 
 /// Returns the point at which a lesson resumes: the step, starting at 1, and the answers given before.

@@ -1,7 +1,6 @@
 //! The steps of a lesson that the reader can go back to.
 
-use super::lesson_card::{StepContent, StepView};
-use crate::page::common::message::timeline::TimelineMsg;
+use crate::learn::step::{StepContent, StepView};
 use raftglass_sim::{ReplayEnd, World};
 
 /// The lesson steps shown so far, for the card's *Back* button, which also moves the timeline back.
@@ -43,15 +42,15 @@ impl StepHistory {
         self.shown.unwrap_or(self.steps.len() - usize::from(is_last))
     }
 
-    /// Moves to the previous step and returns the message that seeks to it, or `None` at the first step.
-    pub fn back(&mut self, live: Option<&StepView>) -> Option<TimelineMsg> {
+    /// Moves to the previous step and returns its position, or `None` at the first step.
+    pub fn back(&mut self, live: Option<&StepView>) -> Option<Option<ReplayEnd>> {
         self.shown = Some(self.index(live).checked_sub(1)?);
         Some(self.seek_target())
     }
 
-    /// Moves to the next step and returns the message that seeks to it, or `None` unless a step is being
+    /// Moves to the next step and returns its position, or `None` unless a step is being
     /// revisited.
-    pub fn forward(&mut self) -> Option<TimelineMsg> {
+    pub fn forward(&mut self) -> Option<Option<ReplayEnd>> {
         self.shown = Some(self.shown? + 1);
         self.reach_present();
         Some(self.seek_target())
@@ -62,7 +61,7 @@ impl StepHistory {
         self.shown = self.shown.filter(|shown| shown + 1 < self.steps.len());
     }
 
-    fn seek_target(&self) -> TimelineMsg {
-        self.revisited().map_or(TimelineMsg::Now, |(_, end)| TimelineMsg::SeekPlace(*end))
+    fn seek_target(&self) -> Option<ReplayEnd> {
+        self.revisited().map(|(_, end)| *end)
     }
 }

@@ -1,12 +1,12 @@
 //! Describes the open task for *Save as a web page*, and for grading.
 
 use super::{Learning, OpenTask, TaskScript};
-use crate::page::common::message::open_request::UrlChange;
-use crate::page::common::message::script_start::{Task, has_questions};
+use crate::learn::mode::has_questions;
+use crate::learn::script_start::Task;
+use crate::share::grading::Assignment;
+use crate::share::saved_page::PageContent;
 use raftglass_practice::QuestionFilter;
 use raftglass_script::script::Challenge;
-use raftglass_view::share::grading::Assignment;
-use raftglass_view::share::saved_page::PageContent;
 
 /// The name of a script without one. Result codes leave it out.
 const UNNAMED: &str = "lesson";
@@ -21,7 +21,7 @@ impl Learning {
     /// Returns the open task for grading, or `None` if it gives no result codes.
     pub fn assignment(&self) -> Option<Assignment> {
         if let Some(OpenTask::Question(question)) = &self.task {
-            let filter = question.view.posed.filter;
+            let filter = question.filter;
             // A link or page passes a seed on only as a part of a question's full name.
             return Some(Assignment::Practice(Some(QuestionFilter {
                 seed: filter.name().map(|name| name.seed),
@@ -45,8 +45,8 @@ impl Learning {
             Some(OpenTask::Rules) => Task::Rules,
             Some(OpenTask::Question(_)) | None => self.player.as_ref()?.start.task.clone()?,
         };
-        let custom_name = match (task.url(), &task) {
-            (UrlChange::Push(Some(query)), _) => return Some(PageContent::Query(query)),
+        let custom_name = match (task.url_parameter(), &task) {
+            (Some(query), _) => return Some(PageContent::Query(query)),
             (_, Task::CustomLesson(custom)) => custom.file.as_deref().map(str::to_owned),
             _ => None,
         };

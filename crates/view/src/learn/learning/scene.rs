@@ -1,15 +1,14 @@
 //! The picture of the open lesson or challenge, and the action that waits for the reader in it.
 
 use super::{Learning, OpenTask};
-use crate::page::common::message::Selection;
-use crate::page::common::message::learn::TaskMsg;
-use crate::page::common::run_state::RunState;
-use crate::page::learn::Player;
-use crate::page::learn::card_focus::CardFocus;
-use crate::page::timeline::Timeline;
+use crate::learn::message::TaskMsg;
+use crate::learn::mode::Look;
+use crate::learn::platform::Platform;
+use crate::learn::player::Player;
+use crate::learn::prompt::{PromptedAction, Target};
+use crate::learn::scene::Scene;
+use crate::learn::task_run::{Effect, TaskRun};
 use raftglass_sim::{Action, World};
-use raftglass_view::learn::prompt::{PromptedAction, Target};
-use raftglass_view::learn::scene::Scene;
 
 impl Learning {
     /// Returns the picture of the open lesson or challenge.
@@ -27,7 +26,9 @@ impl Learning {
             return Some(challenge.view.scene());
         }
         let is_open = self.task.is_none() && !self.is_closed;
-        let is_shown = |player: &&Player| player.is_interactive() || player.in_figure && self.has_text();
+        let is_shown = |player: &&Player| {
+            player.mode.look >= Look::Prompts || player.mode.look >= Look::Notes && self.has_text()
+        };
         let player = self.player.as_ref().filter(|_| is_open).filter(is_shown)?;
         let lines = player.script_player.lines();
         let mut scene = match &self.step {
@@ -49,16 +50,16 @@ impl Learning {
     /// Handles the reader's actions while the lesson asks for one. The right one continues the script, which then
     /// performs it. Any other gets a reply, or is an experiment if the panels are open. Returns `true` if the actions
     /// must not be applied.
-    pub fn intercept(&mut self, run: &mut RunState, timeline: &mut Timeline, actions: &[Action]) -> bool {
+    pub fn intercept(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) -> bool {
         let is_at_step = !run.session.is_past() || self.step.as_ref().is_some_and(|step| step.revisited);
         let Some(prompted) = self.prompted().filter(|_| is_at_step) else { return false };
         if actions.iter().any(|action| prompted.is_done_by(action, run.session.world().members())) {
-            self.focus = CardFocus::default();
-            self.handle_message(run, timeline, &TaskMsg::Continue);
-        } else if *run.panels_open {
+            self.handle_message(run, &TaskMsg::Continue);
+        } else if run.panels_open {
             return false;
         } else {
-            (self.tried_other_action, *run.selection) = (true, Selection::Nothing);
+            self.tried_other_action = true;
+            run.emit(Effect::ClearSelection);
         }
         true
     }

@@ -1,36 +1,26 @@
 //! The state of a lesson, or of any script with notes (text for the reader) and questions: answers and verdicts.
 
-use super::lesson_card::{Prompt, StepContent, StepView, Verdict};
-use super::{Player, Score};
-use crate::page::common::browser::PageSession;
-use crate::page::common::message::script_start::{Task, resume_point};
+use super::Player;
+use crate::common::why::Card as Why;
+use crate::learn::host_events::Answer;
+use crate::learn::lesson_bookmark::Bookmark;
+use crate::learn::mode::{End, Look, question_lines};
+use crate::learn::prompt::PromptedAction;
+use crate::learn::replay;
+use crate::learn::scene::follows_note;
+use crate::learn::score::Score;
+use crate::learn::script_start::{Task, resume_point};
+use crate::learn::step::{Prompt, StepContent, StepView, Verdict};
+use raftglass_node::store::Storage;
+use raftglass_run::Session;
 use raftglass_script::script::{JudgedAnswer, Line, PlayerState, ScriptPlayer, Step};
 use raftglass_sim::World;
 use raftglass_text::learn::{challenges, lessons};
 use raftglass_text::panels::scripts as text;
-use raftglass_view::common::why::Card as Why;
-use raftglass_view::learn::lesson_bookmark::Bookmark;
-use raftglass_view::learn::prompt::PromptedAction;
-use raftglass_view::learn::replay;
-use raftglass_view::learn::scene::follows_note;
-use serde::Serialize;
 use std::collections::BTreeMap;
 use std::mem;
 use std::ops::Range;
 use std::rc::Rc;
-
-/// The payload of the host page's `answer` event.
-#[derive(Clone, PartialEq, Debug, Serialize)]
-pub struct Answer {
-    kind: &'static str,
-    /// The question's line in the script, starting at 1.
-    line: usize,
-    question: String,
-    answer: String,
-    /// The number of the chosen answer, starting at 1.
-    choice: usize,
-    correct: bool,
-}
 
 /// The state of a script's explanatory text and questions: the open question, the reader's answers, and the
 /// latest verdict.
@@ -191,7 +181,7 @@ impl LessonState {
 
 impl Player {
     /// Chooses the answer on this line. Returns `true` if the script was waiting for it.
-    pub fn answer(&mut self, line: usize, session: &PageSession) -> bool {
+    pub fn answer(&mut self, line: usize, session: &Session<impl Storage>) -> bool {
         let chosen = self.lesson_state.choose(self.script_player.lines(), line);
         let was_waiting = chosen && matches!(self.script_player.state(), PlayerState::Asks { .. });
         if was_waiting {
@@ -282,7 +272,8 @@ impl Player {
     pub fn step_view(&self) -> Option<StepView> {
         let LessonState { unanswered, paragraph, guess, verdict, closed, text_line, prompt, .. } =
             &self.lesson_state;
-        let (lines, is_lesson) = (self.script_player.lines(), self.is_shown_as_lesson());
+        let lines = self.script_player.lines();
+        let has_steps = self.mode.look >= Look::Steps;
         let is_prompting = self.is_prompting();
         let content = match self.script_player.state() {
             _ if self.stopped => StepContent::Stopped,
@@ -292,9 +283,13 @@ impl Player {
             }
             _ if self.start.is_replay() => StepContent::Note(challenges::REPLAYING.to_string()),
             PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
-            PlayerState::Done if is_lesson => {
+            PlayerState::Done if has_steps => {
                 let last = lines.last().is_some_and(|line| matches!(line, Line::Prose(_)));
-                StepContent::End(if last || !self.is_lesson() { paragraph.clone() } else { String::new() })
+                StepContent::End(if last || self.mode.look != Look::Lesson {
+                    paragraph.clone()
+                } else {
+                    String::new()
+                })
             }
             _ => match (unanswered, *guess) {
                 (Some((question, answers)), _) => {
@@ -311,7 +306,7 @@ impl Player {
                     question: question_of(lines, guess),
                     answer: text_of(lines, guess),
                 },
-                (None, None) if is_prompting || is_lesson && (prompt.is_some() || !paragraph.is_empty()) => {
+                (None, None) if is_prompting || has_steps && (prompt.is_some() || !paragraph.is_empty()) => {
                     StepContent::Note(paragraph.clone())
                 }
                 (None, None) => StepContent::Empty,
@@ -323,11 +318,11 @@ impl Player {
         }
         let (lesson, challenge) = (self.lesson(), self.solution_of().and_then(|posed| posed.card));
         let built_in = lesson.map(|lesson| lesson.title).or_else(|| Some(challenge?.title));
-        let custom = || Some(self.start.script.title().filter(|_| is_lesson)?.to_owned().into());
+        let custom = || Some(self.start.script.title().filter(|_| has_steps)?.to_owned());
         Some(StepView {
-            title: built_in.map(Into::into).or_else(custom),
+            title: built_in.map(|title| title.to_string()).or_else(custom),
             step: (content.is_step() && !self.start.is_replay()).then(|| self.step()),
-            between_steps: is_lesson && !self.is_paused() && unanswered.is_none(),
+            between_steps: has_steps && !self.is_paused() && unanswered.is_none(),
             line: *text_line,
             // The text stays while its action plays out.
             prompt: prompt
@@ -337,7 +332,7 @@ impl Player {
             verdict: verdict.clone(),
             score: if let StepContent::End(_) = content { self.score() } else { None },
             content,
-            recovers: self.is_teaching() && self.solution_of().is_none() && self.mistake_of().is_none(),
+            recovers: self.mode.end == End::Recover,
             lesson,
             mistake_of: self.mistake_of().map(|end| end.lesson),
             solution: self.solution_of().map(|_| self.solution()),
@@ -359,12 +354,6 @@ impl Player {
         };
         lines.iter().enumerate().skip(first).filter_map(to_action).collect()
     }
-}
-
-/// Returns the line numbers, starting at 1, of the questions that have answers.
-pub fn question_lines(lines: &[Line]) -> impl Iterator<Item = usize> {
-    let is_question = move |pair: &[Line]| matches!(&pair[0], Line::Question(_)) && pair[1].is_answer();
-    lines.windows(2).enumerate().filter(move |(_, pair)| is_question(pair)).map(|(line, _)| line + 1)
 }
 
 /// Returns the lines in `range` that are answers, and not their reasons.

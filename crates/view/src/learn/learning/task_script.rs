@@ -1,11 +1,12 @@
 //! The whole script of the open lesson or challenge, for sharing it.
 
 use super::{Learning, OpenTask};
-use crate::page::common::message::script_start::{LoadedChallenge, Task};
-use crate::page::learn::{Player, dropped_lesson};
+use crate::learn::player::Player;
+use crate::learn::script_start::{LoadedChallenge, Task};
+use crate::learn::visit::dropped_file;
+use crate::share::storyboard::is_lesson_or_challenge;
 use raftglass_run::student_result::name_of_file;
 use raftglass_script::script::Script;
-use raftglass_view::share::storyboard::is_lesson_or_challenge;
 
 /// A lesson or challenge. Unlike the script that plays, that of a challenge includes its goals and solution.
 pub struct TaskScript {
@@ -43,7 +44,7 @@ impl Learning {
         let (title, name) = match lesson.or_else(|| challenge?.card.map(|card| (card.title, card.name))) {
             Some((title, name)) => (Some(title.to_string()), Some(name.to_owned())),
             None => {
-                let name = dropped_lesson::open_name().and_then(|file| Some(name_of_file(&file)?.to_owned()));
+                let name = dropped_file(&self.options).and_then(name_of_file).map(str::to_owned);
                 (script.title().map(str::to_owned).or_else(|| name.clone()), name)
             }
         };

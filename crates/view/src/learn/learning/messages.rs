@@ -1,0 +1,243 @@
+//! Handles the messages of the script panel, and of the card of a lesson, challenge or exam question.
+
+use super::{Learning, OpenTask, position};
+use crate::learn::challenge::ChallengeTask;
+use crate::learn::lesson_bookmark::Bookmark;
+use crate::learn::message::TaskMsg;
+use crate::learn::mode::has_single_run;
+use crate::learn::platform::Platform;
+use crate::learn::resumption::{self, StoredTask};
+use crate::learn::script_start::{LoadedChallenge, ScriptStart, Task};
+use crate::learn::step::StepContent;
+use crate::learn::task::TaskNote;
+use crate::learn::task_run::{Effect, TaskRun};
+use raftglass_sim::ReplayEnd;
+use std::rc::Rc;
+
+impl Learning {
+    pub fn handle_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
+        if matches!(msg, TaskMsg::Choose(_) | TaskMsg::Submit | TaskMsg::Hint) {
+            run.remember_attempt();
+        }
+        match (msg, &mut self.task) {
+            (TaskMsg::Stop, _) => self.stop(run),
+            (TaskMsg::Close, _) if self.is_task_run && !has_single_run(&self.options) => {
+                return self.leave(run);
+            }
+            (TaskMsg::Close, _) => self.close(run),
+            (TaskMsg::NextLine, _) => {
+                if let Some(player) = self.active_player(run) {
+                    run.session.ignore_past_violations();
+                    run.playing = false;
+                    player.next_line(run.session);
+                }
+            }
+            (TaskMsg::OpenPreviousRun, _) => self.open_previous_run(run),
+            (TaskMsg::Solution, None) => {
+                // The end comes after the last step.
+                if let Some(last) = self.player.as_ref().and_then(|player| player.bookmark()) {
+                    let end = Bookmark { step: last.step + 1, ..last };
+                    let path = end.lesson.mistake_path().unwrap_or_default();
+                    run.emit(Effect::ContinueWith { path, task: Task::Mistake(end), previous_run: None });
+                }
+            }
+            (TaskMsg::Recover(id), _) => self.needs_recovery |= run.session.run() == Some(id),
+            (TaskMsg::ChallengeFetched(loaded), _) => self.set_challenge(loaded, run),
+            (msg, Some(OpenTask::Challenge(challenge))) => {
+                if let (TaskMsg::Hint, Some(id)) = (msg, run.session.run()) {
+                    resumption::count_hint(run.platform, id);
+                }
+                challenge.handle_message(run, msg);
+            }
+            (_, Some(OpenTask::Rules | OpenTask::Question(_))) => {}
+            (msg, None) => self.handle_lesson_message(run, msg),
+        }
+        self.recover_if_finished(run);
+    }
+
+    /// Stops the script. If it belongs to a lesson, challenge or question, the cluster continues to run from
+    /// the present.
+    fn stop(&mut self, run: &mut TaskRun<impl Platform>) {
+        if self.recovers() {
+            run.go_to_present();
+            run.playing = true;
+        }
+        // A script that has reached its end does not count as stopped.
+        if let Some(player) = self.running_player() {
+            player.stopped = true;
+        }
+    }
+
+    /// Leaves the task for the user's own run or, from a run that the rules have found, for the rules. The
+    /// task stays in the tab's history.
+    fn leave(&self, run: &mut TaskRun<impl Platform>) {
+        let start = self.player.as_ref().map(|player| &player.start);
+        let rules = start.filter(|start| matches!(start.task, Some(Task::RulesRun)));
+        let previous = rules.and_then(|start| start.previous_run.clone());
+        run.emit(previous.map_or(Effect::OpenOwnRun, Effect::OpenSaved));
+    }
+
+    /// Closes the card in a run that goes on without it: a script's run, or the only run of an embedded page.
+    fn close(&mut self, run: &mut TaskRun<impl Platform>) {
+        let only_offers_replay =
+            self.step.as_ref().is_some_and(|step| step.offers_replay && step.content == StepContent::Empty);
+        if !only_offers_replay {
+            self.stop(run);
+        }
+        (self.offers_replay, self.is_closed, self.task) = (false, true, None);
+        if self.is_task_run {
+            if let Some(id) = run.session.run() {
+                run.platform.close_task(id);
+            }
+            run.emit(Effect::SetUrlParameter(None));
+        }
+        if let Some(player) = &mut self.player {
+            player.close();
+        }
+    }
+
+    /// Opens the previous run. Without one, opens the challenge whose solution is shown, or the lesson whose mistake is.
+    fn open_previous_run(&self, run: &mut TaskRun<impl Platform>) {
+        let Some(player) = &self.player else { return };
+        let effect = match (&player.start.task, &player.start.previous_run) {
+            (Some(Task::Mistake(end)), _) => Effect::ContinueWith {
+                path: end.lesson.path(),
+                task: Task::Lesson(end.clone()),
+                previous_run: None,
+            },
+            (Some(Task::Solution(loaded)), previous_run) => {
+                let attempt = previous_run.as_ref().and_then(|id| StoredTask::of(run.platform, id));
+                let resumed = attempt.and_then(|attempt| attempt.resume_challenge(loaded));
+                Effect::Open(
+                    resumed.unwrap_or_else(|| ScriptStart::of_challenge(loaded.clone(), None).into()),
+                )
+            }
+            (_, Some(previous_run)) => Effect::OpenSaved(previous_run.clone()),
+            // Without storage, the rules have no saved run.
+            (Some(Task::RulesRun), None) => Effect::OpenRules,
+            _ => return,
+        };
+        run.emit(effect);
+    }
+
+    /// Sets the challenge whose file was fetched after its run was opened or the language has changed. Does
+    /// nothing if the challenge was closed, or another run opened, in the meantime.
+    fn set_challenge(&mut self, loaded: &Rc<LoadedChallenge>, run: &mut TaskRun<impl Platform>) {
+        let stored_task = run.session.run().and_then(|id| run.platform.open_task(id));
+        if self.task.is_none() && stored_task == Some(TaskNote::Challenge(loaded.card)) {
+            self.resume_challenge(loaded, run);
+            run.emit(Effect::SetUrlParameter(Task::Challenge(loaded.clone()).url_parameter()));
+        } else if self.built_in_challenge() == loaded.card {
+            self.show_challenge(loaded, run);
+        }
+    }
+
+    /// Continues the attempt at a challenge in a run that was opened again.
+    pub(super) fn resume_challenge(
+        &mut self,
+        loaded: &Rc<LoadedChallenge>,
+        run: &mut TaskRun<impl Platform>,
+    ) {
+        self.show_challenge(loaded, run);
+        self.undoes_restart = run.has_restarted();
+        (self.is_task_run, run.playing) = (true, false);
+    }
+
+    fn show_challenge(&mut self, loaded: &Rc<LoadedChallenge>, run: &mut TaskRun<impl Platform>) {
+        self.task = ChallengeTask::new(loaded.clone()).map(|mut challenge| {
+            for _ in 0..run.session.run().map_or(0, |id| resumption::hints_shown(run.platform, id)) {
+                challenge.handle_message(run, &TaskMsg::Hint);
+            }
+            OpenTask::Challenge(challenge)
+        });
+    }
+
+    /// Handles a message of a lesson's card, after returning the run to where the script left it.
+    fn handle_lesson_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
+        if let TaskMsg::Restart = msg {
+            if let Some(script) = self.script() {
+                let previous_run = run.session.run().cloned();
+                run.emit(Effect::Open(ScriptStart::new(Rc::new(script), previous_run).into()));
+            }
+            return;
+        }
+        self.return_to_script(run);
+        self.tried_other_action = false;
+        run.emit(Effect::ScrollCardToTop);
+        if !run.panels_open && self.scene.is_some() {
+            // The next step's text needs the room of the selection's card.
+            run.emit(Effect::ClearSelection);
+        }
+        match msg {
+            TaskMsg::Continue => self.continue_lesson(run),
+            TaskMsg::Back => {
+                if let Some(player) = &mut self.player
+                    && let Some(target) = player.history.back(player.step_view().as_ref())
+                {
+                    self.seek(run, target);
+                }
+            }
+            TaskMsg::Choose(line) => {
+                if let Some(player) = &mut self.player {
+                    self.offers_replay = false;
+                    if player.answer(*line, run.session) {
+                        run.playing = true;
+                        run.session
+                            .run()
+                            .and_then(|id| position::save_answer(run.platform, player, *line, id));
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn continue_lesson(&mut self, run: &mut TaskRun<impl Platform>) {
+        if self.history_forward(run) {
+            return;
+        }
+        self.offers_replay = false;
+        if let Some(player) = &mut self.player {
+            run.session.ignore_past_violations();
+            if !player.skip_to_next_step() {
+                player.proceed_without_answer();
+            }
+            run.playing = true;
+        }
+    }
+
+    /// Returns the run to where the script left it. The reader's changes are kept as a branch.
+    fn return_to_script(&mut self, run: &mut TaskRun<impl Platform>) {
+        let Some(player) = &mut self.player else { return };
+        if let Some((branch, place, actions)) = player.diverged_at(run.session)
+            && let Some(travel) = &mut run.travel
+            && travel.return_to(run.session, branch, place, actions).is_some()
+        {
+            player.mark_position(run.session);
+            run.playing = !player.is_paused();
+        }
+    }
+
+    /// Moves the timeline to a lesson step that was shown before. `None` is the present.
+    fn seek(&mut self, run: &mut TaskRun<impl Platform>, target: Option<ReplayEnd>) {
+        match (target, &mut run.travel) {
+            (Some(end), Some(travel)) => drop(travel.seek(run.session, travel.viewed(), end)),
+            _ => run.go_to_present(),
+        }
+        run.playing &= !run.session.is_past();
+        if let Some(player) = self.player.as_mut().filter(|_| !run.session.is_past()) {
+            player.history.reach_present();
+        }
+    }
+
+    /// Moves to the next lesson step after the reader has gone back. Returns `false` if no earlier step is
+    /// being revisited.
+    pub fn history_forward(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
+        let Some(target) = self.player.as_mut().and_then(|player| player.history.forward()) else {
+            return false;
+        };
+        self.seek(run, target);
+        run.playing = false;
+        true
+    }
+}

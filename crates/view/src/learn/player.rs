@@ -1,0 +1,267 @@
+//! The script player: for users' scripts, lessons, solutions of challenges, and the runs of exam questions.
+
+mod history;
+pub(super) mod lesson;
+mod playback;
+
+use super::lesson_bookmark::Bookmark;
+use super::mode::{Look, Mode, Origin, ReaderActions};
+use super::script_start::{LoadedChallenge, ScriptStart, Task, resume_point};
+use history::StepHistory;
+use lesson::LessonState;
+use raftglass_embed::Options;
+use raftglass_node::store::Storage;
+use raftglass_run::share::performance_at;
+use raftglass_run::{Pace, Session};
+use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
+use raftglass_sim::{Actions, BranchId, Micros, Place};
+use raftglass_text::learn::lessons::Lesson;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// Plays a script in the open run, frame by frame.
+pub struct Player {
+    pub script_player: ScriptPlayer,
+    pub start: ScriptStart,
+    pace: Pace,
+    /// The remaining highlight time of the next line, in milliseconds.
+    highlight_left_ms: f64,
+    pub lesson_state: LessonState,
+    /// Whether the user has stopped the script before its end.
+    pub stopped: bool,
+    /// The position at which the script left the run (virtual time and event count), and the actions up to
+    /// there.
+    position: (Place, Actions),
+    /// Whether the reader has acted between two of the script's steps.
+    has_reader_actions: bool,
+    /// The branch in which the script plays; `None` until the timeline has loaded the history.
+    branch: Option<BranchId>,
+    /// Whether the player is fast-forwarding to [`ScriptStart::at`].
+    seeking_start: bool,
+    /// The lesson step that the player is fast-forwarding to, or 0 if none.
+    target_step: usize,
+    pub history: StepHistory,
+    pub mode: Mode,
+}
+
+/// The view model of a playing script, for the script panel.
+#[derive(Clone)]
+pub struct PlayerView {
+    pub lines: Arc<[Line]>,
+    /// The index of the current line.
+    pub line: usize,
+    pub state: PlayerState,
+    /// The number of expectations met, and their total.
+    pub expectations: (usize, usize),
+    /// Whether the user has stopped the script.
+    pub stopped: bool,
+    /// Whether there is a run to go back to.
+    pub has_previous_run: bool,
+    /// The virtual time at which the script ended; zero until then.
+    pub end: Micros,
+    /// Whether the lines after the current one are hidden, because they could give answers away.
+    pub hides_later_lines: bool,
+}
+
+impl PlayerView {
+    pub fn is_over(&self) -> bool {
+        self.stopped || matches!(self.state, PlayerState::Failed(_) | PlayerState::Done)
+    }
+}
+
+impl Player {
+    fn new(script_player: ScriptPlayer, start: ScriptStart, options: &Options) -> Player {
+        Player {
+            mode: start.mode(options),
+            script_player,
+            seeking_start: start.at > Micros::ZERO,
+            target_step: resume_point(&start).map_or(0, |(step, _)| step),
+            start,
+            pace: Pace::default(),
+            highlight_left_ms: 0.0,
+            lesson_state: LessonState::default(),
+            stopped: false,
+            position: Default::default(),
+            has_reader_actions: false,
+            branch: None,
+            history: StepHistory::default(),
+        }
+    }
+
+    /// Creates a player at the script's first line.
+    pub fn begin(session: &Session<impl Storage>, requested: &ScriptStart, options: &Options) -> Player {
+        let mut start = ScriptStart { is_resumed: false, ..requested.clone() };
+        // An embed has only one run, so there is none to go back to.
+        start.previous_run.take_if(|before| session.run() == Some(before));
+        let mut player = Player::new(ScriptPlayer::new(&start.script), start, options);
+        if player.starts_at_first_note() {
+            player.target_step = player.target_step.max(1);
+        }
+        player
+    }
+
+    /// Returns whether the script is a lesson that begins with a note. The lines before it are its initial state.
+    fn starts_at_first_note(&self) -> bool {
+        let first_text = self.script_player.lines().iter().find(|line| line.is_text());
+        let plays_from_start = self.start.autoplay && !self.seeking_start && self.solution_of().is_none();
+        plays_from_start && self.mode.look >= Look::Steps && matches!(first_text, Some(Line::Prose(_)))
+    }
+
+    /// Creates a player for the script of a shared run, at the line that the run has reached. Returns `None`
+    /// if the run has diverged from the script or is too long to replay.
+    pub fn resume(script: &Script, session: &Session<impl Storage>, options: &Options) -> Option<Player> {
+        let start = ScriptStart::custom(Rc::new(script.clone()), Origin::Linked, None, Micros::ZERO, options);
+        let start = ScriptStart { shows_panel: false, ..start };
+        let mut player = Player::new(performance_at(script, session.world())?, start, options);
+        player.record_state(session);
+        Some(player)
+    }
+
+    pub fn script(&self) -> Script {
+        Script { lines: self.script_player.lines().to_vec() }
+    }
+
+    /// Returns whether the run is at the position where the script left it, so that the script can continue.
+    /// A custom script allows the reader's actions during a pause, since it may ask for them; a built-in one
+    /// does not, and neither does a prompt.
+    pub fn is_in_sync(&self, session: &Session<impl Storage>) -> bool {
+        let ((place, actions), world) = (&self.position, session.world());
+        let allows_more = self.mode.reader_actions != ReaderActions::Discarded && !self.is_prompting();
+        // Another branch may have other actions at the same position.
+        Place::of(world) == *place
+            && world
+                .record()
+                .actions()
+                .first_difference(actions)
+                .is_none_or(|index| allows_more && index == actions.len())
+    }
+
+    /// Remembers `active` as the branch in which the script plays, if the run is where the script left it.
+    pub fn refresh(&mut self, session: &Session<impl Storage>, active: Option<BranchId>) {
+        if !session.is_past() && self.is_in_sync(session) {
+            self.branch = active;
+        }
+    }
+
+    /// Returns the point to return to if the reader has changed the run: the branch, the position, and the
+    /// number of actions there. Returns `None` if the run still follows the script.
+    pub fn diverged_at(&self, session: &Session<impl Storage>) -> Option<(BranchId, Place, usize)> {
+        let (place, actions) = (self.position.0, self.position.1.len());
+        let diverged = !self.is_over() && !session.is_past() && !self.is_in_sync(session);
+        self.branch.filter(|_| diverged).map(|branch| (branch, place, actions))
+    }
+
+    /// Notes whether the reader has acted since the script's last step. Call it before the script continues.
+    pub fn detect_reader_actions(&mut self, session: &Session<impl Storage>) {
+        self.has_reader_actions |= session.world().record().actions().len() > self.position.1.len();
+    }
+
+    /// Returns the number of actions that the script has applied, or `None` if the reader's are among them.
+    pub fn own_action_count(&self) -> Option<usize> {
+        (!self.has_reader_actions).then_some(self.position.1.len())
+    }
+
+    /// Records the run's current position as the script's.
+    pub fn mark_position(&mut self, session: &Session<impl Storage>) {
+        let world = session.world();
+        self.position = (Place::of(world), world.record().actions().clone());
+    }
+
+    /// Returns whether the script was stopped, or is done and shows no question or verdict that the reader
+    /// may still be reading.
+    pub fn has_ended(&self) -> bool {
+        self.stopped || self.is_done() && (self.mode.look == Look::Lesson || self.lesson_state.is_idle())
+    }
+
+    /// Returns whether the script was stopped, has failed, or is done.
+    pub fn is_over(&self) -> bool {
+        self.stopped || self.script_player.is_over()
+    }
+
+    pub fn is_fast_forwarding(&self) -> bool {
+        (self.seeking_start || self.target_step > 0) && !self.is_over()
+    }
+
+    /// Returns whether the script is a running lesson, or a task that is fast-forwarding to its start.
+    pub fn plays_to_next_text(&self) -> bool {
+        !self.is_over() && self.mode.look >= Look::Steps
+            || self.start.task.is_some() && self.is_fast_forwarding()
+    }
+
+    /// Returns whether the script has reached its end without a failure.
+    pub fn is_done(&self) -> bool {
+        *self.script_player.state() == PlayerState::Done
+    }
+
+    /// Returns whether the script is paused: at explanatory text, a question, a safety violation, or its end.
+    pub fn is_paused(&self) -> bool {
+        *self.script_player.state() != PlayerState::Going
+    }
+
+    pub fn view(&self, now: Micros) -> PlayerView {
+        PlayerView {
+            lines: self.script_player.lines().clone(),
+            line: self.script_player.line(),
+            state: self.script_player.state().clone(),
+            expectations: self.script_player.expectations(),
+            stopped: self.stopped,
+            has_previous_run: self.start.previous_run.is_some(),
+            end: if self.is_done() { now } else { Micros::ZERO },
+            hides_later_lines: self.mode.look == Look::Lesson,
+        }
+    }
+
+    /// Returns the challenge whose solution is being played, if any.
+    pub fn solution_of(&self) -> Option<&Rc<LoadedChallenge>> {
+        match &self.start.task {
+            Some(Task::Solution(loaded)) => Some(loaded),
+            _ => None,
+        }
+    }
+
+    /// Returns the end of the lesson whose mistake is being played, if any.
+    pub fn mistake_of(&self) -> Option<&Bookmark> {
+        match &self.start.task {
+            Some(Task::Mistake(end)) => Some(end),
+            _ => None,
+        }
+    }
+
+    /// Returns whether the script waits for the reader to perform its next step.
+    pub fn is_prompting(&self) -> bool {
+        matches!(self.script_player.state(), PlayerState::Prompts(_))
+    }
+
+    /// Returns the built-in lesson that is being played, if any.
+    pub fn lesson(&self) -> Option<&'static Lesson> {
+        match &self.start.task {
+            Some(Task::Lesson(mark)) => Some(mark.lesson),
+            _ => None,
+        }
+    }
+
+    /// Starts fast-forwarding to the next text. Returns `false` unless the script is a lesson between two
+    /// steps.
+    pub fn skip_to_next_step(&mut self) -> bool {
+        let skips = self.mode.look >= Look::Steps && !self.is_paused();
+        if skips {
+            // A prompt has the number of the step before it.
+            self.target_step = self.step().0.max(1);
+        }
+        skips
+    }
+
+    /// Continues after a pause at explanatory text, a question or a safety violation.
+    pub fn proceed(&mut self) {
+        self.lesson_state.clear_verdict(self.script_player.state());
+        self.script_player.resume();
+    }
+
+    /// Remembers the run's position, and the paragraph or question that the script shows there.
+    fn record_state(&mut self, session: &Session<impl Storage>) {
+        self.mark_position(session);
+        self.lesson_state.update(&self.script_player, session.world());
+        self.lesson_state.record_guess(&self.script_player, session.world());
+        self.history.record(self.step_view(), session.world());
+    }
+}

@@ -1,0 +1,176 @@
+//! Decides how the script in the page's URL opens: on a visit, after a reload, and after *Back* or *Forward*.
+//!
+//! A task resumes at its position. Any other stored run is reopened, unless its script has changed. In that case
+//! the new run takes its place, and it is kept only if the user has acted in it.
+
+use super::lesson_bookmark::Bookmark;
+use super::mode::{Origin, Resume, has_single_run};
+use super::platform::Platform;
+use super::resumption::StoredTask;
+pub use super::script_origin::is_outdated;
+use super::script_origin::{has_user_actions, was_edited};
+use super::script_start::{Launch, LoadedChallenge, Placement, ScriptStart, Task};
+use super::task::TaskNote;
+use raftglass_embed::{Options, Part, ScriptSource};
+use raftglass_run::RunId;
+use raftglass_run::student_result::name_of_file;
+use raftglass_script::script::{Challenge, Script};
+use raftglass_text::learn::challenges::ChallengeCard;
+use raftglass_text::learn::lessons::Lesson;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The start of a dropped file's URL, before its name.
+pub const DROPPED_PREFIX: &str = "dropped:/";
+
+/// Returns the name of the dropped file that the page's URL names, if any.
+pub fn dropped_file(options: &Options) -> Option<&str> {
+    match options.script.as_ref()? {
+        ScriptSource::Url(url) => url.strip_prefix(DROPPED_PREFIX),
+        ScriptSource::Text(_) => None,
+    }
+}
+
+/// The state that outlives a run, until the page is left.
+#[derive(Default)]
+pub struct Visit {
+    /// The script that the URL has named last.
+    pub(super) url_script: RefCell<Option<Rc<Script>>>,
+}
+
+impl Visit {
+    /// Forgets the script of the previous URL.
+    pub fn leave_url(&self) {
+        self.url_script.take();
+    }
+}
+
+/// The script that a URL names.
+pub struct UrlScript<'a> {
+    pub script: Script,
+    /// The URL of the script's file; empty for an inline script.
+    pub url: &'a str,
+    /// Whether the file was dropped on the page, or is packed into it.
+    pub is_dropped: bool,
+}
+
+impl UrlScript<'_> {
+    /// Resumes `stored` if that is this script's task, and otherwise starts the script. A lesson starts at
+    /// `position`, if there is one.
+    pub fn launch(
+        self,
+        platform: &impl Platform,
+        options: &Options,
+        stored: Option<&StoredTask>,
+        position: Option<TaskNote>,
+    ) -> Launch {
+        let visit = platform.visit();
+        visit.url_script.replace(Some(Rc::new(self.script.clone())));
+        let mut start = self.start(options);
+        // An author who reloads an edited script sees it from its beginning. A course's students keep their place.
+        let stored = stored.filter(|stored| options.persist.is_some() || !is_outdated(platform, &stored.run));
+        if let Some(Task::Challenge(loaded)) = &start.task {
+            return stored.and_then(|stored| stored.resume_challenge(loaded)).unwrap_or_else(|| start.into());
+        }
+        let stored = stored.filter(|stored| stored.is_open || start.mode(options).resume == Resume::Always);
+        let resumed = stored.filter(|stored| resume_at(&mut start, &stored.note));
+        if let Some(position) = position {
+            resume_at(&mut start, &position);
+        }
+        start.replacing(resumed.map(|stored| stored.run.clone()))
+    }
+
+    fn start(self, options: &Options) -> ScriptStart {
+        let UrlScript { script, url, is_dropped } = self;
+        if let Some(challenge) = Challenge::of(&script) {
+            return ScriptStart::of_challenge(
+                Rc::new(LoadedChallenge { challenge, card: ChallengeCard::at(url) }),
+                None,
+            );
+        }
+        let at = options.at.unwrap_or_default();
+        let autoplay = !options.paused;
+        if let Some(lesson) = Lesson::at(url) {
+            return ScriptStart {
+                at,
+                autoplay,
+                ..ScriptStart::of_task(script, Task::Lesson(Bookmark::at(lesson, 0)), None)
+            };
+        }
+        let origin = if is_dropped {
+            Origin::Dropped
+        } else if url.is_empty() {
+            Origin::Inline
+        } else {
+            Origin::Linked
+        };
+        let start = ScriptStart::custom(Rc::new(script), origin, name_of_file(url), at, options);
+        ScriptStart { autoplay, shows_panel: options.panels.is_none() && !is_dropped, ..start }
+    }
+}
+
+/// Makes a lesson start at `position`. Returns `false` if that belongs to another task.
+fn resume_at(start: &mut ScriptStart, position: &TaskNote) -> bool {
+    match (&mut start.task, position) {
+        (Some(Task::Lesson(first)), TaskNote::Lesson(mark)) if first.lesson == mark.lesson => {
+            first.clone_from(mark)
+        }
+        (Some(Task::CustomLesson(custom)), TaskNote::OwnLesson(step, answers)) => {
+            custom.resume_at = Some((*step, answers.clone()));
+        }
+        _ => return false,
+    }
+    start.is_resumed = true;
+    true
+}
+
+/// The fate of the page's stored run if the URL's script does not resume in it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StoredRun {
+    /// It opens instead of the script.
+    Reopen,
+    /// The script starts in a new run. On a page with a single run, that replaces the stored one.
+    Leave,
+    /// The script has changed. The run has the user's actions, and is kept.
+    Keep,
+    /// The script has changed, and the run is deleted unless it has branches.
+    Discard,
+}
+
+impl Launch {
+    /// Decides about the page's stored `run`. Returns `None` if the task resumes in it. `owns_url` is `false` in an
+    /// iframe or a saved page.
+    pub fn fate_of(
+        &self,
+        platform: &impl Platform,
+        run: &RunId,
+        options: &Options,
+        owns_url: bool,
+    ) -> Option<StoredRun> {
+        if self.run != Placement::New {
+            return None;
+        }
+        let resume = self.start.mode(options).resume;
+        let open_task = platform.open_task(run);
+        if has_single_run(options) {
+            if resume == Resume::Cluster && platform.task_of(run).is_none() && is_outdated(platform, run) {
+                return Some(if has_user_actions(platform, run) {
+                    StoredRun::Keep
+                } else {
+                    StoredRun::Leave
+                });
+            }
+            // An iframe's URL does not change when the user goes on to another task, which then resumes by itself.
+            if !owns_url && open_task.is_some() && !options.hide.has(Part::Exits) {
+                return Some(StoredRun::Reopen);
+            }
+        } else if was_edited(platform, run) {
+            // Any reload replays a lesson, and keeps only the actions in its branches.
+            let is_replayed = matches!(open_task, Some(TaskNote::OwnLesson(..)));
+            let is_kept = !is_replayed && has_user_actions(platform, run);
+            return Some(if is_kept { StoredRun::Keep } else { StoredRun::Discard });
+        }
+        // The tab may also show a run of another script, which the user has opened from the list.
+        Some(if resume == Resume::Always { StoredRun::Leave } else { StoredRun::Reopen })
+    }
+}
