@@ -102,13 +102,19 @@ impl Mode {
         let is_custom = matches!(origin, Origin::Linked | Origin::Inline | Origin::Direct);
         let is_figure = options.embed && options.panels.is_none();
         let shows_every_text = has_text && at == Micros::ZERO;
+        // A page with a single run keeps that run on a reload, and its host may continue with the cluster.
+        let is_linked_exercise = matches!(origin, Origin::Linked | Origin::Inline)
+            && has_prompts
+            && at != SCRIPT_END
+            && !has_single_run(options);
         let is_task = match origin {
-            Origin::Linked | Origin::Inline => has_questions(script),
+            Origin::Linked | Origin::Inline => has_questions(script) || is_linked_exercise,
             Origin::Direct => false,
             _ => true,
         };
 
         let look = if is_built_in
+            || is_linked_exercise
             || matches!(origin, Origin::Dropped | Origin::CustomReplay)
             || question_lines(lines).next().is_some()
         {
