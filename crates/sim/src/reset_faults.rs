@@ -26,6 +26,26 @@ impl World {
         actions
     }
 
+    /// Returns the actions that let all timers run with their default durations, and that leave servers, links and
+    /// disks as they are. The list is empty if the timers are normal.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn normal_timers(&self) -> Vec<Action> {
+        let mut actions = self.reset_timer_dials();
+        if !actions.is_empty() {
+            actions.extend(self.reset_speed_dials());
+        }
+        let frozen = self.servers().filter(|server| server.frozen().is_some());
+        actions.extend(frozen.map(|server| Action::Thaw { server: server.id() }));
+        let latest = self.now().plus(Dials::default().election_timeout.max);
+        let mut timers =
+            self.servers().flat_map(|server| [server.election_timer(), server.heartbeat_timer()]).flatten();
+        if !actions.is_empty() || timers.any(|timer| timer.fires > latest) {
+            actions.extend(self.reschedule_timers());
+        }
+        actions
+    }
+
     fn directions(&self) -> impl Iterator<Item = (ServerId, ServerId)> {
         let members = self.members();
         members.iter().flat_map(move |from| members.iter().map(move |to| (from, to)))

@@ -132,8 +132,12 @@ impl Tools for LessonTools {
         self.learning.has_custom_task() && !url::is_handed_out()
     }
 
-    fn has_text(&self) -> bool {
-        self.learning.has_text()
+    fn is_staged(&self) -> bool {
+        self.learning.is_staged()
+    }
+
+    fn sets_pace(&self) -> bool {
+        self.learning.sets_pace()
     }
 
     fn plays_to_next_text(&self) -> bool {
@@ -258,7 +262,6 @@ impl LessonTools {
     }
 
     pub fn refresh_stage(&mut self, context: &mut PanelContext) {
-        let is_staged = self.task_kind().is_some_and(TaskKind::is_staged);
-        self.stage.refresh(context, self.learning.scene(), is_staged);
+        self.stage.refresh(context, self.learning.scene(), self.learning.is_staged());
     }
 }

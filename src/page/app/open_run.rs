@@ -311,7 +311,7 @@ impl OpenRun {
 
     /// Returns whether the introduction, a task or a script has a text of its own. These have their own speed.
     fn is_guided(&self) -> bool {
-        self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.has_text())
+        self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.sets_pace())
     }
 
     /// Returns the picture of the open lesson or challenge.

@@ -140,8 +140,12 @@ impl Tools for PanelTools {
         self.lessons.has_custom_task()
     }
 
-    fn has_text(&self) -> bool {
-        self.lessons.has_text() || self.panels.rules.is_exercise()
+    fn is_staged(&self) -> bool {
+        self.lessons.is_staged()
+    }
+
+    fn sets_pace(&self) -> bool {
+        self.lessons.sets_pace() || self.panels.rules.is_exercise()
     }
 
     fn plays_to_next_text(&self) -> bool {

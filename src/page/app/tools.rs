@@ -58,7 +58,12 @@ pub trait Tools: Any {
     }
 
     /// Returns whether a task or a script has a text for the reader. It then plays at a fixed speed.
-    fn has_text(&self) -> bool {
+    fn sets_pace(&self) -> bool {
+        false
+    }
+
+    /// Returns whether changes to timers are a script's, and are left out of the narration.
+    fn is_staged(&self) -> bool {
         false
     }
 

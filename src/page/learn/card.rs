@@ -26,6 +26,8 @@ pub struct Card {
     pub buttons: Html,
     /// Whether the task is finished. The corner button is then labelled "Close" instead of "Leave".
     pub finished: bool,
+    /// Whether the text describes another moment than the displayed one.
+    pub is_earlier: bool,
 }
 
 /// Renders the region named `name` that holds a card. With `live`, screen readers announce its changes.
@@ -39,16 +41,17 @@ pub fn region(name: Label, live: bool, card: Option<Card>, on: &Callback<Msg>) -
 
 impl Card {
     fn view(self, on: &Callback<Msg>) -> Html {
-        let Card { class, title, subtitle, body, buttons, finished } = self;
+        let Card { class, title, subtitle, body, buttons, finished, is_earlier } = self;
         let close = TaskMsg::Close.into();
         // The text of an exercise scrolls, so it must be reachable by keyboard.
         let tab_index = if class.contains("exercise") { "0" } else { "-1" };
         html! {
-            <div class={classes!("lesson-card", class)} onkeydown={card_keys::on_keydown(on)}>
+            <div class={classes!("lesson-card", class, is_earlier.then_some("earlier-step"))} onkeydown={card_keys::on_keydown(on)}>
                 if title.is_some() || !subtitle.is_empty() {
                     <p class="lesson-place" tabindex="-1">
                         { for title.map(|title| html! { <b>{ title }</b> }) }
                         <span>{ subtitle }</span>
+                        if is_earlier { <em>{ lessons::EARLIER }</em> }
                     </p>
                 }
                 <div class="lesson-says" tabindex={tab_index}>{ body }</div>

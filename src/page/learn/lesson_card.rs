@@ -34,7 +34,7 @@ pub fn card(step: &StepView, on: &Callback<Msg>) -> Card {
                 </ol>
             }
             { step.score.as_ref().map(score::view).unwrap_or_default() }
-            if step.diverged {
+            if step.diverged && !step.is_earlier {
                 <p class="hint">{ lessons::STRAYED }</p>
             }
         </>
@@ -43,17 +43,15 @@ pub fn card(step: &StepView, on: &Callback<Msg>) -> Card {
     let buttons = html! {
         <>
             if step.offers_replay { { button(text::FROM_THE_BEGINNING, TaskMsg::Restart) } }
-            if step.diverged { { button(lessons::RETURN, TaskMsg::ReturnToScript) } }
-            if step.has_previous { { Button { class: "back", ..Button::new(lessons::BACK, TaskMsg::Back.into()) }.view(on) } }
+            if step.diverged { { Button { class: "back", ..Button::new(lessons::RETURN, TaskMsg::ReturnToScript.into()) }.view(on) } }
+            if step.has_previous && !step.diverged { { Button { class: "back", ..Button::new(lessons::BACK, TaskMsg::Back.into()) }.view(on) } }
             { next_buttons(step, on) }
             if step.solution.is_some() { { button(challenges::BACK_TO_ATTEMPT, TaskMsg::OpenPreviousRun) } }
         </>
     };
     Card {
-        class: classes!(
-            step.between_steps.then_some("passing"),
-            (step.diverged || step.content.is_final()).then_some("free")
-        ),
+        class: classes!(step.between_steps.then_some("passing")),
+        is_earlier: step.is_earlier,
         title: step.title.clone().map(AttrValue::from),
         subtitle: step.step.map(|(step, total)| introduction::progress(step, total)).unwrap_or_default(),
         body,
@@ -168,7 +166,7 @@ fn content_view(step: &StepView, on: &Callback<Msg>) -> Html {
                 if !sentence.is_empty() {
                     <p class="take-home">{ sentence }</p>
                 }
-                if step.recovers {
+                if step.recovers && !step.is_earlier {
                     <p class="hint">{ lessons::END }</p>
                 }
             </>

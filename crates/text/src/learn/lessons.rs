@@ -380,6 +380,8 @@ pub fn send(command: &str) -> String {
     t!("Send {command}", command)
 }
 pub const RETURN: Label = label!("Return to this step");
+/// Marks a step whose text no longer describes the picture.
+pub const EARLIER: Label = label!("A moment ago");
 pub const LEAVE: Label = label!("Leave");
 /// Message after a lesson's last step, which invites the learner to experiment.
 pub const END: Label = label!("All servers are running, with normal timers. You can change anything.");

@@ -26,7 +26,7 @@ use super::task_run::{Effect, TaskRun};
 use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
 use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
-use raftglass_run::{Session, Travel};
+use raftglass_run::Session;
 use raftglass_script::script::Script;
 use raftglass_text::learn::challenges::{self, ChallengeCard};
 use raftglass_text::learn::lessons;
@@ -161,26 +161,28 @@ impl Learning {
     /// Returns whether the script is paused for the reader, and the reader has not changed the run.
     pub fn awaits_reader(&mut self, session: &Session<impl Storage>) -> bool {
         self.running_player()
-            .is_some_and(|player| player.is_paused() && player.diverged_at(session).is_none())
+            .is_some_and(|player| player.is_paused() && (session.is_past() || player.is_in_sync(session)))
     }
 
-    /// Returns the player if the run is at the position where the script left it. Otherwise stops the script,
-    /// unless the reader can return to that position.
+    /// Returns the player if its script can continue from the displayed moment.
     fn active_player(&mut self, run: &mut TaskRun<impl Platform>) -> Option<&mut Player> {
         let player = self.running_player()?;
-        player.detect_reader_actions(run.session);
-        if player.is_in_sync(run.session) {
-            return Some(player);
+        player.follow(run);
+        // These actions have started no detour, because they were typed as script lines or the page is `paused`.
+        if !player.is_on_detour() && player.has_actions_at_step(run.session) {
+            player.return_with_actions(run);
         }
-        if player.diverged_at(run.session).is_none() {
-            player.stopped = true;
+        if player.has_diverged() || !player.is_in_sync(run.session) {
+            return None;
         }
-        None
+        player.history.end_revisit();
+        Some(player)
     }
 
     /// Plays the script for one frame. Returns `false` if no script is running.
     pub fn advance(&mut self, run: &mut TaskRun<impl Platform>, elapsed_ms: f64) -> bool {
-        if self.history_forward(run) {
+        let has_gone_back = |player: &Player| player.history.has_gone_back() && !player.has_diverged();
+        if self.player.as_ref().is_some_and(has_gone_back) && self.history_forward(run) {
             return true;
         }
         // The past is replayed as recorded.
@@ -205,11 +207,12 @@ impl Learning {
             run.discard_restart();
         }
         let step = self.player.as_mut().and_then(|player| {
-            player.refresh(run.session, run.travel.as_deref().map(Travel::active));
-            let step = player.history.view(player.step_view())?;
+            player.follow(run);
             self.tried_other_action &= !run.playing;
-            let diverged = player.diverged_at(run.session).is_some();
-            Some(StepView { diverged, tried_other_action: self.tried_other_action, ..step })
+            Some(StepView {
+                tried_other_action: self.tried_other_action,
+                ..player.shown_step(run.session.world())?
+            })
         });
         self.step = match step {
             None if !self.offers_replay => None,
@@ -232,6 +235,20 @@ impl Learning {
         let has_later_text =
             self.player.as_ref().is_some_and(|player| !player.is_over() && player.mode.has_text);
         self.kind().is_some() || self.has_card() || has_later_text
+    }
+
+    /// Returns whether the task decides the pace. Otherwise the narration does.
+    pub fn sets_pace(&self) -> bool {
+        self.has_text() && !self.is_on_detour()
+    }
+
+    fn is_on_detour(&self) -> bool {
+        self.player.as_ref().is_some_and(Player::is_on_detour)
+    }
+
+    /// Returns whether changes to timers are not the reader's, and are left out of the narration.
+    pub fn is_staged(&self) -> bool {
+        self.kind().is_some_and(TaskKind::is_staged) || self.is_on_detour()
     }
 
     /// Reloads the lesson or challenge after the language has changed.
@@ -261,6 +278,7 @@ impl Learning {
     fn recover_if_finished(&mut self, run: &mut TaskRun<impl Platform>) {
         let ended = |player: &Player| {
             player.has_ended()
+                && !player.has_diverged()
                 && !player.is_fast_forwarding()
                 && (player.mode.end != End::RecoverOnPlay || run.playing)
         };

@@ -72,7 +72,10 @@ pub enum End {
 /// The fate of the reader's own actions when the script continues.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReaderActions {
+    /// They become a part of the run, since the script only sets up the cluster.
     Kept,
+    /// They are kept if the script passes with them, since a note may ask for them.
+    Tried,
     Discarded,
 }
 
@@ -141,7 +144,11 @@ impl Mode {
         } else {
             Resume::UntilEnd
         };
-        let reader_actions = if is_built_in { ReaderActions::Discarded } else { ReaderActions::Kept };
+        let reader_actions = match origin {
+            Origin::Exercise | Origin::Rules => ReaderActions::Kept,
+            Origin::Dropped | Origin::Linked | Origin::Inline | Origin::Direct => ReaderActions::Tried,
+            _ => ReaderActions::Discarded,
+        };
         Mode {
             look,
             resume,

@@ -1,20 +1,26 @@
 //! The script player: for users' scripts, lessons, solutions of challenges, and the runs of exam questions.
 
+mod card;
+mod detour;
 mod history;
 pub(super) mod lesson;
 mod playback;
+mod position;
+mod trial;
 
 use super::lesson_bookmark::Bookmark;
-use super::mode::{Look, Mode, Origin, ReaderActions};
+use super::mode::{Look, Mode, Origin};
 use super::script_start::{LoadedChallenge, ScriptStart, Task, resume_point};
+use detour::{Departure, Relation};
 use history::StepHistory;
 use lesson::LessonState;
+use position::Position;
 use raftglass_embed::Options;
 use raftglass_node::store::Storage;
 use raftglass_run::share::performance_at;
 use raftglass_run::{Pace, Session};
-use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer};
-use raftglass_sim::{Actions, BranchId, Micros, Place};
+use raftglass_script::script::{Line, PlayerState, QuizQuestion, Script, ScriptPlayer};
+use raftglass_sim::{BranchId, Micros};
 use raftglass_text::learn::lessons::Lesson;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -29,9 +35,12 @@ pub struct Player {
     pub lesson_state: LessonState,
     /// Whether the user has stopped the script before its end.
     pub stopped: bool,
-    /// The position at which the script left the run (virtual time and event count), and the actions up to
-    /// there.
-    position: (Place, Actions),
+    /// The position at which the script left the run.
+    position: Position,
+    relation: Relation,
+    departure: Option<Departure>,
+    /// The key of the untouched script, once the host's actions may have changed it.
+    original_key: Option<Vec<QuizQuestion>>,
     /// Whether the reader has acted between two of the script's steps.
     has_reader_actions: bool,
     /// The branch in which the script plays; `None` until the timeline has loaded the history.
@@ -81,7 +90,10 @@ impl Player {
             highlight_left_ms: 0.0,
             lesson_state: LessonState::default(),
             stopped: false,
-            position: Default::default(),
+            position: Position::default(),
+            relation: Relation::AtScript,
+            departure: None,
+            original_key: None,
             has_reader_actions: false,
             branch: None,
             history: StepHistory::default(),
@@ -121,50 +133,9 @@ impl Player {
         Script { lines: self.script_player.lines().to_vec() }
     }
 
-    /// Returns whether the run is at the position where the script left it, so that the script can continue.
-    /// A custom script allows the reader's actions during a pause, since it may ask for them; a built-in one
-    /// does not, and neither does a prompt.
-    pub fn is_in_sync(&self, session: &Session<impl Storage>) -> bool {
-        let ((place, actions), world) = (&self.position, session.world());
-        let allows_more = self.mode.reader_actions != ReaderActions::Discarded && !self.is_prompting();
-        // Another branch may have other actions at the same position.
-        Place::of(world) == *place
-            && world
-                .record()
-                .actions()
-                .first_difference(actions)
-                .is_none_or(|index| allows_more && index == actions.len())
-    }
-
-    /// Remembers `active` as the branch in which the script plays, if the run is where the script left it.
-    pub fn refresh(&mut self, session: &Session<impl Storage>, active: Option<BranchId>) {
-        if !session.is_past() && self.is_in_sync(session) {
-            self.branch = active;
-        }
-    }
-
-    /// Returns the point to return to if the reader has changed the run: the branch, the position, and the
-    /// number of actions there. Returns `None` if the run still follows the script.
-    pub fn diverged_at(&self, session: &Session<impl Storage>) -> Option<(BranchId, Place, usize)> {
-        let (place, actions) = (self.position.0, self.position.1.len());
-        let diverged = !self.is_over() && !session.is_past() && !self.is_in_sync(session);
-        self.branch.filter(|_| diverged).map(|branch| (branch, place, actions))
-    }
-
-    /// Notes whether the reader has acted since the script's last step. Call it before the script continues.
-    pub fn detect_reader_actions(&mut self, session: &Session<impl Storage>) {
-        self.has_reader_actions |= session.world().record().actions().len() > self.position.1.len();
-    }
-
     /// Returns the number of actions that the script has applied, or `None` if the reader's are among them.
     pub fn own_action_count(&self) -> Option<usize> {
-        (!self.has_reader_actions).then_some(self.position.1.len())
-    }
-
-    /// Records the run's current position as the script's.
-    pub fn mark_position(&mut self, session: &Session<impl Storage>) {
-        let world = session.world();
-        self.position = (Place::of(world), world.record().actions().clone());
+        (!self.has_reader_actions).then_some(self.position.actions.len())
     }
 
     /// Returns whether the script was stopped, or is done and shows no question or verdict that the reader
@@ -179,7 +150,7 @@ impl Player {
     }
 
     pub fn is_fast_forwarding(&self) -> bool {
-        (self.seeking_start || self.target_step > 0) && !self.is_over()
+        (self.seeking_start || self.target_step > 0) && !self.is_over() && !self.has_diverged()
     }
 
     /// Returns whether the script is a running lesson, or a task that is fast-forwarding to its start.
@@ -259,9 +230,9 @@ impl Player {
 
     /// Remembers the run's position, and the paragraph or question that the script shows there.
     fn record_state(&mut self, session: &Session<impl Storage>) {
-        self.mark_position(session);
+        self.position = Position::of(session.world());
         self.lesson_state.update(&self.script_player, session.world());
         self.lesson_state.record_guess(&self.script_player, session.world());
-        self.history.record(self.step_view(), session.world());
+        self.history.record(self.step_view(), &self.position);
     }
 }

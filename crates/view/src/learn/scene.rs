@@ -23,6 +23,19 @@ pub struct Scene {
     pub service: Parts,
     /// The first words of the actions that a challenge forbids; `None` in a lesson.
     pub forbidden: Option<Vec<&'static str>>,
+    pub phase: Phase,
+}
+
+/// The part that a lesson plays at the displayed moment.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Phase {
+    /// No step holds the cluster, as before the first text and after the last.
+    #[default]
+    Free,
+    /// The lesson waits at a text.
+    Step,
+    /// The reader has left the lesson's path, and the narration tells what happens.
+    Detour,
 }
 
 impl Scene {
@@ -116,7 +129,18 @@ impl Scene {
         if self.service.hides_conclusions {
             class.push_str(" without-conclusions");
         }
+        class.push_str(match self.phase {
+            Phase::Free => "",
+            Phase::Step => " scripted",
+            Phase::Detour => " narrated",
+        });
         class
+    }
+
+    /// Returns whether the narration is shown together with the task's text.
+    #[must_use]
+    pub fn is_narrated(&self) -> bool {
+        !matches!(self.phase, Phase::Free | Phase::Step)
     }
 
     /// Returns a server as the picture shows it.

@@ -44,6 +44,8 @@ pub struct StepView {
     /// Whether the reader has changed the run, so that it has left the script's path.
     pub diverged: bool,
     pub between_steps: bool,
+    /// Whether the text describes another moment than the displayed one.
+    pub is_earlier: bool,
     pub verdict: Option<Rc<Verdict>>,
     pub content: StepContent,
     pub prompt: Option<Prompt>,

@@ -11,7 +11,7 @@ use crate::page::panels::dock::sizes::docks_are_beside_stage;
 use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
 use crate::page::stage::narration::Input;
 use raftglass_run::Pace;
-use raftglass_view::learn::task::TaskKind;
+use raftglass_view::learn::scene::Phase;
 use raftglass_view::stage::geometry::Ring;
 use std::rc::Rc;
 use web_sys::Element;
@@ -112,8 +112,12 @@ impl OpenRun {
             playback: self.playback,
             elapsed_ms,
             is_guided: self.is_guided(),
-            omits_staging: self.task_kind().is_some_and(TaskKind::is_staged),
-            scene: self.tools.as_ref().and_then(|tools| tools.scene()).filter(|_| !self.panels_open),
+            omits_staging: self.tools.as_ref().is_some_and(|tools| tools.is_staged()),
+            scene: self
+                .tools
+                .as_ref()
+                .and_then(|tools| tools.scene())
+                .filter(|scene| !self.panels_open && scene.phase != Phase::Detour),
             is_explained: self.reason().is_some(),
             is_replaced: self.wrong_answer().is_some(),
             introduction: self.introduction_moment(),

@@ -136,7 +136,7 @@ impl OpenRun {
         }
     }
 
-    /// Renders the stage's text. A lesson or challenge has the narration only together with the panels.
+    /// Renders the stage's text. A task's text replaces the narration, unless the panels are open.
     fn texts(&self, shows_narration: bool) -> Html {
         if let Some(card) = self.introduction_card() {
             return part(card);
@@ -149,7 +149,7 @@ impl OpenRun {
                     { self.slot(Slot::Violation(&self.safety)) }
                 }
                 { for [Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
-                if shows_narration && (self.scene().is_none() || self.panels_open) {
+                if shows_narration && (self.scene().is_none_or(|scene| scene.is_narrated()) || self.panels_open) {
                     { self.narration() }
                 }
             </>

@@ -60,6 +60,7 @@ impl dyn Hosted {
         let Some(channel) = self.host().channel() else { return };
         while let Some(call) = channel.next_call() {
             self.handle_call(context, &channel, call);
+            self.report_lines(context.run);
         }
     }
 
@@ -125,6 +126,9 @@ impl dyn Hosted {
                 if let Err(message) = set_parameter(run, &name, &value) {
                     return channel.send_error(call_id, &Failure::new(message));
                 }
+                if name == "paused" {
+                    self.learning().options.paused = !run.playback.playing;
+                }
             }
         }
         // Send the resulting events before the reply.
@@ -146,6 +150,16 @@ impl dyn Hosted {
     pub fn release_held_lines(&mut self, PanelContext { run, timeline, .. }: &mut PanelContext) {
         if !self.script_is_playing(run) {
             self.host().pending_calls.release(run, timeline);
+        }
+        self.report_lines(run);
+    }
+
+    /// Informs the run's own script if the host's lines have run, so that they do not count as the reader's actions.
+    fn report_lines(&mut self, run: &RunState) {
+        if mem::take(&mut self.host().pending_calls.has_run_lines)
+            && let Some(player) = &mut self.learning().player
+        {
+            player.after_host_lines(run.session);
         }
     }
 

@@ -34,6 +34,8 @@ pub struct PendingCalls {
     slice_scheduled: bool,
     /// Whether the host page's queued script lines are waiting for the run's own script to end or pause.
     held: bool,
+    /// Whether lines have run since the run's own script was last informed.
+    pub has_run_lines: bool,
 }
 
 enum ActiveCall {
@@ -185,6 +187,7 @@ impl PendingCalls {
         mut runner: Box<LineRunner>,
         mut state: LineState,
     ) {
+        self.has_run_lines = true;
         // Do not pause at explanatory text or violations: the text is not for the host, and violations reach
         // it as events.
         while matches!(state, LineState::Done) && runner.resume() {

@@ -38,6 +38,7 @@ impl QuestionView {
             answer.as_ref().map(|answer| self.option_reasons(answer, &reasons)).unwrap_or_default();
         let level = (question.name.kind != Kind::Study).then(|| text::level(question.name.level));
         Card {
+            is_earlier: false,
             class: classes!("practice", layout, answer.is_none().then_some("asks")),
             title: Some(text::kind(question.name.kind).into()),
             subtitle: practice_ui::place(number, level),

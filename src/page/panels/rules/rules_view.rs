@@ -69,6 +69,7 @@ impl Part for RulesPart {
         let card = match self.model.mode {
             Mode::Panel => return self.panel(),
             Mode::Exercise => Card {
+                is_earlier: false,
                 class: classes!("rules", "exercise"),
                 title,
                 subtitle: progress(RULES.len() - self.model.figure.gaps(), RULES.len()),

@@ -11,7 +11,6 @@ use crate::learn::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::learn::step::StepContent;
 use crate::learn::task::TaskNote;
 use crate::learn::task_run::{Effect, TaskRun};
-use raftglass_sim::ReplayEnd;
 use std::rc::Rc;
 
 impl Learning {
@@ -65,6 +64,7 @@ impl Learning {
         // A script that has reached its end does not count as stopped.
         if let Some(player) = self.running_player() {
             player.stopped = true;
+            player.history.end_revisit();
         }
     }
 
@@ -152,7 +152,7 @@ impl Learning {
         });
     }
 
-    /// Handles a message of a lesson's card, after returning the run to where the script left it.
+    /// Handles a message of a lesson's card.
     fn handle_lesson_message(&mut self, run: &mut TaskRun<impl Platform>, msg: &TaskMsg) {
         if let TaskMsg::Restart = msg {
             if let Some(script) = self.script() {
@@ -161,83 +161,54 @@ impl Learning {
             }
             return;
         }
-        self.return_to_script(run);
         self.tried_other_action = false;
         run.emit(Effect::ScrollCardToTop);
         if !run.panels_open && self.scene.is_some() {
             // The next step's text needs the room of the selection's card.
             run.emit(Effect::ClearSelection);
         }
+        if matches!(msg, TaskMsg::Continue) && self.history_forward(run) {
+            return;
+        }
+        let Some(player) = &mut self.player else { return };
+        player.follow(run);
         match msg {
-            TaskMsg::Continue => self.continue_lesson(run),
-            TaskMsg::Back => {
-                if let Some(player) = &mut self.player
-                    && let Some(target) = player.history.back(player.step_view().as_ref())
-                {
-                    self.seek(run, target);
+            TaskMsg::Continue => {
+                self.offers_replay = false;
+                let has_diverged = player.has_diverged();
+                player.return_with_actions(run);
+                run.session.ignore_past_violations();
+                // After a detour between two steps, the reader still gets to see the rest of the way.
+                if has_diverged || !player.skip_to_next_step() {
+                    player.proceed_without_answer();
                 }
+                run.playing = true;
             }
+            TaskMsg::Back => {
+                player.history.back(player.step_view().as_ref());
+                player.return_to_step(run);
+            }
+            TaskMsg::ReturnToScript => player.return_to_step(run),
             TaskMsg::Choose(line) => {
-                if let Some(player) = &mut self.player {
-                    self.offers_replay = false;
-                    if player.answer(*line, run.session) {
-                        run.playing = true;
-                        run.session
-                            .run()
-                            .and_then(|id| position::save_answer(run.platform, player, *line, id));
-                    }
+                self.offers_replay = false;
+                player.return_with_actions(run);
+                if player.answer(*line, run.session) {
+                    run.playing = !player.is_paused();
+                    run.session.run().and_then(|id| position::save_answer(run.platform, player, *line, id));
                 }
             }
             _ => {}
         }
     }
 
-    fn continue_lesson(&mut self, run: &mut TaskRun<impl Platform>) {
-        if self.history_forward(run) {
-            return;
-        }
-        self.offers_replay = false;
-        if let Some(player) = &mut self.player {
-            run.session.ignore_past_violations();
-            if !player.skip_to_next_step() {
-                player.proceed_without_answer();
-            }
-            run.playing = true;
-        }
-    }
-
-    /// Returns the run to where the script left it. The reader's changes are kept as a branch.
-    fn return_to_script(&mut self, run: &mut TaskRun<impl Platform>) {
-        let Some(player) = &mut self.player else { return };
-        if let Some((branch, place, actions)) = player.diverged_at(run.session)
-            && let Some(travel) = &mut run.travel
-            && travel.return_to(run.session, branch, place, actions).is_some()
-        {
-            player.mark_position(run.session);
-            run.playing = !player.is_paused();
-        }
-    }
-
-    /// Moves the timeline to a lesson step that was shown before. `None` is the present.
-    fn seek(&mut self, run: &mut TaskRun<impl Platform>, target: Option<ReplayEnd>) {
-        match (target, &mut run.travel) {
-            (Some(end), Some(travel)) => drop(travel.seek(run.session, travel.viewed(), end)),
-            _ => run.go_to_present(),
-        }
-        run.playing &= !run.session.is_past();
-        if let Some(player) = self.player.as_mut().filter(|_| !run.session.is_past()) {
-            player.history.reach_present();
-        }
-    }
-
     /// Moves to the next lesson step after the reader has gone back. Returns `false` if no earlier step is
     /// being revisited.
-    pub fn history_forward(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
-        let Some(target) = self.player.as_mut().and_then(|player| player.history.forward()) else {
-            return false;
-        };
-        self.seek(run, target);
-        run.playing = false;
-        true
+    pub(super) fn history_forward(&mut self, run: &mut TaskRun<impl Platform>) -> bool {
+        let Some(player) = &mut self.player else { return false };
+        let is_revisiting = player.history.forward(player.step_view().as_ref());
+        if is_revisiting {
+            player.return_to_step(run);
+        }
+        is_revisiting
     }
 }

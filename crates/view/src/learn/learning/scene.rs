@@ -6,7 +6,7 @@ use crate::learn::mode::Look;
 use crate::learn::platform::Platform;
 use crate::learn::player::Player;
 use crate::learn::prompt::{PromptedAction, Target};
-use crate::learn::scene::Scene;
+use crate::learn::scene::{Phase, Scene};
 use crate::learn::task_run::{Effect, TaskRun};
 use raftglass_sim::{Action, World};
 
@@ -18,7 +18,7 @@ impl Learning {
 
     /// Returns the action that the shown step hands to the reader.
     pub fn prompted(&self) -> Option<&PromptedAction> {
-        self.step.as_ref().filter(|step| !step.diverged)?.prompt.as_ref()?.action.as_ref()
+        self.step.as_ref().filter(|step| !step.diverged && !step.is_earlier)?.prompt.as_ref()?.action.as_ref()
     }
 
     pub(super) fn build_scene(&self, world: &World) -> Option<Scene> {
@@ -36,7 +36,7 @@ impl Learning {
             _ if player.start.is_replay() && !player.is_done() => {
                 Scene::after(&player.solution_of()?.challenge.script.lines, 0)
             }
-            Some(step) if !step.between_steps && !step.diverged => {
+            Some(step) if !step.between_steps && !step.diverged && !step.is_earlier => {
                 Scene::at(lines, step.line, step.text(), world)
             }
             step => Scene::after(lines, step.as_ref().map_or(0, |step| step.line)),
@@ -44,13 +44,32 @@ impl Learning {
         if let Some(PromptedAction { target: Target::Message(message), .. }) = self.prompted() {
             scene.messages = vec![*message];
         }
+        scene.phase = match &self.step {
+            Some(step) if step.diverged => Phase::Detour,
+            Some(step) if !step.content.is_final() => Phase::Step,
+            _ => Phase::Free,
+        };
         Some(scene)
+    }
+
+    /// Prepares for the reader's actions. Returns `true` if the lesson has handled them, so that they must not be
+    /// applied.
+    pub fn intercept(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) -> bool {
+        if self.answer_prompt(run, actions) {
+            return true;
+        }
+        if let Some(player) = &mut self.player
+            && !self.options.paused
+        {
+            player.before_reader_acts(run, actions);
+        }
+        false
     }
 
     /// Handles the reader's actions while the lesson asks for one. The right one continues the script, which then
     /// performs it. Any other gets a reply, or is an experiment if the panels are open. Returns `true` if the actions
     /// must not be applied.
-    pub fn intercept(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) -> bool {
+    fn answer_prompt(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) -> bool {
         let is_at_step = !run.session.is_past() || self.step.as_ref().is_some_and(|step| step.revisited);
         let Some(prompted) = self.prompted().filter(|_| is_at_step) else { return false };
         if actions.iter().any(|action| prompted.is_done_by(action, run.session.world().members())) {

@@ -1,27 +1,38 @@
 //! The steps of a lesson that the reader can go back to.
 
+use super::position::Position;
 use crate::learn::step::{StepContent, StepView};
-use raftglass_sim::{ReplayEnd, World};
 
 /// The lesson steps shown so far, for the card's *Back* button, which also moves the timeline back.
 #[derive(Default)]
 pub struct StepHistory {
     /// Each step with its position in the run.
-    steps: Vec<(StepView, ReplayEnd)>,
+    steps: Vec<(StepView, Position)>,
     /// The index of the revisited step; `None` while the script's current step is shown.
     shown: Option<usize>,
+    /// Whether the timeline has chosen the revisited step, and not *Back* or *Next*.
+    follows_timeline: bool,
 }
 
 impl StepHistory {
     /// Records a step at the run's current position, replacing the last one if it has the same content.
-    pub fn record(&mut self, view: Option<StepView>, world: &World) {
+    pub fn record(&mut self, view: Option<StepView>, position: &Position) {
         let is_kept = |view: &StepView| {
             !view.between_steps && (view.content.is_step() || matches!(view.content, StepContent::End(_)))
         };
         let Some(view) = view.filter(is_kept) else { return };
-        let end = ReplayEnd::Steps { events: world.events(), actions: world.record().actions().len() };
         self.steps.pop_if(|(last, _)| last.is_same_step(&view));
-        self.steps.push((view, end));
+        self.steps.push((view, position.clone()));
+    }
+
+    /// Selects the step of the displayed moment `here`, which is on the script's path.
+    pub fn follow(&mut self, here: &Position, is_past: bool) {
+        if self.follows_timeline || self.revisited_position() != Some(here) {
+            let latest = self.steps.iter().rposition(|(_, position)| position.leads_to(here)).unwrap_or(0);
+            self.follows_timeline =
+                is_past && self.steps.get(latest).is_some_and(|(view, _)| !view.content.is_final());
+            self.shown = self.follows_timeline.then_some(latest);
+        }
     }
 
     /// Returns the revisited step, or else the `live` one.
@@ -31,7 +42,21 @@ impl StepHistory {
         Some(StepView { has_previous, revisited: self.shown.is_some(), ..view })
     }
 
-    fn revisited(&self) -> Option<&(StepView, ReplayEnd)> {
+    pub fn revisited_position(&self) -> Option<&Position> {
+        self.revisited().map(|(_, position)| position)
+    }
+
+    /// Returns whether the reader has pressed *Back*, so that *Play* goes to the next step instead of replaying.
+    pub fn has_gone_back(&self) -> bool {
+        self.shown.is_some() && !self.follows_timeline
+    }
+
+    /// Returns to the script's current step.
+    pub fn end_revisit(&mut self) {
+        self.shown = None;
+    }
+
+    fn revisited(&self) -> Option<&(StepView, Position)> {
         self.steps.get(self.shown?)
     }
 
@@ -42,26 +67,21 @@ impl StepHistory {
         self.shown.unwrap_or(self.steps.len() - usize::from(is_last))
     }
 
-    /// Moves to the previous step and returns its position, or `None` at the first step.
-    pub fn back(&mut self, live: Option<&StepView>) -> Option<Option<ReplayEnd>> {
-        self.shown = Some(self.index(live).checked_sub(1)?);
-        Some(self.seek_target())
+    /// Moves to the previous step, if there is one.
+    pub fn back(&mut self, live: Option<&StepView>) {
+        if let Some(previous) = self.index(live).checked_sub(1) {
+            self.shown = Some(previous);
+            self.follows_timeline = false;
+        }
     }
 
-    /// Moves to the next step and returns its position, or `None` unless a step is being
-    /// revisited.
-    pub fn forward(&mut self) -> Option<Option<ReplayEnd>> {
-        self.shown = Some(self.shown? + 1);
-        self.reach_present();
-        Some(self.seek_target())
-    }
-
-    /// Ends revisiting if the last recorded step is shown, since that is the script's current step.
-    pub fn reach_present(&mut self) {
-        self.shown = self.shown.filter(|shown| shown + 1 < self.steps.len());
-    }
-
-    fn seek_target(&self) -> Option<ReplayEnd> {
-        self.revisited().map(|(_, end)| *end)
+    /// Moves to the next step. Returns `false` unless a step is being revisited.
+    pub fn forward(&mut self, live: Option<&StepView>) -> bool {
+        let Some(shown) = self.shown.take() else { return false };
+        if shown + 1 < self.index(live) {
+            self.shown = Some(shown + 1);
+        }
+        self.follows_timeline = false;
+        true
     }
 }

@@ -4,18 +4,17 @@ use super::Player;
 use crate::common::why::Card as Why;
 use crate::learn::host_events::Answer;
 use crate::learn::lesson_bookmark::Bookmark;
-use crate::learn::mode::{End, Look, question_lines};
+use crate::learn::mode::question_lines;
 use crate::learn::prompt::PromptedAction;
-use crate::learn::replay;
 use crate::learn::scene::follows_note;
 use crate::learn::score::Score;
 use crate::learn::script_start::{Task, resume_point};
-use crate::learn::step::{Prompt, StepContent, StepView, Verdict};
+use crate::learn::step::{Prompt, Verdict};
 use raftglass_node::store::Storage;
 use raftglass_run::Session;
-use raftglass_script::script::{JudgedAnswer, Line, PlayerState, ScriptPlayer, Step};
+use raftglass_script::script::{JudgedAnswer, Line, PlayerState, QuizQuestion, ScriptPlayer};
 use raftglass_sim::World;
-use raftglass_text::learn::{challenges, lessons};
+use raftglass_text::learn::lessons;
 use raftglass_text::panels::scripts as text;
 use std::collections::BTreeMap;
 use std::mem;
@@ -28,25 +27,25 @@ use std::rc::Rc;
 pub struct LessonState {
     /// The open question's line, and the lines of its answers. It stays open if the run continues without an
     /// answer.
-    unanswered: Option<(usize, Range<usize>)>,
+    pub(super) unanswered: Option<(usize, Range<usize>)>,
     /// The last paragraph. A lesson shows it until the next step, and with a question or prompt that directly
     /// follows it.
-    paragraph: String,
+    pub(super) paragraph: String,
     /// The line of the latest note, question or prompt.
-    text_line: usize,
+    pub(super) text_line: usize,
     /// The latest text, if that is a prompt.
-    prompt: Option<Prompt>,
+    pub(super) prompt: Option<Prompt>,
     /// The line of the chosen answer, until the run shows whether it is right.
-    guess: Option<usize>,
+    pub(super) guess: Option<usize>,
     /// The same line, until the guess is in `answers_given`.
     unrecorded_guess: Option<usize>,
     /// The line of the first answer to the question that was evaluated last, so that it is evaluated only
     /// once.
     judged: Option<usize>,
     /// The verdict on the last answer. It is shown above the script's next text.
-    verdict: Option<Rc<Verdict>>,
+    pub(super) verdict: Option<Rc<Verdict>>,
     /// Whether the card of a finished script was closed.
-    closed: bool,
+    pub(super) closed: bool,
     /// The latest answer, until it has been sent to the host page.
     pub unreported_answer: Option<Answer>,
     /// The number of each chosen answer and whether it is right, by the question's line (starting at 1).
@@ -180,17 +179,17 @@ impl LessonState {
 }
 
 impl Player {
-    /// Chooses the answer on this line. Returns `true` if the script was waiting for it.
+    /// Chooses the answer on this line. Returns `false` if it does not belong to the open question.
     pub fn answer(&mut self, line: usize, session: &Session<impl Storage>) -> bool {
         let chosen = self.lesson_state.choose(self.script_player.lines(), line);
         let was_waiting = chosen && matches!(self.script_player.state(), PlayerState::Asks { .. });
         if was_waiting {
             self.script_player.resume();
         }
-        if !session.is_past() && self.is_in_sync(session) {
+        if self.is_in_sync(session) {
             self.lesson_state.record_guess(&self.script_player, session.world());
         }
-        was_waiting
+        chosen
     }
 
     /// Continues after a pause. At a question, this reveals the answer, which earns no point.
@@ -238,11 +237,17 @@ impl Player {
             Some(Task::CustomLesson(own)) => own.file.as_deref(),
             _ => self.lesson().map(|lesson| lesson.name),
         };
-        Some(Score::of_lesson(
-            name,
-            &self.choices(),
-            answers_given.values().filter(|(_, right)| *right).count(),
-        ))
+        let choices = self.choices();
+        let points = match &self.original_key {
+            Some(key) => {
+                let is_right = |(question, choice): &(&QuizQuestion, &usize)| {
+                    choice.checked_sub(1).and_then(|index| question.right.get(index)) == Some(&true)
+                };
+                key.iter().zip(&choices).filter(is_right).count()
+            }
+            None => answers_given.values().filter(|(_, right)| *right).count(),
+        };
+        Some(Score::of_lesson(name, &choices, points))
     }
 
     pub fn bookmark(&self) -> Option<Bookmark> {
@@ -262,102 +267,16 @@ impl Player {
 
     /// Clears the card, but keeps the answers.
     pub fn close(&mut self) {
+        self.history.end_revisit();
         let (judged, answers_given) =
             (self.lesson_state.judged, mem::take(&mut self.lesson_state.answers_given));
         self.lesson_state =
             LessonState { closed: self.is_over(), judged, answers_given, ..LessonState::default() };
     }
-
-    /// Returns the view model of the current step, or `None` if there is nothing to show.
-    pub fn step_view(&self) -> Option<StepView> {
-        let LessonState { unanswered, paragraph, guess, verdict, closed, text_line, prompt, .. } =
-            &self.lesson_state;
-        let lines = self.script_player.lines();
-        let has_steps = self.mode.look >= Look::Steps;
-        let is_prompting = self.is_prompting();
-        let content = match self.script_player.state() {
-            _ if self.stopped => StepContent::Stopped,
-            PlayerState::Failed(failure) => StepContent::Failed(failure.clone()),
-            PlayerState::Done if self.start.is_replay() => {
-                StepContent::Difference((*text_line..lines.len()).map(|line| text_of(lines, line)).collect())
-            }
-            _ if self.start.is_replay() => StepContent::Note(challenges::REPLAYING.to_string()),
-            PlayerState::Speaks(range) => StepContent::Note(prose(lines, range)),
-            PlayerState::Done if has_steps => {
-                let last = lines.last().is_some_and(|line| matches!(line, Line::Prose(_)));
-                StepContent::End(if last || self.mode.look != Look::Lesson {
-                    paragraph.clone()
-                } else {
-                    String::new()
-                })
-            }
-            _ => match (unanswered, *guess) {
-                (Some((question, answers)), _) => {
-                    let answers = answer_lines(lines, answers.clone())
-                        .map(|line| (line, text_of(lines, line)))
-                        .collect();
-                    StepContent::Question {
-                        note: paragraph.clone(),
-                        question: text_of(lines, *question),
-                        answers,
-                    }
-                }
-                (None, Some(guess)) => StepContent::Guessed {
-                    question: question_of(lines, guess),
-                    answer: text_of(lines, guess),
-                },
-                (None, None) if is_prompting || has_steps && (prompt.is_some() || !paragraph.is_empty()) => {
-                    StepContent::Note(paragraph.clone())
-                }
-                (None, None) => StepContent::Empty,
-            },
-        };
-        let content = if *closed && content.is_final() { StepContent::Empty } else { content };
-        if verdict.is_none() && content == StepContent::Empty {
-            return None;
-        }
-        let (lesson, challenge) = (self.lesson(), self.solution_of().and_then(|posed| posed.card));
-        let built_in = lesson.map(|lesson| lesson.title).or_else(|| Some(challenge?.title));
-        let custom = || Some(self.start.script.title().filter(|_| has_steps)?.to_owned());
-        Some(StepView {
-            title: built_in.map(|title| title.to_string()).or_else(custom),
-            step: (content.is_step() && !self.start.is_replay()).then(|| self.step()),
-            between_steps: has_steps && !self.is_paused() && unanswered.is_none(),
-            line: *text_line,
-            // The text stays while its action plays out.
-            prompt: prompt
-                .clone()
-                .filter(|_| content.is_step() && !content.is_final())
-                .map(|prompt| Prompt { action: prompt.action.filter(|_| is_prompting), ..prompt }),
-            verdict: verdict.clone(),
-            score: if let StepContent::End(_) = content { self.score() } else { None },
-            content,
-            recovers: self.mode.end == End::Recover,
-            lesson,
-            mistake_of: self.mistake_of().map(|end| end.lesson),
-            solution: self.solution_of().map(|_| self.solution()),
-            challenge,
-            ..StepView::default()
-        })
-    }
-
-    /// Returns the actions of a challenge's solution, and whether each has been executed.
-    fn solution(&self) -> Vec<(String, bool)> {
-        let lines = self.script_player.lines();
-        let goal = lines.iter().rposition(|line| matches!(line, Line::Goal { .. }));
-        let first = goal.or_else(|| replay::first_own_line(lines)).unwrap_or(lines.len());
-        let done = if self.script_player.is_over() { lines.len() } else { self.script_player.line() };
-        let to_action = |(index, line): (usize, &Line)| match line {
-            Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
-            Line::Step { step, .. } => Some((challenges::solution_step(step), index < done)),
-            _ => None,
-        };
-        lines.iter().enumerate().skip(first).filter_map(to_action).collect()
-    }
 }
 
 /// Returns the lines in `range` that are answers, and not their reasons.
-fn answer_lines(lines: &[Line], range: Range<usize>) -> impl Iterator<Item = usize> {
+pub(super) fn answer_lines(lines: &[Line], range: Range<usize>) -> impl Iterator<Item = usize> {
     range.filter(|line| lines.get(*line).is_some_and(Line::is_answer))
 }
 
@@ -377,7 +296,7 @@ fn marked_answers(lines: &[Line], range: Range<usize>) -> String {
     right.collect::<Vec<_>>().join(text::JOINED.as_str())
 }
 
-fn question_of(lines: &[Line], answer: usize) -> String {
+pub(super) fn question_of(lines: &[Line], answer: usize) -> String {
     text_of(lines, locate_answer(lines, answer).0)
 }
 
@@ -389,7 +308,7 @@ fn reason_of(lines: &[Line], answer: usize) -> Option<String> {
     }
 }
 
-fn text_of(lines: &[Line], line: usize) -> String {
+pub(super) fn text_of(lines: &[Line], line: usize) -> String {
     match lines.get(line) {
         Some(
             Line::Prose(text)
@@ -402,6 +321,6 @@ fn text_of(lines: &[Line], line: usize) -> String {
     }
 }
 
-fn prose(lines: &[Line], range: &Range<usize>) -> String {
+pub(super) fn prose(lines: &[Line], range: &Range<usize>) -> String {
     range.clone().map(|line| text_of(lines, line)).collect::<Vec<_>>().join(" ")
 }
