@@ -11,7 +11,7 @@ use crate::page::common::widgets::memoized_component::on_click;
 use crate::page::common::widgets::why::reason;
 use raftglass_text::learn::challenges;
 use raftglass_text::learn::lessons;
-use raftglass_text::learn::{introduction, practice};
+use raftglass_text::learn::{course, introduction, practice};
 use raftglass_text::panels::scripts as text;
 use raftglass_view::learn::prompt::Target;
 use raftglass_view::learn::step::{Prompt, StepContent, StepView, Verdict};
@@ -23,7 +23,7 @@ pub fn card(step: &StepView, on: &Callback<Msg>) -> Card {
         <>
             { step.verdict.as_deref().map(verdict_view).unwrap_or_default() }
             if step.offers_replay && step.content == StepContent::Empty {
-                <p>{ text::MADE_BY_A_SCRIPT }</p>
+                <p>{ if step.is_interrupted { text::INTERRUPTED } else { text::MADE_BY_A_SCRIPT } }</p>
             } else {
                 { content_view(step, on) }
             }
@@ -62,7 +62,8 @@ pub fn card(step: &StepView, on: &Callback<Msg>) -> Card {
 
 fn next_buttons(step: &StepView, on: &Callback<Msg>) -> Html {
     if step.can_continue() {
-        return Button::new(text::GO_ON, TaskMsg::Continue.into()).primary().view(on);
+        let label = if step.is_interrupted { course::CONTINUE } else { text::GO_ON };
+        return Button::new(label, TaskMsg::Continue.into()).primary().view(on);
     }
     if !matches!(step.content, StepContent::End(_) | StepContent::Difference(_)) {
         return Html::default();

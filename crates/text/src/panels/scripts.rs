@@ -47,6 +47,7 @@ pub const TOO_LONG_TO_EDIT: Label =
     label!("This text is too long to edit here. It was opened as a run instead.");
 pub const LESSON: Label = label!("Notes of the script");
 pub const MADE_BY_A_SCRIPT: Label = label!("This run comes with notes that explain it.");
+pub const INTERRUPTED: Label = label!("You left before the end last time.");
 pub const FROM_THE_BEGINNING: Label = label!("Watch from the beginning");
 pub const ANSWERS: Label = label!("Answers");
 pub const RIGHT: Label = label!("Right.");

@@ -23,6 +23,7 @@ use super::script_start::{PosedQuestion, ScriptStart, Task};
 use super::step::StepView;
 use super::task::TaskKind;
 use super::task_run::{Effect, TaskRun};
+use super::visit::Visit;
 use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
 use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
@@ -42,6 +43,10 @@ pub struct Learning {
     source_script: Option<Script>,
     /// Whether the card offers to play `source_script` from its beginning.
     offers_replay: bool,
+    /// The line at which a reload has interrupted `source_script`, if the card offers to continue there.
+    interrupted_at: Option<usize>,
+    /// The last stored line of the script.
+    saved_line: Option<usize>,
     step: Option<StepView>,
     scene: Option<Scene>,
     /// Whether the reader has tried another action than the step asks for.
@@ -49,6 +54,7 @@ pub struct Learning {
     /// The lesson's last stored position: the step, and whether the lesson has ended.
     saved_step: Option<(usize, bool)>,
     pub options: Options,
+    visit: Rc<Visit>,
     /// The score of the series of exam questions, which the page keeps up to date.
     pub question_score: Option<Score>,
     expectations: ExpectationReporter,
@@ -216,7 +222,11 @@ impl Learning {
         });
         self.step = match step {
             None if !self.offers_replay => None,
-            step => Some(StepView { offers_replay: self.offers_replay, ..step.unwrap_or_default() }),
+            step => Some(StepView {
+                offers_replay: self.offers_replay,
+                is_interrupted: self.interrupted_at.is_some(),
+                ..step.unwrap_or_default()
+            }),
         };
         if !self.is_fast_forwarding()
             && let Some(OpenTask::Challenge(challenge)) = &mut self.task
@@ -239,7 +249,8 @@ impl Learning {
 
     /// Returns whether the task decides the pace. Otherwise the narration does.
     pub fn sets_pace(&self) -> bool {
-        self.has_text() && !self.is_on_detour()
+        let only_offers_replay = self.offers_replay && self.player.is_none();
+        self.has_text() && !only_offers_replay && !self.is_on_detour()
     }
 
     fn is_on_detour(&self) -> bool {

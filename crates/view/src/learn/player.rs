@@ -49,6 +49,8 @@ pub struct Player {
     seeking_start: bool,
     /// The lesson step that the player is fast-forwarding to, or 0 if none.
     target_step: usize,
+    /// The line that the player is fast-forwarding to, if any.
+    target_line: Option<usize>,
     pub history: StepHistory,
     pub mode: Mode,
 }
@@ -83,6 +85,7 @@ impl Player {
         Player {
             mode: start.mode(options),
             script_player,
+            target_line: start.resume_line,
             seeking_start: start.at > Micros::ZERO,
             target_step: resume_point(&start).map_or(0, |(step, _)| step),
             start,
@@ -150,13 +153,24 @@ impl Player {
     }
 
     pub fn is_fast_forwarding(&self) -> bool {
-        (self.seeking_start || self.target_step > 0) && !self.is_over() && !self.has_diverged()
+        (self.seeking_start || self.target_step > 0 || self.target_line.is_some())
+            && !self.is_over()
+            && !self.has_diverged()
     }
 
     /// Returns whether the script is a running lesson, or a task that is fast-forwarding to its start.
     pub fn plays_to_next_text(&self) -> bool {
         !self.is_over() && self.mode.look >= Look::Steps
             || self.start.task.is_some() && self.is_fast_forwarding()
+    }
+
+    /// Returns the index of the line at which the script would continue, or its number of lines if it is over.
+    pub fn reached_line(&self) -> usize {
+        if self.is_over() {
+            self.script_player.lines().len()
+        } else {
+            self.target_line.unwrap_or(self.script_player.line())
+        }
     }
 
     /// Returns whether the script has reached its end without a failure.

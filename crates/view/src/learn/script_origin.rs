@@ -13,6 +13,8 @@ const SCRIPT_HASH_KEY: &str = "script-hash";
 const SCRIPT_URL_KEY: &str = "script-url";
 /// The metadata key of the number of actions that the script had applied before the user's first one.
 const SCRIPT_ACTIONS_KEY: &str = "script-actions";
+/// The metadata key of the index of the line that the script has reached. After its end, that is its number of lines.
+const SCRIPT_LINE_KEY: &str = "script-line";
 
 fn url_script(platform: &impl Platform) -> Option<Rc<Script>> {
     platform.visit().url_script.borrow().clone()
@@ -76,4 +78,16 @@ pub fn has_user_actions(platform: &impl Platform, run: &RunId) -> bool {
     saved.is_none_or(|saved| {
         saved.actions.iter().skip(scripted).any(|placed| placed.action != Action::ReloadAll)
     })
+}
+
+/// Stores the line that a run's script has reached, if its origin is stored.
+pub fn save_line(platform: &impl Platform, run: &RunId, line: usize) {
+    if platform.note(run, SCRIPT_HASH_KEY).is_some() {
+        platform.set_note(run, SCRIPT_LINE_KEY, &line.to_string());
+    }
+}
+
+/// Returns the line that a run's script has reached. Releases up to 0.6.0 did not store it.
+pub fn line(platform: &impl Platform, run: &RunId) -> Option<usize> {
+    platform.note(run, SCRIPT_LINE_KEY)?.parse().ok()
 }

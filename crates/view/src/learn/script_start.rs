@@ -31,6 +31,8 @@ pub struct ScriptStart {
     pub task: Option<Task>,
     /// The step at which the solution of a challenge resumes, or 0 to play it from its beginning.
     pub solution_step: usize,
+    /// The index of the line at which a script without a task continues.
+    pub resume_line: Option<usize>,
     /// The factor by which the page's speed is multiplied.
     pub speed_factor: f64,
     /// The safety property that the script is expected to violate. Violations of other properties do not stop
@@ -55,6 +57,7 @@ impl ScriptStart {
             previous_run,
             task: None,
             solution_step: 0,
+            resume_line: None,
             speed_factor: 1.0,
             expected_violation: None,
             in_new_branch: false,

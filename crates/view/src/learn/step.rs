@@ -55,6 +55,8 @@ pub struct StepView {
     pub line: usize,
     /// Whether the run was shared or reopened, so that the card offers to play its script from the beginning.
     pub offers_replay: bool,
+    /// Whether a reload has interrupted the script, so that the card offers to continue it.
+    pub is_interrupted: bool,
     pub score: Option<Score>,
     pub lesson: Option<&'static Lesson>,
     /// The lesson whose mistake is shown.
@@ -114,7 +116,7 @@ impl StepView {
             StepContent::Question { answers, .. } => {
                 self.revisited || self.prompt.is_some() || answers.is_empty()
             }
-            _ => false,
+            _ => self.is_interrupted,
         }
     }
 }

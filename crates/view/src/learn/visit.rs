@@ -36,12 +36,15 @@ pub fn dropped_file(options: &Options) -> Option<&str> {
 pub struct Visit {
     /// The script that the URL has named last.
     pub(super) url_script: RefCell<Option<Rc<Script>>>,
+    /// The options that start that script at its beginning.
+    pub(super) url_start: RefCell<Option<ScriptStart>>,
 }
 
 impl Visit {
     /// Forgets the script of the previous URL.
     pub fn leave_url(&self) {
         self.url_script.take();
+        self.url_start.take();
     }
 }
 
@@ -67,6 +70,7 @@ impl UrlScript<'_> {
         let visit = platform.visit();
         visit.url_script.replace(Some(Rc::new(self.script.clone())));
         let mut start = self.start(options);
+        visit.url_start.replace(Some(start.clone()));
         // An author who reloads an edited script sees it from its beginning. A course's students keep their place.
         let stored = stored.filter(|stored| options.persist.is_some() || !is_outdated(platform, &stored.run));
         if let Some(Task::Challenge(loaded)) = &start.task {

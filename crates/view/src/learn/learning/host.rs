@@ -42,6 +42,10 @@ impl Learning {
 
     /// Returns the script that the host's `reset()` starts, or `None` for an empty cluster.
     pub fn reset_start(&self) -> Option<ScriptStart> {
-        self.player.as_ref().map(|player| player.start.restarted())
+        match &self.player {
+            Some(player) => Some(player.start.restarted()),
+            // The run was reopened without its script.
+            None => self.visit.url_start.borrow().as_ref().map(ScriptStart::restarted),
+        }
     }
 }

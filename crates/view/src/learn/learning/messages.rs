@@ -167,7 +167,7 @@ impl Learning {
             // The next step's text needs the room of the selection's card.
             run.emit(Effect::ClearSelection);
         }
-        if matches!(msg, TaskMsg::Continue) && self.history_forward(run) {
+        if matches!(msg, TaskMsg::Continue) && (self.continue_interrupted() || self.history_forward(run)) {
             return;
         }
         let Some(player) = &mut self.player else { return };

@@ -2,7 +2,7 @@
 
 use super::{Learning, OpenTask};
 use crate::learn::challenge::ChallengeTask;
-use crate::learn::mode::{End, Look, has_single_run};
+use crate::learn::mode::{End, Look, Resume, has_single_run};
 use crate::learn::platform::Platform;
 use crate::learn::player::Player;
 use crate::learn::script_start::{ScriptStart, Task, resume_point};
@@ -42,6 +42,7 @@ impl Learning {
             offers_replay: source_script.is_some(),
             source_script,
             options,
+            visit: run.platform.visit(),
             ..Learning::default()
         };
         if let Some(player) = resumed {
@@ -107,14 +108,28 @@ impl Learning {
         self.player = Some(player);
     }
 
-    /// Offers to play the URL's script again in its reopened run, if the script has texts for the reader.
+    /// Offers to play the URL's script again in its reopened run, if the script was interrupted or has texts for the
+    /// reader.
     fn offer_replay(&mut self, platform: &impl Platform, run: &RunId) {
-        let script = script_origin::url_script_of(platform, run).filter(|script| has_narration(script));
-        if let Some(script) = script
-            && !has_single_run(&self.options)
-        {
-            (self.source_script, self.offers_replay) = (Some((*script).clone()), true);
+        let Some(script) = script_origin::url_script_of(platform, run) else { return };
+        self.interrupted_at = script_origin::line(platform, run).filter(|line| *line < script.lines.len());
+        // A figure that starts later shows only its cluster, and so does one whose task has ended.
+        let shows_texts =
+            !has_single_run(&self.options) || self.options.at.is_none() && platform.task_of(run).is_none();
+        self.offers_replay = self.interrupted_at.is_some() || has_narration(&script) && shows_texts;
+        if self.offers_replay {
+            self.source_script = Some((*script).clone());
         }
+    }
+
+    /// Plays the interrupted script again up to its line, in a new branch. Returns `false` if there is none.
+    pub(super) fn continue_interrupted(&mut self) -> bool {
+        let start = self.visit.url_start.borrow().clone();
+        let Some((start, line)) = start.zip(self.interrupted_at.take()) else { return false };
+        self.offers_replay = false;
+        self.branch_start =
+            BranchStart::Waiting(Rc::new(ScriptStart { resume_line: Some(line), autoplay: true, ..start }));
+        true
     }
 
     /// Takes the next step of starting a script in a new branch, once that is possible.
@@ -135,7 +150,7 @@ impl Learning {
         }
     }
 
-    /// Stores the script's origin and the number of its actions with the run, unless they are up to date.
+    /// Stores the script's origin and its progress with the run, unless they are up to date.
     pub(super) fn save_script(&mut self, platform: &impl Platform, run: &RunId) {
         if let Some(start) = self.unsaved_start.take() {
             resumption::save(platform, run, &start);
@@ -145,6 +160,15 @@ impl Learning {
             && mem::replace(&mut self.saved_action_count, count) != count
         {
             script_origin::save_action_count(platform, run, count);
+        }
+        if let Some(player) = &self.player
+            && player.mode.resume == Resume::Cluster
+            && has_single_run(&self.options)
+        {
+            let line = player.reached_line();
+            if self.saved_line.replace(line) != Some(line) {
+                script_origin::save_line(platform, run, line);
+            }
         }
     }
 }

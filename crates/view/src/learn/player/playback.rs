@@ -36,6 +36,7 @@ impl Player {
         match self.start.play_mode {
             _ if self.target_step > 0 => self.skip_steps(run),
             _ if self.seeking_start => self.fast_forward(run),
+            _ if self.target_line.is_some() => self.skip_steps(run),
             PlayMode::Watch => self.play_paced(run, elapsed_ms),
             PlayMode::ToTheEnd => self.play_fast(run),
         }
@@ -91,11 +92,11 @@ impl Player {
         }
     }
 
-    /// Fast-forwards to the step `target_step`, within the frame's time budget.
+    /// Fast-forwards to `target_step` and `target_line`, within the frame's time budget.
     fn skip_steps(&mut self, run: &mut TaskRun<impl Platform>) {
         let session = &mut *run.session;
         let end = run.platform.now_ms() + SLICE_MS;
-        while self.target_step > 0 && run.platform.now_ms() < end {
+        while (self.target_step > 0 || self.target_line.is_some()) && run.platform.now_ms() < end {
             session.ignore_past_violations();
             self.proceed();
             self.script_player.watch(session.now().plus(FLUSH_INTERVAL), session);
@@ -108,6 +109,8 @@ impl Player {
             if self.is_over() || is_at_text && self.step().0 >= self.target_step {
                 self.target_step = 0;
             }
+            self.target_line
+                .take_if(|line| self.script_player.is_over() || self.script_player.line() >= *line);
         }
     }
 
