@@ -14,7 +14,7 @@ use raftglass_sim::{Notification, NotificationKind, World};
 use raftglass_text::Sentence;
 use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::views::ServerView;
-use raftglass_view::learn::scene::Scene;
+use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::staging::is_staging;
 use raftglass_view::stage::leadership::Leadership;
 use raftglass_view::stage::narration::{Beat, Narrator, Story, is_stop};
@@ -23,7 +23,7 @@ use raftglass_view::stage::reason::{Part, Reason};
 use raftglass_view::stage::service::{LostWrite, is_violation_news};
 use sentence::{SentenceView, Words, warning};
 use std::rc::Rc;
-use yew::{Callback, Html};
+use yew::{Callback, Html, html};
 
 /// Maximum fixed speed at which reasons are drawn, in millionths of real time. Above it, the cluster is far ahead of
 /// the sentence.
@@ -125,6 +125,8 @@ struct Narration {
     marks: Marks,
     /// The number of notifications when the marks were updated.
     marked_at: u64,
+    /// Whether a lesson plays towards its next text.
+    is_transition: bool,
 }
 
 pub fn create() -> Box<dyn Narrate> {
@@ -136,7 +138,15 @@ impl Narrate for Narration {
         let Input { world, playback, .. } = *input;
         self.narrator.paced =
             playback.automatic && !input.is_guided || input.introduction == Some(Moment::Restarted);
-        let omits = |notification: &Notification| input.omits_staging && is_staging(notification);
+        let omits = |notification: &Notification| {
+            input.omits_staging && is_staging(notification)
+                || input.scene.is_some_and(|scene| scene.omits(notification))
+        };
+        let is_transition = input.scene.is_some_and(|scene| matches!(scene.phase, Phase::Transition(_)));
+        if is_transition && !self.is_transition {
+            self.narrator.forget();
+        }
+        self.is_transition = is_transition;
         self.narrator.listen(input.elapsed_ms, playback.playing, world, &omits);
         let has_happened =
             std::mem::replace(&mut self.marked_at, world.notification_count()) != self.marked_at;
@@ -220,6 +230,10 @@ impl Narrate for Narration {
         is_explained: bool,
         on: &Callback<Msg>,
     ) -> Html {
+        if self.is_transition {
+            let story = self.narrator.story().filter(|story| !story.has_ended());
+            return html! { <p class="narration">{ story.map(|story| story.sentence().sentence) }</p> };
+        }
         let is_decision = |event: &Notification| {
             matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
         };

@@ -30,8 +30,10 @@ pub struct Player {
     pub script_player: ScriptPlayer,
     pub start: ScriptStart,
     pace: Pace,
-    /// The remaining highlight time of the next line, in milliseconds.
-    highlight_left_ms: f64,
+    /// The remaining real time before the next line runs, in milliseconds.
+    delay_ms: f64,
+    /// The run's number of notifications when the script last paused.
+    pub paused_after: u64,
     pub lesson_state: LessonState,
     /// Whether the user has stopped the script before its end.
     pub stopped: bool,
@@ -90,7 +92,8 @@ impl Player {
             target_step: resume_point(&start).map_or(0, |(step, _)| step),
             start,
             pace: Pace::default(),
-            highlight_left_ms: 0.0,
+            delay_ms: 0.0,
+            paused_after: 0,
             lesson_state: LessonState::default(),
             stopped: false,
             position: Position::default(),
@@ -238,6 +241,7 @@ impl Player {
 
     /// Continues after a pause at explanatory text, a question or a safety violation.
     pub fn proceed(&mut self) {
+        self.delay_ms = 0.0;
         self.lesson_state.clear_verdict(self.script_player.state());
         self.script_player.resume();
     }
@@ -247,6 +251,9 @@ impl Player {
         self.position = Position::of(session.world());
         self.lesson_state.update(&self.script_player, session.world());
         self.lesson_state.record_guess(&self.script_player, session.world());
+        if self.is_paused() {
+            self.paused_after = session.world().notification_count();
+        }
         self.history.record(self.step_view(), &self.position);
     }
 }

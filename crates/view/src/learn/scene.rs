@@ -2,9 +2,9 @@
 
 use crate::common::views::{LogView, ServerView};
 use crate::stage::service::{Clients, Parts, Values};
-use raftglass_raft::{Index, ServerId, ServerSet};
+use raftglass_raft::{Decision, Index, ServerId, ServerSet};
 use raftglass_script::script::{Challenge, Condition, Detail, Fact, Line, Step, Subject};
-use raftglass_sim::{Action, MessageId, Violation, World};
+use raftglass_sim::{Action, MessageId, Notification, NotificationKind, Violation, World};
 use std::slice;
 
 /// The picture that goes with a task's text.
@@ -34,6 +34,8 @@ pub enum Phase {
     Free,
     /// The lesson waits at a text.
     Step,
+    /// The lesson plays towards its next text. Holds the number of the last notification before it set out.
+    Transition(u64),
     /// The reader has left the lesson's path, and the narration tells what happens.
     Detour,
 }
@@ -132,6 +134,7 @@ impl Scene {
         class.push_str(match self.phase {
             Phase::Free => "",
             Phase::Step => " scripted",
+            Phase::Transition(_) => " scripted narrated",
             Phase::Detour => " narrated",
         });
         class
@@ -141,6 +144,19 @@ impl Scene {
     #[must_use]
     pub fn is_narrated(&self) -> bool {
         !matches!(self.phase, Phase::Free | Phase::Step)
+    }
+
+    /// Returns whether the narration leaves out a notification. Between two steps, it tells only elections and
+    /// commits: the reasons are for the lesson to tell, or to ask about.
+    #[must_use]
+    pub fn omits(&self, notification: &Notification) -> bool {
+        let Phase::Transition(start) = self.phase else { return false };
+        let NotificationKind::Decided { decision, .. } = &notification.what else { return true };
+        notification.number <= start
+            || !matches!(
+                decision,
+                Decision::Campaign { .. } | Decision::BecomeLeader { .. } | Decision::Commit { .. }
+            )
     }
 
     /// Returns a server as the picture shows it.

@@ -46,6 +46,7 @@ impl Learning {
         }
         scene.phase = match &self.step {
             Some(step) if step.diverged => Phase::Detour,
+            Some(step) if step.between_steps => Phase::Transition(player.paused_after),
             Some(step) if !step.content.is_final() => Phase::Step,
             _ => Phase::Free,
         };

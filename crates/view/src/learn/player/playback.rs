@@ -10,10 +10,13 @@ use raftglass_embed::{MAX_SEEK_TIME, SCRIPT_END};
 use raftglass_node::store::Storage;
 use raftglass_run::Session;
 use raftglass_script::script::{Line, PlayerState, ScriptPlayer};
-use raftglass_sim::{Invariant, Micros};
+use raftglass_sim::{Action, Invariant, Micros};
 
-/// Real time for which a line is highlighted before it runs, in milliseconds.
+/// Real time for which the script panel highlights a line before it runs, in milliseconds.
 const HIGHLIGHT_MS: f64 = 350.0;
+
+/// Real time for which a fault is shown before its consequences, in milliseconds.
+const FAULT_BEAT_MS: f64 = 350.0;
 
 /// The time budget of fast-forwarding per frame, in milliseconds, so that the page stays responsive.
 const SLICE_MS: f64 = 12.0;
@@ -114,10 +117,11 @@ impl Player {
         }
     }
 
-    /// Plays one frame at the page's speed, pausing briefly at each new line.
+    /// Plays one frame at the page's speed, pausing briefly after a fault, and at each line that the script
+    /// panel highlights.
     fn play_paced(&mut self, run: &mut TaskRun<impl Platform>, elapsed_ms: f64) {
-        if self.highlight_left_ms > 0.0 {
-            self.highlight_left_ms -= elapsed_ms;
+        if self.delay_ms > 0.0 {
+            self.delay_ms -= elapsed_ms;
             return;
         }
         let mut time = self.pace.pass(elapsed_ms * self.start.speed_factor, run.speed);
@@ -131,8 +135,22 @@ impl Player {
                 .map_or(MAX_SEEK_TIME, |next| next.since(run.session.now()));
             time = if idle > MAX_REPLAYED_PAUSE { idle } else { time };
         }
-        if self.script_player.watch(run.session.now().plus(time), run.session) {
-            self.highlight_left_ms = HIGHLIGHT_MS;
+        let deadline = run.session.now().plus(time);
+        let end = run.platform.now_ms() + SLICE_MS;
+        loop {
+            let before = run.session.world().record().actions().len();
+            if !self.script_player.watch(deadline, run.session) {
+                break;
+            }
+            let mut applied = run.session.world().record().actions().iter_from(before);
+            if run.shows_script {
+                self.delay_ms = HIGHLIGHT_MS;
+            } else if applied.any(|placed| is_visible_fault(&placed.action)) {
+                self.delay_ms = FAULT_BEAT_MS;
+            }
+            if self.delay_ms > 0.0 || run.platform.now_ms() >= end {
+                break;
+            }
         }
     }
 
@@ -152,7 +170,6 @@ impl Player {
     /// Steps to the next event, action or line.
     pub fn step_once(&mut self, session: &mut Session<impl Storage>) {
         self.proceed();
-        self.highlight_left_ms = 0.0;
         let line = self.script_player.line();
         // The start of a line alone shows nothing, so it takes a second step.
         if self.script_player.step(session) && self.script_player.line() != line {
@@ -164,7 +181,6 @@ impl Player {
     /// Runs to the next line, but for at most an hour of virtual time, because the page is blocked meanwhile.
     pub fn next_line(&mut self, session: &mut Session<impl Storage>) {
         self.proceed();
-        self.highlight_left_ms = 0.0;
         // A line that is already highlighted runs first.
         self.script_player.watch(session.now().plus(MAX_SEEK_TIME), session);
         self.record_state(session);
@@ -186,4 +202,20 @@ impl Player {
 
 fn is_violated(invariant: Invariant, run: &TaskRun<impl Platform>) -> bool {
     run.session.world().violations().iter().any(|violation| violation.invariant == invariant)
+}
+
+/// Returns whether an action stops a server, or breaks a link or message, on the stage.
+fn is_visible_fault(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Crash { .. }
+            | Action::Reload { .. }
+            | Action::ReloadAll
+            | Action::Pause { .. }
+            | Action::Wipe { .. }
+            | Action::Disconnect { .. }
+            | Action::Cut { .. }
+            | Action::Partition { .. }
+            | Action::Drop { .. }
+    )
 }
