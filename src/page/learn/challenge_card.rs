@@ -30,12 +30,13 @@ pub fn card(view: &ChallengeView, on: &Callback<Msg>) -> Card {
                 { status(view) }
                 if let Some(score) = score {
                     { score::view(score) }
-                } else if !view.has_wrong_rule || view.blocker.is_none() {
-                    <p class="hint">{ if view.has_wrong_rule && view.idle.is_some() { text::NO_TIMERS } else { CHALLENGE_CONTROLS } }</p>
-                    if view.hints_fit {
-                        { for view.hints().iter().map(|hint| html! { <p class="needed">{ hint }</p> }) }
-                    } else {
-                        <p>{ text::HINTS_NEED_START }</p>
+                } else {
+                    if !view.is_dead_end() {
+                        <p class="hint">{ if view.has_wrong_rule && view.idle.is_some() { text::NO_TIMERS } else { CHALLENGE_CONTROLS } }</p>
+                    }
+                    { for view.hints().iter().map(|hint| html! { <p class="needed">{ hint }</p> }) }
+                    if !view.last_hint_fits && !view.is_dead_end() {
+                        <p class="needed">{ text::HINTS_NEED_START }</p>
                     }
                 }
             </div>
@@ -102,7 +103,7 @@ fn remedy_button(view: &ChallengeView, on: &Callback<Msg>) -> Html {
 /// another button offers a way out.
 fn skip_or_next_button(view: &ChallengeView) -> Option<Button> {
     let next = next_button(FinishedTask::Challenge(view.loaded.card?))?;
-    let is_solved = view.judgement.solved.is_some();
+    let is_solved = view.score.is_some();
     let has_remedy = view.blocker.is_some() || view.judgement.forbidden.is_some();
     match is_solved {
         // The replay comes first, and ends with the same button.
@@ -115,7 +116,7 @@ fn skip_or_next_button(view: &ChallengeView) -> Option<Button> {
 fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
     let ChallengeView { loaded, judgement, hints_shown, .. } = view;
     let hint_count = loaded.challenge.hints.len();
-    let solved = judgement.solved.is_some();
+    let solved = view.score.is_some();
     let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
     html! {
         <>
@@ -126,7 +127,7 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
             if (judgement.begins_otherwise || view.begun && !solved) && !exits::can_start_again() {
                 { button(text::START_AGAIN.to_string(), TaskMsg::Restart) }
             }
-            if !solved && *hints_shown < hint_count && view.shows_hints() {
+            if !solved && *hints_shown < hint_count && !view.is_dead_end() {
                 { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
             }
             if solved && view.has_wrong_rule {

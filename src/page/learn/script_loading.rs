@@ -58,7 +58,7 @@ pub fn continue_with(
     request_after_fetch(Box::new(move || {
         let (path, task, previous_run, run) = inputs.clone();
         Box::pin(async move {
-            let start = ScriptStart::of_task(fetch_script(&path).await?, task, previous_run);
+            let start = ScriptStart::continuing(fetch_script(&path).await?, task, previous_run);
             Ok(OpenRequest::from(start.replacing(run)).with_url(UrlChange::Keep))
         })
     }))

@@ -266,7 +266,7 @@ pub fn hindrance(hindrance: &Blocker) -> String {
 }
 
 pub const HINTS_NEED_START: Label =
-    label!("The hints no longer fit this cluster. Start again to follow them, or find your own way.");
+    label!("The last hint no longer fits this cluster. Start again to follow it, or find your own way.");
 
 fn kind_name(messages: &Pattern) -> &'static str {
     messages.kind.map_or("RPC", Kind::name)

@@ -20,12 +20,17 @@ const EVENTS_PER_SLICE: u64 = 5_000;
 
 /// The learner's attempt at a challenge in the open run.
 pub struct ChallengeTask {
+    /// The evaluation of the run's present, which decides the score.
     attempt: Attempt,
+    /// The evaluation of the displayed moment while that is in the past.
+    past_attempt: Attempt,
+    /// The judgement from which the score was computed.
+    scored: Judgement,
     /// The run that solved the challenge. The shown run lacks its later actions while the past is viewed.
     solving_run: Option<Record>,
     /// The numbers of actions and of reached goals at the last evaluation.
     progress: Option<(usize, usize)>,
-    /// The number of actions for which `hints_fit` was computed.
+    /// The number of actions for which `last_hint_fits` was computed.
     hints_checked_at: Option<usize>,
     pub view: ChallengeView,
 }
@@ -34,13 +39,15 @@ pub struct ChallengeTask {
 #[derive(Clone, PartialEq)]
 pub struct ChallengeView {
     pub loaded: Rc<LoadedChallenge>,
+    /// The progress at the displayed moment.
     pub judgement: Judgement,
     /// The number of actions in the best known solution.
     pub best_actions: usize,
     /// The number of hints shown.
     pub hints_shown: usize,
-    /// Whether the solution that the hints describe still works. Only puzzles check that.
-    pub hints_fit: bool,
+    /// Whether the solution that the last hint describes still works. Only puzzles check that.
+    pub last_hint_fits: bool,
+    /// The score of the attempt, which stays while its past is displayed.
     pub score: Option<Score>,
     /// Whether any action or event has happened since the start.
     pub begun: bool,
@@ -108,14 +115,16 @@ impl ChallengeTask {
             judgement: Judgement::default(),
             best_actions,
             hints_shown: 0,
-            hints_fit: true,
+            last_hint_fits: true,
             score: None,
             begun: false,
             blocker: None,
             idle: None,
         };
         Some(Box::new(ChallengeTask {
+            past_attempt: attempt.clone(),
             attempt,
+            scored: Judgement::default(),
             solving_run: None,
             progress: None,
             hints_checked_at: None,
@@ -131,7 +140,7 @@ impl ChallengeTask {
                 return;
             }
             TaskMsg::Solution => {
-                ScriptStart::of_task(loaded.challenge.script.clone(), Task::Solution(loaded), run.id())
+                ScriptStart::continuing(loaded.challenge.script.clone(), Task::Solution(loaded), run.id())
             }
             TaskMsg::ReplayCorrectly => {
                 let Some(script) = self.replay() else {
@@ -141,7 +150,7 @@ impl ChallengeTask {
                 ScriptStart {
                     at: SCRIPT_END,
                     until,
-                    ..ScriptStart::of_task(script, Task::Solution(loaded), run.id())
+                    ..ScriptStart::continuing(script, Task::Solution(loaded), run.id())
                 }
             }
             TaskMsg::Restart => ScriptStart::of_challenge(loaded, run.id()),
@@ -153,20 +162,18 @@ impl ChallengeTask {
     /// Returns the script that repeats the solved attempt on a correct cluster.
     fn replay(&self) -> Option<Script> {
         let start = script::run(&self.view.loaded.challenge.start()).ok()?;
-        replay::with_rules_restored(self.solving_run.as_ref()?, &start, self.view.judgement.solved?)
+        replay::with_rules_restored(self.solving_run.as_ref()?, &start, self.scored.solved?)
     }
 
     pub fn refresh(&mut self, run: &mut TaskRun<impl Platform>) {
         let was_solved = self.view.score.is_some();
         self.view.damage = latest_damage(run.session.world());
-        if run.session.is_past() {
-            // A blocker that arose later does not apply in the past.
-            (self.view.blocker, self.view.idle, self.view.hints_fit) = (None, None, true);
-            self.hints_checked_at = None;
-        } else if self.judge(run.session.world(), run.platform) {
-            self.remember_work(run);
-        } else {
+        let is_past = run.session.is_past();
+        if !self.judge(run.session.world(), is_past) {
             run.emit(Effect::RunSlice);
+        } else if !is_past {
+            self.update_score(run.session.world(), run.platform);
+            self.remember_work(run);
         }
         if self.view.score.is_some() && !was_solved && !run.panels_open {
             // The selection's card could hide the result.
@@ -183,32 +190,38 @@ impl ChallengeTask {
 
     /// Evaluates the run's next batch of events against the challenge's goals. Returns `false` if more
     /// remain.
-    fn judge(&mut self, world: &World, platform: &impl Platform) -> bool {
+    fn judge(&mut self, world: &World, is_past: bool) -> bool {
+        let attempt = if is_past { &mut self.past_attempt } else { &mut self.attempt };
         // An open run can always be replayed.
-        if !self.attempt.follow(world.record(), world.events(), EVENTS_PER_SLICE).unwrap_or(true) {
+        if !attempt.follow(world.record(), world.events(), EVENTS_PER_SLICE).unwrap_or(true) {
             return false;
         }
         let view = &mut self.view;
-        if view.judgement != *self.attempt.judgement() {
-            view.judgement = self.attempt.judgement().clone();
+        view.judgement = attempt.judgement().clone();
+        // Looking at the lines that set up the challenge is no mistake.
+        view.judgement.begins_otherwise &= !is_past;
+        let actions = view.judgement.actions;
+        let has_all_hints = view.hints_shown >= view.loaded.challenge.hints.len().max(1);
+        if view.has_wrong_rule && has_all_hints && self.hints_checked_at.replace(actions) != Some(actions) {
+            view.last_hint_fits = actions == 0 || attempt.fits_solution(&view.loaded.challenge);
+        }
+        view.begun = attempt.has_begun();
+        view.blocker = attempt.blocker().cloned();
+        let in_progress = view.begun && view.judgement.solved.is_none() && view.blocker.is_none();
+        view.idle = if in_progress && !is_past { IdlePeriod::detect(world) } else { None };
+        true
+    }
+
+    fn update_score(&mut self, world: &World, platform: &impl Platform) {
+        let view = &mut self.view;
+        if self.scored != view.judgement {
+            self.scored = view.judgement.clone();
             self.solving_run = view.judgement.solved.map(|_| world.record().clone());
             view.score = Score::of_challenge(&view.judgement, view.loaded.challenge.goals.len(), world);
             if let (Some(_), Some(card)) = (view.judgement.solved, view.loaded.card) {
                 platform.update_progress(|progress| progress.solve(card, view.judgement.actions));
             }
         }
-        let actions = view.judgement.actions;
-        if view.has_wrong_rule
-            && view.hints_shown > 0
-            && self.hints_checked_at.replace(actions) != Some(actions)
-        {
-            view.hints_fit = actions == 0 || self.attempt.fits_solution(&view.loaded.challenge);
-        }
-        view.begun = self.attempt.has_begun();
-        view.blocker = self.attempt.blocker().cloned();
-        let in_progress = view.begun && view.judgement.solved.is_none() && view.blocker.is_none();
-        view.idle = if in_progress { IdlePeriod::detect(world) } else { None };
-        true
     }
 }
 
@@ -224,14 +237,14 @@ impl ChallengeView {
         if is_lost { 0 } else { self.judgement.reached }
     }
 
-    /// Returns the hints on the card.
+    /// Returns the hints on the card. A puzzle's last hint lists buttons, so it is withdrawn once they would not work.
     pub fn hints(&self) -> &[String] {
         let hints = &self.loaded.challenge.hints;
-        if self.shows_hints() { &hints[..self.hints_shown.min(hints.len())] } else { &[] }
+        let is_last_withdrawn = !self.last_hint_fits || self.is_dead_end();
+        &hints[..self.hints_shown.min(hints.len().saturating_sub(usize::from(is_last_withdrawn)))]
     }
 
-    /// Returns `false` in a puzzle whose hints describe a state that is gone.
-    pub fn shows_hints(&self) -> bool {
-        self.hints_fit && !(self.has_wrong_rule && self.blocker.is_some())
+    pub fn is_dead_end(&self) -> bool {
+        self.has_wrong_rule && self.blocker.is_some()
     }
 }

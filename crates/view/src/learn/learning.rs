@@ -58,8 +58,6 @@ pub struct Learning {
     /// The score of the series of exam questions, which the page keeps up to date.
     pub question_score: Option<Score>,
     expectations: ExpectationReporter,
-    /// The last score that was sent to the host page.
-    reported_score: Option<Score>,
     /// Whether a lesson, challenge or question has changed the cluster (slow timers, crashes), so that it has
     /// to be restored afterwards.
     needs_recovery: bool,

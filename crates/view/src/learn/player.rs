@@ -22,6 +22,7 @@ use raftglass_run::{Pace, Session};
 use raftglass_script::script::{Line, PlayerState, QuizQuestion, Script, ScriptPlayer};
 use raftglass_sim::{BranchId, Micros};
 use raftglass_text::learn::lessons::Lesson;
+use std::cell::OnceCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -55,6 +56,8 @@ pub struct Player {
     target_line: Option<usize>,
     pub history: StepHistory,
     pub mode: Mode,
+    /// The line of each action of a solution, once its past has been displayed.
+    action_lines: OnceCell<Vec<usize>>,
 }
 
 /// The view model of a playing script, for the script panel.
@@ -100,6 +103,7 @@ impl Player {
             relation: Relation::AtScript,
             departure: None,
             original_key: None,
+            action_lines: OnceCell::new(),
             has_reader_actions: false,
             branch: None,
             history: StepHistory::default(),

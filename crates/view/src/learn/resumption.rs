@@ -147,6 +147,7 @@ impl StoredTask {
                 if !self.is_open {
                     return Some(self.replay(start));
                 }
+                let start = ScriptStart { continues_attempt: true, ..start };
                 Some(Launch { start, run: Placement::Continue(self.run.clone()) })
             }
             TaskNote::Solution(card, solution_step) if card == loaded.card => {

@@ -23,6 +23,8 @@ pub struct ScriptStart {
     pub until: Option<usize>,
     /// Whether the script is a lesson that continues where it was before the page was loaded.
     pub is_resumed: bool,
+    /// Whether the script belongs to the attempt of the previous run, whose answers and result the host page has.
+    pub continues_attempt: bool,
     /// Whether the run plays after fast-forwarding.
     pub autoplay: bool,
     pub shows_panel: bool,
@@ -52,6 +54,7 @@ impl ScriptStart {
             at: Micros::ZERO,
             until: None,
             is_resumed: false,
+            continues_attempt: false,
             autoplay: true,
             shows_panel: true,
             previous_run,
@@ -94,6 +97,11 @@ impl ScriptStart {
             shows_panel: false,
             ..ScriptStart::new(Rc::new(script), previous_run)
         }
+    }
+
+    /// Like [`ScriptStart::of_task`], for a script that belongs to the open attempt.
+    pub fn continuing(script: Script, task: Task, previous_run: Option<RunId>) -> ScriptStart {
+        ScriptStart { continues_attempt: true, ..ScriptStart::of_task(script, task, previous_run) }
     }
 
     /// Creates the options that fast-forward a challenge to where the learner takes over, and pause there.

@@ -7,6 +7,7 @@ use super::lesson_bookmark::Bookmark;
 use super::mode::{Origin, Resume, has_single_run};
 use super::platform::Platform;
 use super::resumption::StoredTask;
+use super::score::Score;
 pub use super::script_origin::is_outdated;
 use super::script_origin::{has_user_actions, was_edited};
 use super::script_start::{Launch, LoadedChallenge, Placement, ScriptStart, Task};
@@ -38,6 +39,8 @@ pub struct Visit {
     pub(super) url_script: RefCell<Option<Rc<Script>>>,
     /// The options that start that script at its beginning.
     pub(super) url_start: RefCell<Option<ScriptStart>>,
+    /// The last score of the open attempt that was sent to the host page.
+    pub(super) reported_score: RefCell<Option<Score>>,
 }
 
 impl Visit {

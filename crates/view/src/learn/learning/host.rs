@@ -29,12 +29,12 @@ impl Learning {
     pub fn report_to_host(&mut self, emit: &mut dyn FnMut(HostEvent)) {
         if let Some(player) = &mut self.player {
             self.expectations.report(&player.script_player, emit);
-            if let Some(answer) = player.lesson_state.unreported_answer.take() {
+            if let Some(answer) = player.take_new_answer() {
                 emit(HostEvent::Answer(answer));
             }
         }
         if let Some(result) = self.result()
-            && self.reported_score.replace(result.marks.clone()).as_ref() != Some(&result.marks)
+            && self.visit.reported_score.replace(Some(result.marks.clone())).as_ref() != Some(&result.marks)
         {
             emit(HostEvent::Result(result));
         }

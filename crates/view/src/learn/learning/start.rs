@@ -45,6 +45,9 @@ impl Learning {
             visit: run.platform.visit(),
             ..Learning::default()
         };
+        if !requested.as_ref().is_some_and(|start| start.continues_attempt) {
+            learning.visit.reported_score.take();
+        }
         if let Some(player) = resumed {
             run.playing &= !player.is_paused();
             run.emit(Effect::SetFigureScript(player.start.restarted()));

@@ -7,7 +7,7 @@ use super::position::Position;
 use crate::learn::mode::{End, Look};
 use crate::learn::replay;
 use crate::learn::step::{Prompt, StepContent, StepView};
-use raftglass_script::script::{Line, PlayerState, Step};
+use raftglass_script::script::{Line, PlayerState, Script, ScriptPlayer, Step};
 use raftglass_sim::World;
 use raftglass_text::learn::challenges;
 
@@ -21,6 +21,9 @@ impl Player {
             Some(position) => *position == here,
             None => self.relation != Relation::Behind && !step.between_steps,
         };
+        if step.solution.is_some() {
+            step.solution = Some(self.solution(self.lines_done_at(&here)));
+        }
         step.diverged = self.has_diverged();
         // These texts describe no single moment.
         let is_timeless =
@@ -99,18 +102,26 @@ impl Player {
             recovers: self.mode.end == End::Recover,
             lesson,
             mistake_of: self.mistake_of().map(|end| end.lesson),
-            solution: self.solution_of().map(|_| self.solution()),
+            solution: self.solution_of().map(|_| Vec::new()),
             challenge,
             ..StepView::default()
         })
     }
 
-    /// Returns the actions of a challenge's solution, and whether each has been executed.
-    fn solution(&self) -> Vec<(String, bool)> {
+    /// Returns the number of lines whose actions have been applied at `here`.
+    fn lines_done_at(&self, here: &Position) -> usize {
+        let Some(shared) = here.actions.first_difference(&self.position.actions) else {
+            return self.reached_line();
+        };
+        let action_lines = self.action_lines.get_or_init(|| action_lines(&self.start.script));
+        action_lines.get(shared).map_or(self.reached_line(), |line| self.reached_line().min(*line))
+    }
+
+    /// Returns the actions of a challenge's solution, and whether each is among the first `done` lines.
+    fn solution(&self, done: usize) -> Vec<(String, bool)> {
         let lines = self.script_player.lines();
         let goal = lines.iter().rposition(|line| matches!(line, Line::Goal { .. }));
         let first = goal.or_else(|| replay::first_own_line(lines)).unwrap_or(lines.len());
-        let done = if self.script_player.is_over() { lines.len() } else { self.script_player.line() };
         let to_action = |(index, line): (usize, &Line)| match line {
             Line::Step { step: Step::Wait(_) | Step::Mark(_) | Step::Expect(_), .. } => None,
             Line::Step { step, .. } => Some((challenges::solution_step(step), index < done)),
@@ -118,4 +129,15 @@ impl Player {
         };
         lines.iter().enumerate().skip(first).filter_map(to_action).collect()
     }
+}
+
+/// Runs a script, and returns the index of the line of each action.
+fn action_lines(script: &Script) -> Vec<usize> {
+    let mut lines = Vec::new();
+    let Ok(mut world) = script.world() else { return lines };
+    let mut player = ScriptPlayer::new(script);
+    while player.run(1, &mut world) {
+        lines.resize(world.record().actions().len(), player.line());
+    }
+    lines
 }

@@ -191,7 +191,7 @@ impl Player {
     pub fn return_to_step(&mut self, run: &mut TaskRun<impl Platform>) {
         self.return_to_script(run);
         run.playing = !self.is_paused();
-        if let Some(position) = self.history.revisited_position() {
+        if let Some(position) = self.history.pin() {
             position.show(run);
             run.playing = false;
         }

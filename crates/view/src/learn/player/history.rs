@@ -51,6 +51,12 @@ impl StepHistory {
         self.shown.is_some() && !self.follows_timeline
     }
 
+    /// Keeps the revisited step on the card, even if a later one has the same position, and returns that position.
+    pub fn pin(&mut self) -> Option<&Position> {
+        self.follows_timeline = false;
+        self.revisited_position()
+    }
+
     /// Returns to the script's current step.
     pub fn end_revisit(&mut self) {
         self.shown = None;
@@ -71,7 +77,6 @@ impl StepHistory {
     pub fn back(&mut self, live: Option<&StepView>) {
         if let Some(previous) = self.index(live).checked_sub(1) {
             self.shown = Some(previous);
-            self.follows_timeline = false;
         }
     }
 
@@ -81,7 +86,6 @@ impl StepHistory {
         if shown + 1 < self.index(live) {
             self.shown = Some(shown + 1);
         }
-        self.follows_timeline = false;
         true
     }
 }

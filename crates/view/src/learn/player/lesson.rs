@@ -47,7 +47,7 @@ pub struct LessonState {
     /// Whether the card of a finished script was closed.
     pub(super) closed: bool,
     /// The latest answer, until it has been sent to the host page.
-    pub unreported_answer: Option<Answer>,
+    unreported_answer: Option<Answer>,
     /// The number of each chosen answer and whether it is right, by the question's line (starting at 1).
     answers_given: BTreeMap<usize, (usize, bool)>,
 }
@@ -206,12 +206,25 @@ impl Player {
         }
     }
 
+    /// Returns the latest answer once, unless an earlier run of this attempt has reported it.
+    pub fn take_new_answer(&mut self) -> Option<Answer> {
+        let answer = self.lesson_state.unreported_answer.take()?;
+        let is_repeated =
+            self.start.continues_attempt && self.stored_choice(answer.line) == Some(answer.choice);
+        (!is_repeated).then_some(answer)
+    }
+
+    /// Returns the number of the stored answer to the question on this line. Both start at 1.
+    fn stored_choice(&self, question: usize) -> Option<usize> {
+        let number = question_lines(self.script_player.lines()).position(|line| line == question)?;
+        resume_point(&self.start)?.1.get(number).copied()
+    }
+
     /// Returns the line of the stored answer to the question at which the script waits.
     fn stored_answer(&self) -> Option<usize> {
         let PlayerState::Asks { question, answers } = self.script_player.state() else { return None };
         let lines = self.script_player.lines();
-        let number = question_lines(lines).position(|line| line == question + 1)?;
-        let choice = resume_point(&self.start)?.1.get(number)?;
+        let choice = self.stored_choice(question + 1)?;
         answer_lines(lines, answers.clone()).nth(choice.checked_sub(1)?)
     }
 

@@ -108,13 +108,16 @@ impl Player {
             // At once, because the frame's time may be up, and the next frame continues past the question.
             self.repeat_answer();
             session.flush();
-            let is_at_text = self.is_paused() && *self.script_player.state() != PlayerState::Broken;
-            if self.is_over() || is_at_text && self.step().0 >= self.target_step {
-                self.target_step = 0;
-            }
-            self.target_line
-                .take_if(|line| self.script_player.is_over() || self.script_player.line() >= *line);
+            self.clear_reached_targets();
         }
+    }
+
+    fn clear_reached_targets(&mut self) {
+        let is_at_text = self.is_paused() && *self.script_player.state() != PlayerState::Broken;
+        if self.is_over() || is_at_text && self.step().0 >= self.target_step {
+            self.target_step = 0;
+        }
+        self.target_line.take_if(|line| self.script_player.is_over() || self.script_player.line() >= *line);
     }
 
     /// Plays one frame at the page's speed, pausing briefly after a fault, and at each line that the script
@@ -176,6 +179,7 @@ impl Player {
             self.script_player.step(session);
         }
         self.record_state(session);
+        self.clear_reached_targets();
     }
 
     /// Runs to the next line, but for at most an hour of virtual time, because the page is blocked meanwhile.
@@ -184,6 +188,7 @@ impl Player {
         // A line that is already highlighted runs first.
         self.script_player.watch(session.now().plus(MAX_SEEK_TIME), session);
         self.record_state(session);
+        self.clear_reached_targets();
     }
 
     /// Skips the pause at a note that is shown together with what follows: a prompt, or the end of a lesson.
