@@ -1,4 +1,4 @@
-// The script lines `show`, `because` and `!` of release 0.4.0, which have an effect only in the web app.
+// The script lines `show`, `because` and `!` of releases 0.4.0 and 0.6.0, which have an effect only in the web app.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -35,4 +35,13 @@ test("a lesson highlights its items, waits for the reader's action, and explains
   await shows(page, "Let time pass.");
   await press(page, "Next");
   await shows(page, "The end.");
+});
+
+test("`show conclusions` marks an outdated leader at a question, and `show consequences` plays past a violation", async (t) => {
+  const script = await text("scripts/15-consequences.raft");
+  const { page } = await openCluster(t, { query: `?script=${encodeURIComponent(script)}&speed=10` });
+  await shows(page, "Which leader is outdated?");
+  await page.locator(".server.outdated [data-server=S1]").waitFor();
+  await press(page, "S1");
+  await shows(page, "The write is lost.");
 });

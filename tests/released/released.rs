@@ -1,6 +1,6 @@
 //! Uses the public names of all releases, so that removing, renaming or changing one fails to compile.
 
-// This code is only compiled, never called.
+// The code in `names` is only compiled, never called.
 #![allow(
     clippy::all,
     dead_code,
@@ -11,6 +11,7 @@
     unused_variables
 )]
 
+mod file_disk;
 mod service;
 
 /// Asserts at compile time that a value has type `T`.

@@ -1,4 +1,4 @@
-// Tasks as release 0.5.0 stored them: a dropped lesson, the replay of a puzzle, quizzes, and lessons in saved pages.
+// Tasks as releases 0.5.0 and 0.6.0 stored them: a dropped lesson, the replay of a puzzle, quizzes, and lessons in saved pages.
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
@@ -90,4 +90,15 @@ test("saved pages resume at their own positions after the plain file has used th
     const html = app.replace(/(?<=id="page-content">)[^<]*/, () => JSON.stringify(contents[name]));
     await showsWrongAnswerAt(await openFile(name, html, "?speed=10"), step, steps);
   }
+});
+
+test("a saved page with a title opens its lesson under that title", async (t) => {
+  const { content } = await fixture("titled_page");
+  const file = join(await temporaryFolder(t), "week 2.html");
+  const app = await readFile(SINGLE_FILE, "utf8");
+  await writeFile(file, app.replace(/(?<=id="page-content">)[^<]*/, () => JSON.stringify(content)));
+  const open = await offlineProfile(t);
+  const page = await open(file, "?speed=10");
+  await shows(page, "Which leader is outdated?");
+  await shows(page, content.title);
 });
