@@ -49,9 +49,12 @@ impl Card {
             <div class={classes!("lesson-card", class, is_earlier.then_some("earlier-step"))} onkeydown={card_keys::on_keydown(on)}>
                 if title.is_some() || !subtitle.is_empty() {
                     <p class="lesson-place" tabindex="-1">
-                        { for title.map(|title| html! { <b>{ title }</b> }) }
+                        if is_earlier {
+                            <b class="earlier-mark">{ lessons::EARLIER }</b>
+                        } else if let Some(title) = title {
+                            <b>{ title }</b>
+                        }
                         <span>{ subtitle }</span>
-                        if is_earlier { <em>{ lessons::EARLIER }</em> }
                     </p>
                 }
                 <div class="lesson-says" tabindex={tab_index}>{ body }</div>

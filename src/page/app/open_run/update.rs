@@ -2,6 +2,7 @@
 
 use super::{BriefNotice, OpenRun, ShownReason};
 use crate::page::app::tools::{self, RunEvent};
+use crate::page::common::message::learn::TaskMsg;
 use crate::page::common::message::{Msg, Selection, ToolMsg};
 use crate::page::stage::action_bar::focus_command;
 use crate::page::stage::last_command::refusal_message;
@@ -111,6 +112,11 @@ impl OpenRun {
     /// Forwards a message to the tools. Returns whether anything has changed.
     fn forward_to_tools(&mut self, msg: &ToolMsg) -> bool {
         let changed = self.notify(RunEvent::Message(msg));
+        // After a button of its card, a task decides whether the run plays.
+        self.resumes_after_card &= !matches!(
+            msg,
+            ToolMsg::Task(TaskMsg::Continue | TaskMsg::Back | TaskMsg::ReturnToScript | TaskMsg::Choose(_))
+        );
         if changed {
             self.session.flush();
             self.refresh_now();

@@ -9,7 +9,7 @@ use crate::learn::task_run::{Effect, TaskRun};
 use raftglass_embed::{MAX_SEEK_TIME, SCRIPT_END};
 use raftglass_node::store::Storage;
 use raftglass_run::Session;
-use raftglass_script::script::{Line, PlayerState, ScriptPlayer};
+use raftglass_script::script::{Line, PlayerState, ScriptPlayer, Step};
 use raftglass_sim::{Action, Invariant, Micros};
 
 /// Real time for which the script panel highlights a line before it runs, in milliseconds.
@@ -140,6 +140,7 @@ impl Player {
         }
         let deadline = run.session.now().plus(time);
         let end = run.platform.now_ms() + SLICE_MS;
+        let expectations = self.script_player.expectations();
         loop {
             let before = run.session.world().record().actions().len();
             if !self.script_player.watch(deadline, run.session) {
@@ -151,7 +152,11 @@ impl Player {
             } else if applied.any(|placed| is_visible_fault(&placed.action)) {
                 self.delay_ms = FAULT_BEAT_MS;
             }
-            if self.delay_ms > 0.0 || run.platform.now_ms() >= end {
+            // The host page gets its events once per frame, and must get an expectation before what follows it.
+            let next = self.script_player.lines().get(self.script_player.line());
+            let has_checked = self.script_player.expectations() != expectations
+                && !matches!(next, Some(Line::Step { step: Step::Expect(_), .. }));
+            if has_checked || self.delay_ms > 0.0 || run.platform.now_ms() >= end {
                 break;
             }
         }
