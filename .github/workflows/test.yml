@@ -63,7 +63,7 @@ jobs:
           RAFTGLASS_SWARM_SEEDS: 0..20000
         run: |
           RAFTGLASS_SEED_OFFSET=$((GITHUB_RUN_NUMBER * 1000000)) cargo test --locked --workspace --no-fail-fast --tests -- \
-            swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz::
+            swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz:: reader::
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -5,5 +5,6 @@
 #[path = "../../trace/tests/trace/builder.rs"]
 #[allow(dead_code, reason = "the tests of the trace crate use the rest")]
 mod lines;
+mod reader;
 mod rules_diagnosis;
 mod trace_replay;

@@ -106,6 +106,9 @@ test("the word returns after a reload, at the reader's place, and only from the 
   await soon(() => page.evaluate(() => scrollY), place);
   assert.equal(await page.getByRole("textbox").inputValue(), "");
   await showsWord(await visit(figure), "Zebra");
+  // The second visit works like the first.
+  assert.equal(await store(page, "Zebras"), "It is on three disks.");
+  await showsWord(await visit(figure), "Zebras");
 
   const other = await page.context().newPage();
   await other.goto(page.url());

@@ -153,7 +153,7 @@ test("a reader may try anything in a lesson, which goes on where it was", async 
   await page.keyboard.press("1");
   await page.keyboard.press("c");
   await roles("sffff");
-  await says("You have changed this run.");
+  await says("A moment ago");
   const { timeUs } = await cluster.play();
   await cluster.until((view) => view.timeUs > timeUs, "time to pass");
   await press(page, "Return to this step");

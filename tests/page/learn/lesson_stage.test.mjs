@@ -96,7 +96,7 @@ test("the reader can experiment at a note, and return to the lesson", async (t) 
   await shows(page, "S1 leads, and S3 is cut off.");
   await actOn(page, "S1", "Crash");
   await soon(() => roles(page), ["stopped", "follower", "follower"]);
-  await cluster.button("Play").waitFor();
+  await cluster.button("Pause").waitFor();
   await press(page, "Return to this step");
   await soon(() => roles(page), ["leader", "follower", "follower"]);
 });

@@ -85,7 +85,7 @@ test("an action in the past brings no notice about branches", async (t) => {
   await advanceUntil(page.getByText("Undone: disconnect S3.", { exact: true }));
 });
 
-test("a dead end is named, has no tick and no hint, and leads back to where the puzzle can be won", async (t) => {
+test("a dead end is named, has no tick, and leads back to where the puzzle can be won", async (t) => {
   const { cluster, student } = await openChallenge(t, "early-commit");
   await student.press(student.card.getByRole("button", { name: "Hint 1 of 3" }));
   await student.press(cluster.button("Heal the network"));
@@ -93,16 +93,19 @@ test("a dead end is named, has no tick and no hint, and leads back to where the 
   await cluster.play();
   await advanceUntil(student.card.getByText("You can no longer win: entry 1 cannot be lost."));
   await cluster.until(({ servers }) => servers[0].commitIndex === 1, "the commit");
-  assert.equal(await student.card.locator(".goals .good, .needed").count(), 0);
+  assert.equal(await student.card.locator(".goals .good").count(), 0);
   await student.press(student.card.getByRole("button", { name: "Go back to just before" }));
-  await advanceUntil(student.card.locator(".needed"));
+  await advanceUntil(student.card.getByText("1 action so far"));
+  assert.equal(await student.card.locator(".goals .good").count(), 0);
   await student.actOn("S3", "Disconnect");
   await student.actOn("S1", "Time out");
   await cluster.play();
   await advanceUntil(student.card.locator(".goals .good"));
   assert.equal(await student.card.locator(".needed").count(), 1);
   await student.actOn("S3", "Crash");
-  await advanceUntil(student.card.getByText("The hints no longer fit this cluster."));
+  for (const name of ["Hint 2 of 3", "Hint 3 of 3"]) await student.press(student.card.getByRole("button", { name }));
+  await advanceUntil(student.card.getByText("The last hint no longer fits this cluster."));
+  assert.match(await student.card.innerText(), /S3's entry is from a later term.*Let S1 win/s);
 });
 
 test("a lesson about a mistake ends by playing it, and keeps its result", async (t) => {

@@ -1,0 +1,55 @@
+//! A seeded random reader, who opens every kind of task by every route and does what nobody has rehearsed.
+
+mod cases;
+mod checks;
+mod detours;
+mod moves;
+mod tab;
+
+use cases::Case;
+use checks::{Reader, Verdict};
+use moves::Move;
+use raftglass_test_support::seeds;
+use rand_pcg::Pcg64;
+use rand_pcg::rand_core::{Rng as _, SeedableRng as _};
+
+/// The default number of readers, who take about 20 seconds.
+const SEEDS: u64 = 1_000;
+const MAX_MOVES: usize = 40;
+
+fn read(case: &Case, moves: &[Move]) -> Verdict {
+    let mut reader = Reader::new(case);
+    for next in moves {
+        reader.make(*next)?;
+    }
+    reader.finish()
+}
+
+/// Removes moves for as long as the same check fails.
+fn shrink(case: &Case, mut moves: Vec<Move>, failure: &'static str) -> Vec<Move> {
+    let without = |moves: &[Move], index: usize| [&moves[..index], &moves[index + 1..]].concat();
+    while let Some(index) =
+        (0..moves.len()).rfind(|index| read(case, &without(&moves, *index)) == Err(failure))
+    {
+        moves.remove(index);
+    }
+    moves
+}
+
+fn generate(seed: u64) -> (Case, Vec<Move>) {
+    let mut rng = Pcg64::seed_from_u64(seed);
+    let mut below = |end: usize| rng.next_u32() as usize % end;
+    let case = Case::random(&mut below);
+    let moves = (0..=below(MAX_MOVES)).map(|_| Move::random(&mut below)).collect();
+    (case, moves)
+}
+
+#[test]
+fn no_reader_breaks_a_task() {
+    seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(SEEDS), |seed| {
+        let (case, moves) = generate(seed);
+        if let Err(failure) = read(&case, &moves) {
+            panic!("{failure}\n  {case:?}\n  {:?}", shrink(&case, moves, failure));
+        }
+    });
+}

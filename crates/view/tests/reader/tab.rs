@@ -1,0 +1,337 @@
+//! A browser tab in memory. Like the page, it only opens runs, forwards input and executes effects.
+
+use super::cases::{Case, Route, load};
+use raftglass_embed::{Options, Panel, ScriptSource};
+use raftglass_node::store::{KeyValues, Storage, StorageError};
+use raftglass_run::travel::HistoryRebuild;
+use raftglass_run::{AlwaysPermit, MemoryOnlyReason, Opening, Progress, RunId, Session, Travel};
+use raftglass_script::script::{Script, ScriptPlayer};
+use raftglass_sim::{Action, Micros, Setup, World};
+use raftglass_view::learn::host_events::HostEvent;
+use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::message::TaskMsg;
+use raftglass_view::learn::platform::{Platform, RunNotes};
+use raftglass_view::learn::progress;
+use raftglass_view::learn::resumption::StoredTask;
+use raftglass_view::learn::script_start::{Launch, Placement, ScriptStart};
+use raftglass_view::learn::task_run::{Effect, TaskRun};
+use raftglass_view::learn::visit::{StoredRun, UrlScript, Visit};
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// A fifth of real time, so that a frame covers about one round trip.
+const SPEED: u32 = 200_000;
+const FRAME_MS: f64 = 100.0;
+
+#[derive(Clone, Default)]
+pub struct LocalStorage(Rc<RefCell<KeyValues>>);
+
+impl Storage for LocalStorage {
+    fn get(&self, key: &str) -> Option<Arc<str>> {
+        Storage::get(&*self.0.borrow(), key)
+    }
+
+    fn set(&mut self, key: &str, value: &Arc<str>) -> Result<(), StorageError> {
+        Storage::set(&mut *self.0.borrow_mut(), key, value)
+    }
+
+    fn remove(&mut self, key: &str) -> Result<(), StorageError> {
+        Storage::remove(&mut *self.0.borrow_mut(), key)
+    }
+
+    fn keys(&self) -> Vec<Arc<str>> {
+        Storage::keys(&*self.0.borrow())
+    }
+}
+
+#[derive(Default)]
+pub struct Browser {
+    storage: LocalStorage,
+    pub options: Options,
+    visit: Rc<Visit>,
+    progress: RefCell<progress::Progress>,
+    clock_ms: Cell<f64>,
+}
+
+impl RunNotes for Browser {
+    fn note(&self, run: &RunId, key: &str) -> Option<String> {
+        Some(self.storage_of(run)?.get(&run.note_key(key))?.to_string())
+    }
+
+    fn set_note(&self, run: &RunId, key: &str, value: &str) {
+        if let Some(mut storage) = self.storage_of(run) {
+            storage.set(&run.note_key(key), &value.into()).unwrap();
+        }
+    }
+
+    fn preference(&self, _: &str) -> Option<Arc<str>> {
+        None
+    }
+}
+
+impl Platform for Browser {
+    type Storage = LocalStorage;
+
+    fn storage_of(&self, run: &RunId) -> Option<LocalStorage> {
+        self.storage.get(&run.header_key()).map(|_| self.storage.clone())
+    }
+
+    fn update_progress(&self, change: impl FnOnce(&mut progress::Progress)) {
+        change(&mut self.progress.borrow_mut());
+    }
+
+    fn remember_attempt(&self, _: &RunId) {}
+
+    /// Each reading takes time, so that fast-forwarding is spread over several frames.
+    fn now_ms(&self) -> f64 {
+        self.clock_ms.replace(self.clock_ms.get() + 0.5)
+    }
+
+    fn options(&self) -> Options {
+        self.options.clone()
+    }
+
+    fn visit(&self) -> Rc<Visit> {
+        self.visit.clone()
+    }
+}
+
+pub struct Tab {
+    pub case: Case,
+    pub script: Script,
+    pub browser: Browser,
+    pub session: Session<LocalStorage>,
+    travel: Option<Travel>,
+    pub learning: Learning,
+    pub playing: bool,
+    effects: Vec<Effect>,
+    /// The events that the host page has received.
+    pub events: Vec<HostEvent>,
+    pub runs_opened: u64,
+}
+
+impl Tab {
+    pub fn new(case: &Case, script: Script) -> Tab {
+        let (mut options, problems) = raftglass_embed::parse(&format!("script-url=a.raft&{}", case.query));
+        assert_eq!(problems, []);
+        options.script = Some(match case.route {
+            Route::BuiltIn => ScriptSource::Url(case.file.trim_start_matches("www/").into()),
+            Route::Linked => ScriptSource::Url("custom.raft".into()),
+            Route::Dropped => ScriptSource::Url("dropped:/custom.raft".into()),
+            _ => ScriptSource::Text(String::new()),
+        });
+        let mut tab = Tab {
+            case: case.clone(),
+            session: Session::in_memory(script.setup(), MemoryOnlyReason::Asked).unwrap(),
+            script,
+            browser: Browser { options, ..Browser::default() },
+            travel: None,
+            learning: Learning::default(),
+            playing: false,
+            effects: Vec::new(),
+            events: Vec::new(),
+            runs_opened: 0,
+        };
+        tab.reload();
+        tab
+    }
+
+    pub fn world(&self) -> &World {
+        self.session.world()
+    }
+
+    pub fn reload(&mut self) {
+        self.browser.visit = Rc::default();
+        self.events.clear();
+        match self.case.route {
+            Route::Host => self.launch(ScriptStart::new(Rc::new(self.script.clone()), None).into()),
+            Route::Shared => {
+                self.open(None, self.script.setup());
+                let mut player = ScriptPlayer::new(&self.script);
+                while player.watch(Micros(u64::MAX), &mut self.session) {}
+                self.start(Some(self.script.clone()), None);
+            }
+            _ => self.visit_url(),
+        }
+    }
+
+    fn visit_url(&mut self) {
+        let options = self.browser.options();
+        let run = self.session.run().cloned();
+        let stored = run.as_ref().and_then(|run| StoredTask::of(&self.browser, run));
+        let url = if let Some(ScriptSource::Url(url)) = &options.script { url } else { "" };
+        let source =
+            UrlScript { script: self.script.clone(), url, is_dropped: self.case.route == Route::Dropped };
+        let launch = source.launch(&self.browser, &options, stored.as_ref(), None);
+        let fate = run.as_ref().and_then(|run| launch.fate_of(&self.browser, run, &options, !options.embed));
+        if fate == Some(StoredRun::Reopen) {
+            self.open(run, self.script.setup());
+            self.start(None, None);
+        } else {
+            self.launch(launch.beside_branches(&self.browser));
+        }
+    }
+
+    pub fn reset(&mut self) {
+        let empty = || ScriptStart::new(Rc::default(), None);
+        self.launch(self.learning.reset_start().unwrap_or_else(empty).into());
+    }
+
+    fn launch(&mut self, Launch { start, run }: Launch) {
+        let id = match &run {
+            _ if self.browser.options.embed => self.browser.options.id.clone(),
+            Placement::New => Some(RunId::of_task(self.runs_opened << 16)),
+            Placement::Replace(id) | Placement::Continue(id) => Some(id.clone()),
+        };
+        // Closes the open run first, which may be the one that is replaced.
+        self.open(None, start.script.setup());
+        if let (Some(id), Placement::New | Placement::Replace(_)) = (&id, run) {
+            raftglass_run::delete(&mut self.browser.storage, id).unwrap();
+        }
+        self.open(id, start.script.setup());
+        self.start(None, Some(start));
+    }
+
+    /// Opens or creates the stored run `id`, or else a run in memory.
+    fn open(&mut self, id: Option<RunId>, setup: Setup) {
+        self.session.save();
+        self.travel = None;
+        let Some(id) = id else {
+            self.session = Session::in_memory(setup, MemoryOnlyReason::Asked).unwrap();
+            return;
+        };
+        let mut progress = Opening::begin(self.browser.storage.clone(), id, setup, Box::new(AlwaysPermit));
+        self.session = loop {
+            match progress.unwrap() {
+                Progress::Going(opening) => progress = opening.advance(10_000),
+                Progress::Open(session) => break session,
+            }
+        };
+        self.session.save();
+    }
+
+    fn start(&mut self, source: Option<Script>, start: Option<ScriptStart>) {
+        self.runs_opened += 1;
+        self.playing = start.is_none();
+        self.learning = self.call(|_, run| Learning::new(run, source, start.map(Rc::new)));
+        // The history arrives only after the first render.
+        self.refresh();
+        let mut rebuild = HistoryRebuild::begin(&self.session).unwrap();
+        while self.travel.is_none() {
+            self.travel = rebuild.advance(&mut self.session, 10_000).unwrap();
+        }
+        self.refresh();
+        self.fast_forward();
+    }
+
+    /// Plays the few frames in which a task hurries to its position.
+    fn fast_forward(&mut self) {
+        while self.playing && self.learning.is_fast_forwarding() {
+            self.frame();
+        }
+    }
+
+    fn call<T>(&mut self, call: impl FnOnce(&mut Learning, &mut TaskRun<Browser>) -> T) -> T {
+        let panels = self.browser.options.panels;
+        let mut run = TaskRun {
+            platform: &self.browser,
+            session: &mut self.session,
+            travel: self.travel.as_mut(),
+            playing: self.playing,
+            speed: SPEED,
+            panels_open: panels.is_some(),
+            shows_script: panels.is_some_and(|layout| layout.in_sight(Panel::Script)),
+            effects: Vec::new(),
+        };
+        let result = call(&mut self.learning, &mut run);
+        self.playing = run.playing;
+        self.effects.append(&mut run.effects);
+        result
+    }
+
+    pub fn refresh(&mut self) {
+        self.session.flush();
+        if let Some(travel) = &mut self.travel {
+            travel.follow(&mut self.session);
+        }
+        self.call(|learning, run| learning.continue_branch_start(run));
+        self.learning.save_position(&self.browser, self.session.run());
+        self.call(|learning, run| learning.refresh(run));
+        self.learning.report_to_host(&mut |event| self.events.push(event));
+        if let Some(travel) = &mut self.travel {
+            travel.save_branches(&mut self.session);
+        }
+        for effect in std::mem::take(&mut self.effects) {
+            match effect {
+                Effect::Open(launch) => self.launch(launch),
+                Effect::ContinueWith { path, task, previous_run } => {
+                    let start = ScriptStart::continuing(load(&format!("www/{path}")), task, previous_run);
+                    self.launch(start.replacing(self.session.run().cloned()));
+                }
+                Effect::RunSlice => self.send(TaskMsg::RunSlice),
+                _ => {}
+            }
+        }
+    }
+
+    pub fn send(&mut self, msg: TaskMsg) {
+        self.call(|learning, run| learning.handle_message(run, &msg));
+        self.refresh();
+    }
+
+    pub fn change_language(&mut self) {
+        self.call(|learning, run| learning.retranslate(run));
+        self.refresh();
+    }
+
+    /// Applies an action of the reader. Returns `false` if the lesson has handled it, or the cluster has refused it.
+    pub fn act(&mut self, action: Action) -> bool {
+        let is_handled = self.call(|learning, run| learning.intercept(run, std::slice::from_ref(&action)));
+        let is_applied = !is_handled && self.travel.as_mut().unwrap().act(&mut self.session, action).is_ok();
+        self.refresh();
+        is_applied
+    }
+
+    /// Uses the timeline, which pauses in the past.
+    pub fn navigate<T>(&mut self, change: impl FnOnce(&mut Travel, &mut Session<LocalStorage>) -> T) -> T {
+        let result = change(self.travel.as_mut().unwrap(), &mut self.session);
+        self.playing &= !self.session.is_past();
+        self.refresh();
+        result
+    }
+
+    /// Steps to the next event.
+    pub fn step(&mut self) {
+        self.playing = false;
+        self.session.ignore_past_violations();
+        if self.session.is_past() || !self.call(|learning, run| learning.step(run)) {
+            self.travel.as_mut().unwrap().forward(&mut self.session, raftglass_run::travel::Stride::Event);
+        }
+        self.refresh();
+    }
+
+    pub fn frame(&mut self) {
+        if !self.playing {
+            return;
+        }
+        self.session.ignore_past_violations();
+        if !self.call(|learning, run| learning.advance(run, FRAME_MS)) {
+            let travel = self.travel.as_mut().unwrap();
+            if self.session.is_past() && self.learning.running_player().is_some() {
+                travel.advance_to_head(&mut self.session, FRAME_MS, SPEED);
+                self.playing &= self.session.is_past() || !self.learning.awaits_reader(&self.session);
+            } else {
+                travel.advance(&mut self.session, FRAME_MS, SPEED);
+            }
+        }
+        self.refresh();
+    }
+
+    /// Plays until the run pauses, but for at most this many frames.
+    pub fn play(&mut self, frames: usize) {
+        for _ in 0..frames {
+            self.frame();
+        }
+    }
+}
