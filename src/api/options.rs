@@ -143,6 +143,7 @@ fn without_spaces(text: &str) -> String {
 ///
 /// Such a string is in microseconds or parts per million, as in a script, whereas a number is in milliseconds
 /// or from 0 to 1.
+#[cfg(any(target_arch = "wasm32", test))]
 #[must_use]
 pub fn lacks_unit(option: &str, value: &OptionValue) -> bool {
     let setting = to_kebab_case(option);
