@@ -69,6 +69,18 @@ fn a_script_without_text_plays_on_with_a_harmless_action() {
 }
 
 #[test]
+fn an_action_is_not_kept_if_the_rest_of_the_script_is_too_long_to_try() {
+    for (rest, is_kept) in [("expect S3 follower", false), ("> Done.", true)] {
+        let script = format!("raftglass servers=3\nelect S1\n> Look.\nwait 3000s\n{rest}");
+        let mut tab = open(Script::parse(&script).unwrap(), "embed");
+        tab.play(20);
+        tab.act(crash(3));
+        tab.send(TaskMsg::Continue);
+        assert_eq!(tab.world().servers().any(|server| server.running().is_none()), is_kept, "{rest}");
+    }
+}
+
+#[test]
 fn one_undo_ends_a_detour() {
     let mut tab = open(parse(INVITATION), "embed");
     let before = tab.world().digest();

@@ -1,6 +1,6 @@
 //! Tries the reader's actions on a copy of the cluster, before a script continues with them.
 
-use raftglass_script::script::{PlayerState, ScriptPlayer};
+use raftglass_script::script::{Line, PlayerState, ScriptPlayer, Step, Wait};
 use raftglass_sim::{Action, World};
 use std::collections::BTreeMap;
 
@@ -11,6 +11,8 @@ struct Outcome {
     failed_line: Option<usize>,
     /// Whether each `answer … when` line is right.
     key: BTreeMap<usize, bool>,
+    /// Whether the lines beyond [`MAX_STEPS`] could still fail or judge an answer.
+    is_undecided: bool,
 }
 
 /// Returns whether the script can continue from `world` after `actions`. Refused actions are left out.
@@ -23,7 +25,7 @@ pub fn accepts(script: &ScriptPlayer, world: &World, actions: &[Action]) -> bool
     let without = play_ahead(script.clone(), world.clone());
     match (with.failed_line, without.failed_line) {
         // A result code is checked against the key of the untouched script.
-        (None, None) => with.key == without.key,
+        (None, None) => !with.is_undecided && with.key == without.key,
         (Some(_), None) => false,
         (None, Some(_)) => true,
         // The script depends on its reader, and a later note may ask for the rest.
@@ -47,5 +49,13 @@ fn play_ahead(mut script: ScriptPlayer, mut world: World) -> Outcome {
         PlayerState::Failed(failure) => Some(failure.line),
         _ => None,
     };
-    Outcome { failed_line, key }
+    let is_undecided = !script.is_over() && script.lines().iter().skip(script.line()).any(depends_on_cluster);
+    Outcome { failed_line, key, is_undecided }
+}
+
+fn depends_on_cluster(line: &Line) -> bool {
+    match line {
+        Line::Step { step, .. } => !matches!(step, Step::Wait(Wait::Time(_)) | Step::Mark(_)),
+        _ => matches!(line, Line::Guess { .. }),
+    }
 }
