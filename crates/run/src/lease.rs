@@ -66,6 +66,15 @@ impl Lease {
         storage.get(&self.key).is_some_and(|held| parse(&held).is_some_and(|(tab, _)| tab == self.tab))
     }
 
+    /// Writes the lease again if it was removed, as by clearing the storage, before its expiry at `until_ms`. After
+    /// the expiry, another tab may have held and released it.
+    #[doc(hidden)]
+    pub fn restore(&self, storage: &mut impl Storage, now_ms: u64, until_ms: u64) {
+        if now_ms < until_ms && !storage.has_stored_key(&self.key) {
+            self.write(storage, until_ms);
+        }
+    }
+
     /// Releases the lease if this tab still holds it.
     pub fn give_back(&self, storage: &mut impl Storage) {
         if self.is_mine(storage) {
@@ -121,6 +130,16 @@ mod tests {
         assert!(!first.is_mine(&storage));
         first.give_back(&mut storage);
         assert!(second.is_mine(&storage), "a tab cannot release another tab's lease");
+    }
+
+    #[test]
+    fn a_removed_lease_is_restored_only_before_its_expiry() {
+        let (first, second, mut storage) = leases();
+        first.restore(&mut storage, 6_000, 6_000);
+        assert!(!first.is_mine(&storage));
+        first.restore(&mut storage, 2_000, 6_000);
+        second.restore(&mut storage, 2_000, 6_000);
+        assert!(first.is_mine(&storage) && !second.claim(&mut storage, 5_999));
     }
 
     #[test]

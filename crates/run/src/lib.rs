@@ -7,6 +7,7 @@
 //! |---|---|
 //! | the open run and its copy in storage | `session.rs`, `mirror.rs` and its folder, `header.rs`, `record_blocks.rs` |
 //! | leaving space for other data | `budget.rs`, `session/saving.rs`, `reserve.rs` |
+//! | keys that are removed while the run is open | `session/missing_keys.rs`, `mirror/missing_keys.rs` |
 //! | history, branches, and switching the stored branch | `travel.rs`, `mirror/switch.rs`, `branch_switch_header.rs` |
 //! | reopening a stored run | `open_stored_run.rs`, `saved_run.rs`, `recovery.rs`, `disk_diff.rs` |
 //! | names and keys of stored runs | `catalog.rs`, `rename.rs` |
@@ -87,6 +88,8 @@ pub use reserve::Reserve;
 pub use saved_run::{FoundCells, Saved, Unreadable, read_cells};
 #[doc(hidden)]
 pub use script_hash::script_hash;
+#[doc(hidden)]
+pub use session::StorageLoss;
 pub use session::{
     AlwaysPermit, ImportMetadata, MemoryOnlyReason, OpenResult, Permit, Persistence, Refused, Session,
 };

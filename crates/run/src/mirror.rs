@@ -2,6 +2,7 @@
 
 mod branches;
 mod edits;
+mod missing_keys;
 mod switch;
 
 pub use switch::Rewritten;
@@ -35,6 +36,12 @@ pub struct Mirror<S> {
     has_branches: bool,
     /// Whether all stored inactive branches are also in memory.
     branches_loaded: bool,
+    /// Whether a check has found no key for the inactive branches.
+    lacks_branches_key: bool,
+    /// Number of keys in the whole storage when none of the run's was missing.
+    key_count: usize,
+    /// Virtual time of the last call to [`Mirror::is_check_due`].
+    checked_at: Micros,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,6 +69,9 @@ impl<S: Storage> Mirror<S> {
             idle_flushes: 0,
             has_branches: true,
             branches_loaded: false,
+            lacks_branches_key: false,
+            key_count: 0,
+            checked_at: Micros::ZERO,
         }
     }
 
@@ -75,7 +85,7 @@ impl<S: Storage> Mirror<S> {
 
     /// Returns whether storage has a header for the run, without which it cannot be opened.
     pub(super) fn is_stored(&self) -> bool {
-        self.storage.get(&self.run.header_key()).is_some()
+        self.storage.has_stored_key(&self.run.header_key())
     }
 
     /// Takes the disk changes that are queued in `world`. Returns whether storage lacks more than the current
@@ -93,7 +103,7 @@ impl<S: Storage> Mirror<S> {
         // Keys that cannot be removed appear in the list of runs, where the user can delete them.
         let is_discarded = !self.is_stored() && delete(&mut self.storage, &self.run).is_ok();
         if is_discarded {
-            self.written.clear();
+            self.forget_disks();
         }
         is_discarded
     }
@@ -135,6 +145,7 @@ impl<S: Storage> Mirror<S> {
             self.storage.set(&self.run.header_key(), &Header::of(world).to_string().into())?;
             self.header = Some(now);
             self.idle_flushes = 0;
+            self.note_key_count();
         }
         Ok(())
     }

@@ -3,10 +3,10 @@
 use super::branch_switch_header::RedoHeader;
 use super::catalog::{self, RunId};
 use super::header::{Header, HeaderError};
-use raftglass_node::store::Storage;
+use raftglass_node::store::{self, KeyValues, Storage};
 use raftglass_raft::ServerId;
-use raftglass_script::script::{self, LineError};
-use raftglass_sim::Placed;
+use raftglass_script::script::{self, Expected, LineError};
+use raftglass_sim::{Placed, Setup};
 use std::collections::BTreeMap;
 
 /// The contents of the servers' disks as read from storage: each value, keyed by server and disk key.
@@ -59,6 +59,24 @@ pub enum Unreadable {
         /// Number of events that the header or the record requires.
         events: u64,
     },
+}
+
+impl Unreadable {
+    /// Returns whether the run has a word or a format that this version does not know, so that a later version may
+    /// have stored it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn may_be_newer(&self) -> bool {
+        match self {
+            Unreadable::Record { error, .. } | Unreadable::Header(HeaderError::Setup { error }) => {
+                matches!(error.expected, Expected::OneOf(_) | Expected::Setting)
+            }
+            Unreadable::Header(HeaderError::Line { line: 1, found: Some(format), .. }) => {
+                format.starts_with("raftglass run ")
+            }
+            _ => false,
+        }
+    }
 }
 
 impl Saved {
@@ -136,4 +154,29 @@ pub fn read_cells(storage: &impl Storage, run: &RunId) -> FoundCells {
     let mut found = FoundCells::new();
     found.extend(cells);
     found
+}
+
+/// Returns whether a server could start from one of the run's stored disks.
+#[must_use]
+pub fn has_intact_disk(storage: &impl Storage, run: &RunId) -> bool {
+    let cells = read_cells(storage, run);
+    (1..=Setup::MAX_SERVERS).any(|number| {
+        let mut disk = KeyValues::default();
+        for ((_, key), value) in cells.iter().filter(|((server, _), _)| server.number() == number) {
+            // A storage in memory accepts every write.
+            let _ = disk.set(key, &value.as_str().into());
+        }
+        !disk.is_empty() && store::recover(&disk).is_ok()
+    })
+}
+
+/// Returns whether a run has keys, but no record, disks or branches, and cannot be opened. Releases up to 0.6.0 wrote
+/// the header again after the storage was cleared.
+#[must_use]
+pub fn is_remnant(storage: &impl Storage, run: &RunId) -> bool {
+    let is_content = |key: &str| key.starts_with('S') || key.starts_with("record/");
+    !storage.has_stored_key(&run.record_key(1))
+        && matches!(Saved::read(storage, run), Err(Unreadable::NoHeader | Unreadable::RecordShort { .. }))
+        && !catalog::has_branches(storage, run)
+        && !catalog::contents(storage, run).iter().any(|(key, _)| is_content(key))
 }

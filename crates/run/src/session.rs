@@ -3,12 +3,14 @@
 mod causes;
 mod driven_by_script;
 mod imported;
+mod missing_keys;
 mod random_faults;
 mod saving;
 mod stored_disks;
 
 pub use imported::ImportMetadata;
 pub(super) use imported::all_cells_as_changes;
+pub use missing_keys::StorageLoss;
 
 use super::budget::Budget;
 use super::catalog::RunId;
@@ -70,6 +72,8 @@ pub enum MemoryOnlyReason {
     Refused(StorageError),
     /// Another tab has taken over the run.
     TakenOver,
+    /// All keys of the run were removed from storage while it was open. [`Session::resume_saving`] saves it again.
+    Erased,
 }
 
 /// An error returned when a session rejects an action.
@@ -122,8 +126,10 @@ pub struct Session<S> {
     pub(super) mirror: Result<Mirror<S>, MemoryOnlyReason>,
     pub(super) permit: Box<dyn Permit>,
     budget: Budget,
-    /// Whether the run is not written for lack of space, although its mirror is kept.
-    pub(super) out_of_space: bool,
+    /// The reason why the run is not written, although its mirror is kept so that saving can resume.
+    pub(super) suspended: Option<MemoryOnlyReason>,
+    /// See [`Session::take_storage_loss`].
+    storage_loss: Option<StorageLoss>,
     /// Number of invariant violations that no longer pause the run.
     ignored_violations: usize,
     /// Number of invariant violations before opening the run restarted its servers.
@@ -189,7 +195,8 @@ impl<S: Storage> Session<S> {
             mirror,
             permit,
             budget: Budget::default(),
-            out_of_space: false,
+            suspended: None,
+            storage_loss: None,
             ignored_violations,
             violations_before_opening: ignored_violations,
             accepted: None,
@@ -220,10 +227,9 @@ impl<S: Storage> Session<S> {
     /// Returns whether the run is saved to storage, and if not, why.
     #[must_use]
     pub fn persistence(&self) -> Persistence {
-        match &self.mirror {
-            Ok(_) if self.out_of_space => Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full)),
-            Ok(_) => Persistence::Saved,
-            Err(reason) => Persistence::Memory(reason.clone()),
+        match self.mirror.as_ref().err().or(self.suspended.as_ref()) {
+            None => Persistence::Saved,
+            Some(reason) => Persistence::Memory(reason.clone()),
         }
     }
 
@@ -238,7 +244,11 @@ impl<S: Storage> Session<S> {
     /// its [headroom](Session::set_headroom) has a name if its beginning is stored.
     #[must_use]
     pub fn run(&self) -> Option<&RunId> {
-        self.mirror.as_ref().ok().filter(|mirror| !self.out_of_space || mirror.is_stored()).map(Mirror::run)
+        self.mirror
+            .as_ref()
+            .ok()
+            .filter(|mirror| self.suspended.is_none() || mirror.is_stored())
+            .map(Mirror::run)
     }
 
     /// Returns a shared handle to the run's setup and actions as text, which is updated with each action.

@@ -125,7 +125,7 @@ impl Travel {
     pub fn is_saved<S: Storage>(&self, session: &Session<S>, branch: BranchId) -> bool {
         let is_written = || self.saved_branches.iter().any(|(id, ..)| *id == branch);
         session.mirror.as_ref().is_ok_and(|mirror| match branch == self.active() {
-            true => !session.out_of_space,
+            true => session.suspended.is_none(),
             false => mirror.has_branches() && is_written(),
         })
     }

@@ -5,6 +5,7 @@ mod imported_runs;
 mod interrupted_flush;
 mod interrupted_switch;
 mod mirror;
+mod missing_keys;
 mod modified_disks;
 mod multiple_runs;
 mod quota;

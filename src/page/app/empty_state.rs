@@ -1,6 +1,6 @@
 //! The empty state and its errors, shown instead of a cluster: while a run is opened, or when it cannot be.
 
-use crate::page::common::browser::{RunInOtherTab, UnreadableRun};
+use crate::page::common::browser::{KeepReplaced, RunInOtherTab, UnreadableRun};
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::message::open_request::{Access, OpenRequest, Outcome, RunSource};
 use crate::page::common::message::{Dialog, Msg, ScriptProblem};
@@ -24,6 +24,8 @@ pub enum EmptyState {
     /// Another tab has the run open.
     OpenInOtherTab(RunInOtherTab),
     Unreadable(UnreadableRun),
+    /// The run cannot be read, and the web server has another version of the page, which may have saved it.
+    Outdated,
     /// The code that reads the URL's script or link could not be fetched.
     NotFetched {
         outdated: bool,
@@ -62,6 +64,7 @@ impl EmptyState {
             EmptyState::Stopped
             | EmptyState::OpenInOtherTab(_)
             | EmptyState::Unreadable(_)
+            | EmptyState::Outdated
             | EmptyState::InvalidSetup(_) => view_error(self, request, offers_course, on),
         }
     }
@@ -102,6 +105,7 @@ fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
                 text::unreadable(run.why()),
             ))
         }
+        EmptyState::Outdated => Some((text::UNREADABLE_TITLE, text::OUTDATED.to_string())),
         EmptyState::InvalidSetup(error) => Some((text::IMPOSSIBLE_TITLE, text::impossible(error))),
         EmptyState::Opening { .. } | EmptyState::NotFetched { .. } | EmptyState::ScriptErrors(_) => None,
     }
@@ -127,17 +131,26 @@ fn view_error(
             );
             (None, vec![course, copy, button(text::OPEN_VIEW, "", open(Access::View).into(), on)])
         }
+        EmptyState::Outdated => (None, vec![button(text::RELOAD, "main", Msg::Reload, on)]),
         EmptyState::Unreadable(run) => {
-            let open = request.with_source(RunSource::FromDisks(run.clone())).into();
-            let mut buttons = vec![button(text::OPEN_DISKS, "main", open, on)];
+            let mut buttons = Vec::new();
+            if run.has_intact_disk() {
+                let open = request.with_source(RunSource::FromDisks(run.clone())).into();
+                buttons.push(button(text::OPEN_DISKS, "main", open, on));
+            }
             if let Unreadable::TooLong { .. } = run.why() {
                 let replay = request.with_source(RunSource::TooLong(run.clone())).into();
                 buttons.push(button(text::REPLAY_ANYWAY, "", replay, on));
             }
-            (Some(text::UNREADABLE), buttons)
+            (Some(if run.has_intact_disk() { text::UNREADABLE } else { text::NO_INTACT_DISK }), buttons)
         }
         EmptyState::Stopped => (None, vec![button(text::TRY_AGAIN, "main", request.retry().into(), on)]),
         _ => (None, Vec::new()),
+    };
+    let last_button = match empty_state {
+        EmptyState::Outdated => Html::default(),
+        EmptyState::Unreadable(run) if run.is_only_run() => start_again_button(run, request, on),
+        _ => new_run_button(on),
     };
     html! {
         <main class="waiting">
@@ -146,9 +159,16 @@ fn view_error(
             if let Some(advice) = advice {
                 <p>{ advice }</p>
             }
-            <p class="choices">{ for buttons }{ new_run_button(on) }</p>
+            <p class="choices">{ for buttons }{ last_button }</p>
         </main>
     }
+}
+
+/// Renders the button that starts a figure as on a first visit. The unreadable run is kept under another ID.
+fn start_again_button(run: &UnreadableRun, request: &OpenRequest, on: &Callback<Msg>) -> Html {
+    let mut request = request.with_source(RunSource::New(Rc::new(run.setup().clone())));
+    request.options.keep_replaced = KeepReplaced::Always;
+    button(text::NEW_RUN, "", request.into(), on)
 }
 
 /// Renders the button that continues the course. The course needs an open run, so it sends `request` first.

@@ -20,6 +20,7 @@ use crate::page::common::widgets::loading::Loading;
 use raftglass_run::OpenResult;
 use raftglass_text::{self as text, Label};
 use std::mem;
+use wasm_bindgen_futures::spawn_local;
 use yew::{AttrValue, Context, Html, html};
 
 /// A request to open a run that has not completed yet.
@@ -126,6 +127,10 @@ impl App {
                 self.open_pending(ctx);
             }
             OpenStepResult::Opened(opened) => {
+                if matches!(&opened, Opened::Unreadable(run) if run.why().may_be_newer()) {
+                    let on = self.on.clone();
+                    spawn_local(async move { opening::check_outdated(&on).await });
+                }
                 self.on_opened(opened);
                 self.load_views_after_paint(ctx);
                 self.wait_for_other_tab(ctx);

@@ -48,7 +48,7 @@ pub struct OpenRun {
     notice: Option<BriefNotice>,
     /// The last known save status, for detecting when saving stops.
     save_status: Persistence,
-    /// Whether the user has closed the banner about the full storage.
+    /// Whether the user has closed the banner about the full or cleared storage.
     continues_unsaved: bool,
     painter: Option<Painter>,
     snapshot: Snapshot,

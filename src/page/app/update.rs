@@ -1,5 +1,6 @@
 //! The root component's message handler. Messages that are not for the page are forwarded to the open run.
 
+use super::empty_state::EmptyState;
 use super::{App, AppMsg, spawn};
 use crate::page::app::tools::RunEvent;
 use crate::page::common::dom::key_buffer;
@@ -21,7 +22,12 @@ impl App {
         };
         match msg {
             _ if crate::page::common::message::exits::is_disabled(&msg) => return false,
-            Msg::Outdated => self.outdated = true,
+            Msg::Outdated => {
+                self.outdated = true;
+                if matches!(&self.empty_state, EmptyState::Unreadable(run) if run.why().may_be_newer()) {
+                    self.empty_state = EmptyState::Outdated;
+                }
+            }
             Msg::Reload => self.reload(),
             Msg::Open(request) => self.submit_request(ctx, *request),
             Msg::Url(change) => self.change_url(change),

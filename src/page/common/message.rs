@@ -110,9 +110,11 @@ pub enum Msg {
     RunsDeleted(bool),
     /// Tries again to save a run for which the storage had no space.
     RetrySaving,
-    /// The run is saved again, after the storage had no space for it.
+    /// Saves the run again, after it was removed from the storage.
+    SaveAgain,
+    /// The run is saved again, after the storage was full or cleared.
     SavingResumed,
-    /// Closes the banner about the full storage, and continues the run.
+    /// Closes the banner about the full or cleared storage, and continues the run.
     ContinueUnsaved,
     /// Stops the replay that opens a saved run.
     StopOpening,

@@ -256,14 +256,18 @@ fn corrupt_disks_notice(world: &World) -> Option<String> {
 /// The save status of a run for which the browser's storage has no space.
 pub const STORAGE_FULL: Persistence = Persistence::Memory(MemoryOnlyReason::Refused(StorageError::Full));
 
-/// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be. A full storage
-/// has a banner instead.
+/// The save status of a run whose keys were all removed from the browser's storage.
+pub const STORAGE_CLEARED: Persistence = Persistence::Memory(MemoryOnlyReason::Erased);
+
+/// Returns the reason why a run is not saved, or `None` if it is saved or was never meant to be. A full or cleared
+/// storage has a banner instead.
 pub fn unsaved_notice(status: &Persistence) -> Option<String> {
     match status {
         Persistence::Saved
         | Persistence::Memory(
             MemoryOnlyReason::Asked
             | MemoryOnlyReason::Shared
+            | MemoryOnlyReason::Erased
             | MemoryOnlyReason::Refused(StorageError::Full),
         ) => None,
         Persistence::Memory(MemoryOnlyReason::View) => Some(text::VIEW.to_string()),

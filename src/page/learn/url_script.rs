@@ -14,6 +14,7 @@ use crate::page::common::message::open_request::{
 use crate::page::common::opening;
 use raftglass_embed::{Options, PRACTICE, RULES, ScriptSource};
 use raftglass_run::RunId;
+use raftglass_run::saved_run::is_remnant;
 use raftglass_script::script::{Challenge, Script};
 use raftglass_text::learn::challenges::ChallengeCard;
 use raftglass_text::learn::lessons::Lesson;
@@ -41,7 +42,7 @@ async fn request(options: &Options) -> Result<OpenRequest, Problems> {
         Some(_) => None,
         None => browser::last_run_of_tab().filter(browser::is_stored).or_else(saved_page_attempt::last),
     };
-    let run = run.filter(browser::is_stored);
+    let run = run.filter(|run| browser::storage_of(run).is_some_and(|storage| !is_remnant(&storage, run)));
     let stored = run.as_ref().and_then(|run| StoredTask::of(&Browser, run));
     Browser.visit().leave_url();
     let position = reload_position::take().or_else(|| TaskNote::read(&host_settings::get("position")?));

@@ -27,6 +27,18 @@ pub trait Storage {
 
     /// Returns all stored keys, in any order.
     fn keys(&self) -> Vec<Arc<str>>;
+
+    /// Returns whether `key` exists. Override it if that is cheaper than reading the value.
+    #[doc(hidden)]
+    fn has_stored_key(&self, key: &str) -> bool {
+        self.get(key).is_some()
+    }
+
+    /// Returns the number of keys. Override it if that is cheaper than listing them.
+    #[doc(hidden)]
+    fn stored_key_count(&self) -> usize {
+        self.keys().len()
+    }
 }
 
 /// An error from writing to storage.

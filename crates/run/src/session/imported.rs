@@ -78,7 +78,7 @@ impl<S: Storage> Session<S> {
         self.budget.clear();
         self.save();
         let Persistence::Memory(MemoryOnlyReason::Refused(error)) = self.persistence() else { return None };
-        self.out_of_space = false;
+        self.suspended = None;
         (self.mirror, self.permit) = (Err(MemoryOnlyReason::Shared), Box::new(AlwaysPermit));
         Some(error)
     }

@@ -32,6 +32,9 @@ impl<S: Storage> Session<S> {
     ///
     /// If storage is full, or another tab has taken over the run, the session continues in memory; see
     /// [`Session::persistence`]. Storage keeps the last state that was written.
+    ///
+    /// If keys of the run were removed from storage, its record is written again, and the loss of a disk is recorded
+    /// as actions. If all were removed, the session continues in memory.
     pub fn flush(&mut self) {
         self.write(false);
     }
@@ -42,10 +45,10 @@ impl<S: Storage> Session<S> {
         self.write(true);
     }
 
-    /// Saves a run that has stopped at its [headroom](Session::set_headroom), if there is enough space by now.
-    /// Has no effect while the session shows the past.
+    /// Saves a run that has stopped at its [headroom](Session::set_headroom), if there is enough space by now,
+    /// or one that was [erased](MemoryOnlyReason::Erased). Has no effect while the session shows the past.
     pub fn resume_saving(&mut self) {
-        if !self.past && std::mem::take(&mut self.out_of_space) {
+        if !self.past && self.suspended.take().is_some() {
             self.record_edits_of_stopped_servers();
             self.world.watch_disks(true);
             self.rewrite(None);
@@ -53,10 +56,15 @@ impl<S: Storage> Session<S> {
     }
 
     fn write(&mut self, force_header: bool) {
+        if force_header {
+            self.check_keys();
+        } else {
+            self.check_keys_if_due();
+        }
         if self.past {
             return;
         }
-        if self.out_of_space {
+        if self.suspended.is_some() {
             // `resume_saving` compares the disks instead.
             self.world.take_disk_changes();
         } else if let Err(reason) = self.try_write(force_header) {
@@ -84,7 +92,10 @@ impl<S: Storage> Session<S> {
     /// Replaces the stored run with the session's world. `before` is the state in storage, if it is known.
     /// Returns the counts of rewritten keys, or `None` if the run is not saved.
     pub(crate) fn rewrite(&mut self, before: Option<&World>) -> Option<Rewritten> {
-        let mirror = self.mirror.as_mut().ok().filter(|_| !self.out_of_space)?;
+        self.check_keys();
+        // The switch compares the disks instead.
+        self.world.take_disk_changes();
+        let mirror = self.mirror.as_mut().ok().filter(|_| self.suspended.is_none())?;
         // The branch that is replaced has to fit into the headroom afterwards, so it is measured again.
         self.budget.expire();
         let result = if !self.permit.holds() {
@@ -97,17 +108,21 @@ impl<S: Storage> Session<S> {
         result.map_err(|reason| self.stop_saving(reason)).ok()
     }
 
-    fn stop_saving(&mut self, reason: MemoryOnlyReason) {
+    pub(super) fn stop_saving(&mut self, reason: MemoryOnlyReason) {
         if matches!(reason, MemoryOnlyReason::Refused(_))
             && self.mirror.as_mut().is_ok_and(Mirror::discard_if_headerless)
         {
             self.budget.clear();
         }
         self.world.watch_disks(false);
-        if reason == FULL && self.budget.has_headroom() {
-            self.out_of_space = true;
-        } else {
-            self.mirror = Err(reason);
+        let can_resume = reason == MemoryOnlyReason::Erased || reason == FULL && self.budget.has_headroom();
+        match &mut self.mirror {
+            Ok(mirror) if can_resume => {
+                // `resume_saving` reads how much of the record is stored.
+                mirror.forget_record();
+                self.suspended = Some(reason);
+            }
+            _ => self.mirror = Err(reason),
         }
     }
 }

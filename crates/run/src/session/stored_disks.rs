@@ -14,8 +14,10 @@ impl<S: Storage> Session<S> {
     /// # Errors
     /// Returns [`Refused`] if the action is rejected.
     pub fn act_on_stored_disks(&mut self, action: Action) -> Result<Outcome, Refused> {
+        let reloads_running = matches!(action, Action::Reload { server } if self.is_running(server));
+        self.check_keys();
         match action {
-            _ if self.out_of_space => {}
+            _ if self.suspended.is_some() => {}
             Action::ReloadAll => self.world.members().iter().for_each(|server| self.record_edits(server)),
             Action::Reload { server } if self.is_running(server) => {
                 let edits = self.take_edits(server);
@@ -26,6 +28,8 @@ impl<S: Storage> Session<S> {
                     return self.act(Action::Restart { server });
                 }
             }
+            // The loss of its disk has just stopped the server.
+            Action::Reload { server } if reloads_running => return self.act(Action::Restart { server }),
             Action::Restart { server }
             | Action::Repair { server }
             | Action::Wipe { server }
@@ -42,14 +46,15 @@ impl<S: Storage> Session<S> {
     /// Returns the storage that holds the disks, or `None` unless this is the present moment of a saved run.
     #[must_use]
     pub fn disk_storage(&self) -> Option<&S> {
-        self.mirror.as_ref().ok().filter(|_| !self.past && !self.out_of_space).map(Mirror::storage)
+        self.mirror.as_ref().ok().filter(|_| !self.past && self.suspended.is_none()).map(Mirror::storage)
     }
 
     /// Records the edits to the disks of stopped servers. Call it before anything that rewrites the stored run.
     pub(crate) fn record_edits_of_stopped_servers(&mut self) {
+        self.check_keys();
         for server in self.world.members().iter() {
             if !self.is_running(server)
-                && !self.out_of_space
+                && self.suspended.is_none()
                 && self.mirror.as_ref().is_ok_and(Mirror::is_stored)
             {
                 self.record_edits(server);
@@ -61,7 +66,7 @@ impl<S: Storage> Session<S> {
         self.world.server(server).is_some_and(|server| server.running().is_some())
     }
 
-    fn take_edits(&mut self, server: ServerId) -> Vec<Action> {
+    pub(super) fn take_edits(&mut self, server: ServerId) -> Vec<Action> {
         match &mut self.mirror {
             Ok(mirror) if !self.past && self.permit.holds() => mirror.take_edits(server),
             _ => Vec::new(),
@@ -73,9 +78,9 @@ impl<S: Storage> Session<S> {
         self.record(edits);
     }
 
-    fn record(&mut self, edits: Vec<Action>) {
+    pub(super) fn record(&mut self, edits: Vec<Action>) {
         for edit in edits {
-            // It fails only for a server that does not exist.
+            // An edit fails only for a server that does not exist.
             let _ = self.act(edit);
         }
     }

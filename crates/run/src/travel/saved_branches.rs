@@ -15,7 +15,7 @@ use raftglass_sim::{Branch, BranchId, Place, World};
 pub(super) type BranchSummary = (BranchId, String, Option<(Place, usize)>);
 
 impl Travel {
-    /// Writes the inactive branches to storage if they have changed.
+    /// Writes the inactive branches to storage if they have changed, or were removed from it.
     ///
     /// Returns `false` if there is no space for them, so that a page reload would lose them.
     /// [`Session::persistence`] reports whether the run itself is saved.
@@ -31,8 +31,12 @@ impl Travel {
     }
 
     fn write_branches<S: Storage>(&mut self, session: &mut Session<S>, retry: bool) -> bool {
+        self.check_keys_from_past(session);
         let is_stored = session.run().is_some();
         let (Ok(mirror), true) = (&mut session.mirror, is_stored) else { return true };
+        if mirror.take_branches_loss() {
+            self.saved_branches.clear();
+        }
         let branches = self.branch_summaries();
         if (branches != self.saved_branches || retry && !mirror.has_branches()) && session.permit.holds() {
             if branches.is_empty() {
@@ -43,6 +47,18 @@ impl Travel {
             self.saved_branches = branches;
         }
         self.saved_branches.is_empty() || mirror.has_branches()
+    }
+
+    /// Responds to missing keys while the past is shown. Storage holds the head of the active branch, so that is
+    /// where a lost disk is recorded.
+    fn check_keys_from_past<S: Storage>(&mut self, session: &mut Session<S>) {
+        if session.past && !session.check_keys_if_due() {
+            let viewed = self.viewed;
+            let world = session.world.clone();
+            self.go_live(session);
+            self.sync_head(session);
+            self.show_past(session, viewed, world);
+        }
     }
 
     /// Returns summaries of the branches to save: all of them, or none if the only one has no name.

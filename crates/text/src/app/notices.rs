@@ -7,7 +7,8 @@ use crate::{Label, truncated};
 use raftglass_node::store::StorageError;
 use raftglass_raft::{ServerId, ServerSet};
 use raftglass_run::share::MAX_EVENTS;
-use raftglass_run::{HeaderError, HeaderLine, Unreadable};
+use raftglass_run::{HeaderError, HeaderLine, StorageLoss, Unreadable};
+use raftglass_script::script::{FoundText, LineError};
 use raftglass_sim::{Micros, SetupError};
 
 /// Maximum number of characters of a parameter's name or value that a notice quotes.
@@ -154,6 +155,23 @@ pub const DELETE_RUNS: Label = label!("Delete runs…");
 pub const DOWNLOAD_RUN: Label = label!("Download this run");
 pub const CONTINUE_UNSAVED: Label = label!("Continue without saving");
 
+pub const STORAGE_CLEARED: Label =
+    label!("This run and its disks were erased from this browser’s storage. A reload now loses its values.");
+pub const SAVE_AGAIN: Label = label!("Save again");
+
+/// Returns the notice about keys of the open run that were removed from the browser's storage.
+pub fn storage_loss(loss: StorageLoss) -> String {
+    match loss {
+        StorageLoss::Record => {
+            t!("The run’s record was removed from this browser’s storage, and has been saved again.").to_owned()
+        }
+        StorageLoss::Disks(servers) => t!(
+            "Keys of {servers} were removed from this browser’s storage. The loss is now part of the run.",
+            servers = server_list(servers)
+        ),
+    }
+}
+
 /// The first sentence of a notice about a write for which the storage had no space.
 pub const STORAGE_IS_FULL: Label = label!("This browser’s storage is full.");
 pub const SETTINGS_NOT_SAVED: Label = label!("Your settings were not saved.");
@@ -207,6 +225,7 @@ pub const UNREADABLE_TITLE: Label = label!("The saved run cannot be read");
 pub const TOO_LONG_TITLE: Label = label!("The saved run is too long");
 pub const UNREADABLE: Label =
     label!("Nothing was changed. Recover a run from its servers' disks, or start a new one.");
+pub const NO_INTACT_DISK: Label = label!("None of its disks can be read either. Start a new run.");
 pub const NOT_FETCHED_TITLE: Label = label!("This run could not be opened");
 pub const LATER_NOT_FETCHED: Label =
     label!("This part of the page could not be loaded. Check your connection and try again.");
@@ -219,6 +238,9 @@ pub const OPEN_DISKS: Label = label!("Recover from disks");
 /// Explains why a run that is saved in the browser cannot be read.
 pub fn unreadable(why: &Unreadable) -> String {
     match why {
+        Unreadable::Record { error: LineError { found: FoundText::Text(word), .. }, .. } if why.may_be_newer() => {
+            t!("Its record has “{word}”, which this version does not know. A newer one may have saved it.", word)
+        }
         Unreadable::NoHeader => t!("Its header is missing.").to_string(),
         Unreadable::Header(HeaderError::Setup { error }) => {
             t!("Its header is not valid: {error}.", error = line_error(error))

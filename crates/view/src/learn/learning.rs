@@ -69,8 +69,10 @@ pub struct Learning {
     /// and is undone once the timeline has loaded the history.
     undoes_restart: bool,
     branch_start: BranchStart,
-    /// The script that started while its run could not be stored, until it is stored with the run.
-    unsaved_start: Option<ScriptStart>,
+    /// The script that has started in this run.
+    start: Option<ScriptStart>,
+    /// Whether `start` is stored with the run.
+    is_start_saved: bool,
     /// The last stored number of the script's own actions.
     saved_action_count: usize,
 }

@@ -57,6 +57,7 @@ impl OpenRun {
             }
             Msg::PlayPause => self.play_pause(),
             Msg::RetrySaving => self.retry_saving(),
+            Msg::SaveAgain => self.save_again(),
             Msg::ContinueUnsaved => self.continue_unsaved(),
             Msg::Step => drop(self.step()),
             Msg::StepToNarration => self.step_to_narration(),

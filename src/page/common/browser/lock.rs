@@ -66,7 +66,7 @@ impl TabLock {
     pub fn is_held(&self) -> bool {
         match &*self.kind.borrow() {
             // Check the storage, not the last renewal: a tab that was frozen may write before it renews.
-            Some(LockKind::Lease(guard)) => guard.is_held(),
+            Some(LockKind::Lease(guard)) => guard.claim.is_held(),
             kind => kind.is_some(),
         }
     }
@@ -193,50 +193,68 @@ async fn acquire_lease(run: &RunId, storage: &WebStorage) -> Option<TabLock> {
 /// A guard that renews a lease periodically and releases it when dropped.
 #[derive(Debug)]
 struct LeaseGuard {
-    lease: Lease,
-    storage: WebStorage,
-    /// Whether the lease has been written, which a full storage prevents.
-    claimed: Cell<bool>,
+    claim: Rc<Claim>,
     _renewal_timer: Interval,
     _visibility_listener: Option<EventListener>,
+}
+
+/// This tab's claim on a lease.
+#[derive(Debug)]
+struct Claim {
+    lease: Lease,
+    storage: WebStorage,
+    /// The time at which the lease expires, or `None` until it is written, which a full storage prevents.
+    expiry_ms: Cell<Option<u64>>,
 }
 
 impl LeaseGuard {
     fn start(lease: Lease, storage: WebStorage) -> LeaseGuard {
         let document = web_sys::window().and_then(|window| window.document());
-        let (renewed, lease_storage, page) = (lease.clone(), storage.clone(), document.clone());
-        let renew = Rc::new(move || {
-            let is_hidden = page.as_ref().is_some_and(web_sys::Document::hidden);
-            let renew = if is_hidden { Lease::renew_hidden } else { Lease::renew };
-            renew(&renewed, &mut lease_storage.clone(), wait::now());
-        });
+        let claim = Rc::new(Claim { lease, storage, expiry_ms: Cell::new(None) });
+        claim.is_held();
+        let renewed = claim.clone();
+        let page = document.clone();
+        let renew = Rc::new(move || renewed.renew(page.as_ref().is_some_and(web_sys::Document::hidden)));
         let on_tick = renew.clone();
         let renewal_timer = Interval::new(Lease::RENEW_INTERVAL_MS.unsigned_abs(), move || on_tick());
         let visibility_listener =
             document.map(|document| EventListener::new(&document, "visibilitychange", move |_| renew()));
-        LeaseGuard {
-            claimed: Cell::new(lease.claim(&mut storage.clone(), wait::now())),
-            lease,
-            storage,
-            _renewal_timer: renewal_timer,
-            _visibility_listener: visibility_listener,
-        }
+        LeaseGuard { claim, _renewal_timer: renewal_timer, _visibility_listener: visibility_listener }
     }
+}
 
+impl Claim {
     /// Returns whether this tab may write the run. While the storage is too full for the lease, it may unless
     /// another tab holds it, so that runs can still be opened and deleted.
     fn is_held(&self) -> bool {
-        if self.claimed.get() {
-            return self.lease.is_mine(&self.storage);
+        let mut storage = self.storage.clone();
+        let now = wait::now();
+        if let Some(expiry) = self.expiry_ms.get() {
+            self.lease.restore(&mut storage, now, expiry);
+            return self.lease.is_mine(&storage);
         }
-        self.claimed.set(self.lease.claim(&mut self.storage.clone(), wait::now()));
-        self.lease.is_free(&self.storage, wait::now())
+        if self.lease.claim(&mut storage, now) {
+            self.expiry_ms.set(Some(now + Lease::LIFE_MS));
+        }
+        self.lease.is_free(&storage, now)
+    }
+
+    fn renew(&self, is_hidden: bool) {
+        let renew = if is_hidden { Lease::renew_hidden } else { Lease::renew };
+        let life = if is_hidden { Lease::HIDDEN_LIFE_MS } else { Lease::LIFE_MS };
+        let now = wait::now();
+        if self.is_held() && renew(&self.lease, &mut self.storage.clone(), now) {
+            self.expiry_ms.set(Some(now + life));
+        } else if self.expiry_ms.get().is_some() {
+            // Another tab has the lease, and may release it before this one would have expired.
+            self.expiry_ms.set(Some(now));
+        }
     }
 }
 
 impl Drop for LeaseGuard {
     fn drop(&mut self) {
-        self.lease.give_back(&mut self.storage);
+        self.claim.lease.give_back(&mut self.claim.storage.clone());
     }
 }
 

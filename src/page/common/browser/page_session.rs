@@ -91,6 +91,7 @@ pub struct RunInOtherTab(pub(super) Target);
 pub struct UnreadableRun {
     target: Target,
     why: Unreadable,
+    has_intact_disk: bool,
 }
 
 /// A progress callback that periodically receives the work done and the total work. It returns `false` to
@@ -176,7 +177,11 @@ impl Target {
     /// Opens the stored run, or creates it.
     async fn resume(self, length: Length, on_progress: ProgressCallback) -> Opened {
         let Locked::Here(permit) = self.lock().await else { return Opened::Elsewhere(RunInOtherTab(self)) };
-        let Target { run, storage, setup, .. } = self.clone();
+        let Target { run, mut storage, setup, .. } = self.clone();
+        if saved_run::is_remnant(&storage, &run) {
+            // If this fails, the run is reported as unreadable.
+            let _ = run::delete(&mut storage, &run);
+        }
         let mut state = Opening::begin(storage, run, setup, Box::new(permit));
         if let (Ok(Progress::Going(opening)), Length::Limited) = (&state, length)
             && let Err(why) = opening.check_length()
@@ -206,7 +211,8 @@ impl Target {
                 Ok(Progress::Open(session)) => return ready(session, self.resumes, 0),
                 Err(OpenError::Setup(error)) => return Opened::Impossible(error),
                 Err(OpenError::Unreadable(why)) => {
-                    return Opened::Unreadable(UnreadableRun { target: self, why });
+                    let has_intact_disk = saved_run::has_intact_disk(&self.storage, &self.run);
+                    return Opened::Unreadable(UnreadableRun { target: self, why, has_intact_disk });
                 }
             }
         }
@@ -321,18 +327,41 @@ impl UnreadableRun {
         &self.why
     }
 
+    /// Returns whether [`UnreadableRun::start_from_disks`] would recover anything.
+    #[must_use]
+    pub fn has_intact_disk(&self) -> bool {
+        self.has_intact_disk
+    }
+
+    /// Returns the setup that a new run would have had.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.target.setup
+    }
+
+    /// Returns whether this is the only run that the page can open, as in a saved figure.
+    #[must_use]
+    pub fn is_only_run(&self) -> bool {
+        !self.target.resumes
+    }
+
     /// Opens the run although it exceeds the event limit.
     pub async fn replay_anyway(self, on_progress: ProgressCallback) -> Opened {
         self.target.resume(Length::Unlimited, on_progress).await
     }
 
-    /// Opens a new run that starts with the disks of the unreadable run, which is left unchanged.
+    /// Opens a new run that starts with the disks of the unreadable run, which is kept. If that is the page's only
+    /// run, it moves to a new ID, so that the next visit opens the recovered one.
     pub async fn start_from_disks(self, on_progress: ProgressCallback) -> Opened {
         let disks = saved_run::read_cells(&self.target.storage, &self.target.run);
-        let target = self.target.with_new_id();
+        let takes_its_place = self.is_only_run();
+        let mut target = if takes_its_place { self.target } else { self.target.with_new_id() };
         let Locked::Here(permit) = target.lock().await else {
             return Opened::Elsewhere(RunInOtherTab(target));
         };
+        if takes_its_place && let Err(error) = target.move_away() {
+            return in_memory(target.setup, MemoryOnlyReason::Refused(error));
+        }
         let Target { run, storage, setup, .. } = target.clone();
         let opening = Opening::from_disks(&disks, setup, storage, run, Box::new(permit));
         target.replay(opening.map(Progress::Open), on_progress).await

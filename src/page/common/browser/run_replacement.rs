@@ -69,16 +69,22 @@ pub async fn replace_run_and_report(
 }
 
 impl Target {
+    /// Moves the stored run to a new ID. If that fails, the run is left unchanged.
+    pub(super) fn move_away(&mut self) -> Result<(), StorageError> {
+        let moved = self.clone().with_new_id().run;
+        run::rename(&mut self.storage, &self.run, &moved)?;
+        // Otherwise opening it would resume its task, which replaces the run again.
+        Browser.close_task(&moved);
+        Ok(())
+    }
+
     /// Deletes the stored run, or moves it to a new ID if it is to be kept. If that fails, the run is left unchanged.
     fn vacate(&mut self, keep: KeepReplaced) -> Result<Option<ReplacedRun>, StorageError> {
         let has_changes = keep == KeepReplaced::Always || run::has_branches(&self.storage, &self.run);
         let fate = match (has_changes, self.storage.area()) {
             (false, _) => None,
             (true, Area::Local) if keep != KeepReplaced::Never => {
-                let moved = self.clone().with_new_id().run;
-                run::rename(&mut self.storage, &self.run, &moved)?;
-                // Otherwise opening it would resume its task, which replaces the run again.
-                Browser.close_task(&moved);
+                self.move_away()?;
                 Some(ReplacedRun::Kept)
             }
             (true, _) => Some(ReplacedRun::Deleted),

@@ -112,6 +112,14 @@ impl Storage for WebStorage {
         let length = self.storage.length().unwrap_or(0);
         (0..length).filter_map(|index| self.storage.key(index).ok().flatten()).map(Arc::from).collect()
     }
+
+    fn has_stored_key(&self, key: &str) -> bool {
+        Reflect::has(&self.storage, &key.into()).unwrap_or(false)
+    }
+
+    fn stored_key_count(&self) -> usize {
+        self.storage.length().unwrap_or(0) as usize
+    }
 }
 
 /// Converts a browser exception to a `StorageError`. Firefox has used its own name for an exceeded quota.

@@ -17,7 +17,15 @@ impl Learning {
     /// Stores the position whenever the script pauses at another step: with the run, and in the learner's
     /// progress. Returns the position if it is new.
     pub fn save_position(&mut self, platform: &impl Platform, run: Option<&RunId>) -> Option<TaskNote> {
-        run.into_iter().for_each(|run| self.save_script(platform, run));
+        match run {
+            Some(run) => self.save_script(platform, run),
+            // The run may be saved later, and then has no metadata.
+            None => {
+                self.is_start_saved = false;
+                self.saved_line = None;
+                self.saved_action_count = 0;
+            }
+        }
         let player = self.player.as_ref().filter(|player| !player.is_fast_forwarding())?;
         let (step, is_over) = (player.step().0, player.is_over());
         if !player.is_paused() && !is_over || self.saved_step == Some((step, is_over)) {

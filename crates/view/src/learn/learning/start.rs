@@ -63,7 +63,8 @@ impl Learning {
 
     fn begin(&mut self, start: &Rc<ScriptStart>, run: &mut TaskRun<impl Platform>) {
         self.is_task_run = start.task.is_some();
-        self.unsaved_start = Some((**start).clone());
+        self.start = Some((**start).clone());
+        self.is_start_saved = false;
         run.session.run().into_iter().for_each(|id| self.save_script(run.platform, id));
         match &start.task {
             _ if start.in_new_branch => self.branch_start = BranchStart::Waiting(start.clone()),
@@ -155,9 +156,14 @@ impl Learning {
 
     /// Stores the script's origin and its progress with the run, unless they are up to date.
     pub(super) fn save_script(&mut self, platform: &impl Platform, run: &RunId) {
-        if let Some(start) = self.unsaved_start.take() {
-            resumption::save(platform, run, &start);
+        if let Some(start) = &self.start
+            && !mem::replace(&mut self.is_start_saved, true)
+        {
+            resumption::save(platform, run, start);
             self.saved_step = None;
+            if self.is_closed {
+                platform.close_task(run);
+            }
         }
         if let Some(count) = self.player.as_ref().and_then(Player::own_action_count)
             && mem::replace(&mut self.saved_action_count, count) != count
