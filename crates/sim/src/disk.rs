@@ -1,5 +1,9 @@
 //! The simulated disk of a server: cells (key-value pairs of text), written sequentially with latency.
 
+mod damage;
+
+pub use damage::Damage;
+
 use super::queue::EventKey;
 use super::random::Generator;
 use super::time::{Micros, Span};
@@ -7,7 +11,7 @@ use raftglass_node::store::{self, Change, Corruption, KeyValues, Storage};
 use raftglass_raft::{Durable, DurableId, ServerId, Write};
 use std::collections::VecDeque;
 use std::mem;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The simulated disk of a server. Its contents survive crashes.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +24,8 @@ pub struct Disk {
     pending: VecDeque<Arc<PendingWrite>>,
     /// Whether the last attempt to decode the key-value pairs failed.
     corrupt: bool,
+    /// Cache for [`Disk::damage`], whose cost grows with the log.
+    damage: OnceLock<Arc<Damage>>,
     full: bool,
     fail_next_write: bool,
     extra_latency: Span,
@@ -121,6 +127,14 @@ impl Disk {
         self.corrupt
     }
 
+    /// Returns the location of the damage if the disk [is corrupt](Disk::is_corrupt).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn damage(&self) -> Option<&Damage> {
+        let find = || Arc::new(Damage::find(&self.cells, &self.durable));
+        if self.corrupt { Some(self.damage.get_or_init(find)) } else { None }
+    }
+
     /// Returns the time at which a write submitted at `now` would start, after all pending writes.
     pub(super) fn next_write_start(&self, now: Micros) -> Micros {
         self.pending.back().map_or(now, |last| last.done)
@@ -189,6 +203,7 @@ impl Disk {
 
     fn apply_changes(&mut self, changes: &[Change]) {
         self.cells.apply(changes);
+        self.damage.take();
         if let Some(change_log) = &mut self.change_log {
             change_log.extend_from_slice(changes);
         }

@@ -103,6 +103,8 @@ pub use commit_times::Milestone;
 pub use delta_debugging::Removal;
 pub use denied_vote_notification::{refuses_vote, vote_refused};
 pub use digest::Digest;
+#[doc(hidden)]
+pub use disk::Damage;
 pub use disk::{Disk, DiskChange, PendingWrite};
 pub use history::{Branch, BranchId, Compared, Comparison, History};
 pub use importance::{Weight, weight};

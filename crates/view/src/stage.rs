@@ -3,6 +3,7 @@
 pub mod actions;
 pub mod announcements;
 pub mod disk_contents;
+pub mod disk_notice;
 pub mod geometry;
 pub mod leadership;
 pub mod lines_between_servers;

@@ -35,6 +35,7 @@ use raftglass_sim::World;
 use raftglass_text::Sentence;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::task::TaskKind;
+use raftglass_view::stage::disk_notice::DiskNotice;
 use raftglass_view::stage::geometry::Ring;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -46,6 +47,8 @@ pub struct OpenRun {
     pub playback: Playback,
     introduction: Option<Introduction>,
     notice: Option<BriefNotice>,
+    /// The notice about unreadable disks, for as long as it is true.
+    disk_notice: Option<DiskNotice>,
     /// The last known save status, for detecting when saving stops.
     save_status: Persistence,
     /// Whether the user has closed the banner about the full or cleared storage.
@@ -168,6 +171,7 @@ impl OpenRun {
         safety.after_change(&mut run);
         let mut run = OpenRun {
             snapshot: Snapshot::new(session.world()),
+            disk_notice: DiskNotice::of(session.world()),
             may_have_task,
             save_status: session.persistence(),
             continues_unsaved: false,
@@ -211,7 +215,10 @@ impl OpenRun {
 
     /// Returns the notices about how the run was opened and whether it is saved.
     pub fn opening_notices(&self) -> impl Iterator<Item = String> {
-        opening::notices(&self.session).into_iter().chain(opening::unsaved_notice(&self.save_status))
+        let disks = self.disk_notice.as_ref().map(|notice| notice.text.clone());
+        [opening::opening_notice(&self.session), disks, opening::unsaved_notice(&self.save_status)]
+            .into_iter()
+            .flatten()
     }
 
     /// Rebuilds all cached text after the language has changed.

@@ -9,9 +9,8 @@ use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::Access;
 use raftglass_embed::{Options, Persist};
 use raftglass_node::store::StorageError;
-use raftglass_raft::ServerSet;
 use raftglass_run::{MemoryOnlyReason, OpenResult, Persistence, RunId};
-use raftglass_sim::{Micros, Server, Setup, State, StopReason, World};
+use raftglass_sim::{Micros, Setup};
 use raftglass_text::{self as text, Label};
 use raftglass_view::learn::introduction::with_single_candidate;
 use raftglass_view::learn::script_start::ScriptStart;
@@ -229,12 +228,8 @@ pub fn skip_idle_time(session: &mut PageSession, lead: Micros) {
     session.advance(skipped as f64 / 1e6, raftglass_run::Pace::MAX_SPEED);
 }
 
-/// Returns the notices about how a run was opened, and about corrupt disks.
-pub fn notices(session: &PageSession) -> Vec<String> {
-    opening_notice(session).into_iter().chain(corrupt_disks_notice(session.world())).collect()
-}
-
-fn opening_notice(session: &PageSession) -> Option<String> {
+/// Returns the notice about how a run was opened, if any.
+pub fn opening_notice(session: &PageSession) -> Option<String> {
     match session.open_result() {
         // The narration tells that the servers have restarted.
         OpenResult::New | OpenResult::Resumed => None,
@@ -244,13 +239,6 @@ fn opening_notice(session: &PageSession) -> Option<String> {
         // A shared run has a permanent banner instead.
         OpenResult::Shared(_) => None,
     }
-}
-
-/// Returns a notice that lists the servers that cannot start because their disks are corrupt, if any.
-fn corrupt_disks_notice(world: &World) -> Option<String> {
-    let corrupt = |server: &&Server| matches!(server.state(), State::Stopped(StopReason::Corrupt(_)));
-    let servers: ServerSet = world.servers().filter(corrupt).map(Server::id).collect();
-    (!servers.is_empty()).then(|| text::refused_disks(servers))
 }
 
 /// The save status of a run for which the browser's storage has no space.

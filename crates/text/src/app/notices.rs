@@ -163,7 +163,8 @@ pub const SAVE_AGAIN: Label = label!("Save again");
 pub fn storage_loss(loss: StorageLoss) -> String {
     match loss {
         StorageLoss::Record => {
-            t!("The run’s record was removed from this browser’s storage, and has been saved again.").to_owned()
+            t!("The run’s record was removed from this browser’s storage, and has been saved again.")
+                .to_owned()
         }
         StorageLoss::Disks(servers) => t!(
             "Keys of {servers} were removed from this browser’s storage. The loss is now part of the run.",
@@ -193,11 +194,10 @@ pub fn not_saved(consequence: Label, error: &StorageError) -> Option<String> {
 
 pub const NOT_DELETED: Label = label!("The run was not deleted: it is open in another tab.");
 
-/// Returns the notice for servers that cannot start because their disks are corrupted.
+/// Returns the notice for servers that cannot start because their disks are missing or damaged.
 pub fn refused_disks(servers: ServerSet) -> String {
     t!(
-        "{servers} cannot start: the disk is damaged. Click a stopped server to see why, and to repair or \
-         wipe its disk.",
+        "{servers} cannot start: the disk is missing or damaged. Click a stopped server to see what you can do.",
         servers = server_list(servers)
     )
 }
@@ -238,8 +238,13 @@ pub const OPEN_DISKS: Label = label!("Recover from disks");
 /// Explains why a run that is saved in the browser cannot be read.
 pub fn unreadable(why: &Unreadable) -> String {
     match why {
-        Unreadable::Record { error: LineError { found: FoundText::Text(word), .. }, .. } if why.may_be_newer() => {
-            t!("Its record has “{word}”, which this version does not know. A newer one may have saved it.", word)
+        Unreadable::Record { error: LineError { found: FoundText::Text(word), .. }, .. }
+            if why.may_be_newer() =>
+        {
+            t!(
+                "Its record has “{word}”, which this version does not know. A newer one may have saved it.",
+                word
+            )
         }
         Unreadable::NoHeader => t!("Its header is missing.").to_string(),
         Unreadable::Header(HeaderError::Setup { error }) => {

@@ -11,7 +11,7 @@ use raftglass_raft::{
     AppendReply, Body, DurableId, EntryId, Index, Kind, Message, Replication, ServerId, Term, Timer,
     TimerReason,
 };
-use raftglass_sim::{ClientRead, InFlight, LossReason, Micros, ReadResult, StopReason};
+use raftglass_sim::{ClientRead, Damage, Disk, InFlight, LossReason, Micros, ReadResult, StopReason};
 
 pub const CLOSE: Label = label!("Close");
 pub const DISMISS: Label = label!("Dismiss");
@@ -120,6 +120,22 @@ pub fn stop_reason(reason: &StopReason) -> String {
              deletes term and vote, too, which can break Election Safety.",
             found = corruption(found)
         ),
+    }
+}
+
+/// Like [`stop_reason`], with advice that fits the present state of the server's `disk`.
+pub fn stop_advice(reason: &StopReason, disk: &Disk) -> String {
+    match (reason, disk.damage()) {
+        (StopReason::Corrupt(_), None) => t!("Its disk can be read again. Restart it.").to_owned(),
+        (StopReason::Corrupt(found), Some(damage)) if !damage.is_repairable => t!(
+            "It refuses to start: its term and vote cannot be read ({found}). Wiping the disk lets it start without \
+             them, which can break Election Safety.",
+            found = corruption(found)
+        ),
+        (StopReason::Crashed, Some(Damage { error: Some(found), .. })) => {
+            t!("It is stopped, and its disk cannot be read ({found}).", found = corruption(found))
+        }
+        _ => stop_reason(reason),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use crate::Label;
 use crate::common::servers::LIST_SEPARATOR;
-use raftglass_raft::ServerId;
+use raftglass_raft::{Index, ServerId};
 
 pub const IN_MEMORY: Label = label!("In memory");
 /// Followed by a filled cell.
@@ -18,6 +18,9 @@ pub const UNSAVED: Label = label!("unsaved");
 pub const TERM_IS_COPY: Label = label!("also on disk");
 
 pub const DAMAGED: Label = label!("damaged");
+pub const MISSING: Label = label!("disk missing");
+/// Takes the place of a term, vote or command that is damaged.
+pub const DAMAGE_MARK: &str = "?";
 pub const FULL: Label = label!("disk full");
 pub const FAILING: Label = label!("failing disk");
 pub const SLOW: Label = label!("slow disk");
@@ -45,6 +48,7 @@ pub const EDIT_FOUND: Label =
 pub const LESSON_RESUMED: Label = label!("Lesson resumed. No server was restarted.");
 
 pub const SHOW: Label = label!("Show its disk");
+pub const SHOW_ALL_LINES: Label = label!("Show or hide the format and checksum lines");
 pub const NO_KEYS: Label = label!("The disk is empty.");
 pub const CRASH_FIRST: Label = label!("Crash the server to damage its disk.");
 
@@ -66,4 +70,46 @@ pub fn other_keys(count: usize) -> String {
 
 pub fn damage_line(number: usize, key: &str) -> String {
     t!("Damage line {number} of {key}", number, key)
+}
+
+/// The state of a server's disk after the user has changed it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DiskState {
+    Missing,
+    DamagedTerm,
+    DamagedVote,
+    DamagedEntry(Index),
+    /// The damage is in several places, or in none that the table shows.
+    Damaged,
+    Empty,
+    /// The disk was repaired, and its log ends at this index.
+    Repaired(Index),
+    /// The disk was edited and is valid. Its log ends at this index.
+    Edited(Index),
+    Full,
+    Writable,
+}
+
+impl DiskState {
+    pub(super) fn sentence(self, server: ServerId) -> String {
+        let state = match self {
+            DiskState::Missing => t!("{server}’s disk is missing.", server),
+            DiskState::DamagedTerm => t!("The term on {server}’s disk is damaged.", server),
+            DiskState::DamagedVote => t!("The vote on {server}’s disk is damaged.", server),
+            DiskState::DamagedEntry(index) => {
+                t!("Entry {index} on {server}’s disk is damaged.", index, server)
+            }
+            DiskState::Damaged => t!("{server}’s disk is damaged.", server),
+            DiskState::Empty => t!("{server}’s disk is empty: no term, vote or log.", server),
+            DiskState::Repaired(Index::ZERO) => t!("{server}’s disk is repaired, without any entry.", server),
+            DiskState::Repaired(last) => t!("{server}’s disk is repaired, up to entry {last}.", server, last),
+            DiskState::Edited(Index::ZERO) => t!("The log on {server}’s disk is now empty.", server),
+            DiskState::Edited(last) => {
+                t!("The log on {server}’s disk now ends at entry {last}.", server, last)
+            }
+            DiskState::Full => return t!("{server}’s disk is full: its next write will fail.", server),
+            DiskState::Writable => return t!("{server}’s disk accepts writes again.", server),
+        };
+        t!("{state} Restart {server} to see what it does.", state, server)
+    }
 }

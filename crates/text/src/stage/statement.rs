@@ -1,5 +1,6 @@
 //! The sentences that are about more than one event of the simulator.
 
+use super::disk::DiskState;
 use crate::Sentence;
 use crate::common::decisions::entry_range;
 use crate::common::servers::server_list;
@@ -10,6 +11,8 @@ use raftglass_raft::{Index, ServerId, ServerSet, Term};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
     StoppedServers,
+    /// The disks of these servers cannot be read, and the others are no majority.
+    UnreadableDisks(ServerSet),
     SuspendedServers,
     Partition,
     CutOff(ServerId),
@@ -22,6 +25,10 @@ impl Obstacle {
     fn text(self) -> String {
         match self {
             Obstacle::StoppedServers => t!("it needs a majority. Restart a server.").to_owned(),
+            Obstacle::UnreadableDisks(servers) => t!(
+                "it needs a majority, and {servers} cannot start without a readable disk.",
+                servers = server_list(servers)
+            ),
             Obstacle::SuspendedServers => t!("it needs a majority. Resume a server.").to_owned(),
             Obstacle::Partition => t!("no majority is connected. Reconnect the servers.").to_owned(),
             Obstacle::CutOff(server) => t!("{server} is cut off from the leader. Reconnect it.", server),
@@ -40,6 +47,22 @@ pub enum Statement {
     },
     DiskRead {
         server: Option<ServerId>,
+    },
+    /// A reload has ended the request of a waiting client, which has no name if it sent directly to a server.
+    CutOff {
+        client: Option<ClientId>,
+    },
+    /// These servers have restarted with nothing on their disks.
+    EmptyDisks {
+        servers: ServerSet,
+    },
+    DiskChanged {
+        server: ServerId,
+        state: DiskState,
+    },
+    /// A server refuses to start, because its whole disk is gone.
+    NoDisk {
+        server: ServerId,
     },
     AwaitsLeader {
         key: String,
@@ -130,6 +153,30 @@ impl Statement {
                 "{server} restarts with term, vote and log from disk. It does not know what is committed.",
                 server
             ),
+            Statement::CutOff { client: Some(client) } => {
+                t!(
+                    "Power cut: only the disks remain. {client} gets no reply, so its outcome is unknown.",
+                    client
+                )
+            }
+            Statement::CutOff { client: None } => {
+                t!("Power cut: only the disks remain. A client gets no reply, so its outcome is unknown.")
+                    .to_owned()
+            }
+            Statement::EmptyDisks { servers } if servers.len() == 1 => {
+                t!(
+                    "{server} restarts with an empty disk: no term, vote or log.",
+                    server = server_list(*servers)
+                )
+            }
+            Statement::EmptyDisks { servers } => {
+                t!(
+                    "{servers} restart with empty disks: no term, vote or log.",
+                    servers = server_list(*servers)
+                )
+            }
+            Statement::DiskChanged { server, state } => state.sentence(*server),
+            Statement::NoDisk { server } => t!("{server} refuses to start: its disk is missing.", server),
             Statement::AwaitsLeader { key } => {
                 t!("{key} has to wait for a new leader, whose first commit covers all earlier entries.", key)
             }
@@ -155,6 +202,9 @@ impl Statement {
                 value
             ),
             Statement::Behind { server } => t!("{server} has not caught up yet.", server),
+            Statement::CannotRebuild { key, obstacle: obstacle @ Obstacle::UnreadableDisks(_) } => {
+                t!("{key} cannot return: {obstacle}", key, obstacle = obstacle.text())
+            }
             Statement::CannotRebuild { key, obstacle } => {
                 t!("{key} cannot return yet: {obstacle}", key, obstacle = obstacle.text())
             }

@@ -8,6 +8,8 @@ use raftglass_text::stage::statement::Obstacle;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Availability {
     members: Vec<Member>,
+    /// The stopped servers that cannot start. Notifications do not tell this, so only [`Availability::of`] sets it.
+    unreadable: ServerSet,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -84,6 +86,13 @@ impl Member {
     }
 }
 
+/// Returns the stopped servers whose disks are missing or damaged.
+#[must_use]
+pub fn unreadable_disks(world: &World) -> ServerSet {
+    let cannot_start = |server: &&Server| server.running().is_none() && server.disk().is_corrupt();
+    world.servers().filter(cannot_start).map(Server::id).collect()
+}
+
 impl Availability {
     pub fn of(world: &World) -> Availability {
         let member = |server: &Server| Member {
@@ -94,7 +103,7 @@ impl Availability {
             is_connected: !world.disconnected().contains(server.id()),
             cut: world.members().iter().filter(|other| world.cut(server.id(), *other)).collect(),
         };
-        Availability { members: world.servers().map(member).collect() }
+        Availability { members: world.servers().map(member).collect(), unreadable: unreadable_disks(world) }
     }
 
     /// Returns the state of a cluster that has just started.
@@ -107,7 +116,7 @@ impl Availability {
             is_connected: true,
             cut: ServerSet::EMPTY,
         };
-        Availability { members: members.iter().map(member).collect() }
+        Availability { members: members.iter().map(member).collect(), unreadable: ServerSet::EMPTY }
     }
 
     /// Applies the next notification of the run.
@@ -135,7 +144,9 @@ impl Availability {
 
     /// Returns the reason why no server reaches a majority, or `None` if one does.
     pub fn obstacle(&self) -> Option<Obstacle> {
-        if !self.is_majority(&|member| member.term.is_some()) {
+        if !self.is_majority(&|member| !self.unreadable.contains(member.id)) {
+            Some(Obstacle::UnreadableDisks(self.unreadable))
+        } else if !self.is_majority(&|member| member.term.is_some()) {
             Some(Obstacle::StoppedServers)
         } else if !self.is_majority(&Member::is_active) {
             Some(Obstacle::SuspendedServers)

@@ -160,6 +160,7 @@ mod tests {
             last_applied: Index(commit_index),
             on_disk: Some(Index(on_disk)),
             marks: None,
+            damaged: Vec::new(),
         }
     }
 

@@ -176,7 +176,7 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
     let connected = !world.disconnected().contains(server);
     let (is_broken, is_slow) = (disk.full() || disk.failing(), disk.extra_latency() != Span::NONE);
     let lies = disk.cells_after_crash().is_some();
-    let is_corrupt = !runs && disk.is_corrupt();
+    let can_repair = !runs && disk.damage().is_some_and(|damage| damage.is_repairable);
     let running = |offer: Offer| offer.needs(runs, text::NOT_RUNNING);
     let active = |offer: Offer| running(offer).needs(!paused, text::SUSPENDED);
     let leading = |offer: Offer| active(offer).needs(leads, text::NOT_LEADING);
@@ -208,7 +208,7 @@ fn server_rows(state: &Server, world: &World) -> Vec<Offer> {
         (lies,        DiskRepair.row(text::SYNC, [Action::Sync { server }])),
         (!runs,       lose_last_entry(state)),
         (true,        DiskFault.row(text::WIPE, [Action::Wipe { server }]).needs(!runs, text::STILL_RUNNING)),
-        (is_corrupt,  DiskRepair.row(text::REPAIR, [Action::Repair { server }])),
+        (can_repair,  DiskRepair.row(text::REPAIR, [Action::Repair { server }])),
     ];
     rows.into_iter().filter(|(exists, _)| *exists).map(|(_, offer)| offer.of(server)).collect()
 }

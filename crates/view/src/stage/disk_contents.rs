@@ -62,7 +62,7 @@ impl DiskContents {
         };
         let refusal = match server.state() {
             State::Stopped(reason @ StopReason::Corrupt(_)) if server.disk().is_corrupt() => {
-                Some(text::stop_reason(reason))
+                Some(text::stop_advice(reason, server.disk()))
             }
             _ => None,
         };
@@ -95,6 +95,12 @@ impl DiskKey {
             ..actions::damage(server, &self.key, value)
         }
     }
+}
+
+/// Returns whether a line only lets a restart find and verify the others. The card folds such lines.
+#[must_use]
+pub fn is_bookkeeping(line: &str) -> bool {
+    matches!(line.split(' ').next(), Some("raftglass" | "last" | "tail" | "check"))
 }
 
 fn meaning(line: &str, server: &Server) -> Option<Meaning> {

@@ -3,6 +3,7 @@
 
 mod beat;
 mod condition;
+mod disks;
 mod restart;
 pub(super) mod retained;
 mod statement;
@@ -206,8 +207,9 @@ impl Narrator {
         self.hear_events(start, running, world, omits);
         if has_acted {
             let is_new = world.record().actions().last().is_some_and(|last| last.after == world.events());
-            self.restart = Restart::begin(world, if running { Beat::PowerCut } else { Beat::Boot })
-                .filter(|_| running || is_new);
+            self.restart =
+                Restart::begin(world, if running { Beat::PowerCut } else { Beat::Boot }, start == 0)
+                    .filter(|_| running || is_new);
         }
         self.follow_restart(running && !has_acted && self.is_read(), world);
         if start != self.last_number || has_acted {

@@ -184,6 +184,8 @@ fn is_decisive(world: &World, flight: &InFlight) -> bool {
 #[cfg(test)]
 mod client_tests;
 #[cfg(test)]
+mod disk_tests;
+#[cfg(test)]
 mod playing;
 #[cfg(test)]
 mod restart_tests;

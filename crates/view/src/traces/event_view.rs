@@ -61,6 +61,7 @@ impl Moment {
             last_applied: Index::ZERO,
             agrees: leader.map_or(state.log.last_index(), |leader| common_prefix(&state.log, &leader.log)),
             marks: None,
+            damaged: Vec::new(),
         });
         let more = states.iter().filter(|state| state.may_have_more).map(|state| state.server);
         let last_index = |server| Some(states.iter().find(|state| state.server == server)?.log.last_index());

@@ -71,6 +71,9 @@ impl OpenRun {
     pub(super) fn refresh(&mut self, elapsed_ms: f64) -> bool {
         self.check_save_status();
         let world = self.session.world();
+        if let Some(notice) = self.disk_notice.take_if(|notice| !notice.holds(world)) {
+            self.on.emit(Msg::DismissNotice(notice.text.into()));
+        }
         let servers_before = self.snapshot.servers.clone();
         let mut changed = self.snapshot.refresh(world);
         self.panels_age_ms += elapsed_ms;

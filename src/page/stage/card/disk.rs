@@ -8,7 +8,7 @@ use raftglass_text::stage::actions::{CRASH, LOSE_ENTRY, RESTART, WIPE};
 use raftglass_text::stage::disk as text;
 use raftglass_view::common::views::term_colour;
 use raftglass_view::stage::actions::{Group, Offer};
-use raftglass_view::stage::disk_contents::{DiskContents, DiskKey, Meaning};
+use raftglass_view::stage::disk_contents::{DiskContents, DiskKey, Meaning, is_bookkeeping};
 use yew::{Callback, Html, html};
 
 pub fn view(disk: &DiskContents, storage: Option<&str>, actions: &[Offer], on: &Callback<Msg>) -> Html {
@@ -61,6 +61,7 @@ impl Part for Lines {
         let Lines { server, key, can_damage, on } = self;
         let line = |(number, (line, meaning)): (usize, &(String, Option<Meaning>))| {
             let (class, entry, label) = match meaning {
+                None if is_bookkeeping(line) => ("bookkeeping".to_owned(), None, Html::default()),
                 None => (String::new(), None, Html::default()),
                 Some(Meaning::Term) => ("of-term".to_owned(), None, text::TERM.into()),
                 Some(Meaning::Vote) => ("of-vote".to_owned(), None, text::VOTE.into()),
@@ -79,6 +80,15 @@ impl Part for Lines {
                 </li>
             }
         };
-        html! { <><p>{ &key.name }</p><ol>{ for key.lines.iter().enumerate().map(line) }</ol></> }
+        html! {
+            <>
+                if key.lines.iter().any(|(line, _)| is_bookkeeping(line)) {
+                    <details><summary title={text::SHOW_ALL_LINES}>{ &key.name }</summary></details>
+                } else {
+                    <p>{ &key.name }</p>
+                }
+                <ol>{ for key.lines.iter().enumerate().map(line) }</ol>
+            </>
+        }
     }
 }

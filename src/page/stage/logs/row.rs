@@ -92,6 +92,7 @@ impl LogRow {
         let x = column_x(window, index.0);
         let is_doomed = self.doomed.contains(&index.0);
         let state = match view.state(index) {
+            _ if view.damaged.contains(&index) => text::stage::disk::DAMAGED,
             _ if is_doomed => text::NEVER_COMMITS,
             EntryState::Committed => text::COMMITTED,
             EntryState::OnDisk => text::ON_DISK,

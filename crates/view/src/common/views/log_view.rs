@@ -43,6 +43,8 @@ pub struct LogView {
     /// The leader's nextIndex and matchIndex for this server. `None` for the leader itself, and if there is
     /// no leader.
     pub marks: Option<Marks>,
+    /// The indexes of the entries that are damaged on the server's disk.
+    pub damaged: Vec<Index>,
 }
 
 impl PartialEq for LogView {
@@ -53,7 +55,7 @@ impl PartialEq for LogView {
             let marks = (view.commit_index, view.last_applied, view.marks);
             (view.id, view.incarnation, view.last(), view.on_disk, view.agrees, marks)
         };
-        key(self) == key(other) && self.log == other.log
+        key(self) == key(other) && self.damaged == other.damaged && self.log == other.log
     }
 }
 
@@ -75,6 +77,7 @@ impl LogView {
             marks: leader_raft
                 .filter(|_| leader != Some(server.id()))
                 .and_then(|leader_raft| marks(leader_raft, server.id())),
+            damaged: server.disk().damage().map(|damage| damage.entries.clone()).unwrap_or_default(),
         }
     }
 

@@ -3,6 +3,7 @@
 use super::DiskView;
 use raftglass_raft::{EntryId, Index, Role, ServerId, ServerSet, Term};
 use raftglass_sim::{Server, State, StopReason};
+use raftglass_text::stage::disk::DAMAGE_MARK;
 use raftglass_text::{self as text, Label};
 
 /// A server's role, or the reason why it has none.
@@ -103,10 +104,11 @@ impl ServerView {
     pub fn term_and_vote(&self) -> Option<[(String, bool); 2]> {
         let disk = self.disk?;
         let vote = self.vote.map_or("–".to_owned(), |vote| vote.to_string());
-        Some(match disk.is_damaged {
-            true => [("?".to_owned(), true), ("?".to_owned(), true)],
-            false => [(self.term.to_string(), disk.has_term), (vote, disk.has_vote)],
-        })
+        let shown = |value: String, is_damaged: bool| if is_damaged { DAMAGE_MARK.to_owned() } else { value };
+        Some([
+            (shown(self.term.to_string(), disk.is_term_damaged), disk.has_term),
+            (shown(vote, disk.is_vote_damaged), disk.has_vote),
+        ])
     }
 
     /// Returns the CSS class of the server's role.

@@ -77,7 +77,7 @@ impl ServerDetail {
             view,
             stopped: match server.state() {
                 State::Running(_) => None,
-                State::Stopped(reason) => Some(text::stop_reason(reason)),
+                State::Stopped(reason) => Some(text::stop_advice(reason, server.disk())),
             },
             lines: state_rows(server),
             timer: timer(server, now),

@@ -73,7 +73,7 @@ pub fn letters(payload: &Payload) -> usize {
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
-/// log, and whether it is a no-op.
+/// log, and whether it is a no-op or damaged.
 #[must_use]
 pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     let state = match view.state(index) {
@@ -85,7 +85,8 @@ pub fn class(view: &LogView, index: Index, entry: &Entry) -> String {
     let noop = if entry.payload == Payload::Noop { " noop" } else { "" };
     // Even a committed entry may be missing from this server's disk.
     let unsaved = if view.unsaved().contains(&index.0) { " unsaved" } else { "" };
-    format!("entry {state} term-{}{conflicts}{noop}{unsaved}", term_colour(entry.term))
+    let damaged = if view.damaged.contains(&index) { " damaged" } else { "" };
+    format!("entry {state} term-{}{conflicts}{noop}{unsaved}{damaged}", term_colour(entry.term))
 }
 
 /// Returns the shapes that draw a log entry, underlined if it `conflicts` with the leader's log. The origin is the
@@ -101,10 +102,13 @@ pub fn shapes(entry: &Entry, conflicts: bool, cell: Cell) -> Vec<Shape> {
 pub fn shapes_in_row(view: &LogView, index: Index, is_leftmost: bool, cell: Cell) -> Vec<Shape> {
     let Some(entry) = view.log.get(index) else { return Vec::new() };
     let (before, retry) = (view.log.term_at(index.previous()).filter(|_| !is_leftmost), view.retry(index));
-    let skipped = retry
-        .filter(|(_, is_skipped)| *is_skipped)
-        .map(|_| Entry::command(entry.term, text::stage::service::SKIPPED.as_bytes()));
-    let mut shapes = draw(before, skipped.as_ref().unwrap_or(entry), view.conflicts(index), cell);
+    let label = if view.damaged.contains(&index) {
+        Some(text::stage::disk::DAMAGE_MARK)
+    } else {
+        retry.filter(|(_, is_skipped)| *is_skipped).map(|_| text::stage::service::SKIPPED.as_str())
+    };
+    let relabelled = label.map(|label| Entry::command(entry.term, label.as_bytes()));
+    let mut shapes = draw(before, relabelled.as_ref().unwrap_or(entry), view.conflicts(index), cell);
     shapes.extend(retry.map(|_| Shape::Group {
         class: "retry-mark",
         transform: format!("translate({} 1)", cell.column as i32 - GAP - 4),

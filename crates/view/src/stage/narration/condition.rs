@@ -1,7 +1,7 @@
 //! The condition under which a story's sentence is true, and the ending that replaces it afterwards.
 
 use super::retained::after;
-use super::{Story, Topic};
+use super::{Story, Topic, statement};
 use crate::common::availability::Availability;
 use crate::stage::reason::{Check, Operands};
 use crate::stage::waiting;
@@ -20,7 +20,15 @@ impl Story {
         let has_just_happened = self.notification.event == world.events();
         match (&self.statement, &self.notification.what) {
             (Some(Statement::DiskRead { server }), _) => {
-                restarted(*server, world).all(|raft| raft.commit_index() == Index::ZERO)
+                restarted(*server, world).next().is_some()
+                    && restarted(*server, world).all(|raft| raft.commit_index() == Index::ZERO)
+            }
+            (Some(Statement::EmptyDisks { servers }), _) => {
+                servers.iter().all(|server| is(server, &|raft| raft.log().last_index() == Index::ZERO))
+            }
+            (Some(Statement::DiskChanged { .. }), _) => {
+                statement::of(&self.notification, world) == self.statement
+                    && !after(world, &self.notification).any(is_fault)
             }
             (Some(Statement::NoAnswer { client, obstacle }), _) => {
                 waiting::deadline(world, *client).is_some()
@@ -43,6 +51,10 @@ impl Story {
                 }
                 _ => true,
             },
+            // The sentence says that the server keeps its disk.
+            (_, &NotificationKind::Crashed { server }) => !after(world, &self.notification).any(
+                |later| matches!(later.what, NotificationKind::DiskChanged { server: id } if id == server),
+            ),
             // A later fault or repair may have undone it, and has a sentence of its own.
             _ => !is_fault(&self.notification) || !after(world, &self.notification).any(is_fault),
         }
@@ -60,6 +72,11 @@ impl Story {
             {
                 return Statement::Behind { server };
             }
+            (Some(Statement::EmptyDisks { servers }), _) => restarted(None, world)
+                .filter(is_current)
+                .map(Raft::id)
+                .filter(|server| servers.contains(*server))
+                .collect(),
             (Some(Statement::DiskRead { server }), _) => {
                 restarted(*server, world).filter(is_current).map(Raft::id).collect()
             }

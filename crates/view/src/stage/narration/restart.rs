@@ -2,12 +2,17 @@
 //!
 //! The beats only choose sentences, marks and the pace, so they have no effect on the run.
 
-use super::Topic;
 use super::beat::{Beat, BeatView};
-use crate::common::availability::Availability;
-use crate::stage::service::{LostWrite, latest_values, shown_key, shown_value};
+use super::retained::newest_first;
+use super::{Topic, disks};
+use crate::common::availability::{Availability, unreadable_disks};
+use crate::stage::quick_actions::user_journeys;
+use crate::stage::service::{LostWrite, in_sentence, latest_values, shown_key, shown_value};
 use raftglass_raft::{Index, Log, ServerId, ServerSet};
-use raftglass_sim::{Action, Micros, Server, World};
+use raftglass_sim::{
+    Action, JourneyEnd, Micros, NotificationKind, Placed, RequestOutcome, Server, WhyGaveUp, WhyUnknown,
+    World,
+};
 use raftglass_text::stage::statement::{Obstacle, Statement};
 
 /// Maximum number of events that are simulated in search of a beat's end.
@@ -20,6 +25,9 @@ pub(in crate::stage) struct Restart {
     server: Option<ServerId>,
     servers: ServerSet,
     key: String,
+    /// The sentences of the first two beats.
+    power_cut: Statement,
+    boot: Statement,
     /// The index up to which a server has to apply its log to have caught up.
     goal: Index,
     /// The longest log that was read from a disk.
@@ -37,8 +45,18 @@ pub(in crate::stage) struct Restart {
 
 impl Restart {
     /// Begins at `beat`. Returns `None` unless the last action has started servers that know of no commit yet.
-    pub(super) fn begin(world: &World, beat: Beat) -> Option<Restart> {
-        let server = match world.record().actions().last()?.action {
+    /// `has_opened` is whether the run has just been opened.
+    pub(super) fn begin(world: &World, beat: Beat, has_opened: bool) -> Option<Restart> {
+        let actions = world.record().actions();
+        let mut latest_first = (0..actions.len()).rev().filter_map(|number| actions.get(number));
+        // Opening a run first reloads it, and then tries to start each server whose disk is missing.
+        let is_refused = |placed: &Placed| {
+            has_opened
+                && placed.after == world.events()
+                && matches!(placed.action, Action::Restart { server } if unreadable_disks(world).contains(server))
+        };
+        let last = latest_first.find(|placed| !is_refused(placed))?;
+        let server = match last.action {
             Action::Restart { server } | Action::Reload { server } => Some(server),
             Action::ReloadAll => None,
             _ => return None,
@@ -46,17 +64,31 @@ impl Restart {
         let started = || {
             world.servers().filter(|other| other.raft().is_some() && server.is_none_or(|id| id == other.id()))
         };
-        if started().any(|server| applied(server) > Index::ZERO) || !LostWrite::all(world).is_empty() {
+        if started().any(|server| applied(server) > Index::ZERO) || LostWrite::is_latest_write(world) {
             return None;
         }
         let last_index = world.servers().map(|server| server.log().last_index()).max()?;
+        let restart = newest_first(world, u64::MAX).find(|earlier| match earlier.what {
+            NotificationKind::Started { server: started, .. } => server == Some(started),
+            NotificationKind::Reloaded => server.is_none(),
+            _ => false,
+        });
+        let boot = disks::read_in(restart?, world);
+        // The first beat says that the disk remains.
+        let has_no_disk = server.is_some() && matches!(boot, Statement::EmptyDisks { .. });
         Some(Restart {
             server,
+            power_cut: if server.is_none() {
+                power_cut(world, last.at)
+            } else {
+                Statement::MemoryLost { server }
+            },
+            boot,
             servers: started().map(Server::id).collect(),
             key: shown_key(world),
             goal: world.committed_upto().min(last_index),
             log: started().map(Server::log).max_by_key(|log| log.last())?.clone(),
-            beat,
+            beat: if has_no_disk { Beat::Boot } else { beat },
             replay: None,
             restored: None,
             due: None,
@@ -97,7 +129,7 @@ impl Restart {
         self.restored = shown_value(world, server, &self.key)
             .filter(|_| values.last().is_some_and(|(index, _)| was_on_disk(*index)));
         // Without a command, there is nothing to replay.
-        if !paced || values.len() < 2 {
+        if !paced || values.len() < 2 || self.log.last_index() == Index::ZERO {
             return Beat::Result;
         }
         let availability = Availability::of(world);
@@ -108,10 +140,11 @@ impl Restart {
     }
 
     fn current_statement(&self, world: &World, paced: bool) -> Option<Statement> {
-        let (server, key) = (self.server, self.key.clone());
+        let server = self.server;
+        let key = in_sentence(&self.key);
         Some(match self.beat {
-            Beat::PowerCut => Statement::MemoryLost { server },
-            Beat::Boot => Statement::DiskRead { server },
+            Beat::PowerCut => self.power_cut.clone(),
+            Beat::Boot => self.boot.clone(),
             // The repair of a single server's log is worth telling.
             Beat::Waiting if !paced || server.is_some() || self.goal == Index::ZERO => return None,
             Beat::Waiting => Statement::AwaitsLeader { key },
@@ -119,10 +152,10 @@ impl Restart {
             Beat::Replay => Statement::Replays { server: self.replay.as_ref()?.0, key },
             Beat::Result => {
                 let servers = Some(self.caught_up(world)).filter(|servers| !servers.is_empty())?;
-                let value = shown_value(world, servers.iter().next()?, &key);
+                let value = shown_value(world, servers.iter().next()?, &self.key);
                 match value
                     .clone()
-                    .filter(|_| servers.iter().all(|server| shown_value(world, server, &key) == value))
+                    .filter(|_| servers.iter().all(|server| shown_value(world, server, &self.key) == value))
                 {
                     Some(value) if self.restored.as_ref() == Some(&value) => {
                         Statement::ValueIsBack { servers, key, value }
@@ -218,6 +251,19 @@ impl Restart {
         // The last value stays twice as long as the others.
         let cursor = ((share * (values.len() + 1) as f64) as usize).min(values.len().saturating_sub(1));
         Some(BeatView { beat: self.beat, servers, values, cursor })
+    }
+}
+
+/// Returns the first sentence about the reload at the time `at`, which names a client that was waiting.
+fn power_cut(world: &World, at: Micros) -> Statement {
+    let cut_off = Some((at, JourneyEnd::GaveUp(WhyGaveUp::Reloaded)));
+    let client =
+        user_journeys(world).find(|journey| journey.end == cut_off).map(|journey| journey.tag.client);
+    let unknown = RequestOutcome::Maybe { why: WhyUnknown::Reloaded, at };
+    if client.is_some() || world.requests().iter().any(|request| request.outcome == unknown) {
+        Statement::CutOff { client }
+    } else {
+        Statement::MemoryLost { server: None }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The facts of the sentences that need more than their notification: those about clients, commands and restarts.
 
+use super::disks;
 use super::retained::after;
 use crate::common::availability::Availability;
 use crate::common::views::first_attempt;
@@ -15,10 +16,15 @@ const MAX_COMMAND: usize = 24;
 
 pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement> {
     match notification.what {
-        NotificationKind::Started { server, incarnation: 2.., .. } => {
-            Some(Statement::DiskRead { server: Some(server) })
+        NotificationKind::Started { incarnation: 2.., .. } | NotificationKind::Reloaded => {
+            Some(disks::read_in(notification, world))
         }
-        NotificationKind::Reloaded => Some(Statement::DiskRead { server: None }),
+        NotificationKind::DiskChanged { server } => {
+            Some(Statement::DiskChanged { server, state: disks::state_after(notification, server, world)? })
+        }
+        NotificationKind::RefusedToStart { server } => {
+            world.server(server)?.disk().damage()?.is_missing.then_some(Statement::NoDisk { server })
+        }
         NotificationKind::Proposed { server, entry, .. }
         | NotificationKind::Client { step: ClientStep::Taken { server, entry }, .. } => {
             let (log, index) =

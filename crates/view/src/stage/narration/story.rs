@@ -43,7 +43,7 @@ impl Story {
 
     /// Goes on to the ending, unless the sentence describes a restart that is still incomplete.
     pub(super) fn end(&mut self, world: &World) {
-        if !matches!(self.statement, Some(Statement::DiskRead { .. })) {
+        if !matches!(self.statement, Some(Statement::DiskRead { .. } | Statement::EmptyDisks { .. })) {
             self.ending = Some(self.ending(world));
         }
     }

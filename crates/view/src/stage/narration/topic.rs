@@ -38,6 +38,8 @@ pub(in crate::stage) enum Topic {
     Vote,
     Campaign,
     StepDown,
+    /// A change that the user has made to a disk.
+    DiskChange,
     /// Any other event of at least [`Weight::News`].
     Other,
 }
@@ -60,6 +62,9 @@ impl Topic {
             NotificationKind::Proposed { .. }
             | NotificationKind::Client { step: ClientStep::Taken { .. }, .. } => Some(Topic::Proposal),
             NotificationKind::Client { .. } => statement::of(notification, world).map(|_| Topic::Client),
+            NotificationKind::DiskChanged { .. } => {
+                statement::of(notification, world).map(|_| Topic::DiskChange)
+            }
             NotificationKind::Sent(message) if message.kind == Kind::ConfirmTerm => {
                 // Each heartbeat repeats the request, after an AppendEntries.
                 let previous = before(world, notification).next().map(|previous| &previous.what);
@@ -86,7 +91,7 @@ impl Topic {
     pub(super) fn weight(self, kind: &NotificationKind) -> Weight {
         match self {
             Topic::Vote => Weight::Step,
-            Topic::StepDown => Weight::Headline,
+            Topic::StepDown | Topic::DiskChange => Weight::Headline,
             _ => weight(kind).max(Weight::News),
         }
     }

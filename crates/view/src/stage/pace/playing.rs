@@ -2,11 +2,13 @@
 
 use super::AutomaticPace;
 use crate::common::views::{self, ServerView};
-use crate::stage::actions::{self, Effect, Group};
+use crate::stage::actions::{self, Effect, Group, Offer, Subject};
+use crate::stage::disk_contents::DiskContents;
 use crate::stage::narration::Narrator;
 use crate::stage::quick_actions::{next_client, next_command};
 use raftglass_raft::{Raft, Role, ServerId};
 use raftglass_sim::{Action, Generator, Micros, Setup, World};
+use raftglass_text::stage::actions::{LOSE_ENTRY, REPAIR, WIPE};
 
 pub const FRAME_MS: f64 = 1_000.0 / 60.0;
 
@@ -30,6 +32,24 @@ pub fn working_leader(world: &World) -> Option<&Raft> {
         side(world, leader.id()).iter().filter(|other| other.term() <= leader.term()).count()
             >= world.members().majority()
     })
+}
+
+/// Returns the names and actions of the buttons that edit or repair a stopped server's disk.
+pub fn disk_edits(world: &World, id: ServerId) -> Vec<(String, Action)> {
+    let Some(server) = world.server(id).filter(|server| server.running().is_none()) else {
+        return Vec::new();
+    };
+    let mut offers = actions::on(Subject::Server(id), world, &[]);
+    offers.retain(|offer| offer.refusal.is_none() && [LOSE_ENTRY, WIPE, REPAIR].contains(&offer.text));
+    for key in DiskContents::new(server, None).keys {
+        let lines = key.lines.iter().enumerate().filter(|(_, (_, meaning))| meaning.is_some());
+        offers.extend(lines.map(|(line, _)| key.damage(id, line)));
+    }
+    let edit = |offer: Offer| match offer.effect {
+        Effect::Apply(actions) => Some((offer.name, actions[0].clone())),
+        _ => None,
+    };
+    offers.into_iter().filter_map(edit).collect()
 }
 
 /// A cluster that plays at the automatic pace.

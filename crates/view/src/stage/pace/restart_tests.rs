@@ -3,11 +3,13 @@
 use super::playing::Playing;
 use super::tests::assert_sentences;
 use crate::stage::reason::tests::world;
+use crate::stage::service::{LostWrite, Parts, ServiceView};
+use raftglass_node::kv::ClientId;
 use raftglass_raft::ServerId;
 use raftglass_sim::Action;
 
 /// Plays a cluster in which x was 3 and is 4, after the further `lines`.
-fn stored(setup: &str, lines: &str) -> Playing {
+pub(super) fn stored(setup: &str, lines: &str) -> Playing {
     Playing::of(world(&format!(
         "{setup}\nelect S1\npropose S1 \"set x 3\"\npropose S1 \"incr x\"\nwait 200ms\n{lines}"
     )))
@@ -94,4 +96,45 @@ fn an_action_ends_the_beats() {
     assert!(playing.narrator.beat().is_some());
     playing.crash_leader();
     assert!(playing.narrator.beat().is_none() && playing.sentence().starts_with("S1 crashes"));
+}
+
+#[test]
+fn a_long_key_and_an_empty_value_fit_the_sentences() {
+    let key = "k".repeat(200);
+    let mut playing = stored("", &format!("propose S1 \"set {key} \\\"\\\"\"\nwait 99ms"));
+    playing.act(Action::ReloadAll);
+    let told = playing.told_after(900);
+    assert!(told.iter().all(|sentence| sentence.len() < 110), "{told:#?}");
+    assert!(playing.sentence().contains("k… is “” again"), "{told:#?}");
+}
+
+#[test]
+fn a_reload_tells_that_a_waiting_client_has_an_unknown_outcome() {
+    for (request, client) in [("ask c1", "c1 gets"), ("propose S1", "A client gets")] {
+        let mut playing = stored("", &format!("{request} \"set x 9\""));
+        playing.act(Action::ReloadAll);
+        assert!(playing.sentence().contains(client) && playing.sentence().contains("outcome is unknown"));
+        playing.told_after(150);
+        let clients = ServiceView::of(&playing.world, Parts::ALL).clients;
+        assert!(clients.iter().any(|client| client.outcome == "outcome unknown"), "{clients:?}");
+    }
+}
+
+#[test]
+fn a_reload_after_a_repaired_fsync_tells_that_the_value_is_back() {
+    let on_all = |verb: &str| (1..=3).map(|number| format!("disk S{number} {verb}\n")).collect::<String>();
+    let lying = format!("{}propose S1 \"set x 5\"\nwait 99ms", on_all("fake-fsync"));
+    let mut playing = stored("servers=3", &lying);
+    playing.act(Action::ReloadAll);
+    assert!(playing.narrator.beat().is_none());
+    for server in playing.world.members().iter() {
+        playing.act(Action::Sync { server });
+    }
+    playing.act(Action::AskAny { client: ClientId(1), command: "set x 6".into() });
+    playing.until(|world| world.journeys().all(|journey| journey.end.is_some()));
+    assert_eq!(LostWrite::all(&playing.world).len(), 1);
+    playing.act(Action::ReloadAll);
+    playing.sentences.clear();
+    playing.told_after(900);
+    assert!(playing.sentence().starts_with("x is 6 again on S1, S2 and S3"), "{:#?}", playing.sentences);
 }

@@ -1,10 +1,13 @@
 //! Reads the sentence and the labels of each frame as a user would, and compares them with the cluster. It uses only
 //! their words, and the state of the simulator.
 
-use super::playing::{Playing, side, working_leader};
+use super::playing::{Playing, disk_edits, side, working_leader};
+use crate::stage::disk_notice::DiskNotice;
+use crate::stage::quick_actions::{next_client, next_command};
 use crate::stage::service::{Parts, ServiceView, ValueState};
+use raftglass_node::store::{self, Storage};
 use raftglass_raft::{Index, Raft, Role, ServerId, Term};
-use raftglass_sim::{Generator, JourneyEnd, LegOutcome, ReplayEnd, World};
+use raftglass_sim::{Action, Generator, JourneyEnd, LegOutcome, Placed, ReplayEnd, World};
 use std::collections::{BTreeSet, VecDeque};
 
 /// Splits a text into its wording, with `#` for each number and one `S#` for a list of servers, and its numbers.
@@ -296,4 +299,114 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
         wordings.extend(playing.sentences.iter().map(|(sentence, _)| parse(sentence).0));
     }
     assert!(wordings.len() >= 30, "{wordings:#?}");
+}
+
+/// Returns whether a sentence or notice about disks or a restart holds, or `None` if it is not such a text.
+fn disks_hold(text: &str, world: &World) -> Option<bool> {
+    let (wording, numbers) = parse(text);
+    let has = |words| wording.contains(words);
+    let cells = |number| world.server(id(number)).expect("a server").disk().cells();
+    let recovered = |number| store::recover(cells(number));
+    let is_stopped = |number| raft(world, number).is_none();
+    let cannot_start = |number: &u64| is_stopped(*number) && recovered(*number).is_err();
+    let ends_at = |number, last| recovered(number).is_ok_and(|disk| disk.log().last_index() == Index(last));
+    let is_damaged = |number, start: String| {
+        let state = cells(number).get("state").unwrap_or_default();
+        state.lines().any(|line| line.starts_with(&start) && line.contains(['?', '!']))
+    };
+    let running = || world.servers().filter_map(|server| server.raft());
+    let is_true = match numbers[..] {
+        [index, server, _] if has("Entry # on") => is_damaged(server, format!("{index} ")),
+        [server, _] if has("The term on") => is_damaged(server, "term ".into()),
+        [server, _] if has("The vote on") => is_damaged(server, "vote ".into()),
+        [server, ..] if has("disk is damaged. Restart") || has("refuses to start") => cannot_start(&server),
+        [server, _] if has("disk is missing. Restart") => {
+            cells(server).iter().all(|(_, value)| value.is_empty())
+        }
+        [server, _] if has("disk is empty") => cells(server).is_empty(),
+        [server, last, _] if has("ends at entry") || has("repaired, up to") => ends_at(server, last),
+        [server, _] if has("is now empty") || has("without any entry") => ends_at(server, 0),
+        _ if has("cannot start: the disk") => numbers.iter().all(cannot_start),
+        _ if has("without a readable disk") => {
+            let servers = &numbers[usize::from(has("gets no answer"))..];
+            servers.iter().all(cannot_start)
+                && world.members().len() - servers.len() < world.members().majority()
+        }
+        _ if has("needs a majority. Restart") => {
+            let startable = (1..=world.members().len() as u64).filter(|number| !cannot_start(number));
+            running().count() < world.members().majority() && startable.count() >= world.members().majority()
+        }
+        _ if has("empty disk") => numbers
+            .iter()
+            .all(|server| raft(world, *server).is_some_and(|raft| raft.log().last_index() == Index::ZERO)),
+        [server] if has("restarts with term") || has("Its disk remains") => !cells(server).is_empty(),
+        [server] if has("keeps its disk") => !is_edited_since_crash(id(server), world),
+        [] if has("The servers restart") => running().count() > 0,
+        _ => return None,
+    };
+    Some(is_true && (!has("to see what it does") || is_stopped(*numbers.last()?)))
+}
+
+fn is_edited_since_crash(id: ServerId, world: &World) -> bool {
+    let is_edit = |placed: &Placed| match placed.action {
+        Action::Crash { server } if server == id => Some(false),
+        Action::SetCell { server, .. } | Action::Wipe { server } | Action::Repair { server }
+            if server == id =>
+        {
+            Some(true)
+        }
+        _ => None,
+    };
+    world.record().actions().iter().filter_map(is_edit).last() == Some(true)
+}
+
+/// Returns a random crash, restart, reload, request or change of a disk.
+fn disk_experiment(world: &World, random: &mut Generator) -> Option<Action> {
+    let server = id(1 + random.below(world.members().len() as u64));
+    let edits = disk_edits(world, server);
+    let action = match random.below(12) {
+        0 => Action::ReloadAll,
+        1 => Action::AskAny { client: next_client(world), command: next_command(world) },
+        _ if edits.is_empty() => Action::Crash { server },
+        2..=5 => Action::Restart { server },
+        6 => Action::SetCell { server, key: "state".into(), value: Some(String::new()) },
+        7 => Action::Wipe { server },
+        8 => Action::Repair { server },
+        _ => edits[random.below(edits.len() as u64) as usize].1.clone(),
+    };
+    world.clone().act(action.clone()).is_ok().then_some(action)
+}
+
+#[test]
+fn sentences_and_notices_about_disks_are_true_in_every_frame() {
+    let mut wordings = BTreeSet::new();
+    let mut frames_without_server = 0;
+    for seed in 0..24 {
+        let mut playing = Playing::new(seed, [1, 3, 3, 5][seed as usize % 4]);
+        playing.narrator.paced = seed % 3 > 0;
+        let mut random = Generator::new(seed, b"disks", 0);
+        let mut notice = None;
+        for frame in 0..2_000 {
+            match (random.below(40) == 0).then(|| disk_experiment(&playing.world, &mut random)).flatten() {
+                // The page opens the run again.
+                Some(Action::ReloadAll) => {
+                    playing.act(Action::ReloadAll);
+                    playing = Playing::of(playing.world);
+                    playing.narrator.paced = seed % 3 > 0;
+                    notice = DiskNotice::of(&playing.world);
+                }
+                Some(action) => playing.act(action),
+                None => playing.frame(),
+            }
+            let world = &playing.world;
+            frames_without_server += usize::from(world.servers().all(|server| server.raft().is_none()));
+            notice.take_if(|notice| !notice.holds(world));
+            for text in notice.iter().map(|notice| notice.text.clone()).chain([playing.sentence()]) {
+                let Some(holds) = disks_hold(&text, world) else { continue };
+                assert!(holds, "seed {seed}, frame {frame}: {text}");
+                wordings.insert(parse(&text).0);
+            }
+        }
+    }
+    assert!(wordings.len() >= 18 && frames_without_server > 1_000, "{frames_without_server}: {wordings:#?}");
 }

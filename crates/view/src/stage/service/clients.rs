@@ -6,7 +6,8 @@ use crate::stage::waiting;
 use raftglass_node::kv::{Answer, Command, RequestTag};
 use raftglass_raft::ServerId;
 use raftglass_sim::{
-    ClientRead, Journey, JourneyEnd, LegOutcome, Micros, Origin, ReadResult, Request, RequestOutcome, World,
+    Action, ClientRead, Journey, JourneyEnd, LegOutcome, Micros, Origin, ReadResult, Request, RequestOutcome,
+    World,
 };
 use raftglass_text::CommandState;
 use raftglass_text::stage::service as text;
@@ -16,6 +17,9 @@ const MAX_CLIENTS: usize = 3;
 
 /// Virtual time for which a client stays after its outcome: about two heartbeat intervals.
 const STAYS_FOR: Micros = Micros::from_millis(120);
+
+/// Virtual time for which a client stays after a reload has cut it off. The page skips the wait for an election.
+const STAYS_AFTER_RELOAD: Micros = Micros::from_millis(500);
 
 /// Maximum lengths of a shown command and answer, in characters.
 const MAX_COMMAND: usize = 12;
@@ -90,11 +94,16 @@ pub(super) fn of(world: &World, clients: Clients, marks_wrong: bool) -> (Vec<Cli
         let Origin::Client(tag) = source.origin() else { return false };
         world.journeys().any(|later| later.tag.client == tag.client && later.tag.serial > tag.serial)
     };
+    let reload = world.record().actions().last().filter(|last| last.action == Action::ReloadAll);
+    let reloaded_at = reload.map(|reload| reload.at);
     let rank = |source: Source| match source.ended() {
         _ if involved.contains(&source.origin()) => (!is_replaced(source)).then_some((0, 0)),
         None => Some((1, source.sent().0)),
         Some(_) if clients == Clients::Latest => (Some(source.origin()) == latest).then_some((0, 0)),
-        Some(at) => (world.now().since(at) < STAYS_FOR && !is_replaced(source)).then(|| (2, u64::MAX - at.0)),
+        Some(at) => {
+            let stays_for = if reloaded_at == Some(at) { STAYS_AFTER_RELOAD } else { STAYS_FOR };
+            (world.now().since(at) < stays_for && !is_replaced(source)).then(|| (2, u64::MAX - at.0))
+        }
     };
     let mut drawn: Vec<Source> = Vec::new();
     let mut ranked: Vec<((u8, u64), Source)> =

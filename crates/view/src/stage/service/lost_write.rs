@@ -1,8 +1,7 @@
 //! The writes that were confirmed to a client and are gone. They are found in the logs, without the check of the
 //! clients' history.
 
-use super::shortened;
-use super::values::MAX_IN_SENTENCE;
+use super::values::{MAX_IN_SENTENCE, in_sentence};
 use super::wrong_answer::NEWS_FOR;
 use crate::common::shape::Shape;
 use crate::common::views::{self, LogView};
@@ -10,7 +9,7 @@ use crate::stage::logs::cell::LETTER;
 use crate::stage::reason::{Grid, ReasonWords};
 use raftglass_node::kv::{Answer, ClientId, Command, Proposal};
 use raftglass_raft::{EntryId, Index, Payload, ServerId};
-use raftglass_sim::{JourneyEnd, RequestOutcome, Server, World};
+use raftglass_sim::{JourneyEnd, Micros, RequestOutcome, Server, World};
 use raftglass_text::stage::service as text;
 use raftglass_text::{Sentence, command_in_short};
 
@@ -36,6 +35,21 @@ pub fn is_violation_news(world: &World) -> bool {
     })
 }
 
+/// Returns the time of each answer to a logged command, with its write if that is lost.
+fn confirmed(world: &World) -> impl Iterator<Item = (Micros, Option<LostWrite>)> {
+    let proposed = world.requests().iter().filter_map(|request| {
+        let RequestOutcome::Answered { answer, at } = &request.outcome else { return None };
+        Some((*at, LostWrite::of(world, (request.server, request.entry), &request.command, answer)))
+    });
+    let asked = world.journeys().filter_map(|journey| {
+        let (at, JourneyEnd::Answered(answer)) = journey.end.as_ref()? else { return None };
+        let leg = journey.current_leg()?;
+        let command = format!("{} {}", journey.tag, journey.command);
+        Some((*at, LostWrite::of(world, (leg.server, leg.fate.entry()?), &command, answer)))
+    });
+    proposed.chain(asked)
+}
+
 impl LostWrite {
     /// Returns the lost writes among the requests that `world` retains, in the order of their indexes.
     #[must_use]
@@ -45,24 +59,17 @@ impl LostWrite {
         if world.violations().is_empty() {
             return all;
         }
-        let proposed = world.requests().iter().filter_map(|request| {
-            let RequestOutcome::Answered { answer, .. } = &request.outcome else { return None };
-            LostWrite::of(world, (request.server, request.entry), &request.command, answer)
-        });
-        let asked = world.journeys().filter_map(|journey| {
-            let (_, JourneyEnd::Answered(answer)) = journey.end.as_ref()? else { return None };
-            let leg = journey.current_leg()?;
-            LostWrite::of(
-                world,
-                (leg.server, leg.fate.entry()?),
-                &format!("{} {}", journey.tag, journey.command),
-                answer,
-            )
-        });
-        for write in proposed.chain(asked) {
+        for write in confirmed(world).filter_map(|(_, lost)| lost) {
             all.insert(all.partition_point(|other| other.index <= write.index), write);
         }
         all
+    }
+
+    /// Returns whether the command that was confirmed last is a lost write.
+    #[must_use]
+    pub fn is_latest_write(world: &World) -> bool {
+        !world.violations().is_empty()
+            && confirmed(world).max_by_key(|(at, _)| *at).is_some_and(|(_, lost)| lost.is_some())
     }
 
     fn of(
@@ -92,11 +99,11 @@ impl LostWrite {
         }
         let value = match (&command, answer) {
             (Command::Set { value, .. } | Command::Cas { new: value, .. }, Answer::Ok)
-            | (Command::Incr { .. }, Answer::Value(value)) => Some(shortened(value, MAX_IN_SENTENCE)),
+            | (Command::Incr { .. }, Answer::Value(value)) => Some(in_sentence(value)),
             (Command::Del { .. }, Answer::Ok) => None,
             _ => return None,
         };
-        let (client, key) = (tag.map(|tag| tag.client), shortened(command.key(), MAX_IN_SENTENCE));
+        let (client, key) = (tag.map(|tag| tag.client), in_sentence(command.key()));
         Some(LostWrite { server, index: id.index, client, payload, key, value })
     }
 
@@ -140,7 +147,7 @@ mod tests {
     use super::*;
     use crate::share::picture::still;
     use raftglass_script::script::{Script, run};
-    use raftglass_sim::{Action, Micros};
+    use raftglass_sim::Action;
 
     /// Returns a cluster after a write, and a reload in which `lying` of its three disks lose that write.
     fn reloaded(lying: u8, write: &str) -> World {

@@ -84,7 +84,13 @@ pub(in crate::stage) fn shown_key(world: &World) -> String {
 
 /// Returns a server's value for use in a sentence.
 pub(in crate::stage) fn shown_value(world: &World, server: ServerId, key: &str) -> Option<String> {
-    Some(shortened(world.server(server)?.kv()?.get(key)?, MAX_IN_SENTENCE))
+    Some(in_sentence(world.server(server)?.kv()?.get(key)?))
+}
+
+/// Returns a key or a value as a sentence has it: shortened, and in quotes if it would be invisible.
+pub(in crate::stage) fn in_sentence(text: &str) -> String {
+    let text = shortened(text, MAX_IN_SENTENCE);
+    if text.trim().is_empty() { format!("“{text}”") } else { text }
 }
 
 /// Returns the key of the last committed command in `log`, with the time of its commit.

@@ -163,6 +163,7 @@ impl Playback {
                 last_applied: snapshot.applied,
                 agrees: leader_log.as_ref().map_or(log.last_index(), |leader| common_prefix(&log, leader)),
                 marks: None,
+                damaged: Vec::new(),
                 log,
             }
         };

@@ -1,0 +1,28 @@
+//! The notice about the servers that could not start when a run was opened.
+
+use crate::common::availability::unreadable_disks;
+use raftglass_raft::ServerSet;
+use raftglass_sim::World;
+
+/// A notice that lists the servers whose disks are missing or damaged.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct DiskNotice {
+    pub text: String,
+    servers: ServerSet,
+}
+
+impl DiskNotice {
+    /// Returns the notice for a run that has just opened, or `None` if all its disks can be read.
+    #[must_use]
+    pub fn of(world: &World) -> Option<DiskNotice> {
+        let servers = unreadable_disks(world);
+        (!servers.is_empty()).then(|| DiskNotice { text: raftglass_text::refused_disks(servers), servers })
+    }
+
+    /// Returns whether the notice is still true. Otherwise the page removes it.
+    #[must_use]
+    pub fn holds(&self, world: &World) -> bool {
+        let unreadable = unreadable_disks(world);
+        self.servers.iter().all(|server| unreadable.contains(server))
+    }
+}
