@@ -361,7 +361,8 @@ function ask(url, options) {
 /** Whether the host has another version of the page by now. Files of this one may be gone then. */
 async function isOutdated() {
   try {
-    const response = await ask(location.href);
+    // The browser keeps this answer. After a rollback, a reload would be told that its newer copy is not modified.
+    const response = await ask(location.href, { cache: "reload" });
     const page = response.ok ? await response.text() : "";
     return page.includes("data-wasm=") && ![made.css, made.js, made.wasm, ...hashedFiles].every((file) => page.includes(file));
   } catch {

@@ -1,5 +1,6 @@
 // Keeps the page for when there is no network. tools/site/finish.mjs prepends constants from the site's manifest: the required
-// FILES, the optional ones of the COURSE, those that are cached ON_USE, a VERSION of all of them, and the pattern of HASHED names.
+// FILES, the optional ones of the COURSE, those that are cached ON_USE, a VERSION of all of them, the pattern of HASHED names,
+// and the files that are NAMED in this version's index.html.
 //
 // With a network everything comes from the host, as without this: nobody sees an old page. What has a hash in its name
 // can never be another file and is taken from here: also when the host has a newer version by now and this one is still open.
@@ -19,22 +20,40 @@ const isKeptWhenUsed = (file) => ON_USE.map(address).includes(file);
 const own = new Set();
 
 async function fetched(file) {
-  const response = await fetch(address(file), { cache: "no-cache" });
+  // After a rollback, the host would answer that the newer copy of a file without a hash is not modified.
+  const response = await fetch(address(file), { cache: HASHED.test(file) ? "no-cache" : "reload" });
   // Some hosts answer with a page of theirs for what they do not have.
   const page = /html/.test(response.headers.get("content-type"));
   if (!response.ok || page !== (file === "index.html")) {
     // A host that does not serve scripts, as IIS by default, still gets an offline copy of the page.
-    if (COURSE.includes(file) && response.status < 500) return null;
+    if (file.endsWith(".raft") && response.status < 500) return null;
     throw new Error(`${file}: HTTP ${response.status}`);
   }
   // Read at once, for the browser has few connections; and made anew it does not say that it was redirected.
   return new Response(await response.blob(), { headers: response.headers });
 }
 
-/** All of it or nothing: half a page would not run. */
+/**
+ * Throws unless the files are one whole version. During an upload or behind a CDN, a host has parts of two.
+ * @param {string[]} files
+ * @param {(Response | null)[]} responses
+ */
+async function checkComplete(files, responses) {
+  const page = (await responses[files.indexOf("index.html")]?.clone().text()) ?? "";
+  const unnamed = NAMED.find((file) => !page.includes(file));
+  if (unnamed) throw new Error(`index.html does not name ${unnamed}`);
+  const scripts = files.filter((file) => file.endsWith(".raft"));
+  const missing = files.filter((_, place) => !responses[place]);
+  if (missing.length === 0) return;
+  const earlier = await Promise.all(scripts.map((file) => caches.match(address(file))));
+  if (missing.length < scripts.length || earlier.some(Boolean)) throw new Error(`${missing[0]} is missing`);
+}
+
+/** All of it or nothing: half a page would not run. The browser tries again at a later visit. */
 async function keep() {
   const files = [...FILES, ...COURSE];
   const responses = await Promise.all(files.map(fetched));
+  await checkComplete(files, responses);
   const cache = await caches.open(CACHE);
   await Promise.all(files.map((file, place) => responses[place] && cache.put(address(file), responses[place])));
 }
@@ -61,7 +80,8 @@ async function answer({ request, clientId, resultingClientId }, file) {
     if (response.ok && isKeptWhenUsed(file) && !/html/.test(response.headers.get("content-type"))) await cache.put(file, response.clone());
     return response;
   }
-  if ((HASHED.test(file) && !file.endsWith(".raft")) || own.has(clientId)) return found;
+  // A page from the offline copy may still ask whether the host has another version.
+  if ((HASHED.test(file) && !file.endsWith(".raft")) || (own.has(clientId) && request.cache !== "reload")) return found;
   const late = new Promise((resolve) => { setTimeout(resolve, PATIENCE); });
   const response = await Promise.race([fetch(request).catch(() => {}), late]);
   if (response && response.status < 500) return response;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Cluster } from "../harness/cluster.mjs";
+import { Cluster, storage } from "../harness/cluster.mjs";
 import { showsStep } from "../harness/course-pages.mjs";
 import { dropFile } from "../harness/drop.mjs";
 import { hostPage, openAt } from "../harness/host.mjs";
@@ -159,4 +159,58 @@ test("a script from script-url still opens while the host is unreachable", async
   await showsStep(await visit(LESSON), /The old text/);
   await host.close();
   await showsStep(await visit(`${LESSON}&persist=none`), /The old text/);
+});
+
+test("after a rollback, Reload opens the earlier version with the same run", async (t) => {
+  const { host, page, visit } = await reader(t);
+  const program = () => page.evaluate(() => document.querySelector("script[data-wasm]").dataset.wasm);
+  host.update();
+  await writeValue(await visit(PAGE));
+  const withdrawn = await program();
+  host.rollBack();
+  await page.keyboard.press("?");
+  await acceptReload(page, page.getByRole("dialog"));
+  assert.notEqual(await program(), withdrawn);
+  await assertValueIsKept(page);
+});
+
+test("a run with an unknown action is left alone, and the page offers a reload only if the host has another version", async (t) => {
+  const { host, page, visit } = await reader(t);
+  await writeValue(await visit(PAGE));
+  await page.goto(`${host.url}manifest.txt`);
+  await page.evaluate(() => {
+    const key = Object.keys(localStorage).find((key) => key.endsWith("/record/1"));
+    localStorage[key] = localStorage[key].replace("propose", "suggest");
+  });
+  const before = await storage(page);
+  host.update();
+  await visit(PAGE);
+  await acceptReload(page);
+  await page.getByText("“suggest”, which this version does not know").waitFor();
+  assert.deepEqual(await page.locator("main button").allInnerTexts(), ["Recover from disks", "New run"]);
+  assert.deepEqual(await storage(page), before);
+});
+
+for (const [what, pending, old] of [["the old page", /^index\.html$/, true], ["no lesson of one name", /split-vote\.raft$/, false]]) {
+  test(`the offline copy is not replaced while the host has ${what}`, async (t) => {
+    const { host, page } = await reader(t, { hasWorker: true });
+    /** Returns the state in which the host's service worker ends its installation. */
+    const install = () => page.evaluate(async () => {
+      const { installing } = await (await navigator.serviceWorker.getRegistration()).update();
+      return new Promise((resolve) => installing.addEventListener("statechange", () => resolve(installing.state)));
+    });
+    host.upload(pending, old);
+    assert.equal(await install(), "redundant");
+    host.update();
+    assert.equal(await install(), "installed");
+  });
+}
+
+test("a page whose files have not arrived shows its message, and no unstyled picture", async (t) => {
+  const { host, page } = await reader(t);
+  host.upload(/^(?!index\.html)/, false);
+  await page.goto(host.url);
+  const { y } = await page.getByText("Still nothing?").boundingBox();
+  assert.ok(y < 200, `the message is at ${y}`);
+  assert.equal(await page.locator("#still").isVisible(), false);
 });

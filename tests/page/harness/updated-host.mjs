@@ -32,11 +32,19 @@ export async function updatedHost(t, ownFiles, evicted) {
     const path = file || "index.html";
     const body = ownFiles(version)[path] ?? site.get(path);
     if (body === undefined) return { status: 404 };
-    if (request.headers["if-modified-since"] === DATES[version]) return { status: 304 };
+    // RFC 9110, 13.1.3: a file with an earlier date also counts as not modified.
+    if (Date.parse(request.headers["if-modified-since"]) >= Date.parse(DATES[version])) return { status: 304 };
     const headers = { "content-type": TYPES[extname(path)] ?? "text/plain", "last-modified": DATES[version] };
     if (version === "old" && evicted?.test(path)) headers["cache-control"] = "no-store";
     return { headers, body };
   };
   const update = (changed = /./) => ([version, site] = ["new", EARLIER ? SITE : rebuilt(changed)]);
-  return { ...(await serve({ policy: { "frame-src": "'self'" }, respondInstead, test: t.name })), update };
+  const rollBack = () => ([version, site] = ["old", EARLIER || SITE]);
+  /** Like `update`, but the files that match `pending` have not been uploaded yet, and have their `old` contents or none. */
+  const upload = (pending, old) => {
+    const before = [...site].filter(([path]) => old && pending.test(path));
+    update();
+    site = new Map([...[...site].filter(([path]) => !pending.test(path)), ...before]);
+  };
+  return { ...(await serve({ policy: { "frame-src": "'self'" }, respondInstead, test: t.name })), update, rollBack, upload };
 }
