@@ -7,7 +7,6 @@ use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use raftglass_run::Refused;
 use raftglass_run::travel::{BranchSwitch, Travel};
-use raftglass_script::script::print_action;
 use raftglass_sim::{Action, BranchId, Outcome, Place, ReplayEnd, World};
 use raftglass_text::timeline as text;
 
@@ -108,7 +107,8 @@ impl Timeline {
 
     pub(super) fn undo(&mut self, run: &mut RunState) {
         let Some(travel) = self.access.travel_mut() else { return };
-        let action = run.session.world().record().actions().last().map(|last| print_action(&last.action));
+        let action =
+            run.session.world().record().actions().last().map(|last| text::action_name(&last.action));
         let (Some(switch), Some(action)) = (travel.undo(run.session), action) else { return };
         let parent = self.branches_changed(run, Some(switch));
         let Some(travel) = self.access.travel() else { return };

@@ -6,7 +6,6 @@ use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::run_state::RunState;
 use crate::page::common::widgets::memoized_component::{on_click, on_event};
 use raftglass_run::travel::Difference;
-use raftglass_script::script::print_action;
 use raftglass_sim::{BranchId, Compared, Comparison, Micros, Placed, ReplayEnd, World};
 use raftglass_text::{self, Label, timeline as text};
 use raftglass_view::common::views::term_colour;
@@ -101,7 +100,7 @@ impl Timeline {
                     let other = travel.history().branch(*branches.get(1 - side)?)?.record();
                     let number = record.actions().first_difference(other.actions())?;
                     let Placed { at, action, .. } = record.actions().get(number)?;
-                    Some((print_action(action), Some(*at).filter(|at| *at > place.at)))
+                    Some((text::action_name(action), Some(*at).filter(|at| *at > place.at)))
                 };
                 vec![
                     text::same_until(place.at),

@@ -8,7 +8,6 @@ use crate::page::common::widgets::buttons::icon_button;
 use crate::page::common::widgets::icons::{self, icon};
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_run::travel::Stride;
-use raftglass_script::script::print_action;
 use raftglass_sim::Place;
 use raftglass_text::{DISMISS, Label, timeline as text};
 use yew::{AttrValue, Callback, Html, classes, html};
@@ -71,7 +70,7 @@ impl Timeline {
     pub(super) fn controls_state(&self, run: &RunState) -> Controls {
         let Some(travel) = self.access.travel() else { return Controls::default() };
         let last = run.session.world().record().actions().last();
-        let undo = last.map(|last| text::undo_what(&print_action(&last.action), last.at).into());
+        let undo = last.map(|last| text::undo_what(&text::action_name(&last.action), last.at).into());
         let head = self.access.head(run.session);
         let ago = head.now().since(run.session.now());
         let viewing_inactive = travel.viewed() != travel.active();

@@ -2,7 +2,6 @@
 
 use raftglass_raft::{Index, ServerId, Term};
 use raftglass_run::travel::{Difference, RoleKind, Travel};
-use raftglass_script::script;
 use raftglass_sim::{BranchId, Record};
 use raftglass_text;
 use raftglass_text::{Label, timeline as text};
@@ -21,10 +20,9 @@ pub fn mark(mark: &Mark, count: u32, record: &Record) -> String {
     let description = match (mark.about, mark.kind) {
         (MarkTarget::Leader(leader, term), _) => text::elected(leader, term),
         (MarkTarget::Index(index), _) => text::committed_up_to(index),
-        (MarkTarget::Action(number), _) => record
-            .actions()
-            .get(number)
-            .map_or_else(String::new, |placed| script::print_action(&placed.action)),
+        (MarkTarget::Action(number), _) => {
+            record.actions().get(number).map_or_else(String::new, |placed| text::action_name(&placed.action))
+        }
         (MarkTarget::Server(server), Kind::Restart) => text::restarted(server),
         (MarkTarget::Server(server), Kind::Violation) => text::broken(server),
         (MarkTarget::Server(server), _) => text::stopped(server),

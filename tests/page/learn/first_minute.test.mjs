@@ -78,6 +78,9 @@ test("Next leads to a question that the run answers, and then to the stage with 
   await until(page, /reload this page.*localStorage/);
   await Promise.all([page.waitForEvent("load"), cluster.button("Reload this page").click()]);
   await introduction(page).getByText("Power cut").waitFor();
+  await advance(page, 4_000, 100);
+  await page.reload();
+  await introduction(page).getByText("Power cut").waitFor();
   await advance(page, 15_000, 100);
   assert.match(await sentence(page, "nothing yet"), /^x is 5 again/);
   assert.deepEqual(await cluster.states(), Array(5).fill("x=5"));

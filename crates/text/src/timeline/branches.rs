@@ -2,8 +2,12 @@
 //! and redo.
 
 use crate::Label;
-use crate::common::units::seconds;
-use raftglass_sim::Micros;
+use crate::common::units::{seconds, truncated};
+use raftglass_script::script::print_action;
+use raftglass_sim::{Action, Micros};
+
+/// Maximum number of characters of an action in a notice or a tooltip.
+const MAX_ACTION_CHARS: usize = 60;
 
 pub const UNDO_IT: Label = label!("Undo it");
 pub const REDO_IT: Label = label!("Redo it");
@@ -57,6 +61,14 @@ pub fn branch_opened(branch: &str, at: Micros) -> String {
     t!("Switched to {branch} at {at}.", branch, at = seconds(at.0))
 }
 
+/// Returns the name of an action in a notice or a tooltip: its line in a script, without long data.
+pub fn action_name(action: &Action) -> String {
+    match action {
+        Action::SetCell { server, .. } => t!("the edit of {server}’s disk", server),
+        _ => truncated(&print_action(action), MAX_ACTION_CHARS),
+    }
+}
+
 /// Returns the notice that `action` was undone, naming the branch `previous` if the old history is kept in
 /// one.
 pub fn undone(action: &str, previous: Option<&str>) -> String {
@@ -83,6 +95,19 @@ fn capitalized(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_action_is_named_without_its_data() {
+        let server = raftglass_raft::ServerId::new(2).expect("a server");
+        let data = "x".repeat(1_000);
+        let edit = Action::SetCell { server, key: "state".into(), value: Some(data.clone()) };
+        assert_eq!(undone(&action_name(&edit), None), "Undone: the edit of S2’s disk.");
+        assert_eq!(
+            action_name(&Action::Propose { server, command: data }).chars().count(),
+            MAX_ACTION_CHARS + 1
+        );
+        assert_eq!(action_name(&Action::Crash { server }), "crash S2");
+    }
 
     #[test]
     fn new_branch_notice_names_the_old_branch() {

@@ -58,6 +58,17 @@ impl OpenRun {
         let note = self.session.run().and_then(|run| browser::run_note(run, RELOAD_NOTE));
         if note == Some(self.world().record().actions().len().to_string()) {
             self.open_introduction(FirstMinute::at(Moment::Restarted, true));
+            self.set_reload_note(true);
+        }
+    }
+
+    /// Stores whether the introduction continues after the next reload.
+    fn set_reload_note(&self, continues: bool) {
+        let Some(run) = self.session.run() else { return };
+        if continues {
+            browser::set_run_note(run, RELOAD_NOTE, &(self.world().record().actions().len() + 1).to_string());
+        } else if browser::run_note(run, RELOAD_NOTE).is_some() {
+            browser::set_run_note(run, RELOAD_NOTE, "");
         }
     }
 
@@ -137,10 +148,7 @@ impl OpenRun {
             if self.session.is_past() {
                 self.with_context(|context, _| context.timeline.return_to_now(context.run));
             }
-            if let Some(run) = self.session.run().filter(|run| browser::run_note(run, RELOAD_NOTE).is_some())
-            {
-                browser::set_run_note(run, RELOAD_NOTE, "");
-            }
+            self.set_reload_note(false);
             self.notify(RunEvent::IntroductionEnded);
             self.playback.playing = true;
         }
@@ -192,9 +200,7 @@ impl OpenRun {
         if introduction.progress.advance(automatic) {
             introduction.history.push((from, introduction.step_start));
             introduction.step_start = world.now();
-            if let Some(run) = self.session.run().filter(|_| from == Moment::Read) {
-                browser::set_run_note(run, RELOAD_NOTE, &(world.record().actions().len() + 1).to_string());
-            }
+            self.set_reload_note(matches!(from, Moment::Read | Moment::PowerCut));
             if from == Moment::PowerCut {
                 // The beats begin with this step.
                 self.narrate(Request::Reset);
