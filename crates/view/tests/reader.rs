@@ -4,6 +4,7 @@ mod cases;
 mod checks;
 mod detours;
 mod moves;
+mod storage;
 mod tab;
 
 use cases::Case;
@@ -15,6 +16,8 @@ use rand_pcg::rand_core::{Rng as _, SeedableRng as _};
 
 /// The default number of readers, who take about 20 seconds.
 const SEEDS: u64 = 1_000;
+/// The default number of readers who experiment with the storage.
+const STORAGE_SEEDS: u64 = 300;
 const MAX_MOVES: usize = 40;
 
 fn read(case: &Case, moves: &[Move]) -> Verdict {
@@ -26,7 +29,12 @@ fn read(case: &Case, moves: &[Move]) -> Verdict {
 }
 
 /// Removes moves for as long as the same check fails.
-fn shrink(case: &Case, mut moves: Vec<Move>, failure: &'static str) -> Vec<Move> {
+fn shrink(
+    read: fn(&Case, &[Move]) -> Verdict,
+    case: &Case,
+    mut moves: Vec<Move>,
+    failure: &'static str,
+) -> Vec<Move> {
     let without = |moves: &[Move], index: usize| [&moves[..index], &moves[index + 1..]].concat();
     while let Some(index) =
         (0..moves.len()).rfind(|index| read(case, &without(&moves, *index)) == Err(failure))
@@ -49,7 +57,21 @@ fn no_reader_breaks_a_task() {
     seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(SEEDS), |seed| {
         let (case, moves) = generate(seed);
         if let Err(failure) = read(&case, &moves) {
-            panic!("{failure}\n  {case:?}\n  {:?}", shrink(&case, moves, failure));
+            panic!("{failure}\n  {case:?}\n  {:?}", shrink(read, &case, moves, failure));
+        }
+    });
+}
+
+#[test]
+fn no_experiment_with_the_storage_leaves_a_dead_end() {
+    seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(STORAGE_SEEDS), |seed| {
+        let mut rng = Pcg64::seed_from_u64(seed);
+        let mut below = |end: usize| rng.next_u32() as usize % end;
+        let case = if seed % 2 == 0 { Case::free() } else { Case::random(&mut below) };
+        let moves: Vec<Move> =
+            (0..=below(MAX_MOVES)).map(|_| Move::random_with_storage(&mut below)).collect();
+        if let Err(failure) = storage::experiment(&case, &moves) {
+            panic!("{failure}\n  {case:?}\n  {:?}", shrink(storage::experiment, &case, moves, failure));
         }
     });
 }

@@ -5,8 +5,9 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { launchChromium } from "../../../tools/dev/chromium.mjs";
 import { Cluster } from "../harness/cluster.mjs";
-import { browserFrames } from "../harness/frames.mjs";
+import { advanceUntil, browserFrames } from "../harness/frames.mjs";
 import { bootState, openCluster } from "../harness/open.mjs";
+import { clearedBanner, removeKeys } from "../harness/storage.mjs";
 
 const HOST = "raftglass.example";
 const QUERY = "?speed=10&seed=91";
@@ -68,6 +69,19 @@ test("without locks a second tab is refused, and goes on by itself when the firs
   const next = new Cluster(second);
   await hasEntry(next, index + 1);
   await next.commit("set x 7");
+});
+
+test("without locks a removed lease or a cleared storage is not blamed on another tab", async (t) => {
+  const { page, cluster } = await openPlain(t);
+  await removeKeys(page, /\/lease\//);
+  await cluster.commit("set x 5");
+  await page.evaluate(() => localStorage.clear());
+  await advanceUntil(clearedBanner(page));
+  await cluster.button("Save again").click();
+  const index = await cluster.commit("set x 6");
+  assert.equal(await page.getByText("Another tab").count(), 0);
+  await page.reload();
+  await hasEntry(cluster, index);
 });
 
 test("without locks the run of a tab that crashed is free after a while", async (t) => {

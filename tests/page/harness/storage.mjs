@@ -51,3 +51,18 @@ export function installOfflineCopy(page) {
     await navigator.serviceWorker.ready;
   });
 }
+
+/**
+ * Removes the keys of localStorage that match `pattern`, as the developer tools do.
+ * @param {Page} page
+ * @param {RegExp} pattern
+ */
+export function removeKeys(page, pattern) {
+  return page.evaluate((pattern) => Object.keys(localStorage).filter((key) => pattern.test(key)).forEach((key) => localStorage.removeItem(key)), pattern);
+}
+
+/**
+ * Returns the banner of a run whose keys were all removed.
+ * @param {Page | import("playwright-core").Frame} page
+ */
+export const clearedBanner = (page) => page.getByRole("alert").filter({ hasText: "were erased from this browser’s storage" });

@@ -10,7 +10,7 @@ import { advance, advanceUntil, passing } from "../harness/frames.mjs";
 import { openPage } from "../harness/open.mjs";
 import { DIST } from "../harness/server.mjs";
 import { soon } from "../harness/soon.mjs";
-import { fillStorage } from "../harness/storage.mjs";
+import { clearedBanner, fillStorage } from "../harness/storage.mjs";
 import { card, shows } from "../harness/tasks.mjs";
 
 const FOLDER = "learn/raft/";
@@ -109,6 +109,12 @@ test("the word returns after a reload, at the reader's place, and only from the 
   // The second visit works like the first.
   assert.equal(await store(page, "Zebras"), "It is on three disks.");
   await showsWord(await visit(figure), "Zebras");
+
+  await page.evaluate(() => localStorage.clear());
+  await advanceUntil(clearedBanner(await visit(figure)));
+  await page.reload();
+  await showsWord(await visit(figure), "hello");
+  assert.equal(await store(page, "Zebras"), "It is on three disks.");
 
   const other = await page.context().newPage();
   await other.goto(page.url());

@@ -18,6 +18,8 @@ pub enum Route {
     Shared,
     /// The host's `reset(script)`.
     Host,
+    /// The simulator, without a script.
+    Free,
 }
 
 pub const SAVED_FIGURE: &str = "embed&persist=named&id=figure";
@@ -32,6 +34,11 @@ pub struct Case {
 }
 
 impl Case {
+    /// Returns free play. Its script only sets the cluster up.
+    pub fn free() -> Case {
+        Case { file: "www/learn/raft/disk.raft".into(), route: Route::Free, query: "" }
+    }
+
     pub fn random(below: &mut impl FnMut(usize) -> usize) -> Case {
         let kind = below(4);
         let files: Vec<String> = match kind {

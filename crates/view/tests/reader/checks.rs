@@ -19,12 +19,12 @@ pub type Verdict = Result<(), &'static str>;
 const PATIENCE: usize = 200;
 const MAX_STEPS: usize = 100;
 
-fn check(holds: bool, failure: &'static str) -> Verdict {
+pub fn check(holds: bool, failure: &'static str) -> Verdict {
     if holds { Ok(()) } else { Err(failure) }
 }
 
 pub struct Reader {
-    tab: Tab,
+    pub tab: Tab,
     /// The number of the chosen answer, by the question's line, in this attempt.
     answers: BTreeMap<usize, usize>,
     /// The cluster beside which each note first appeared, by its run and line.
@@ -53,6 +53,17 @@ impl Reader {
     }
 
     pub fn make(&mut self, next: Move) -> Verdict {
+        self.apply(next)?;
+        self.check_script()?;
+        self.check_card()?;
+        self.check_answers()
+    }
+
+    pub fn make_unchecked(&mut self, next: Move) {
+        let _ = self.apply(next);
+    }
+
+    fn apply(&mut self, next: Move) -> Verdict {
         let step = self.step();
         let is_challenge = self.tab.learning.challenge().is_some();
         match next {
@@ -118,9 +129,7 @@ impl Reader {
             }
             _ => {}
         }
-        self.check_script()?;
-        self.check_card()?;
-        self.check_answers()
+        Ok(())
     }
 
     /// Checks that the card's buttons lead to the end from here, and that the score is that of the result code.

@@ -31,6 +31,22 @@ pub enum Move {
     Language,
     Reload,
     Reset,
+    /// Changes the key with this number in the developer tools, and then moves on.
+    Storage(Edit, usize),
+    /// Changes a key while the page is closed, and opens it again.
+    Revisit(Edit, usize),
+    /// *Save again*, after the storage was cleared.
+    SaveAgain,
+}
+
+/// A change to the browser's storage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Edit {
+    Delete,
+    /// Deletes all keys of the same disk, or all blocks of the record.
+    DeleteFolder,
+    Damage,
+    Clear,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -86,6 +102,20 @@ impl Move {
             Reset,
         ];
         moves[below(moves.len())]
+    }
+}
+
+impl Move {
+    /// Like [`Move::random`], for a reader who also experiments with the storage.
+    pub fn random_with_storage(below: &mut impl FnMut(usize) -> usize) -> Move {
+        let edit = [Edit::Delete, Edit::Delete, Edit::DeleteFolder, Edit::Damage, Edit::Clear][below(5)];
+        match below(16) {
+            0..=2 => Move::Storage(edit, below(100)),
+            3 => Move::Revisit(edit, below(100)),
+            4 => Move::SaveAgain,
+            5 => Move::Reload,
+            _ => Move::random(below),
+        }
     }
 }
 

@@ -3,8 +3,12 @@
 use super::cases::{Case, Route, load};
 use raftglass_embed::{Options, Panel, ScriptSource};
 use raftglass_node::store::{KeyValues, Storage, StorageError};
+use raftglass_run::saved_run::{has_intact_disk, is_remnant};
 use raftglass_run::travel::HistoryRebuild;
-use raftglass_run::{AlwaysPermit, MemoryOnlyReason, Opening, Progress, RunId, Session, Travel};
+use raftglass_run::{
+    AlwaysPermit, MemoryOnlyReason, OpenError, OpenResult, Opening, Progress, RunId, Session, Travel,
+    Unreadable, read_cells,
+};
 use raftglass_script::script::{Script, ScriptPlayer};
 use raftglass_sim::{Action, Micros, Setup, World};
 use raftglass_view::learn::host_events::HostEvent;
@@ -47,7 +51,7 @@ impl Storage for LocalStorage {
 
 #[derive(Default)]
 pub struct Browser {
-    storage: LocalStorage,
+    pub storage: LocalStorage,
     pub options: Options,
     visit: Rc<Visit>,
     progress: RefCell<progress::Progress>,
@@ -109,6 +113,10 @@ pub struct Tab {
     /// The events that the host page has received.
     pub events: Vec<HostEvent>,
     pub runs_opened: u64,
+    /// The run in the tab's history entry.
+    last_run: Option<RunId>,
+    /// The runs that could not be opened, each with the cause and the storage at that time.
+    pub unreadable: Vec<(RunId, Unreadable, KeyValues)>,
 }
 
 impl Tab {
@@ -132,6 +140,8 @@ impl Tab {
             effects: Vec::new(),
             events: Vec::new(),
             runs_opened: 0,
+            last_run: None,
+            unreadable: Vec::new(),
         };
         tab.reload();
         tab
@@ -141,7 +151,17 @@ impl Tab {
         self.session.world()
     }
 
+    /// Closes the open run, as leaving the page does.
+    pub fn close(&mut self) {
+        self.session.save();
+        if let Some(mut travel) = self.travel.take() {
+            travel.save_branches_before_closing(&mut self.session);
+        }
+        self.session = Session::in_memory(self.script.setup(), MemoryOnlyReason::Asked).unwrap();
+    }
+
     pub fn reload(&mut self) {
+        self.close();
         self.browser.visit = Rc::default();
         self.events.clear();
         match self.case.route {
@@ -152,13 +172,19 @@ impl Tab {
                 while player.watch(Micros(u64::MAX), &mut self.session) {}
                 self.start(Some(self.script.clone()), None);
             }
+            Route::Free => {
+                self.open(RunId::new("free"), self.script.setup());
+                self.start(None, None);
+            }
             _ => self.visit_url(),
         }
     }
 
     fn visit_url(&mut self) {
         let options = self.browser.options();
-        let run = self.session.run().cloned();
+        let is_stored =
+            |run: &RunId| self.browser.storage_of(run).is_some_and(|storage| !is_remnant(&storage, run));
+        let run = self.last_run.clone().filter(is_stored);
         let stored = run.as_ref().and_then(|run| StoredTask::of(&self.browser, run));
         let url = if let Some(ScriptSource::Url(url)) = &options.script { url } else { "" };
         let source =
@@ -167,7 +193,8 @@ impl Tab {
         let fate = run.as_ref().and_then(|run| launch.fate_of(&self.browser, run, &options, !options.embed));
         if fate == Some(StoredRun::Reopen) {
             self.open(run, self.script.setup());
-            self.start(None, None);
+            let is_new = *self.session.open_result() == OpenResult::New;
+            self.start(None, is_new.then_some(launch.start));
         } else {
             self.launch(launch.beside_branches(&self.browser));
         }
@@ -195,20 +222,34 @@ impl Tab {
 
     /// Opens or creates the stored run `id`, or else a run in memory.
     fn open(&mut self, id: Option<RunId>, setup: Setup) {
-        self.session.save();
-        self.travel = None;
+        self.close();
+        self.last_run.clone_from(&id);
         let Some(id) = id else {
             self.session = Session::in_memory(setup, MemoryOnlyReason::Asked).unwrap();
             return;
         };
-        let mut progress = Opening::begin(self.browser.storage.clone(), id, setup, Box::new(AlwaysPermit));
-        self.session = loop {
-            match progress.unwrap() {
-                Progress::Going(opening) => progress = opening.advance(10_000),
-                Progress::Open(session) => break session,
-            }
+        let mut storage = self.browser.storage.clone();
+        if is_remnant(&storage, &id) {
+            raftglass_run::delete(&mut storage, &id).unwrap();
+        }
+        let opening = Opening::begin(storage, id.clone(), setup.clone(), Box::new(AlwaysPermit));
+        self.session = match opening.and_then(Progress::finish) {
+            Err(OpenError::Unreadable(why)) => self.replace_unreadable(id, why, setup),
+            opened => opened.unwrap(),
         };
         self.session.save();
+    }
+
+    /// Presses the first button that the page offers for an unreadable run.
+    fn replace_unreadable(&mut self, id: RunId, why: Unreadable, setup: Setup) -> Session<LocalStorage> {
+        let mut storage = self.browser.storage.clone();
+        self.unreadable.push((id.clone(), why, storage.0.borrow().clone()));
+        let disks = has_intact_disk(&storage, &id).then(|| read_cells(&storage, &id));
+        raftglass_run::rename(&mut storage, &id, &RunId::from_bits(self.runs_opened)).unwrap();
+        match disks {
+            Some(disks) => Opening::from_disks(&disks, setup, storage, id, Box::new(AlwaysPermit)).unwrap(),
+            None => Session::fresh(storage, id, setup, Box::new(AlwaysPermit)).unwrap(),
+        }
     }
 
     fn start(&mut self, source: Option<Script>, start: Option<ScriptStart>) {

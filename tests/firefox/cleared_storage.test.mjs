@@ -1,0 +1,67 @@
+// Use, reload, use, clear, use, reload: the page and the article's saved figure in Firefox.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Cluster } from "../page/harness/cluster.mjs";
+import { serve } from "../page/harness/server.mjs";
+import { openFirefox } from "./driver.mjs";
+
+test("a cleared storage in Firefox", async (t) => {
+  const server = await serve({ policy: { "frame-src": "'self'" } });
+  t.after(() => server.close());
+  const { driver, page } = await openFirefox(t);
+  const clear = () => page.evaluate(() => localStorage.clear());
+
+  await t.test("the page continues unsaved, and then starts cleanly", async () => {
+    const cluster = new Cluster(page);
+    const shows = (text) => page.until((text) => document.body.textContent.includes(text), text);
+    const write = async (value) => {
+      await cluster.leader();
+      await page.until(() => document.querySelector(".tl-strip") !== null);
+      await page.click("#command");
+      await page.press(`set x ${value}`);
+      await page.press("enter");
+      await shows(`x = ${value}`);
+    };
+    await driver.get(`${server.url}?servers=3&seed=5&speed=1`);
+    await write(1);
+    await driver.navigate().refresh();
+    await shows("x = 1");
+    await write(2);
+    await clear();
+    await shows("were erased");
+    await write(3);
+    await driver.navigate().refresh();
+    await cluster.leader();
+    assert.doesNotMatch(await page.evaluate(() => document.body.textContent), /x = \d|were erased/);
+  });
+
+  await t.test("the article's figure starts its script, and stores a word again", async () => {
+    const shows = (text) => page.until((text) => {
+      const figure = document.getElementById("your-word");
+      figure.scrollIntoView();
+      return figure.shadowRoot?.querySelector("iframe")?.contentDocument?.body?.textContent.includes(text);
+    }, text);
+    const store = async (word) => {
+      await page.evaluate((word) => {
+        document.getElementById("typed").value = word;
+        document.getElementById("word").requestSubmit();
+      }, word);
+      await page.until(() => document.querySelector("#word output").value === "It is on three disks.");
+      await shows(word);
+    };
+    await driver.get(`${server.url}learn/raft/index.html`);
+    await store("plum");
+    await driver.navigate().refresh();
+    await shows("plum");
+    await store("pear");
+    await clear();
+    await shows("were erased");
+    await store("lime");
+    await driver.navigate().refresh();
+    await shows("lime");
+    await clear();
+    await driver.navigate().refresh();
+    await shows("x = hello");
+  });
+});
