@@ -10,13 +10,11 @@ use raftglass_raft::ServerId;
 use raftglass_sim::World;
 
 impl<S: Storage> Mirror<S> {
-    /// Returns whether the keys have to be looked up. That is skipped in a frame in which only time has passed and
-    /// the number of keys is unchanged, so that the cost of playing does not depend on the size of the run.
+    /// Returns whether the keys have to be looked up. That is skipped while time passes and the number of keys stays
+    /// the same, so that the cost of playing does not depend on the size of the run.
     pub(crate) fn is_check_due(&mut self, world: &World) -> bool {
         let has_time_passed = world.now() > std::mem::replace(&mut self.checked_at, world.now());
-        !has_time_passed
-            || world.record().actions().len() > self.record.actions()
-            || self.storage.stored_key_count() != self.key_count
+        !has_time_passed || self.storage.stored_key_count() != self.key_count
     }
 
     /// Records that no key is missing.

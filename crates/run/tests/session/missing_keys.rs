@@ -61,7 +61,7 @@ fn a_missing_disk_stops_its_server_and_stays_missing() {
         remove(&storage, part);
         // The number of keys is the same as before.
         storage.clone().set("other", &"1".into()).unwrap();
-        commit(&mut session, "set y 1");
+        session.flush();
         assert_eq!(session.take_storage_loss(), Some(StorageLoss::Disks([id(2)].into_iter().collect())));
         assert_eq!(
             session.act_on_stored_disks(Action::Restart { server: id(2) }),
