@@ -1,5 +1,6 @@
 //! The empty state and its errors, shown instead of a cluster: while a run is opened, or when it cannot be.
 
+use super::lazy;
 use crate::page::common::browser::{KeepReplaced, RunInOtherTab, UnreadableRun};
 use crate::page::common::message::learn::LearnMsg;
 use crate::page::common::message::open_request::{Access, OpenRequest, Outcome, RunSource};
@@ -102,7 +103,7 @@ fn error_text(empty_state: &EmptyState) -> Option<(Label, String)> {
             let is_too_long = matches!(run.why(), Unreadable::TooLong { .. });
             Some((
                 if is_too_long { text::TOO_LONG_TITLE } else { text::UNREADABLE_TITLE },
-                text::unreadable(run.why()),
+                lazy::loaded().stage.map(|stage| (stage.explain_unreadable)(run.why())).unwrap_or_default(),
             ))
         }
         EmptyState::Outdated => Some((text::UNREADABLE_TITLE, text::OUTDATED.to_string())),

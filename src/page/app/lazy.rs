@@ -34,7 +34,7 @@ use crate::page::share::saved_runs::{self, SavedRun};
 use crate::page::stage::narration::{self, Narrate};
 use crate::page::write_raft;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
-use raftglass_run::RunId;
+use raftglass_run::{RunId, Unreadable};
 use raftglass_script::script::Script;
 use raftglass_text as text;
 use raftglass_view::learn::script_start::ScriptStart;
@@ -63,6 +63,8 @@ type AddLessons =
 pub struct Stage {
     pub create_tools: fn(&mut PanelContext) -> AnyTools,
     pub create_narration: fn() -> Box<dyn Narrate>,
+    /// Explains why a saved run cannot be read. Its texts would add 2 kB to the first download.
+    pub explain_unreadable: fn(&Unreadable) -> String,
 }
 
 /// The entry points of the chunk `lessons`.
@@ -98,7 +100,11 @@ pub struct Loaded {
 }
 
 fetched_with!(stage, fetch_stage() -> Stage {
-    Stage { create_tools: stage_tools::create, create_narration: narration::create }
+    Stage {
+        create_tools: stage_tools::create,
+        create_narration: narration::create,
+        explain_unreadable: text::unreadable,
+    }
 });
 fetched_with!(lessons, fetch_lessons() -> Lessons {
     Lessons {

@@ -19,7 +19,7 @@ const showsValue = (frame, value) => advanceUntil(frame.locator(".stored", { has
 /** Leaves the page, changes the storage, and returns. */
 async function revisit(page, change) {
   const url = page.url();
-  await page.goto(new URL("manifest.txt", url).href);
+  await page.goto(new URL("recover.js", url).href);
   await change();
   await page.goto(url);
 }

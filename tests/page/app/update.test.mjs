@@ -168,6 +168,7 @@ test("after a rollback, Reload opens the earlier version with the same run", asy
   await writeValue(await visit(PAGE));
   const withdrawn = await program();
   host.rollBack();
+  await page.evaluate(() => document.activeElement.blur());
   await page.keyboard.press("?");
   await acceptReload(page, page.getByRole("dialog"));
   assert.notEqual(await program(), withdrawn);
