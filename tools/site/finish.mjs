@@ -96,7 +96,7 @@ async function emitServiceWorker() {
   const lists = { FILES: pathsOf(site, "first", "later"), COURSE: pathsOf(site, "lesson", "write"), ON_USE: pathsOf(site, "editor", "data") };
   const VERSION = hashOf(JSON.stringify(readManifest(site).filter(({ path }) => Object.values(lists).flat().includes(path))));
   const index = read(site, "index.html");
-  const NAMED = readManifest(site).map(({ path }) => path).filter((path) => NAME_HASH.test(path) && index.includes(path));
+  const NAMED = lists.FILES.filter((path) => NAME_HASH.test(path) && index.includes(path));
   const js = `const ${Object.entries({ ...lists, VERSION, NAMED }).map(([name, value]) => `${name}=${JSON.stringify(value)}`)},HASHED=${NAME_HASH};`;
   await emit("service-worker.js", { entryNames: "service-worker", banner: { js } }, "www/service-worker.js");
 }
