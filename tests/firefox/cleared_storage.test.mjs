@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster } from "../page/harness/cluster.mjs";
 import { serve } from "../page/harness/server.mjs";
+import { soon } from "../page/harness/soon.mjs";
 import { openFirefox } from "./driver.mjs";
 
 test("a cleared storage in Firefox", async (t) => {
@@ -14,10 +15,11 @@ test("a cleared storage in Firefox", async (t) => {
 
   await t.test("the page continues unsaved, and then starts cleanly", async () => {
     const cluster = new Cluster(page);
-    const shows = (text) => page.until((text) => document.body.textContent.includes(text), text);
+    const shows = (text) => soon(() => page.evaluate(() => document.body.textContent), new RegExp(text));
     const write = async (value) => {
       await cluster.leader();
       await page.until(() => document.querySelector(".tl-strip") !== null);
+      await page.evaluate(() => { document.getElementById("command").value = ""; });
       await page.click("#command");
       await page.press(`set x ${value}`);
       await page.press("enter");

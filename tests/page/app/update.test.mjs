@@ -8,7 +8,7 @@ import { dropFile } from "../harness/drop.mjs";
 import { hostPage, openAt } from "../harness/host.mjs";
 import { bootState, pastOpen } from "../harness/open.mjs";
 import { installOfflineCopy } from "../harness/storage.mjs";
-import { updatedHost, versionOf } from "../harness/updated-host.mjs";
+import { isUnchanged, updatedHost, versionOf } from "../harness/updated-host.mjs";
 import { Editor, workbench } from "../harness/write-raft.mjs";
 
 const [PAGE, LESSON, FIGURE] = ["?speed=10", "?script-url=own.raft", "host.html"];
@@ -33,7 +33,8 @@ async function reader(t, { hasWorker = false, evicted } = {}) {
   });
   const assertOnly = (version) => {
     assert.ok(responses.some((response) => /later.*\.css/.test(response.url())));
-    assert.deepEqual(responses.filter((response) => versionOf(response) !== version).map((response) => response.url()), []);
+    const others = responses.filter((response) => versionOf(response) !== version).map((response) => response.url());
+    assert.deepEqual(others.filter((url) => !isUnchanged(url)), []);
   };
   const visit = async (path) => {
     // Going to the current URL would be a reload.

@@ -25,6 +25,9 @@ function rebuilt(changed) {
 /** Returns whether a response is from before the update (`old`) or after it (`new`). */
 export const versionOf = (response) => Object.keys(DATES).find((version) => DATES[version] === response.headers()["last-modified"]);
 
+/** Returns whether a URL names a file that the real earlier build has with the same contents. */
+export const isUnchanged = (url) => Boolean(EARLIER) && [...EARLIER].some(([path, bytes]) => url.endsWith(`/${path}`) && SITE.get(path)?.equals(bytes));
+
 /** Serves the site and the files that `ownFiles(version)` returns. Old files that match `evicted` stay out of the cache. */
 export async function updatedHost(t, ownFiles, evicted) {
   let [version, site] = ["old", EARLIER || SITE];
