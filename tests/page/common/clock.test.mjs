@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster } from "../harness/cluster.mjs";
-import { STEP_MS, advance, advanceUntil, browserFrames } from "../harness/frames.mjs";
+import { STEP_MS, advance, advanceUntil, browserFrames, passing } from "../harness/frames.mjs";
 import { openHost } from "../harness/host.mjs";
 import { openCluster } from "../harness/open.mjs";
+import { soon } from "../harness/soon.mjs";
 
 /** Half a second at 60 Hz. In real time the cluster would elect a leader meanwhile. */
 const IDLE_FRAMES = 30;
@@ -55,4 +56,16 @@ test("a page that is opened in real time moves without the test", async (t) => {
   const { page } = await openCluster(t, { query: "?speed=1&seed=5", realTime: true });
   await page.locator('[data-role="leader"]').waitFor();
   assert.equal(await advance(page), false);
+});
+
+test("a wait lets the page finish a split render before any time passes", async (t) => {
+  const { page, cluster } = await openCluster(t);
+  const { timeUs } = await cluster.play();
+  const look = () => page.evaluate(() => {
+    // The first look comes between two slices of a render.
+    globalThis.slice ??= setTimeout(() => (globalThis.isRendered = true));
+    return globalThis.isRendered === true;
+  });
+  await soon(look, true, passing(page));
+  assert.equal((await cluster.view()).timeUs, timeUs);
 });

@@ -73,6 +73,14 @@ export async function framesOnDemand(context) {
 }
 
 /**
+ * Returns an iframe, or a page and its iframes. One that has not started to load is omitted, since it would block `evaluate`.
+ * @param {Target} target
+ */
+function documentsOf(target) {
+  return "frames" in target ? target.frames().filter((frame) => /^(http|file)/.test(frame.url())) : [target];
+}
+
+/**
  * Advances the clock of an iframe, or of a page and all its iframes, and waits until the result is rendered.
  * Returns whether any animation loop was running. A page that runs in real time is not affected.
  * @param {Target} target
@@ -80,20 +88,28 @@ export async function framesOnDemand(context) {
  * @param {number} frameMs length of each frame; the page counts at most 100 ms for one
  */
 export async function advance(target, ms = STEP_MS, frameMs = FRAME_MS) {
-  // An iframe that has not started to load would block `evaluate`.
-  const documents = "frames" in target ? target.frames().filter((frame) => /^(http|file)/.test(frame.url())) : [target];
   // A document that is being replaced has no clock to advance.
   const advanceOne = (frame) => frame.evaluate(([ms, frameMs]) => globalThis.frameClock?.advance(ms, frameMs), [ms, frameMs]).catch(() => false);
-  return (await Promise.all(documents.map(advanceOne))).some(Boolean);
+  return (await Promise.all(documentsOf(target).map(advanceOne))).some(Boolean);
 }
 
 /**
  * Returns a `meanwhile` function for `until` and `soon` that advances the clock by one step between two polls.
+ * Its first call only finishes a pending render. The first poll may have come too early to see the effect of an input,
+ * which one step could undo.
  * @param {Target} target
  */
-export const passing = (target) => async () => {
-  if (!(await advance(target))) await pause(20);
-};
+export function passing(target) {
+  let isRendered = false;
+  return async () => {
+    if (!isRendered) {
+      isRendered = true;
+      await Promise.allSettled(documentsOf(target).map((frame) => frame.evaluate(() => globalThis.pageActivity?.runSlices())));
+    } else if (!(await advance(target))) {
+      await pause(20);
+    }
+  };
+}
 
 /**
  * Like `locator.waitFor`, but advances the clock of the locator's page while it waits.
