@@ -5,6 +5,7 @@
 
 #[cfg(feature = "tcp")]
 pub mod elections;
+pub mod history;
 #[cfg(feature = "tcp")]
 pub mod proxy;
 pub mod seeds;

@@ -22,6 +22,7 @@ mod error;
 mod event_loop;
 mod network;
 mod pending;
+mod server;
 pub(crate) mod shared;
 mod status;
 
@@ -103,7 +104,7 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
         run: impl FnOnce(&mut Driver<M>) -> Result<(), String> + Send + 'static,
     ) -> io::Result<Handle<M>> {
         let (id, shared) = (shared.status().id, Arc::new(shared));
-        let mut driver = Driver::new(shared.clone());
+        let mut driver = Driver::new(shared.clone(), now);
         thread::Builder::new().name(format!("raft {id}")).spawn(move || {
             IS_SERVER_THREAD.set(true);
             let result = catch_unwind(AssertUnwindSafe(|| run(&mut driver)))

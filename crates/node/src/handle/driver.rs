@@ -7,7 +7,6 @@ use super::pending::Promise;
 use super::shared::{Read, Request, Shared, Shutdown};
 use super::{Error, RETRY_DELAY, StateMachine, Status};
 use crate::node::{Clock, Disk, Node, Outcome, REGISTER, Reply, RequestTag, Service, Transport};
-use crate::runtime::time::now;
 use crate::runtime::{MAX_SLEEP, READ_TIME_BUDGET};
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -41,6 +40,7 @@ enum Session {
 
 pub(crate) struct Driver<M: StateMachine> {
     shared: Arc<Shared<M>>,
+    now: fn() -> Duration,
     session: Session,
     /// Commands that the node cannot accept yet.
     commands: Queue<(Vec<u8>, Promise<M::Answer>)>,
@@ -55,9 +55,10 @@ pub(crate) struct Driver<M: StateMachine> {
 }
 
 impl<M: StateMachine> Driver<M> {
-    pub(super) fn new(shared: Arc<Shared<M>>) -> Driver<M> {
+    pub(super) fn new(shared: Arc<Shared<M>>, now: fn() -> Duration) -> Driver<M> {
         Driver {
             shared,
+            now,
             session: Session::Unregistered,
             commands: Queue::new(),
             last_answer: Duration::ZERO,
@@ -71,7 +72,7 @@ impl<M: StateMachine> Driver<M> {
 
     /// Queues the handles' new requests, and fails those that have timed out. Returns a request to stop, if any.
     pub(crate) fn poll(&mut self) -> Option<Shutdown> {
-        let (now, timeout) = (now(), self.shared.request_timeout);
+        let (now, timeout) = ((self.now)(), self.shared.request_timeout);
         let expired =
             self.commands.partition_point(|(arrived, _)| now - self.last_answer.max(*arrived) > timeout);
         self.commands.drain(..expired).for_each(|(_, (_, reply))| reply.send(Err(Error::Unavailable)));
@@ -107,7 +108,7 @@ impl<M: StateMachine> Driver<M> {
         replies: impl IntoIterator<Item = TicketReply<Outcome<M::Answer>>>,
     ) {
         self.shared.set_status(Status::running(node.raft(), node.backlog()));
-        let start = now();
+        let start = (self.now)();
         for (ticket, reply) in replies {
             let Some(request) = self.in_flight.remove(&ticket) else { continue };
             match (request, reply) {
@@ -135,7 +136,7 @@ impl<M: StateMachine> Driver<M> {
         }
         while let Some((_, read)) = self.confirmed_reads.pop_front() {
             read(Ok(machine));
-            if now() > start + READ_TIME_BUDGET {
+            if (self.now)() > start + READ_TIME_BUDGET {
                 break;
             }
         }
@@ -146,7 +147,7 @@ impl<M: StateMachine> Driver<M> {
         &mut self,
         node: &mut Node<H, S, C>,
     ) {
-        if !self.reads.is_empty() && node.raft().leader().is_some() && now() >= self.retry_reads_at {
+        if !self.reads.is_empty() && node.raft().leader().is_some() && (self.now)() >= self.retry_reads_at {
             let reads = InFlight::Reads(mem::take(&mut self.reads));
             node.read(self.track(reads).into());
         }

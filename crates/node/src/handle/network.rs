@@ -1,6 +1,6 @@
 //! The network of a server that runs behind a handle, with an implementation for one process.
 
-use super::event_loop::Event;
+use super::server::Event;
 use crate::node::Packet;
 use crate::runtime::{format_servers, lock};
 use raftglass_raft::{ServerId, ServerSet, Term};

@@ -6,6 +6,8 @@ use super::{List, config, contents};
 use crate::node::tcp_cluster::wait_for;
 use raftglass_node::handle::{Error, Handle, Inbox, LocalNetwork, MemoryDisk, Network, propose_to_leader};
 use raftglass_node::node::Packet;
+use raftglass_test_support::history::{Operation, Outcome, assert_linearizable};
+use raftglass_test_support::seeds;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::{Rng as _, SeedableRng as _};
 use std::collections::BTreeMap;
@@ -44,15 +46,6 @@ impl Network for FaultyNetwork {
     }
 }
 
-#[derive(Debug)]
-struct Operation {
-    /// A unique command, or `None` for a read. Both return the length of the list.
-    command: Option<String>,
-    invoked: u64,
-    returned: u64,
-    result: Result<usize, Error>,
-}
-
 #[derive(Default)]
 struct Cluster {
     servers: Mutex<BTreeMap<u8, Handle<List>>>,
@@ -82,17 +75,24 @@ impl Cluster {
         let (mut random, mut history) = (Pcg32::seed_from_u64(seed), Vec::new());
         while !self.is_done.load(SeqCst) {
             let (server, invoked) = (self.server(server), self.clock.fetch_add(1, SeqCst));
-            let command = (random.next_u32() % 3 > 0).then(|| invoked.to_string());
+            let command = (random.next_u32() % 3 > 0).then_some(invoked);
             let result = command
-                .as_ref()
-                .map_or_else(|| server.read(|list| list.0.len()), |command| server.propose(command))
+                .map_or_else(
+                    || server.read(|list| list.0.len()),
+                    |command| server.propose(command.to_le_bytes()),
+                )
                 .wait();
             let returned = self.clock.fetch_add(1, SeqCst);
             match result {
                 Ok(_) => _ = self.answered.fetch_add(command.is_some().into(), SeqCst),
                 Err(_) => thread::park_timeout(Duration::from_millis(1)),
             }
-            history.push(Operation { command, invoked, returned, result });
+            let outcome = match result {
+                Ok(length) => Outcome::Answered(length),
+                Err(Error::OutcomeUnknown(_)) => Outcome::Unknown,
+                Err(_) => Outcome::Refused,
+            };
+            history.push(Operation { command, invoked, returned, outcome });
         }
         history
     }
@@ -130,41 +130,9 @@ impl Cluster {
     }
 }
 
-/// Checks that the final list is a linearization: it explains every result, and respects the order in time.
-fn assert_linearizable(history: &[Operation], list: &[Vec<u8>], seed: u64) {
-    let positions: BTreeMap<&[u8], usize> = list.iter().map(Vec::as_slice).zip(1..).collect();
-    assert_eq!(positions.len(), list.len(), "seed {seed}: a command ran twice");
-    let mut order = Vec::new();
-    for operation in history {
-        let position = operation.command.as_ref().map(|command| positions.get(command.as_bytes()).copied());
-        match (position, &operation.result) {
-            (None, Ok(length)) if *length <= list.len() => {
-                order.push((*length, true, operation.invoked, operation.returned))
-            }
-            (Some(Some(position)), Ok(length)) if position == *length => {
-                order.push((position, false, operation.invoked, operation.returned))
-            }
-            (Some(Some(position)), Err(Error::OutcomeUnknown(_))) => {
-                order.push((position, false, operation.invoked, u64::MAX))
-            }
-            (None | Some(None), Err(_)) => {}
-            _ => panic!("seed {seed}: {operation:?} has the position {position:?}"),
-        }
-    }
-    order.sort_unstable();
-    let mut latest_invocation = 0;
-    for (length, _, invoked, returned) in order {
-        latest_invocation = latest_invocation.max(invoked);
-        assert!(
-            returned > latest_invocation,
-            "seed {seed}: {length} was returned before an earlier operation began"
-        );
-    }
-}
-
 #[test]
 fn history_with_crashes_is_linearizable() {
-    for seed in 1..=4 {
+    seeds::for_each(1..5, |seed| {
         let (cluster, mut random) = (&Cluster::default(), Pcg32::seed_from_u64(seed));
         (1..=3).for_each(|id| cluster.start(id, random.next_u64()));
         let history: Vec<Operation> = thread::scope(|scope| {
@@ -179,9 +147,11 @@ fn history_with_crashes_is_linearizable() {
         });
         // A last command settles the unknown outcomes.
         let servers = [1, 2, 3].map(|id| cluster.server(id));
-        propose_to_leader(&servers, "end").unwrap();
+        propose_to_leader(&servers, u64::MAX.to_le_bytes()).unwrap();
         let lists = servers.each_ref().map(contents);
-        assert!(lists.iter().all(|list| *list == lists[0]), "seed {seed}: the replicas differ");
-        assert_linearizable(&history, &lists[0], seed);
-    }
+        assert!(lists.iter().all(|list| *list == lists[0]), "the replicas differ");
+        let list: Vec<u64> =
+            lists[0].iter().map(|bytes| u64::from_le_bytes(bytes[..].try_into().unwrap())).collect();
+        assert_linearizable(&history, &list);
+    });
 }

@@ -1,0 +1,132 @@
+//! One iteration of a server's event loop. It has no threads, so tests can run it on virtual time.
+
+use super::driver::{Driver, Ticket};
+use super::shared::Shutdown;
+use super::{Config, StateMachine};
+use crate::node::{Clock, Disk, Node, Outcome, Packet, Replicated, Service, Transport};
+use crate::runtime::panics::catch_panic;
+use crate::store::StorageError;
+use raftglass_raft::{Apply, Durable, Options, ServerId, ServerSet};
+use std::collections::BTreeMap;
+use std::ops::{ControlFlow, RangeInclusive};
+use std::time::Duration;
+
+/// An input to a server, other than a timer.
+pub(super) enum Event {
+    Packet(Packet),
+    Written(Result<Durable, StorageError>),
+    /// A handle has submitted a request.
+    Wake,
+}
+
+/// A node on the host `H`, which replicates the state machine `M` for its handles.
+pub(super) struct Server<H, M: StateMachine> {
+    pub(super) node: Node<H, PanicGuard<M>, Ticket>,
+    election_timeout: RangeInclusive<Duration>,
+    /// Time of the last packet from each peer.
+    last_contact: BTreeMap<ServerId, Duration>,
+    is_stopping: bool,
+}
+
+impl<H: Transport + Disk + Clock, M: StateMachine> Server<H, M> {
+    pub(super) fn start(
+        config: &Config,
+        id: ServerId,
+        members: ServerSet,
+        durable: Durable,
+        host: H,
+        machine: M,
+    ) -> Server<H, M> {
+        let service = PanicGuard { service: Replicated::new(machine), fatal_panic: None };
+        let mut node = Node::start(id, members, Options::for_service(), durable, host, service);
+        node.answer_within(config.request_timeout);
+        Server {
+            node,
+            election_timeout: config.election_timeout.clone(),
+            last_contact: BTreeMap::new(),
+            is_stopping: false,
+        }
+    }
+
+    /// Passes events that arrived together to the node. Fails if one is a disk error.
+    pub(super) fn receive(&mut self, events: impl IntoIterator<Item = Event>) -> Result<(), String> {
+        let now = self.node.host().now();
+        for event in events {
+            match event {
+                Event::Packet(packet) => {
+                    self.last_contact.insert(packet.from(), now);
+                    self.node.receive(packet);
+                }
+                Event::Written(durable) => self.node.written(durable.map_err(disk_error)?),
+                Event::Wake => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs the node, completes the requests that it has answered, and passes new ones to it. Breaks once the
+    /// server has stopped on request.
+    pub(super) fn turn(&mut self, driver: &mut Driver<M>) -> Result<ControlFlow<()>, String> {
+        let replies = self.node.turn().map_err(disk_error)?;
+        let unanswered = self.node.unanswered().into_iter().map(|ticket| (ticket, None));
+        let PanicGuard { service, fatal_panic } = self.node.service();
+        if let Some(panic) = fatal_panic {
+            return Err(format!("stopped: {panic}"));
+        }
+        let replies = replies.into_iter().map(|(ticket, reply)| (ticket, Some(reply)));
+        driver.complete(&self.node, service.machine(), replies.chain(unanswered));
+        match driver.poll() {
+            Some(Shutdown::Immediate) => return Ok(ControlFlow::Break(())),
+            Some(Shutdown::Graceful) => {
+                self.is_stopping = true;
+                self.hand_over();
+            }
+            None => {}
+        }
+        if self.is_stopping && !self.node.is_handing_over() {
+            return Ok(ControlFlow::Break(()));
+        }
+        driver.submit(&mut self.node);
+        Ok(ControlFlow::Continue(()))
+    }
+
+    /// Returns how long the server may wait for an event before its next turn.
+    pub(super) fn sleep_duration(&mut self, driver: &Driver<M>) -> Duration {
+        let max_sleep = driver.max_sleep();
+        self.node.sleep_duration().unwrap_or(max_sleep).min(max_sleep)
+    }
+
+    /// Offers the leadership to the peers that have been in contact recently.
+    fn hand_over(&mut self) {
+        let now = self.node.host().now();
+        let (shortest, longest) = self.election_timeout.clone().into_inner();
+        let peers = self.last_contact.iter().filter(|(_, contact)| now - **contact < shortest);
+        self.node.hand_over(peers.map(|(peer, _)| *peer), longest);
+    }
+}
+
+fn disk_error(error: StorageError) -> String {
+    format!("stopped: cannot write to the disk: {error}")
+}
+
+/// Catches the state machine's panics.
+pub(super) struct PanicGuard<M: StateMachine> {
+    pub(super) service: Replicated<M>,
+    /// The message of a panic after which the server must stop.
+    fatal_panic: Option<String>,
+}
+
+impl<M: StateMachine> Service for PanicGuard<M> {
+    type Answer = Result<Outcome<M::Answer>, String>;
+
+    fn apply(&mut self, apply: &Apply) -> Self::Answer {
+        if let Some(panic) = &self.fatal_panic {
+            return Err(panic.clone());
+        }
+        catch_panic(|| self.service.apply(apply)).map_err(|panic| {
+            let message = panic.at_entry(apply.index);
+            self.fatal_panic = (!self.service.survives_panic(apply)).then(|| message.clone());
+            message
+        })
+    }
+}
