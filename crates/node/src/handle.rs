@@ -24,6 +24,8 @@ mod network;
 mod pending;
 mod server;
 pub(crate) mod shared;
+#[cfg(test)]
+mod simulation;
 mod status;
 
 #[doc(no_inline)]

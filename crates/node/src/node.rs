@@ -164,7 +164,8 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         service: S,
     ) -> Node<H, S, C> {
         let mut output = Output::default();
-        let raft = Raft::start(id, members, options, Rules::default(), &durable, &mut output);
+        let mut raft = Raft::start(id, members, options, Rules::default(), &durable, &mut output);
+        raft.enable_slow_start();
         output.max_applies = 1;
         let failed = host.check_start(&durable).err();
         let mut clients = Clients::new();

@@ -59,7 +59,8 @@ pub enum Backtracking {
 impl Options {
     /// The largest value of [`max_entries_in_flight`](Options::max_entries_in_flight). With it, a follower's
     /// unacknowledged commands keep the size limit of the default window, which is 16 MiB unless
-    /// [`max_bytes_per_message`](Options::max_bytes_per_message) is raised.
+    /// [`max_bytes_per_message`](Options::max_bytes_per_message) is raised. On a network that loses or reorders
+    /// messages, use it with [`Raft::enable_slow_start`](crate::Raft::enable_slow_start).
     pub const WINDOW_BY_BYTES: u16 = u16::MAX;
 
     /// Returns the options recommended for a service: a no-op on election (§8), pre-vote, check quorum, a

@@ -5,12 +5,20 @@ use super::decision::{Decision, Ignored, Matched};
 use super::entry::{Entry, Payload};
 use super::ids::{EntryId, ServerId, Term};
 use super::message::{AppendReply, Body};
-use super::options::Backtracking;
+use super::options::{Backtracking, Options};
 use super::output::{Output, Timer, TimerReason};
 use super::role::Role;
 use super::server::Raft;
 
 impl Raft {
+    /// Makes the window of [`Options::WINDOW_BY_BYTES`] start at 256 entries or 256 KiB after each probe, and grow
+    /// with the follower's acknowledgements. Otherwise each lost or reordered message wastes the whole window.
+    ///
+    /// Call it directly after [`start`](Raft::start), as a `Node` does. It has no effect on other windows.
+    pub fn enable_slow_start(&mut self) {
+        self.starts_slowly = self.options.max_entries_in_flight == Options::WINDOW_BY_BYTES;
+    }
+
     /// "If command received from client: append entry to local log" (Figure 2, Leaders), and send it to all.
     pub(super) fn append_own(&mut self, payloads: impl Iterator<Item = Payload>, output: &mut Output) {
         let term = self.term();
@@ -90,7 +98,7 @@ impl Raft {
             AppendReply::Matched { match_index } => {
                 let was_sent = self.rules.match_index_from_what_was_sent;
                 let match_index = if was_sent { match_index } else { next_index.previous() };
-                if !progress.record_match(match_index, log) {
+                if !progress.record_match(match_index, log, self.starts_slowly) {
                     self.ignore(follower, Ignored::NothingNew, output);
                 } else if progress.match_index() > self.commit_index {
                     self.advance_commit(output);

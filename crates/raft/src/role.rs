@@ -5,6 +5,7 @@ mod candidate;
 mod leader;
 mod progress;
 mod reads;
+mod slow_start;
 
 pub use candidate::Candidate;
 pub use leader::Leader;

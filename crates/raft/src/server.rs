@@ -74,6 +74,8 @@ pub struct Raft {
     pub(super) members: ServerSet,
     pub(super) options: Options,
     pub(super) rules: Rules,
+    /// See [`Raft::enable_slow_start`].
+    pub(super) starts_slowly: bool,
     /// "Persistent state on all servers" (Figure 2, State), as it is in memory. May be ahead of the disk.
     pub(super) persistent: PersistentState,
     /// The first index at which the log differs from the last write; `None` if nothing has changed since.
@@ -114,6 +116,7 @@ impl Raft {
             members,
             options,
             rules,
+            starts_slowly: false,
             persistent: durable.into(),
             changed_from: None,
             durable: durable.id(),

@@ -36,8 +36,13 @@ fn at_most_16_mib_are_in_flight_to_a_follower() {
     };
     for size in [1 << 10, 60 << 10, 4 << 20] {
         let (mut cluster, [leader, _, far]) = Cluster::new(1, 0);
-        cluster.distance[far] = 200;
         let batch = vec![(Command::from(vec![0; size]), 0); (1_usize << 20).div_ceil(size)];
+        // These acknowledgements open the window beyond its limit.
+        for _ in 0..40 {
+            cluster.nodes[leader].propose_all(batch.clone()).unwrap();
+            cluster.run(10);
+        }
+        cluster.distance[far] = 200;
         let mut max_in_flight = 0;
         for _ in 0..40 {
             cluster.nodes[leader].propose_all(batch.clone()).unwrap();

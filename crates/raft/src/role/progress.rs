@@ -1,5 +1,6 @@
 //! A leader's replication progress and flow control for one follower.
 
+use super::slow_start::SlowStart;
 use crate::entry::Entry;
 use crate::ids::Index;
 use crate::log::Log;
@@ -25,6 +26,8 @@ pub struct Progress {
     replication: Replication,
     /// Total size of the unacknowledged commands. Counted only with [`Options::WINDOW_BY_BYTES`].
     bytes_in_flight: usize,
+    /// Set by a successful probe, after [`Raft::enable_slow_start`](crate::Raft::enable_slow_start).
+    slow_start: Option<SlowStart>,
 }
 
 /// The mode in which a leader replicates to a follower.
@@ -47,6 +50,7 @@ impl Progress {
             match_index: Index::ZERO,
             replication: Replication::Probe { awaiting_reply: false },
             bytes_in_flight: 0,
+            slow_start: None,
         }
     }
 
@@ -77,9 +81,15 @@ impl Progress {
             Replication::Probe { awaiting_reply } => (!awaiting_reply).then_some(usize::from(max_in_flight)),
             Replication::Pipeline => {
                 let in_flight = self.next_index.previous().0.saturating_sub(self.match_index.0);
-                let available = u64::from(max_in_flight).saturating_sub(in_flight);
+                let mut limit = u64::from(max_in_flight);
+                if let Some(slow_start) = &self.slow_start {
+                    limit = limit.min(slow_start.max_entries());
+                }
+                if in_flight >= limit || !self.has_room_for_next(log, options) {
+                    return None;
+                }
                 // At most u16::MAX.
-                (available > 0 && self.has_room_for_next(log, options)).then_some(available as usize)
+                Some((limit - in_flight) as usize)
             }
         }
     }
@@ -90,7 +100,10 @@ impl Progress {
         let bytes_per_entry = WINDOW_BYTES_PER_ENTRY.max(options.max_bytes_per_message as usize);
         let next = log.get(self.next_index).map_or(0, Entry::command_bytes);
         if options.max_entries_in_flight == Options::WINDOW_BY_BYTES {
-            let limit = bytes_per_entry.saturating_mul(Options::default().max_entries_in_flight.into());
+            let mut limit = bytes_per_entry.saturating_mul(Options::default().max_entries_in_flight.into());
+            if let Some(slow_start) = &self.slow_start {
+                limit = limit.min(slow_start.max_bytes());
+            }
             // The next message may be a full one.
             return self.bytes_in_flight == 0
                 || self.bytes_in_flight <= limit.saturating_sub(next.max(bytes_per_entry));
@@ -124,14 +137,17 @@ impl Progress {
 
     /// Records that the follower's log matches the leader's up to `index`. Returns whether the progress
     /// changed. matchIndex comes from the entries of the acknowledged request, never from nextIndex.
-    pub(crate) fn record_match(&mut self, index: Index, log: &Log) -> bool {
-        if self.bytes_in_flight > 0 {
-            self.bytes_in_flight = self.bytes_in_flight.saturating_sub(self.unacknowledged_bytes(log, index));
+    pub(crate) fn record_match(&mut self, index: Index, log: &Log, starts_slowly: bool) -> bool {
+        let bytes = if self.bytes_in_flight > 0 { self.unacknowledged_bytes(log, index) } else { 0 };
+        self.bytes_in_flight = self.bytes_in_flight.saturating_sub(bytes);
+        if let Some(slow_start) = &mut self.slow_start {
+            slow_start.acknowledge(index.0.saturating_sub(self.match_index.0), bytes);
         }
         let advanced = index > self.match_index;
         self.match_index = self.match_index.max(index);
         let found = matches!(self.replication, Replication::Probe { .. }) && index.next() >= self.next_index;
         if found {
+            self.slow_start = if starts_slowly { Some(SlowStart::default()) } else { None };
             self.next_index = index.next();
             let known = self.next_index > self.match_index;
             self.replication =
