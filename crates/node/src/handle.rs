@@ -14,14 +14,19 @@
 //!
 //! This module needs threads. In a browser, drive a [`Node`](crate::node::Node) instead.
 
+mod admission;
 mod channel;
 mod config;
 mod disks;
 pub(crate) mod driver;
 mod error;
 mod event_loop;
+mod leader;
 mod network;
 mod pending;
+mod queue;
+pub(crate) mod release;
+mod requests;
 mod server;
 pub(crate) mod shared;
 #[cfg(test)]
@@ -34,6 +39,7 @@ pub use channel::{CommitSender, Committed, commit_channel};
 pub use config::Config;
 pub use disks::{FileDisk, MemoryDisk, Persister};
 pub use error::Error;
+pub use leader::propose_to_leader;
 pub use network::{Inbox, LocalNetwork, Network};
 pub use pending::Pending;
 pub use status::{ServerRole, Status};
@@ -43,7 +49,8 @@ use crate::runtime::panics::catch_panic;
 use crate::runtime::time::now;
 use driver::Driver;
 use pending::IS_SERVER_THREAD;
-use shared::{Request, Shared, Shutdown};
+use queue::Ticket;
+use shared::{Shared, Shutdown};
 use std::fmt;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -57,8 +64,11 @@ const RETRY_DELAY: Duration = Duration::from_millis(20);
 /// A handle to one running server, which replicates the state machine `M`.
 ///
 /// Clones refer to the same server, and can be used from any thread. Each request returns a [`Pending`] result,
-/// which you can [`wait`](Pending::wait) for or `.await`. Dropping the last clone [kills](Handle::kill) the
-/// server, and waits until it has released its disk and network.
+/// which you can [`wait`](Pending::wait) for or `.await`.
+///
+/// Dropping the last clone [kills](Handle::kill) the server, unless a [stop](Handle::stop) has begun. It then blocks
+/// until the server has released its disk and network. In async code, await `stop` or `kill` before the drop: it
+/// would block the runtime, forever if your [`Persister`] needs that runtime's thread.
 ///
 /// ```
 /// # mod raftglass { pub use raftglass_node::handle; }
@@ -105,13 +115,14 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
         shared: Shared<M>,
         run: impl FnOnce(&mut Driver<M>) -> Result<(), String> + Send + 'static,
     ) -> io::Result<Handle<M>> {
-        let (id, shared) = (shared.status().id, Arc::new(shared));
+        let id = shared.lock().status.id;
+        let shared = Arc::new(shared);
         let mut driver = Driver::new(shared.clone(), now);
         thread::Builder::new().name(format!("raft {id}")).spawn(move || {
             IS_SERVER_THREAD.set(true);
             let result = catch_unwind(AssertUnwindSafe(|| run(&mut driver)))
                 .unwrap_or_else(|panic| Err(format!("stopped after a panic: {}", panic_message(&*panic))));
-            driver.finish(result.map_err(|reason| Error::Failed(format!("{id}: {reason}"))));
+            driver.finish(&result);
         })?;
         Ok(Handle(Arc::new(Running { shared })))
     }
@@ -119,9 +130,12 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     /// Proposes a command, given as bytes or a string. The result is the state machine's answer, once a majority
     /// has stored the command and this server has executed it.
     ///
-    /// Each call executes its command at most once, and commands are executed in the order of the calls. A
-    /// command waits in memory while no leader is known, or while 1,024 others are uncommitted. Its size is limited
-    /// by [`Config::max_command_bytes`], or to 250 KiB on a TCP server.
+    /// Each call executes its command at most once, and commands are executed in the order of the calls. Its size is
+    /// limited by [`Config::max_command_bytes`], or to 250 KiB on a TCP server.
+    ///
+    /// A command waits in a queue while no leader is known, while 1,024 others are uncommitted, or while the state
+    /// machine has work for an election timeout. It does not time out while that queue moves, so under overload the
+    /// queue and the latency grow without bound unless you set [`Config::max_queued_bytes`].
     ///
     /// # Errors
     /// Only the leader accepts commands; a follower returns [`Error::NotLeader`]. Within one process,
@@ -130,15 +144,22 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     /// If the leader crashes or loses its majority, commands in flight end with [`Error::OutcomeUnknown`], and may
     /// still be executed. After any other error, a command never is.
     pub fn propose(&self, command: impl AsRef<[u8]>) -> Pending<M::Answer> {
-        let (command, (reply, pending)) = (command.as_ref(), Pending::new());
-        let (bytes, most) = (command.len(), self.0.shared.max_command_bytes);
+        let (_, pending) = self.submit(command.as_ref());
+        pending
+    }
+
+    /// Checks and queues a command. It has no ticket if it was refused.
+    fn submit(&self, command: &[u8]) -> (Option<Ticket>, Pending<M::Answer>) {
+        let (promise, pending) = Pending::new();
+        let bytes = command.len();
+        let most = self.shared().config.max_command_bytes;
         let checked =
             if bytes > most { Err(TooLarge { bytes, most }.to_string()) } else { M::check(command) };
-        match checked {
-            Ok(()) => self.0.shared.submit(Request::Command(command.into(), reply)),
-            Err(reason) => reply.send(Err(Error::Rejected(reason))),
+        if let Err(reason) = checked {
+            promise.send(Err(Error::Rejected(reason)));
+            return (None, pending);
         }
-        pending
+        (self.shared().submit_command(command.into(), promise), pending)
     }
 
     /// Calls `read` with this server's state machine, once that reflects every command that was answered before
@@ -152,27 +173,34 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
         let (reply, pending) = Pending::new();
         let answer =
             |machine: &M| catch_panic(|| read(machine)).map_err(|panic| Error::Rejected(panic.to_string()));
-        self.0.shared.submit(Request::Read(Box::new(|machine| reply.send(machine.and_then(answer)))));
+        self.shared().submit_read(Box::new(|machine| reply.send(machine.and_then(answer))));
         pending
     }
 }
 
 impl<M: StateMachine> Handle<M> {
+    fn shared(&self) -> &Shared<M> {
+        &self.0.shared
+    }
+
     /// Returns the server's term, role and leader. They may change at any moment.
     #[must_use]
     pub fn status(&self) -> Status {
-        self.0.shared.status()
+        self.shared().lock().status
     }
 
-    /// Stops the server. A leader first hands over to a server that is ready to serve, which takes at most one
-    /// election timeout. The result is that of [`stopped`](Handle::stopped).
+    /// Stops the server. It first answers the requests in progress, and a leader hands over to a server that is
+    /// ready to serve. That takes at most the longest election timeout. Queued commands are not executed. The
+    /// result is that of [`stopped`](Handle::stopped).
     pub fn stop(&self) -> Pending<()> {
-        self.0.shared.shut_down(Shutdown::Graceful)
+        self.shared().shut_down(Shutdown::Graceful)
     }
 
-    /// Stops the server at once, as a crash would. The result is that of [`stopped`](Handle::stopped).
+    /// Stops the server at once, as a crash would. When this returns, its status is [`ServerRole::Stopped`] and its
+    /// requests have ended, even if its disk or state machine hangs. The result is that of
+    /// [`stopped`](Handle::stopped), which does wait for them.
     pub fn kill(&self) -> Pending<()> {
-        self.0.shared.shut_down(Shutdown::Immediate)
+        self.shared().shut_down(Shutdown::Immediate)
     }
 
     /// Completes once the server has stopped, and has released its disk and network.
@@ -180,45 +208,15 @@ impl<M: StateMachine> Handle<M> {
     /// # Errors
     /// Returns [`Error::Failed`] if the server stopped by itself, for example because its disk failed.
     pub fn stopped(&self) -> Pending<()> {
-        self.0.shared.stopped()
+        self.shared().stopped()
     }
-}
-
-/// Proposes a command at whichever of `servers` is the leader, and blocks until it is answered. Waits for an
-/// election if necessary, and skips servers that have stopped. This is meant for a cluster in one process, as in a
-/// test. With one server in each process, pass [`Error::NotLeader`] on to your client instead.
-///
-/// # Errors
-/// Returns [`Error::Unavailable`] or [`Error::NotLeader`] if none of them leads within
-/// [`Config::request_timeout`], and [`Error::Stopped`] if none is running.
-/// For other errors, see [`Handle::propose`].
-pub fn propose_to_leader<M>(servers: &[Handle<M>], command: impl AsRef<[u8]>) -> Result<M::Answer, Error>
-where
-    M: StateMachine<Answer: Send> + Send + 'static,
-{
-    let start = now();
-    while let Some(running) = servers.iter().find(|server| server.status().role != ServerRole::Stopped) {
-        let leaders = servers.iter().filter(|server| server.status().is_leader());
-        match leaders.max_by_key(|server| server.status().term).map(|leader| leader.propose(&command).wait())
-        {
-            None | Some(Err(Error::NotLeader(_) | Error::Stopped | Error::Failed(_))) => {}
-            Some(result) => return result,
-        }
-        if now() - start >= running.0.shared.request_timeout {
-            return Err(running
-                .status()
-                .leader
-                .map_or(Error::Unavailable, |leader| Error::NotLeader(Some(leader))));
-        }
-        thread::park_timeout(RETRY_DELAY);
-    }
-    servers.iter().try_for_each(|server| server.stopped().wait())?;
-    Err(Error::Stopped)
 }
 
 impl<M: StateMachine> Drop for Running<M> {
     fn drop(&mut self) {
-        let stopped = self.shared.shut_down(Shutdown::Immediate);
+        let is_stopping = self.shared.lock().is_stopping;
+        let stopped =
+            if is_stopping { self.shared.stopped() } else { self.shared.shut_down(Shutdown::Immediate) };
         // A read's closure may own the last handle.
         if !IS_SERVER_THREAD.get() {
             let _ = stopped.wait();

@@ -93,6 +93,8 @@ impl std::error::Error for TooLarge {}
 /// host's handle for a waiting client. See the [module's example](self#example).
 pub struct Node<H, S: Service, C> {
     raft: Raft,
+    /// Dropped before the host, whose disk may block, so that the clients learn of a stop at once.
+    clients: Clients<C, S::Answer>,
     host: H,
     service: S,
     /// Output of the algorithm that has not been executed yet.
@@ -114,7 +116,6 @@ pub struct Node<H, S: Service, C> {
     timers: BTreeMap<Timer, Duration>,
     /// Time of the last election timer reset, which for a follower is the last contact with its leader.
     election_timer_started: Duration,
-    clients: Clients<C, S::Answer>,
     /// The latest read for which the leader has not requested confirmations yet.
     next_read_round: Option<ReadId>,
     /// Whether a follower has reads for which it has not requested a read index yet.
@@ -231,6 +232,12 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// Sets the timeout for client requests. Default: 30 seconds. See [`unanswered`](Node::unanswered).
     pub fn answer_within(&mut self, timeout: Duration) {
         self.clients.timeout = timeout;
+    }
+
+    /// Exempts committed commands from the timeout. They need no other server, so their answers will come.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn await_committed_commands(&mut self) {
+        self.clients.awaits_committed = true;
     }
 
     /// Returns the state of the Raft algorithm.
@@ -422,7 +429,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
             return Err(error.clone());
         }
         let now = self.now();
-        self.clients.expire_requests(now);
+        self.clients.expire_requests(now, self.raft.commit_index());
         self.continue_handover();
         self.start_read_round();
         self.needs_turn = false;

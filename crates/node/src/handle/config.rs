@@ -27,10 +27,20 @@ pub struct Config {
     /// The heartbeat interval, which must be well below the election timeout. Default: 100 ms.
     pub heartbeat: Duration,
     /// Time that a request may wait for a leader, and then again for its answer. Default: 30 seconds.
+    ///
+    /// This detects a missing majority, not a slow server: a command does not time out while its queue moves, or
+    /// once it is committed. For a deadline, use [`Pending::wait_timeout`](super::Pending::wait_timeout).
     pub request_timeout: Duration,
     /// Maximum size of a command in bytes. A command is sent in one packet, which must arrive well within an
     /// election timeout: at 100 Mbit/s, one of 15 MB deposes the leader. Default: 1 MiB.
     pub max_command_bytes: usize,
+    /// Limit on the size of the commands that wait to be logged, counting 256 bytes more for each. Beyond it, a
+    /// command fails at once with [`Error::Overloaded`](super::Error::Overloaded). An empty queue accepts any command.
+    /// Reads have a queue of their own with the same limit, so that commands cannot crowd them out.
+    ///
+    /// Set this in a service, for example to the commands that it executes in a few seconds. The default is `None`,
+    /// no limit, so that a bulk load loses no command even if it ignores the results.
+    pub max_queued_bytes: Option<usize>,
 }
 
 impl Config {
@@ -43,6 +53,7 @@ impl Config {
             heartbeat: Duration::from_millis(100),
             request_timeout: DEFAULT_REQUEST_TIMEOUT,
             max_command_bytes: 1 << 20,
+            max_queued_bytes: None,
         }
     }
 

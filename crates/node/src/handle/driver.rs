@@ -3,33 +3,22 @@
 //! All handles of a server are one client of the [`Replicated`](crate::node::Replicated) service. That client may
 //! have many commands in flight, because it proposes each serial number once, in increasing order.
 
-use super::pending::Promise;
-use super::shared::{Read, Request, Shared, Shutdown};
+use super::admission::Admission;
+pub(crate) use super::queue::Ticket;
+use super::requests::Read;
+use super::shared::{Shared, Shutdown};
 use super::{Error, RETRY_DELAY, StateMachine, Status};
 use crate::node::{Clock, Disk, Node, Outcome, REGISTER, Reply, RequestTag, Service, Transport};
 use crate::runtime::{MAX_SLEEP, READ_TIME_BUDGET};
-use std::collections::{BTreeMap, VecDeque};
-use std::mem;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// Identifies a request of the driver while the node has it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Ticket(u64);
+/// The ticket of the command that opens the session. Those of the handles' requests start at 1.
+const REGISTRATION: Ticket = Ticket(0);
 
 /// The node's reply to a request, or `None` after a timeout. An applied entry has the answer `A`, or the reason
 /// why it has none.
 pub(crate) type TicketReply<A> = (Ticket, Option<Reply<Result<A, String>>>);
-
-/// Requests in the order of their arrival, each with its arrival time.
-type Queue<T> = VecDeque<(Duration, T)>;
-
-/// A request that the node has accepted.
-enum InFlight<M: StateMachine> {
-    Registration,
-    Command(Promise<M::Answer>),
-    Reads(Queue<Read<M>>),
-}
 
 enum Session {
     Unregistered,
@@ -40,156 +29,238 @@ enum Session {
 
 pub(crate) struct Driver<M: StateMachine> {
     shared: Arc<Shared<M>>,
-    now: fn() -> Duration,
+    clock: fn() -> Duration,
     session: Session,
-    /// Commands that the node cannot accept yet.
-    commands: Queue<(Vec<u8>, Promise<M::Answer>)>,
+    admission: Admission,
     /// Time of the last answer to a command. Queued commands do not time out while their queue moves.
     last_answer: Duration,
-    /// Reads that wait for a leader.
-    reads: Queue<Read<M>>,
     retry_reads_at: Duration,
-    confirmed_reads: Queue<Read<M>>,
-    in_flight: BTreeMap<Ticket, InFlight<M>>,
-    last_ticket: Ticket,
+    /// The time at which a graceful stop gives up the requests in progress.
+    stop_deadline: Option<Duration>,
 }
 
 impl<M: StateMachine> Driver<M> {
-    pub(super) fn new(shared: Arc<Shared<M>>, now: fn() -> Duration) -> Driver<M> {
+    pub(super) fn new(shared: Arc<Shared<M>>, clock: fn() -> Duration) -> Driver<M> {
         Driver {
+            admission: Admission::new(&shared.config),
             shared,
-            now,
+            clock,
             session: Session::Unregistered,
-            commands: Queue::new(),
             last_answer: Duration::ZERO,
-            reads: Queue::new(),
             retry_reads_at: Duration::ZERO,
-            confirmed_reads: Queue::new(),
-            in_flight: BTreeMap::new(),
-            last_ticket: Ticket(0),
+            stop_deadline: None,
         }
     }
 
-    /// Queues the handles' new requests, and fails those that have timed out. Returns a request to stop, if any.
-    pub(crate) fn poll(&mut self) -> Option<Shutdown> {
-        let (now, timeout) = ((self.now)(), self.shared.request_timeout);
-        let expired =
-            self.commands.partition_point(|(arrived, _)| now - self.last_answer.max(*arrived) > timeout);
-        self.commands.drain(..expired).for_each(|(_, (_, reply))| reply.send(Err(Error::Unavailable)));
-        let expired = self.reads.partition_point(|(arrived, _)| now - *arrived > timeout);
-        self.reads.drain(..expired).for_each(|(_, read)| read(Err(Error::Unavailable)));
+    fn now(&self) -> Duration {
+        (self.clock)()
+    }
 
-        let (requests, shutdown) = self.shared.take();
-        for request in requests {
-            match request {
-                Request::Command(command, reply) => self.commands.push_back((now, (command, reply))),
-                Request::Read(read) => self.reads.push_back((now, read)),
-            }
+    /// Fails the queued requests that have timed out. Returns the handles' request to stop, if any.
+    pub(crate) fn poll(&mut self) -> Option<Shutdown> {
+        let now = self.now();
+        let expiry = now.saturating_sub(self.shared.config.request_timeout);
+        let mut state = self.shared.lock();
+        if state.closed.is_some() {
+            return Some(Shutdown::Immediate);
+        }
+        let shutdown = if state.is_stopping { Some(Shutdown::Graceful) } else { None };
+        state.needs_wake = true;
+        let requests = &mut state.requests;
+        requests.commands.stamp(now);
+        requests.reads.stamp(now);
+        let expired_commands =
+            if self.last_answer < expiry { requests.commands.take_older(expiry) } else { Vec::new() };
+        let expired_reads = requests.reads.take_older(expiry);
+        drop(state);
+
+        for (_, promise) in expired_commands {
+            promise.send(Err(Error::Unavailable));
+        }
+        for read in expired_reads {
+            read(Err(Error::Unavailable));
         }
         shutdown
     }
 
     /// Returns how long the event loop may wait for an event.
     pub(crate) fn max_sleep(&self) -> Duration {
-        if !self.confirmed_reads.is_empty() {
+        let requests = &self.shared.lock().requests;
+        let sleep = if !requests.confirmed_reads.is_empty() {
             Duration::ZERO
-        } else if self.commands.is_empty() && self.reads.is_empty() {
+        } else if requests.commands.is_empty() && requests.reads.is_empty() {
             MAX_SLEEP
         } else {
             RETRY_DELAY
-        }
+        };
+        sleep.min(self.time_to_stop().unwrap_or(MAX_SLEEP))
     }
 
-    /// Publishes the node's status after a turn, and completes the requests that the turn has answered.
+    /// Publishes the node's status after a turn that took `turn_time`, and completes the requests that the turn
+    /// has answered.
     pub(crate) fn complete<H: Transport + Disk + Clock, S: Service, C>(
         &mut self,
         node: &Node<H, S, C>,
         machine: &M,
         replies: impl IntoIterator<Item = TicketReply<Outcome<M::Answer>>>,
+        turn_time: Duration,
     ) {
-        self.shared.set_status(Status::running(node.raft(), node.backlog()));
-        let start = (self.now)();
+        let now = self.now();
+        let replies = replies.into_iter();
+        let mut command_replies = Vec::with_capacity(replies.size_hint().0);
+        let mut state = self.shared.lock();
+        if state.closed.is_some() {
+            return;
+        }
+        state.status = Status::running(node.raft(), node.backlog());
         for (ticket, reply) in replies {
-            let Some(request) = self.in_flight.remove(&ticket) else { continue };
-            match (request, reply) {
-                (InFlight::Registration, Some(Reply::Done(Ok(Outcome::Registered(client))))) => {
-                    self.session = Session::Open(RequestTag { client, serial: 0 });
-                }
-                (InFlight::Registration, _) => self.session = Session::Unregistered,
-                (InFlight::Command(promise), Some(Reply::Done(outcome))) => {
-                    self.last_answer = start;
-                    promise.send(answer(outcome));
-                }
-                (InFlight::Command(promise), Some(_)) => {
-                    promise.send(Err(Error::NotLeader(node.raft().leader())))
-                }
-                (InFlight::Command(promise), None) => {
-                    promise.send(Err(Error::OutcomeUnknown("timed out waiting for a majority".into())));
-                }
-                (InFlight::Reads(reads), Some(Reply::Read)) => self.confirmed_reads.extend(reads),
-                (InFlight::Reads(reads), _) => {
-                    self.reads.extend(reads);
-                    self.reads.make_contiguous().sort_by_key(|(arrived, _)| *arrived);
-                    self.retry_reads_at = start + RETRY_DELAY;
-                }
+            if ticket == REGISTRATION {
+                self.session = match reply {
+                    Some(Reply::Done(Ok(Outcome::Registered(client)))) => {
+                        Session::Open(RequestTag { client, serial: 0 })
+                    }
+                    _ => Session::Unregistered,
+                };
+            } else if let Some(promise) = state.requests.remove_logged(ticket) {
+                command_replies.push((promise, reply));
+            } else if matches!(reply, Some(Reply::Read)) {
+                state.requests.end_reads(ticket, true);
+            } else {
+                state.requests.end_reads(ticket, false);
+                self.retry_reads_at = now + RETRY_DELAY;
             }
         }
-        while let Some((_, read)) = self.confirmed_reads.pop_front() {
+        let has_confirmed_reads = !state.requests.confirmed_reads.is_empty();
+        drop(state);
+
+        let mut answered = 0;
+        for (promise, reply) in command_replies {
+            promise.send(match reply {
+                Some(Reply::Done(outcome)) => {
+                    answered += 1;
+                    answer(outcome)
+                }
+                Some(_) => Err(Error::NotLeader(node.raft().leader())),
+                None => Err(Error::OutcomeUnknown("timed out waiting for a majority".into())),
+            });
+        }
+        if answered > 0 {
+            self.last_answer = now;
+            self.admission.record(answered, turn_time);
+        }
+        if has_confirmed_reads {
+            self.run_reads(machine, now + READ_TIME_BUDGET);
+        }
+    }
+
+    fn run_reads(&self, machine: &M, deadline: Duration) {
+        while let Some(read) = self.next_confirmed_read() {
             read(Ok(machine));
-            if (self.now)() > start + READ_TIME_BUDGET {
+            if self.now() > deadline {
                 break;
             }
         }
     }
 
-    /// Passes as many queued requests to the node as it accepts.
+    fn next_confirmed_read(&self) -> Option<Read<M>> {
+        self.shared.lock().requests.confirmed_reads.pop().map(|queued| queued.request)
+    }
+
+    /// Passes queued requests to the node, as far as it can answer them soon.
     pub(crate) fn submit<H: Transport + Disk + Clock, S: Service, C: From<Ticket>>(
         &mut self,
         node: &mut Node<H, S, C>,
     ) {
-        if !self.reads.is_empty() && node.raft().leader().is_some() && (self.now)() >= self.retry_reads_at {
-            let reads = InFlight::Reads(mem::take(&mut self.reads));
-            node.read(self.track(reads).into());
+        let is_stopping = self.stop_deadline.is_some();
+        if node.raft().leader().is_some() && (!is_stopping || node.is_handing_over()) {
+            self.submit_reads(node);
         }
         if let Some(leader) = node.other_leader() {
-            self.commands
-                .drain(..)
-                .for_each(|(_, (_, reply))| reply.send(Err(Error::NotLeader(Some(leader)))));
-        }
-        if matches!(self.session, Session::Unregistered) && !self.commands.is_empty() && node.can_propose() {
-            self.session = Session::Registering;
-            node.propose(REGISTER, self.track(InFlight::Registration).into());
-        }
-        while let Session::Open(tag) = &mut self.session
-            && node.can_propose()
-            && let Some((_, (command, reply))) = self.commands.pop_front()
-        {
-            tag.serial += 1;
-            node.propose(tag.tag(&command), self.track(InFlight::Command(reply)).into());
+            let commands = self.shared.lock().requests.commands.take_all();
+            for (_, promise) in commands {
+                promise.send(Err(Error::NotLeader(Some(leader))));
+            }
+        } else if !is_stopping && node.can_propose() {
+            self.submit_commands(node);
         }
     }
 
-    fn track(&mut self, request: InFlight<M>) -> Ticket {
-        self.last_ticket.0 += 1;
-        self.in_flight.insert(self.last_ticket, request);
-        self.last_ticket
+    fn submit_reads<H: Transport + Disk + Clock, S: Service, C: From<Ticket>>(
+        &self,
+        node: &mut Node<H, S, C>,
+    ) {
+        let now = self.now();
+        if now < self.retry_reads_at {
+            return;
+        }
+        let group = self.shared.lock().requests.begin_reads(now);
+        if let Some(ticket) = group {
+            node.read(ticket.into());
+        }
     }
 
-    /// Reports that the server has stopped, and fails all open requests.
-    pub(super) fn finish(mut self, exit: Result<(), Error>) {
-        self.shared.set_exit(&exit);
-        self.poll();
-        let reason = exit.as_ref().err().map_or_else(|| "the server stopped".into(), Error::to_string);
-        for request in self.in_flight.into_values() {
-            match request {
-                InFlight::Registration => {}
-                InFlight::Command(reply) => reply.send(Err(Error::OutcomeUnknown(reason.clone()))),
-                InFlight::Reads(reads) => self.reads.extend(reads),
+    /// Proposes the commands that wait together as one batch, so that they share messages and a write.
+    fn submit_commands<H: Transport + Disk + Clock, S: Service, C: From<Ticket>>(
+        &mut self,
+        node: &mut Node<H, S, C>,
+    ) {
+        let mut state = self.shared.lock();
+        if state.requests.commands.is_empty() {
+            return;
+        }
+        match &mut self.session {
+            Session::Unregistered => {
+                drop(state);
+                self.session = Session::Registering;
+                node.propose(REGISTER, REGISTRATION.into());
+            }
+            Session::Registering => {}
+            Session::Open(tag) => {
+                let admitted = self.admission.limit().saturating_sub(state.requests.logged_count());
+                let room = node.room();
+                let batch = state.requests.log_commands(admitted.min(room.commands), room.bytes);
+                drop(state);
+                if batch.is_empty() {
+                    return;
+                }
+                node.propose_all(batch.into_iter().map(|(command, ticket)| {
+                    tag.serial += 1;
+                    (tag.tag(&command), ticket.into())
+                }));
             }
         }
-        let error = exit.err().unwrap_or(Error::Stopped);
-        self.commands.into_iter().for_each(|(_, (_, reply))| reply.send(Err(error.clone())));
-        self.reads.into_iter().chain(self.confirmed_reads).for_each(|(_, read)| read(Err(error.clone())));
+    }
+
+    /// Begins a graceful stop, unless one has begun. No further command is logged.
+    pub(crate) fn begin_stop(&mut self) {
+        let deadline = self.now().saturating_add(*self.shared.config.election_timeout.end());
+        self.stop_deadline.get_or_insert(deadline);
+    }
+
+    fn time_to_stop(&self) -> Option<Duration> {
+        self.stop_deadline.map(|deadline| deadline.saturating_sub(self.now()))
+    }
+
+    /// Returns whether a graceful stop should still wait for requests in progress.
+    pub(crate) fn delays_stop(&self) -> bool {
+        self.time_to_stop() > Some(Duration::ZERO) && self.shared.lock().requests.has_begun_any()
+    }
+
+    /// Reports that the server has stopped, and fails all open requests. Call this before the disk is released,
+    /// which may take long. `result` has the reason if the server stopped by itself.
+    pub(crate) fn close(&self, result: &Result<(), String>) {
+        self.shared.close(&self.exit(result).err().unwrap_or(Error::Stopped));
+    }
+
+    /// Reports that the server has stopped, and has released its disk and network.
+    pub(super) fn finish(self, result: &Result<(), String>) {
+        self.close(result);
+        self.shared.set_exit(&self.exit(result));
+    }
+
+    fn exit(&self, result: &Result<(), String>) -> Result<(), Error> {
+        let id = self.shared.lock().status.id;
+        result.clone().map_err(|reason| Error::Failed(format!("{id}: {reason}")))
     }
 }
 

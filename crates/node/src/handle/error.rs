@@ -45,6 +45,8 @@ pub enum Error {
     Stopped,
     /// The server could not start, or stopped by itself, for this reason.
     Failed(String),
+    /// The server's queue has reached [`max_queued_bytes`](super::Config::max_queued_bytes). Try again later.
+    Overloaded,
 }
 
 impl fmt::Display for Error {
@@ -59,6 +61,7 @@ impl fmt::Display for Error {
             Error::OutcomeUnknown(reason) => write!(f, "the command may or may not be executed: {reason}"),
             Error::Stopped => f.write_str("not executed: the server has stopped"),
             Error::Failed(reason) => f.write_str(reason),
+            Error::Overloaded => f.write_str("not executed: the server's queue is full. Try again later"),
         }
     }
 }

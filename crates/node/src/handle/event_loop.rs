@@ -1,6 +1,7 @@
 //! Runs a server in its own threads, on a [`Network`] and a [`Persister`].
 
 use super::driver::Driver;
+use super::release::await_release;
 use super::server::{Event, Server};
 use super::shared::Shared;
 use super::{Config, Handle, Inbox, Network, Persister, StateMachine, Status};
@@ -26,6 +27,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
     machine: M,
 ) -> io::Result<Handle<M>> {
     let (id, members) = config.validate().map_err(io::Error::other)?;
+    await_release(id);
     let durable = disk.load(id, members)?;
     let (sender, events) = sync_channel(EVENT_QUEUE_CAPACITY);
     let inbox_sender = Arc::new(sender.clone());
@@ -51,8 +53,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
 
     // If the queue is full, the event loop is awake.
     let wake = move || _ = sender.try_send(Event::Wake);
-    let shared =
-        Shared::new(Status::recovered(id, &durable), config.max_command_bytes, config.request_timeout, wake);
+    let shared = Shared::new(Status::recovered(id, &durable), config.clone(), wake);
     let server = Server::start(config, id, members, durable, host, machine);
     let event_loop = EventLoop { events, _inbox_sender: inbox_sender, server };
     Handle::spawn(shared, |driver| event_loop.run(driver))
@@ -67,6 +68,12 @@ struct EventLoop<N, M: StateMachine> {
 
 impl<N: Network, M: StateMachine> EventLoop<N, M> {
     fn run(mut self, driver: &mut Driver<M>) -> Result<(), String> {
+        let result = self.serve(driver);
+        driver.close(&result);
+        result
+    }
+
+    fn serve(&mut self, driver: &mut Driver<M>) -> Result<(), String> {
         while self.server.turn(driver)?.is_continue() {
             let first = self.events.recv_timeout(self.server.sleep_duration(driver));
             let events = first.into_iter().chain(self.events.try_iter());

@@ -6,6 +6,7 @@ use std::cell::Cell;
 use std::fmt;
 use std::pin::Pin;
 use std::task::{Context, Poll};
+use std::time::Duration;
 
 thread_local! {
     /// Whether this thread runs a server's event loop.
@@ -34,12 +35,40 @@ impl<T> Pending<T> {
     /// # Panics
     /// Panics if it is called by a state machine or a read's closure, where it would block the server.
     pub fn wait(self) -> Result<T, Error> {
-        assert!(
-            !IS_SERVER_THREAD.get(),
-            "`wait` would block the server: call it outside of `run` and `read`"
-        );
+        assert_may_block();
         self.0.wait().unwrap_or_else(abandoned)
     }
+
+    /// Blocks the current thread until the request completes, for at most `timeout`, and returns its result.
+    ///
+    /// ```
+    /// # mod raftglass { pub use raftglass_node::handle; }
+    /// # use raftglass::handle::{Config, Handle, LocalNetwork, MemoryDisk, commit_channel};
+    /// # let (machine, _) = commit_channel();
+    /// # let server = Handle::start(Config::new(1, 1..=3), LocalNetwork::new(), MemoryDisk::new(), machine)?;
+    /// match server.propose("set x 5").wait_timeout(std::time::Duration::from_millis(10)) {
+    ///     Ok(result) => println!("the answer is {}", result?),
+    ///     Err(_pending) => println!("no answer yet: the command may still be executed"),
+    /// }
+    /// # Ok::<(), raftglass::handle::Error>(())
+    /// ```
+    ///
+    /// # Errors
+    /// Returns `self` after the timeout. The request goes on, and you can wait for it again.
+    ///
+    /// # Panics
+    /// Panics where [`wait`](Pending::wait) does.
+    pub fn wait_timeout(self, timeout: Duration) -> Result<Result<T, Error>, Pending<T>> {
+        assert_may_block();
+        match self.0.wait_timeout(timeout) {
+            Poll::Ready(result) => Ok(result.unwrap_or_else(abandoned)),
+            Poll::Pending => Err(self),
+        }
+    }
+}
+
+fn assert_may_block() {
+    assert!(!IS_SERVER_THREAD.get(), "`wait` would block the server: call it outside of `run` and `read`");
 }
 
 /// Returns the result of a request that the server dropped.

@@ -40,6 +40,7 @@ impl<H: Transport + Disk + Clock, M: StateMachine> Server<H, M> {
         let service = PanicGuard { service: Replicated::new(machine), fatal_panic: None };
         let mut node = Node::start(id, members, Options::for_service(), durable, host, service);
         node.answer_within(config.request_timeout);
+        node.await_committed_commands();
         Server {
             node,
             election_timeout: config.election_timeout.clone(),
@@ -67,23 +68,26 @@ impl<H: Transport + Disk + Clock, M: StateMachine> Server<H, M> {
     /// Runs the node, completes the requests that it has answered, and passes new ones to it. Breaks once the
     /// server has stopped on request.
     pub(super) fn turn(&mut self, driver: &mut Driver<M>) -> Result<ControlFlow<()>, String> {
+        let start = self.node.host().now();
         let replies = self.node.turn().map_err(disk_error)?;
+        let turn_time = self.node.host().now() - start;
         let unanswered = self.node.unanswered().into_iter().map(|ticket| (ticket, None));
         let PanicGuard { service, fatal_panic } = self.node.service();
         if let Some(panic) = fatal_panic {
             return Err(format!("stopped: {panic}"));
         }
         let replies = replies.into_iter().map(|(ticket, reply)| (ticket, Some(reply)));
-        driver.complete(&self.node, service.machine(), replies.chain(unanswered));
+        driver.complete(&self.node, service.machine(), replies.chain(unanswered), turn_time);
         match driver.poll() {
             Some(Shutdown::Immediate) => return Ok(ControlFlow::Break(())),
-            Some(Shutdown::Graceful) => {
+            Some(Shutdown::Graceful) if !self.is_stopping => {
                 self.is_stopping = true;
+                driver.begin_stop();
                 self.hand_over();
             }
-            None => {}
+            _ => {}
         }
-        if self.is_stopping && !self.node.is_handing_over() {
+        if self.is_stopping && !self.node.is_handing_over() && !driver.delays_stop() {
             return Ok(ControlFlow::Break(()));
         }
         driver.submit(&mut self.node);

@@ -1,95 +1,138 @@
 //! The state through which handles and their server's thread communicate.
+//!
+//! It holds all open requests, so that a handle can end them while that thread is blocked.
 
 use super::pending::Promise;
-use super::{Error, Pending, ServerRole, StateMachine, Status};
+use super::queue::{Queued, Ticket};
+use super::release::Releasing;
+use super::requests::{Read, Requests};
+use super::{Config, Error, Pending, ServerRole, StateMachine, Status};
 use crate::runtime::lock;
 use std::mem;
-use std::sync::Mutex;
-use std::time::Duration;
+use std::sync::{Mutex, MutexGuard};
 
-/// Completes a read, with the state machine or an error.
-pub(super) type Read<M> = Box<dyn FnOnce(Result<&M, Error>) + Send>;
-
-pub(super) enum Request<M: StateMachine> {
-    Command(Vec<u8>, Promise<M::Answer>),
-    Read(Read<M>),
-}
-
-impl<M: StateMachine> Request<M> {
-    pub(super) fn fail(self, error: Error) {
-        match self {
-            Request::Command(_, reply) => reply.send(Err(error)),
-            Request::Read(read) => read(Err(error)),
-        }
-    }
-}
-
-/// A request to stop a server. The more urgent one is greater.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// A request to stop a server.
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Shutdown {
     Graceful,
     Immediate,
 }
 
 pub(crate) struct Shared<M: StateMachine> {
-    pub(super) max_command_bytes: usize,
-    pub(super) request_timeout: Duration,
+    pub(super) config: Config,
     /// Wakes the event loop, without blocking.
     wake: Box<dyn Fn() + Send + Sync>,
     state: Mutex<State<M>>,
 }
 
-struct State<M: StateMachine> {
-    status: Status,
-    requests: Vec<Request<M>>,
-    shutdown: Option<Shutdown>,
-    /// The server's result, once it has stopped.
+pub(super) struct State<M: StateMachine> {
+    pub(super) status: Status,
+    pub(super) requests: Requests<M>,
+    /// Whether the event loop has looked for requests since it was last woken.
+    pub(super) needs_wake: bool,
+    /// Whether a handle has asked for a graceful stop.
+    pub(super) is_stopping: bool,
+    /// The error for all further requests, once the server has stopped.
+    pub(super) closed: Option<Error>,
+    last_ticket: Ticket,
+    releasing: Option<Releasing>,
+    /// The server's result, once it has released its disk and network.
     exit: Option<Result<(), Error>>,
     awaiting_exit: Vec<Promise<()>>,
 }
 
+impl<M: StateMachine> State<M> {
+    fn next_ticket(&mut self) -> Ticket {
+        self.last_ticket.0 += 1;
+        self.last_ticket
+    }
+}
+
 impl<M: StateMachine> Shared<M> {
-    pub(crate) fn new(
-        status: Status,
-        max_command_bytes: usize,
-        request_timeout: Duration,
-        wake: impl Fn() + Send + Sync + 'static,
-    ) -> Shared<M> {
-        let state =
-            State { status, requests: Vec::new(), shutdown: None, exit: None, awaiting_exit: Vec::new() };
-        Shared { max_command_bytes, request_timeout, wake: Box::new(wake), state: Mutex::new(state) }
+    pub(crate) fn new(status: Status, config: Config, wake: impl Fn() + Send + Sync + 'static) -> Shared<M> {
+        let state = State {
+            status,
+            requests: Requests::default(),
+            needs_wake: true,
+            is_stopping: false,
+            closed: None,
+            last_ticket: Ticket(0),
+            releasing: None,
+            exit: None,
+            awaiting_exit: Vec::new(),
+        };
+        Shared { config, wake: Box::new(wake), state: Mutex::new(state) }
     }
 
-    pub(super) fn status(&self) -> Status {
-        lock(&self.state).status
+    pub(super) fn lock(&self) -> MutexGuard<'_, State<M>> {
+        lock(&self.state)
     }
 
-    pub(super) fn set_status(&self, status: Status) {
-        lock(&self.state).status = status;
-    }
-
-    pub(super) fn submit(&self, request: Request<M>) {
-        let mut state = lock(&self.state);
-        if let Some(exit) = state.exit.clone() {
+    /// Queues a command and returns its ticket, or refuses it.
+    pub(super) fn submit_command(&self, command: Vec<u8>, promise: Promise<M::Answer>) -> Option<Ticket> {
+        let mut state = self.lock();
+        let ticket = state.next_ticket();
+        let bytes = command.len();
+        let queued = Queued::new(ticket, (command, promise), bytes);
+        if let Some(error) = self.refusal(&state, state.requests.commands.bytes(), queued.bytes) {
             drop(state);
-            return request.fail(exit.err().unwrap_or(Error::Stopped));
+            let (_, promise) = queued.request;
+            promise.send(Err(error));
+            return None;
         }
-        state.requests.push(request);
-        if state.requests.len() == 1 {
+        state.requests.commands.push(queued);
+        self.unlock_and_wake(state);
+        Some(ticket)
+    }
+
+    /// Queues a read, or refuses it.
+    pub(super) fn submit_read(&self, read: Read<M>) {
+        let mut state = self.lock();
+        let bytes = size_of_val(&*read);
+        let queued = Queued::new(state.next_ticket(), read, bytes);
+        if let Some(error) = self.refusal(&state, state.requests.read_bytes(), queued.bytes) {
+            drop(state);
+            return (queued.request)(Err(error));
+        }
+        state.requests.reads.push(queued);
+        self.unlock_and_wake(state);
+    }
+
+    /// Returns the reason why a request of `bytes` cannot join a queue of `queued_bytes`, if there is one.
+    fn refusal(&self, state: &State<M>, queued_bytes: usize, bytes: usize) -> Option<Error> {
+        if state.closed.is_some() {
+            return state.closed.clone();
+        }
+        let limit = self.config.max_queued_bytes?;
+        if queued_bytes > 0 && queued_bytes + bytes > limit { Some(Error::Overloaded) } else { None }
+    }
+
+    fn unlock_and_wake(&self, mut state: MutexGuard<'_, State<M>>) {
+        let needs_wake = mem::take(&mut state.needs_wake);
+        drop(state);
+        if needs_wake {
             (self.wake)();
         }
     }
 
+    /// Removes a command from the queue, so that it is never executed. Returns `false` if it has left the queue.
+    pub(super) fn withdraw(&self, ticket: Ticket) -> bool {
+        let command = self.lock().requests.commands.remove(ticket);
+        command.is_some()
+    }
+
     pub(super) fn shut_down(&self, shutdown: Shutdown) -> Pending<()> {
-        let mut state = lock(&self.state);
-        state.shutdown = state.shutdown.max(Some(shutdown));
-        drop(state);
+        match shutdown {
+            Shutdown::Graceful => self.lock().is_stopping = true,
+            Shutdown::Immediate => self.close(&Error::Stopped),
+        }
         (self.wake)();
         self.stopped()
     }
 
     pub(super) fn stopped(&self) -> Pending<()> {
-        let (mut state, (promise, pending)) = (lock(&self.state), Pending::new());
+        let (promise, pending) = Pending::new();
+        let mut state = self.lock();
         // A `select!` in a loop drops one `Pending` in each iteration.
         state.awaiting_exit.retain(Promise::has_receiver);
         match &state.exit {
@@ -99,19 +142,29 @@ impl<M: StateMachine> Shared<M> {
         pending
     }
 
-    /// Takes everything that the handles have submitted since the last call.
-    pub(super) fn take(&self) -> (Vec<Request<M>>, Option<Shutdown>) {
-        let mut state = lock(&self.state);
-        (mem::take(&mut state.requests), state.shutdown.take())
+    /// Reports that the server has stopped, and fails all open and later requests. Only the first call counts.
+    pub(super) fn close(&self, error: &Error) {
+        let mut state = self.lock();
+        if state.closed.is_some() {
+            return;
+        }
+        state.closed = Some(error.clone());
+        state.status = Status { role: ServerRole::Stopped, leader: None, ..state.status };
+        state.releasing = Some(Releasing::new(state.status.id));
+        let requests = mem::take(&mut state.requests);
+        drop(state);
+        requests.fail(error);
     }
 
-    /// Records that the server has stopped. Later requests fail at once.
+    /// Reports that the stopped server has released its disk and network.
     pub(super) fn set_exit(&self, exit: &Result<(), Error>) {
-        let mut state = lock(&self.state);
-        state.status = Status { role: ServerRole::Stopped, leader: None, ..state.status };
+        let mut state = self.lock();
+        state.releasing = None;
         state.exit = Some(exit.clone());
         let awaiting_exit = mem::take(&mut state.awaiting_exit);
         drop(state);
-        awaiting_exit.into_iter().for_each(|promise| promise.send(exit.clone()));
+        for promise in awaiting_exit {
+            promise.send(exit.clone());
+        }
     }
 }

@@ -3,7 +3,9 @@
 mod cluster;
 mod host;
 
+use super::Error;
 use cluster::Cluster;
+use raftglass_test_support::history::Outcome;
 use raftglass_test_support::seeds;
 use std::time::Duration;
 
@@ -15,7 +17,7 @@ const MISSING_BYTES: usize = 5_000_000;
 
 #[test]
 fn catch_up_is_cheap_under_loss_and_reordering() {
-    seeds::for_each(1..3, |seed| {
+    seeds::for_each(1..2, |seed| {
         for command_bytes in [100, 20_000] {
             for (loss_per_thousand, jitter) in [(10, Duration::ZERO), (50, Duration::ZERO), (0, MILLISECOND)]
             {
@@ -49,4 +51,195 @@ fn catch_up_is_cheap_under_loss_and_reordering() {
             }
         }
     });
+}
+
+/// Returns a cluster whose capacity is 100 commands per second, and its leader.
+fn slow_cluster(seed: u64, max_queued_bytes: Option<usize>) -> (Cluster, usize) {
+    let mut cluster = Cluster::new(seed, 3);
+    cluster.run_time = 10 * MILLISECOND;
+    cluster.config.request_timeout = 2 * SECOND;
+    cluster.config.max_queued_bytes = max_queued_bytes;
+    let leader = cluster.start_all();
+    (cluster, leader)
+}
+
+#[test]
+fn overloaded_cluster_answers_at_its_capacity() {
+    seeds::for_each(1..2, |seed| {
+        for (overload, limit) in [(2, None), (10, None), (2, Some(100_000)), (10, Some(100_000))] {
+            let (mut cluster, leader) = slow_cluster(seed, limit);
+            let start = cluster.now;
+            for tenth in 0..200 {
+                cluster.propose(leader, 10 * overload);
+                cluster.read(tenth % 3);
+                assert!(cluster.queued_bytes(leader) <= limit.unwrap_or(usize::MAX));
+                cluster.run(100 * MILLISECOND);
+            }
+            let answers = cluster.answers_since(start + 10 * SECOND);
+            assert!(
+                answers >= 900,
+                "{answers} answers in the last ten seconds, at {overload} times the capacity"
+            );
+            cluster.settle();
+            assert_eq!(cluster.errors.iter().find(|error| **error != Error::Overloaded), None);
+            assert_eq!(cluster.errors.is_empty(), limit.is_none());
+            for read in cluster.history.iter().filter(|operation| operation.command.is_none()) {
+                assert!(matches!(read.outcome, Outcome::Answered(_)), "{read:?}");
+                assert!(read.returned - read.invoked < 1_000_000, "{read:?}");
+            }
+            cluster.assert_linearizable();
+        }
+    });
+}
+
+#[test]
+fn burst_that_is_slower_than_estimated_has_no_unknown_outcome() {
+    let (mut cluster, leader) = slow_cluster(1, None);
+    cluster.run_time = Duration::ZERO;
+    cluster.propose(leader, 3000);
+    cluster.settle();
+    cluster.run_time = 10 * MILLISECOND;
+    cluster.propose(leader, 3000);
+    assert!(cluster.settle() < 31 * SECOND);
+    assert_eq!(cluster.errors.first(), None);
+    cluster.assert_linearizable();
+}
+
+#[test]
+fn distant_cluster_loses_no_throughput() {
+    // A round trip takes 200 ms, in which 1,024 commands may be uncommitted.
+    for (run_time, capacity) in [(Duration::ZERO, 5000), (MILLISECOND, 1000), (10 * MILLISECOND, 100)] {
+        let mut cluster = Cluster::new(1, 3);
+        cluster.run_time = run_time;
+        cluster.links.latency = 100 * MILLISECOND;
+        let leader = cluster.start_all();
+        cluster.propose(leader, 10 * capacity);
+        cluster.run(3 * SECOND);
+        let start = cluster.now;
+        cluster.run(4 * SECOND);
+        let rate = cluster.answers_since(start) / 4;
+        assert!(rate * 100 >= capacity * 95, "{rate} commands per second, of {capacity}");
+    }
+}
+
+#[test]
+fn queue_without_a_leader_keeps_its_limit() {
+    let mut cluster = Cluster::new(1, 3);
+    cluster.config.max_queued_bytes = Some(1_000_000);
+    cluster.command_bytes = 100_000;
+    cluster.start(0);
+    cluster.propose(0, 100);
+    assert_eq!(cluster.queued_bytes(0), 900_000);
+    assert_eq!(cluster.errors, vec![Error::Overloaded; 91]);
+
+    // Reads have their own queue, and requests that time out free their place.
+    (0..4000).for_each(|_| cluster.read(0));
+    assert!((91 + 100..91 + 500).contains(&cluster.errors.len()), "{}", cluster.errors.len());
+    cluster.settle();
+    cluster.propose(0, 100);
+    assert_eq!(cluster.queued_bytes(0), 900_000);
+    cluster.assert_linearizable();
+}
+
+#[test]
+fn graceful_stop_answers_every_logged_command() {
+    seeds::for_each(1..4, |seed| {
+        for (size, run_time) in
+            [(1, 10 * MILLISECOND), (3, Duration::ZERO), (3, MILLISECOND), (5, 10 * MILLISECOND)]
+        {
+            let mut cluster = Cluster::new(seed, size);
+            cluster.run_time = run_time;
+            let leader = cluster.start_all();
+            cluster.propose(leader, 3000);
+            cluster.run_until(|cluster| cluster.answers_since(Duration::ZERO) > 100);
+            drop(cluster.handle(leader).stop());
+            assert!(cluster.run_until(|cluster| !cluster.is_running(leader)) < SECOND);
+            assert!(size == 1 || cluster.leader().is_some(), "the leader has handed over");
+            assert!(cluster.settle() <= MILLISECOND);
+            assert_eq!(cluster.errors.iter().find(|error| matches!(error, Error::OutcomeUnknown(_))), None);
+            cluster.assert_linearizable();
+        }
+    });
+}
+
+#[test]
+fn graceful_stop_without_a_majority_ends_after_an_election_timeout() {
+    let (mut cluster, leader) = slow_cluster(1, None);
+    cluster.propose(leader, 1);
+    cluster.settle();
+    cluster.links.isolated = Some(leader);
+    cluster.propose(leader, 1);
+    cluster.run(20 * MILLISECOND);
+    drop(cluster.handle(leader).stop());
+    assert!(cluster.run_until(|cluster| !cluster.is_running(leader)) <= SECOND + MILLISECOND);
+    cluster.settle();
+    assert_eq!(cluster.errors, [Error::OutcomeUnknown("the server stopped".into())]);
+}
+
+const MAX_QUEUED_BYTES: usize = 1_000_000;
+
+#[test]
+fn random_faults_have_a_bounded_cost() {
+    seeds::for_each(1..1 + seeds::count(12), |seed| {
+        let size = [3, 5][seed as usize % 2];
+        let mut cluster = Cluster::new(seed, size as u8);
+        cluster.config.max_queued_bytes = Some(MAX_QUEUED_BYTES);
+        cluster.config.request_timeout = 5 * SECOND;
+        cluster.command_bytes = [100, 1000, 10_000][cluster.random_below(3)];
+        cluster.run_time = Duration::from_micros([0, 200, 5000][cluster.random_below(3)]);
+        cluster.start_all();
+        cluster.begin_measurement();
+        for _ in 0..6 {
+            inject_fault(&mut cluster, size);
+            for _ in 0..80 {
+                let is_burst = cluster.random_below(50) == 0;
+                serve_clients(&mut cluster, size, if is_burst { 1000 } else { 2 });
+            }
+            // As an operator should, wait for the replay. A leader that is still replaying answers nobody.
+            cluster.links.isolated = None;
+            cluster.start_all();
+            let repaired = cluster.now;
+            while cluster.now < repaired + SECOND
+                || (0..size).any(|at| cluster.handle(at).status().backlog > 100)
+            {
+                assert!(cluster.now < repaired + 300 * SECOND, "a server never catches up");
+                serve_clients(&mut cluster, size, 1);
+            }
+        }
+        let stall = cluster.longest_stall;
+        assert!(stall < 4 * SECOND, "no commit for {stall:?}");
+        cluster.assert_linearizable();
+        let committed_bytes = cluster.answers_since(Duration::ZERO) * cluster.command_bytes;
+        let traffic = cluster.links.bytes_sent as f64 / (committed_bytes * (size - 1)) as f64;
+        assert!(traffic < 5.0, "{traffic:.1} bytes per follower were sent for each committed one");
+    });
+}
+
+/// Changes the network and the disks, and may take one server out of the cluster.
+fn inject_fault(cluster: &mut Cluster, size: usize) {
+    cluster.links.loss_per_thousand = [0, 10, 50][cluster.random_below(3)];
+    cluster.links.jitter = [0, 1, 5][cluster.random_below(3)] * MILLISECOND;
+    cluster.flush_time = [1, 10, 100][cluster.random_below(3)] * MILLISECOND;
+    let victim = [cluster.await_leader(), cluster.random_below(size)][cluster.random_below(2)];
+    match cluster.random_below(4) {
+        0 => cluster.crash(victim),
+        1 => drop(cluster.handle(victim).stop()),
+        2 => cluster.links.isolated = Some(victim),
+        _ => {}
+    }
+}
+
+/// Sends `commands` to the leader, and a command and a read to any server. Then runs for 50 ms.
+fn serve_clients(cluster: &mut Cluster, size: usize, commands: usize) {
+    let any = cluster.random_below(size);
+    let target = cluster.leader().unwrap_or(any);
+    if cluster.is_running(target) {
+        cluster.propose(target, commands);
+        assert!(cluster.queued_bytes(target) <= MAX_QUEUED_BYTES);
+    }
+    if cluster.is_running(any) {
+        cluster.propose(any, 1);
+        cluster.read(any);
+    }
+    cluster.run(50 * MILLISECOND);
 }

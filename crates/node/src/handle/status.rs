@@ -30,7 +30,8 @@ pub enum ServerRole {
     Candidate,
     /// The server accepts commands.
     Leader,
-    /// The server is no longer running.
+    /// The server is no longer running. It may hold its disk and network until
+    /// [`Handle::stopped`](super::Handle::stopped) completes.
     Stopped,
 }
 

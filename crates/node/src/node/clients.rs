@@ -69,6 +69,8 @@ pub(super) struct Clients<C, A> {
     /// Clients whose requests timed out in the current iteration of the event loop.
     unanswered: Vec<C>,
     pub(super) timeout: Duration,
+    /// Whether committed commands are exempt from the timeout.
+    pub(super) awaits_committed: bool,
     now: Duration,
     last_scan: Duration,
 }
@@ -86,6 +88,7 @@ impl<C, A> Clients<C, A> {
             replies: Vec::new(),
             unanswered: Vec::new(),
             timeout: DEFAULT_REQUEST_TIMEOUT,
+            awaits_committed: false,
             now: Duration::ZERO,
             last_scan: Duration::ZERO,
         }
@@ -102,7 +105,7 @@ impl<C, A> Clients<C, A> {
 
     /// Advances the time to `now` and moves timed-out clients to `self.unanswered`. Scans at most once per
     /// second.
-    pub(super) fn expire_requests(&mut self, now: Duration) {
+    pub(super) fn expire_requests(&mut self, now: Duration, commit_index: Index) {
         self.now = now;
         self.unanswered.clear();
         if now < self.last_scan.saturating_add(EXPIRY_SCAN_INTERVAL) {
@@ -110,8 +113,10 @@ impl<C, A> Clients<C, A> {
         }
         self.last_scan = now;
         let is_expired = |waiting: &PendingClient<C>| waiting.deadline <= now;
-        let (expired, others) =
-            mem::take(&mut self.proposals).into_iter().partition(|(_, waiting)| is_expired(waiting));
+        let exempt = if self.awaits_committed { commit_index } else { Index::ZERO };
+        let (expired, others) = mem::take(&mut self.proposals)
+            .into_iter()
+            .partition(|((index, _), waiting)| *index > exempt && is_expired(waiting));
         self.proposals = others;
         self.unanswered.extend(BTreeMap::into_values(expired).map(|waiting| waiting.client));
         let (expired, others) =

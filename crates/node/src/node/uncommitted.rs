@@ -1,5 +1,7 @@
 //! Tracks the size of a leader's uncommitted commands, for backpressure.
 
+#[cfg(not(target_arch = "wasm32"))]
+use super::{Clock, Disk, MAX_UNCOMMITTED_BYTES, Node, Service, Transport};
 use raftglass_raft::{EntryId, Index, Raft, Term};
 use std::collections::VecDeque;
 
@@ -33,5 +35,25 @@ impl Uncommitted {
             self.commands.pop_front();
         }
         self.bytes
+    }
+}
+
+/// The size of the largest batch that a leader accepts.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) struct Room {
+    pub(crate) commands: usize,
+    /// The command that crosses this size still fits.
+    pub(crate) bytes: usize,
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
+    /// Returns the room for a batch, at a service's leader that [can propose](Node::can_propose).
+    pub(crate) fn room(&mut self) -> Room {
+        // This also counts entries of earlier terms, but only until the leader's no-op is committed.
+        let uncommitted = self.raft.log().last_index().0.saturating_sub(self.raft.commit_index().0);
+        let commands = u64::from(self.raft.options().max_uncommitted_entries).saturating_sub(uncommitted);
+        let bytes = MAX_UNCOMMITTED_BYTES.saturating_sub(self.uncommitted.bytes(&self.raft));
+        Room { commands: commands as usize, bytes }
     }
 }

@@ -3,6 +3,7 @@
 use super::lock;
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::task::{Context, Poll, Waker};
+use std::time::Duration;
 
 struct Shared<T> {
     state: Mutex<State<T>>,
@@ -51,6 +52,12 @@ impl<T> Receiver<T> {
     pub(crate) fn wait(self) -> Option<T> {
         let state = self.0.closed.wait_while(lock(&self.0.state), |state| !state.is_closed);
         state.unwrap_or_else(PoisonError::into_inner).value.take()
+    }
+
+    pub(crate) fn wait_timeout(&self, timeout: Duration) -> Poll<Option<T>> {
+        let waited = self.0.closed.wait_timeout_while(lock(&self.0.state), timeout, |state| !state.is_closed);
+        let (mut state, _) = waited.unwrap_or_else(PoisonError::into_inner);
+        if state.is_closed { Poll::Ready(state.value.take()) } else { Poll::Pending }
     }
 
     pub(crate) fn poll(&self, context: &Context<'_>) -> Poll<Option<T>> {

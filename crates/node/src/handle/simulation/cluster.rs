@@ -1,6 +1,6 @@
 //! Real handles, drivers and nodes on virtual time. Only the threads, the network and the disks are simulated.
 
-use super::host::{Links, Recorder, VirtualHost, now, set_now};
+use super::host::{Links, RUN_TIME, Recorder, VirtualHost, now, set_now};
 use crate::handle::driver::Driver;
 use crate::handle::server::{Event, Server};
 use crate::handle::shared::Shared;
@@ -57,7 +57,7 @@ pub(super) struct Cluster {
     pub(super) config: Config,
     pub(super) links: Links,
     pub(super) flush_time: Duration,
-    /// Time that the state machine takes for a command, on servers that start from now on.
+    /// Time that the state machine takes for a command.
     pub(super) run_time: Duration,
     pub(super) command_bytes: usize,
     pub(super) now: Duration,
@@ -69,7 +69,8 @@ pub(super) struct Cluster {
     random: Pcg32,
     disks: Vec<Durable>,
     processes: Vec<Option<Process>>,
-    pending: BTreeMap<usize, Pending<usize>>,
+    /// The operations without a result, by their position in `history`, each with its server.
+    pending: BTreeMap<usize, (usize, Pending<usize>)>,
     completed: Arc<Mutex<Vec<(usize, Duration)>>>,
     commit_index: Index,
     last_commit: Duration,
@@ -110,14 +111,9 @@ impl Cluster {
         let is_woken = Arc::new(AtomicBool::new(true));
         let flag = is_woken.clone();
         let wake = move || flag.store(true, Relaxed);
-        let shared = Arc::new(Shared::new(
-            Status::recovered(id, &durable),
-            self.config.max_command_bytes,
-            self.config.request_timeout,
-            wake,
-        ));
+        let shared = Arc::new(Shared::new(Status::recovered(id, &durable), self.config.clone(), wake));
         let host = VirtualHost::new(&self.config, Pcg32::seed_from_u64(self.random.next_u64()));
-        let machine = Recorder { values: Vec::new(), run_time: self.run_time };
+        let machine = Recorder::default();
         self.processes[at] = Some(Process {
             server: Server::start(&self.config, id, members, durable, host, machine),
             driver: Driver::new(shared.clone(), now),
@@ -144,7 +140,7 @@ impl Cluster {
     pub(super) fn crash(&mut self, at: usize) {
         if let Some(process) = self.processes[at].take() {
             set_now(process.busy_until.max(self.now));
-            process.driver.finish(Ok(()));
+            process.driver.finish(&Ok(()));
         }
     }
 
@@ -173,24 +169,24 @@ impl Cluster {
         for _ in 0..count {
             let value = self.history.len() as u64;
             command[..8].copy_from_slice(&value.to_le_bytes());
-            self.track(Some(value), self.handle(at).propose(&command));
+            self.track(at, Some(value), self.handle(at).propose(&command));
         }
     }
 
     pub(super) fn read(&mut self, at: usize) {
-        self.track(None, self.handle(at).read(|machine| machine.values.len()));
+        self.track(at, None, self.handle(at).read(|machine| machine.values.len()));
     }
 
-    fn track(&mut self, command: Option<u64>, pending: Pending<usize>) {
+    fn track(&mut self, at: usize, command: Option<u64>, pending: Pending<usize>) {
         let invoked = self.now.as_micros() as u64;
         self.history.push(Operation { command, invoked, returned: u64::MAX, outcome: Outcome::Unknown });
-        self.poll(self.history.len() - 1, pending, self.now);
+        self.poll(self.history.len() - 1, at, pending, self.now);
     }
 
-    fn poll(&mut self, number: usize, mut pending: Pending<usize>, time: Duration) {
+    fn poll(&mut self, number: usize, at: usize, mut pending: Pending<usize>, time: Duration) {
         let waker = Waker::from(Arc::new(Completion(number, self.completed.clone())));
         let Poll::Ready(result) = Pin::new(&mut pending).poll(&mut Context::from_waker(&waker)) else {
-            self.pending.insert(number, pending);
+            self.pending.insert(number, (at, pending));
             return;
         };
         self.history[number].returned = time.as_micros() as u64;
@@ -202,9 +198,14 @@ impl Cluster {
         self.errors.extend(result.err());
     }
 
-    /// Returns the number of requests without a result.
-    pub(super) fn open_requests(&self) -> usize {
-        self.pending.len()
+    /// Returns the size of the commands that a server holds outside its log.
+    pub(super) fn queued_bytes(&self, at: usize) -> usize {
+        let logged = self.handle(at).shared().lock().requests.logged_count();
+        let open = self
+            .pending
+            .iter()
+            .filter(|(number, (server, _))| *server == at && self.history[**number].command.is_some());
+        (open.count() - logged) * self.command_bytes
     }
 
     /// Returns the number of commands that were answered at `start` or later.
@@ -240,6 +241,7 @@ impl Cluster {
 
     pub(super) fn run(&mut self, duration: Duration) {
         let end = self.now + duration;
+        RUN_TIME.set(self.run_time);
         while self.now < end {
             while let Some(packet) = self.links.pop_arrived(self.now) {
                 self.deliver(packet);
@@ -249,8 +251,8 @@ impl Cluster {
             }
             let completed = mem::take(&mut *lock(&self.completed));
             for (number, time) in completed {
-                let pending = self.pending.remove(&number).unwrap();
-                self.poll(number, pending, time);
+                let (at, pending) = self.pending.remove(&number).unwrap();
+                self.poll(number, at, pending, time);
             }
             self.now = self.next_event().clamp(self.now, end);
             self.longest_stall = self.longest_stall.max(self.now - self.last_commit);

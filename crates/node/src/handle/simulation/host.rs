@@ -13,6 +13,8 @@ use std::time::Duration;
 thread_local! {
     /// The time of the server whose turn it is.
     static NOW: Cell<Duration> = const { Cell::new(Duration::ZERO) };
+    /// The time that a command takes.
+    pub(super) static RUN_TIME: Cell<Duration> = const { Cell::new(Duration::ZERO) };
 }
 
 pub(super) fn now() -> Duration {
@@ -28,17 +30,17 @@ fn up_to(max: Duration, random: &mut Pcg32) -> Duration {
     Duration::from_micros(random.next_u64() % (max.as_micros() as u64 + 1))
 }
 
-/// Records the number at the start of each command, which takes `run_time`. Answers with the count of commands.
+/// Records the number at the start of each command, and answers with the count of commands.
+#[derive(Default)]
 pub(super) struct Recorder {
     pub(super) values: Vec<u64>,
-    pub(super) run_time: Duration,
 }
 
 impl StateMachine for Recorder {
     type Answer = usize;
 
     fn run(&mut self, command: &[u8]) -> usize {
-        set_now(now() + self.run_time);
+        set_now(now() + RUN_TIME.get());
         self.values.push(u64::from_le_bytes(*command.first_chunk().unwrap()));
         self.values.len()
     }

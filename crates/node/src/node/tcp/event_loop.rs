@@ -47,7 +47,7 @@ pub(super) struct EventLoop<S: TextService> {
     name_proposed_in: Term,
     /// Followers that have lost entries which they had acknowledged to this leader.
     regressed_followers: ServerSet,
-    /// Whether the server stops once it has handed over its leadership.
+    /// Whether the server stops once it has handed over its leadership and answered its handles.
     is_stopping: bool,
     /// Whether the warning that the Raft log is outgrowing the memory has been logged.
     warned_about_memory: bool,
@@ -88,6 +88,7 @@ impl<S: TextService> EventLoop<S> {
         loop {
             if let Err(failure) = self.turn(handles).and_then(|()| self.wait_for_events(handles.max_sleep()))
             {
+                handles.close(&failure);
                 return failure;
             }
         }
@@ -112,7 +113,9 @@ impl<S: TextService> EventLoop<S> {
     }
 
     fn turn(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
+        let start = now();
         let replies = self.node.turn().map_err(|error| Failure::Disk(self.settings.data.clone(), error))?;
+        let turn_time = now() - start;
         let mut handle_replies = Vec::new();
         for (requester, reply) in replies {
             match requester {
@@ -147,8 +150,11 @@ impl<S: TextService> EventLoop<S> {
             self.log(Level::Info, "caught up after replacement; voting again");
         }
         self.ensure_cluster_name()?;
-        self.serve_handles(handles, handle_replies)?;
-        if self.is_stopping && !self.node.is_handing_over() { Err(Failure::Stopped) } else { Ok(()) }
+        self.serve_handles(handles, handle_replies, turn_time)?;
+        if self.is_stopping && !self.node.is_handing_over() && !handles.delays_stop() {
+            return Err(Failure::Stopped);
+        }
+        Ok(())
     }
 
     /// Completes the handles' requests with `replies`, and takes their new ones.
@@ -156,17 +162,21 @@ impl<S: TextService> EventLoop<S> {
         &mut self,
         handles: &mut impl Handles<S>,
         mut replies: Vec<TicketReply<S::Answer>>,
+        turn_time: Duration,
     ) -> Result<(), Failure> {
         for requester in self.node.unanswered() {
             if let Requester::Handle(ticket) = requester {
                 replies.push((ticket, None));
             }
         }
-        handles.complete(&self.node, replies);
+        handles.complete(&self.node, replies, turn_time);
         match handles.poll() {
             Some(Shutdown::Immediate) => return Err(Failure::Stopped),
-            Some(Shutdown::Graceful) => self.stop()?,
+            Some(Shutdown::Graceful) => self.stop(),
             None => {}
+        }
+        if self.is_stopping {
+            handles.begin_stop();
         }
         // Until the log reaches `Settings::applied`, the service's state may be from another log.
         if self.applied_check.unverified(self.node.raft().last_applied()).is_none() {
@@ -191,11 +201,10 @@ impl<S: TextService> EventLoop<S> {
         Ok(())
     }
 
-    /// Handles a stop request. A leader first hands over to a follower that has been in contact recently; any
-    /// other server stops immediately.
-    fn stop(&mut self) -> Result<(), Failure> {
-        if !self.node.raft().is_leader() {
-            return Err(Failure::Stopped);
+    /// Handles a stop request. A leader first hands over to a follower that has been in contact recently.
+    fn stop(&mut self) {
+        if self.is_stopping {
+            return;
         }
         let timeout = &self.settings.election_timeout;
         let mut peers: Vec<_> =
@@ -204,7 +213,6 @@ impl<S: TextService> EventLoop<S> {
         peers.sort_by_cached_key(|(_, contact)| contact.last_handshake());
         self.node.hand_over(peers.into_iter().map(|(peer, _)| *peer), *timeout.end());
         self.is_stopping = true;
-        if self.node.is_handing_over() { Ok(()) } else { Err(Failure::Stopped) }
     }
 
     /// Logs an error for each follower that needs entries which it had already acknowledged. Such a follower
@@ -262,7 +270,7 @@ impl<S: TextService> EventLoop<S> {
                 self.node.written(durable);
             }
             Event::DiskFailed(error) => return Err(Failure::Disk(self.settings.data.clone(), error)),
-            Event::Stop => return self.stop(),
+            Event::Stop => self.stop(),
         }
         Ok(())
     }

@@ -1,6 +1,7 @@
 //! Serves a TCP server's handles beside its TCP clients.
 
 use super::event::PendingRequest;
+use super::failure::Failure;
 use super::service::TextService;
 use super::service_adapter::{Applied, ServiceAdapter};
 use super::transport::TcpTransport;
@@ -30,8 +31,11 @@ impl From<Ticket> for Requester {
 pub(super) trait Handles<S: TextService> {
     fn poll(&mut self) -> Option<Shutdown>;
     fn max_sleep(&self) -> Duration;
-    fn complete(&mut self, node: &TcpNode<S>, replies: Vec<TicketReply<S::Answer>>);
+    fn complete(&mut self, node: &TcpNode<S>, replies: Vec<TicketReply<S::Answer>>, turn_time: Duration);
     fn submit(&mut self, node: &mut TcpNode<S>);
+    fn begin_stop(&mut self);
+    fn delays_stop(&self) -> bool;
+    fn close(&self, failure: &Failure);
 }
 
 /// Stands in for the driver of a server that has no handle.
@@ -46,9 +50,17 @@ impl<S: TextService> Handles<S> for NoHandles {
         MAX_SLEEP
     }
 
-    fn complete(&mut self, _: &TcpNode<S>, _: Vec<TicketReply<S::Answer>>) {}
+    fn complete(&mut self, _: &TcpNode<S>, _: Vec<TicketReply<S::Answer>>, _: Duration) {}
 
     fn submit(&mut self, _: &mut TcpNode<S>) {}
+
+    fn begin_stop(&mut self) {}
+
+    fn delays_stop(&self) -> bool {
+        false
+    }
+
+    fn close(&self, _: &Failure) {}
 }
 
 impl<M: StateMachine<Answer: Display>> Handles<Replicated<M>> for Driver<M> {
@@ -60,12 +72,37 @@ impl<M: StateMachine<Answer: Display>> Handles<Replicated<M>> for Driver<M> {
         Driver::max_sleep(self)
     }
 
-    fn complete(&mut self, node: &TcpNode<Replicated<M>>, replies: Vec<TicketReply<Outcome<M::Answer>>>) {
-        Driver::complete(self, node, node.service().service.machine(), replies);
+    fn complete(
+        &mut self,
+        node: &TcpNode<Replicated<M>>,
+        replies: Vec<TicketReply<Outcome<M::Answer>>>,
+        turn_time: Duration,
+    ) {
+        Driver::complete(self, node, node.service().service.machine(), replies, turn_time);
     }
 
     fn submit(&mut self, node: &mut TcpNode<Replicated<M>>) {
         Driver::submit(self, node);
+    }
+
+    fn begin_stop(&mut self) {
+        Driver::begin_stop(self);
+    }
+
+    fn delays_stop(&self) -> bool {
+        Driver::delays_stop(self)
+    }
+
+    fn close(&self, failure: &Failure) {
+        Driver::close(self, &stop_result(failure));
+    }
+}
+
+/// Converts the reason for a server's stop to the form that a [`Driver`] takes.
+pub(super) fn stop_result(failure: &Failure) -> Result<(), String> {
+    match failure {
+        Failure::Stopped => Ok(()),
+        failure => Err(failure.to_string()),
     }
 }
 

@@ -4,7 +4,7 @@ use super::empty_server_join::Newcomer;
 use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
-use super::handles::{Handles, NoHandles};
+use super::handles::{Handles, NoHandles, stop_result};
 use super::identity::Identity;
 use super::listener::{Acceptor, ListenerHandle};
 use super::member_file::{self, Admission, Member};
@@ -18,9 +18,10 @@ use super::settings::Settings;
 use super::stopper::Stopper;
 use super::transport::TcpTransport;
 use super::upgrade_file::{self, Upgrade, UpgradeFile};
+use crate::handle::release::await_release;
 use crate::handle::shared::Shared;
-use crate::handle::{Handle, Status};
-use crate::node::{DEFAULT_REQUEST_TIMEOUT, Node, Replicated, StateMachine};
+use crate::handle::{Config, Handle, Status};
+use crate::node::{Node, Replicated, StateMachine};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::Host;
 use crate::store::{LogFile, OpenError, storage_error};
@@ -98,6 +99,7 @@ impl<S: TextService + 'static> Server<S> {
     pub fn start(mut settings: Settings, service: S) -> Result<Server<S>, Failure> {
         // Allow the same address list, including this server, to be passed to every server.
         settings.peers.remove(&settings.id);
+        await_release(settings.id);
         let (file, durable, member) = recover(&settings)?;
         let upgrade = Arc::new(open_upgrade_file(&settings, &durable, &member)?);
         let listen_error = |error| Failure::Listen(settings.listen.clone(), error);
@@ -317,6 +319,7 @@ impl<S: TextService + 'static> Server<S> {
         let old_panics = OldPanics::new(upgrade, identity.clone(), &settings, durable.log());
         let service = ServiceAdapter::new(service, &settings, old_panics);
         let mut node = Node::start(settings.id, members, options, durable, host, service);
+        node.await_committed_commands();
         node.resume(settings.applied.unwrap_or_default());
         // In a cluster of two, abstaining is unnecessary: the other server has all committed entries.
         if let Some(term) = member.state().abstain_until.filter(|_| settings.peers.len() > 1) {
@@ -337,13 +340,19 @@ impl<M: StateMachine<Answer: fmt::Display + Send> + Send + 'static> Server<Repli
     pub fn spawn(self) -> Result<Handle<M>, Failure> {
         let (status, events) = (Status::recovered(self.settings.id, &self.durable), self.events.clone());
         let wake = move || _ = events.try_send(Event::Wake);
-        let shared = Shared::new(status, MAX_HANDLE_COMMAND_BYTES, DEFAULT_REQUEST_TIMEOUT, wake);
-        let handle = Handle::spawn(shared, |driver| match self.run_with(driver) {
-            Failure::Stopped => Ok(()),
-            failure => Err(failure.to_string()),
-        });
-        handle.map_err(Failure::Thread)
+        let shared = Shared::new(status, handle_config(&self.settings), wake);
+        Handle::spawn(shared, |driver| stop_result(&self.run_with(driver))).map_err(Failure::Thread)
     }
+}
+
+/// Returns the timeouts and limits of a server's handle.
+fn handle_config(settings: &Settings) -> Config {
+    let mut config = Config::new(settings.id.number(), settings.members().iter().map(ServerId::number));
+    config.election_timeout = settings.election_timeout.clone();
+    config.heartbeat = settings.heartbeat_interval();
+    config.max_command_bytes = MAX_HANDLE_COMMAND_BYTES;
+    config.max_queued_bytes = settings.max_queued_bytes;
+    config
 }
 
 /// Opens the `upgrade` file. If it is missing, an earlier version wrote the whole log.

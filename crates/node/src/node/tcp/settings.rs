@@ -63,6 +63,10 @@ pub struct Settings {
     /// limit, idle clients are disconnected, and reconnect for their next request. Clients beyond the limit
     /// get a busy reply that states the limit. Default: 448.
     pub clients: usize,
+    /// Limit on the queue of the server's [handle](super::Server::spawn). See
+    /// [`Config::max_queued_bytes`](crate::handle::Config::max_queued_bytes). TCP clients do not count, because each
+    /// has one request at a time. Default: `None`.
+    pub max_queued_bytes: Option<usize>,
     /// Memory available to the server, in bytes. The server logs a warning when loading its log would need
     /// more than half of this. Default: the memory of the machine or container on Linux, otherwise `None`.
     pub memory: Option<u64>,
@@ -94,6 +98,7 @@ impl Settings {
             election_timeout: Duration::from_millis(500)..=Duration::from_millis(1000),
             heartbeat: Duration::from_millis(100),
             clients: 448,
+            max_queued_bytes: None,
             memory: memory_usage::available(),
             wrapper: None,
             journal: Journal::default(),
