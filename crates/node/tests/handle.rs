@@ -2,6 +2,7 @@
 
 mod history;
 mod start;
+mod stop;
 
 use crate::node::tcp_cluster::wait_for;
 use crate::node::tcp_in_process::block_on;
