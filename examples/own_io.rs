@@ -1,6 +1,7 @@
 //! Three servers on a network and disks of their own: channels of bytes, and one text file each.
 //!
 //! Each run adds one to a counter. The files are in the temporary directory, so the value survives a restart.
+//! Create them with the first run: `cargo run --example own_io -- --create`.
 
 // This example needs threads and files, which browsers do not have.
 #![cfg_attr(target_arch = "wasm32", no_main)]
@@ -8,7 +9,7 @@
 
 use raftglass::handle::{Config, Handle, Inbox, Network, Persister, StateMachine, propose_to_leader};
 use raftglass::node::Packet;
-use raftglass::raft::{Durable, Entry, Index, Payload, ServerId, ServerSet, Term, Write};
+use raftglass::raft::{Durable, Entry, Index, Log, Payload, ServerId, ServerSet, Term, Write};
 use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
@@ -49,14 +50,30 @@ impl Network for Channels {
 /// unless it is a no-op, its bytes.
 ///
 /// Each write replaces the file. For a long log, store only the entries from `Write::changed_from` on.
-struct TextDisk(PathBuf);
+struct TextDisk {
+    directory: PathBuf,
+    /// Only the operator knows this. A missing file may as well mean a wrong path.
+    is_first_start: bool,
+}
 
 impl Persister for TextDisk {
     fn load(&mut self, _: ServerId, _: ServerSet) -> io::Result<Durable> {
-        fs::create_dir_all(&self.0)?;
-        match fs::read_to_string(self.0.join("state")) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Durable::default()),
-            text => parse(&text?).ok_or_else(|| io::Error::other(format!("{} is damaged", self.0.display()))),
+        let file = self.directory.join("state");
+        let error = |problem| io::Error::other(format!("{} {problem}", file.display()));
+        match (file.try_exists()?, self.is_first_start) {
+            (true, false) => parse(&fs::read_to_string(&file)?).ok_or_else(|| error("is damaged")),
+            (true, true) => Err(error("exists already. Run without --create")),
+            (false, false) => Err(error("is missing. If this is the first run, pass --create")),
+            (false, true) => {
+                fs::create_dir_all(&self.directory)?;
+                self.save(&Write {
+                    term: Term::ZERO,
+                    vote: None,
+                    log: Log::default(),
+                    changed_from: Index(1),
+                })?;
+                Ok(Durable::default())
+            }
         }
     }
 
@@ -68,12 +85,12 @@ impl Persister for TextDisk {
                 Payload::Command(bytes) => format!("{term} {:?}\n", &bytes[..]),
             };
         }
-        let mut file = File::create(self.0.join("state.new"))?;
+        let mut file = File::create(self.directory.join("state.new"))?;
         file.write_all(text.as_bytes())?;
         file.sync_all()?;
-        fs::rename(self.0.join("state.new"), self.0.join("state"))?;
+        fs::rename(self.directory.join("state.new"), self.directory.join("state"))?;
         // The rename is durable only once the directory is flushed.
-        if cfg!(unix) { File::open(&self.0)?.sync_all() } else { Ok(()) }
+        if cfg!(unix) { File::open(&self.directory)?.sync_all() } else { Ok(()) }
     }
 }
 
@@ -105,11 +122,16 @@ impl StateMachine for Counter {
 
 fn main() -> Result<(), Box<dyn Error>> {
     let (outgoing, incoming): (Vec<_>, Vec<_>) = (1..=3).map(|_| sync_channel(2048)).unzip();
+    let is_first_start = env::args().any(|argument| argument == "--create");
     let mut servers = Vec::new();
     for (id, incoming) in (1..).zip(incoming) {
         let network = Channels { outgoing: outgoing.clone(), incoming: Some(incoming) };
-        let disk = TextDisk(env::temp_dir().join(format!("raftglass-own_io/S{id}")));
-        servers.push(Handle::start(Config::new(id, 1..=3), network, disk, Counter(0))?);
+        let disk =
+            TextDisk { directory: env::temp_dir().join(format!("raftglass-own_io/S{id}")), is_first_start };
+        let mut config = Config::new(id, 1..=3);
+        // Under overload, refuse commands instead of filling the memory.
+        config.max_queued_bytes = Some(16 << 20);
+        servers.push(Handle::start(config, network, disk, Counter(0))?);
     }
     println!("The counter is {}.", propose_to_leader(&servers, "increment")?);
     Ok(())

@@ -21,6 +21,7 @@ mod disks;
 pub(crate) mod driver;
 mod error;
 mod event_loop;
+mod file_disk;
 mod leader;
 mod network;
 mod pending;
@@ -37,8 +38,9 @@ mod status;
 pub use crate::node::StateMachine;
 pub use channel::{CommitSender, Committed, commit_channel};
 pub use config::Config;
-pub use disks::{FileDisk, MemoryDisk, Persister};
+pub use disks::{MemoryDisk, Persister};
 pub use error::Error;
+pub use file_disk::FileDisk;
 pub use leader::propose_to_leader;
 pub use network::{Inbox, LocalNetwork, Network};
 pub use pending::Pending;
@@ -95,7 +97,7 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     ///
     /// `machine` must be in its initial state, because every start replays the log. To restart a server, stop it
     /// and call this again with the same disk. Never give it an empty disk or an older copy: it would forget
-    /// votes and commands that it has acknowledged.
+    /// votes and commands that it has acknowledged. A server whose disk is lost must stay stopped.
     ///
     /// # Errors
     /// Returns [`Error::Failed`] if `config` is invalid, the disk cannot be loaded, or the network cannot be

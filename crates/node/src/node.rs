@@ -16,6 +16,8 @@ mod request_tag;
 mod sessions;
 mod start_id;
 mod state_machine;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod takeover;
 #[cfg(all(feature = "tcp", not(target_arch = "wasm32")))]
 pub mod tcp;
 mod timers;

@@ -28,6 +28,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
 ) -> io::Result<Handle<M>> {
     let (id, members) = config.validate().map_err(io::Error::other)?;
     await_release(id);
+    disk.announce_max_command_bytes(config.max_command_bytes);
     let durable = disk.load(id, members)?;
     let (sender, events) = sync_channel(EVENT_QUEUE_CAPACITY);
     let inbox_sender = Arc::new(sender.clone());

@@ -12,6 +12,9 @@ use std::sync::{Arc, Mutex, Weak};
 /// Carries packets between the servers of one cluster. It may lose, delay, duplicate and reorder them, but must
 /// not change them or deliver another cluster's. `examples/own_io.rs` implements it.
 ///
+/// Unlike [`LocalNetwork`] and the TCP server, a handle on your network cannot tell whether its peers list the same
+/// members, run twice, or have restarted with an empty disk. Each of these can lose acknowledged commands.
+///
 /// The network is dropped when its server stops.
 pub trait Network: Send + 'static {
     /// Starts passing the packets that arrive for this server to `inbox`, usually from another thread or task.

@@ -36,6 +36,10 @@ pub trait StateMachine {
     /// Executes the committed command at log index `index`. The default calls [`run`](StateMachine::run).
     /// Override it in a state machine that persists its own state, and store the index atomically with the
     /// command's changes. See [`Node::resume`](super::Node::resume).
+    ///
+    /// `Handle::start` does not resume: it replays the whole log, so skip the indexes that you have stored. Also
+    /// return `false` from [`continues_after_panic`](StateMachine::continues_after_panic), because storage can fail
+    /// on one server alone.
     fn run_at(&mut self, index: Index, command: &[u8]) -> Self::Answer {
         let _ = index;
         self.run(command)

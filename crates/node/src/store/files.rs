@@ -17,7 +17,7 @@ pub use os_directory::OsDirectory;
 use super::key::STATE;
 use super::memory_storage::KeyValues;
 use super::storage::{Change, Storage, StorageError};
-use file_names::{FileKind, LOCK, classify, file_name_of, temp_name_of};
+use file_names::{FileKind, LOCK, classify, file_name_of, is_own_file, temp_name_of};
 use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -237,9 +237,9 @@ impl<D: Directory> FileStore<D> {
                 let value = String::from_utf8_lossy(&self.directory.read(name)?).into();
                 self.cells.apply(&[Change::Set { key, value }]);
             }
-            FileKind::Temporary => self.directory.remove(name)?,
+            FileKind::Temporary if is_own_file(&self.directory, name) => self.directory.remove(name)?,
             FileKind::Lock => {}
-            FileKind::Foreign => self.foreign.push(name.to_owned()),
+            FileKind::Temporary | FileKind::Foreign => self.foreign.push(name.to_owned()),
         }
         Ok(())
     }

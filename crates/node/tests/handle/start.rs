@@ -5,7 +5,10 @@ use raftglass_node::handle::{
     Config, FileDisk, Handle, LocalNetwork, MemoryDisk, Persister, propose_to_leader,
 };
 use raftglass_node::node::Replicated;
-use raftglass_node::node::tcp::{Server, Settings};
+use raftglass_node::node::tcp::{Failure, Server, Settings};
+use raftglass_node::store::LogFile;
+use raftglass_raft::{Entry, Index, ServerId, Term, Write};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -88,4 +91,140 @@ fn tcp_server_takes_over_a_file_disk() {
     let server = Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap();
     assert_eq!((server.propose("y").wait(), server.stop().wait()), (Ok(2), Ok(())));
     assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::new(&directory), "belongs to a TCP server");
+}
+
+#[test]
+fn restart_needs_a_disk_and_a_first_start_needs_none() {
+    let directory = empty_directory("first-start");
+    let network = LocalNetwork::new();
+    assert_refused(config(1, 1), &network, FileDisk::open(&directory), "it has no disk. Is the path right");
+    assert!(!directory.exists());
+    // A mount point is an empty directory.
+    fs::create_dir(&directory).unwrap();
+    assert_refused(config(1, 1), &network, FileDisk::open(&directory), "it has no disk");
+    assert!(files(&directory).is_empty());
+
+    assert_eq!(single(FileDisk::create(&directory)).propose("x").wait(), Ok(1));
+    assert_refused(config(1, 1), &network, FileDisk::create(&directory), "already has a disk");
+    assert_eq!(single(FileDisk::open(&directory)).propose("y").wait(), Ok(2));
+
+    fs::remove_file(directory.join("member")).unwrap();
+    assert_refused(config(1, 1), &network, FileDisk::create(&directory), "already has a disk");
+    assert_eq!(single(FileDisk::open(&directory)).propose("z").wait(), Ok(3));
+    fs::remove_file(directory.join("log")).unwrap();
+    assert_refused(config(1, 1), &network, FileDisk::open(&directory), "missing");
+    assert_refused(config(1, 1), &network, FileDisk::create(&directory), "missing");
+}
+
+fn files(directory: &Path) -> BTreeMap<PathBuf, Vec<u8>> {
+    let paths = fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path());
+    paths.map(|path| (path.clone(), fs::read(path).unwrap())).collect()
+}
+
+/// Returns a directory whose log has `commands`, as a `Node` writes it. With `owner`, it also has a member file.
+fn directory_with(name: &str, commands: &[&[u8]], owner: Option<&str>) -> PathBuf {
+    let directory = empty_directory(name);
+    let log = commands.iter().map(|command| Entry::command(Term(1), *command)).collect();
+    let write = Write { term: Term(1), vote: None, log, changed_from: Index(1) };
+    LogFile::open(&directory).unwrap().write(&write).unwrap();
+    if let Some(owner) = owner {
+        fs::write(directory.join("member"), owner).unwrap();
+    }
+    directory
+}
+
+/// Starts S1 of two as a TCP server, without running it.
+fn start_tcp(directory: &Path, applied: Option<Index>) -> Result<(), Failure> {
+    let peer = (ServerId::new(2).unwrap(), "127.0.0.1:0".to_owned());
+    let mut settings = Settings::new(ServerId::new(1).unwrap(), "127.0.0.1:0", [peer], directory);
+    settings.applied = applied;
+    Server::start(settings, Replicated::new(List::default())).map(drop)
+}
+
+#[test]
+fn takeover_refuses_a_log_that_it_would_skip() {
+    let logs: [(&[&[u8]], Option<&str>, u64); 4] = [
+        (&[b"increment"], None, 1),
+        (&[b"register", b"c1#1 x", b"increment"], None, 3),
+        (&[b"c7#1 set x 5"], None, 1),
+        (&[b"c7#1 set x 5"], Some("S1 of S1 S2\n"), 1),
+    ];
+    for (commands, owner, index) in logs {
+        let directory = directory_with("skipped", commands, owner);
+        let reason = format!("entry {index} is not the command of a registered client");
+        let before = files(&directory);
+        assert_refused(config(1, 2), &LocalNetwork::new(), FileDisk::new(&directory), &reason);
+        assert_refused(config(1, 2), &LocalNetwork::new(), FileDisk::open(&directory), &reason);
+        assert_eq!(files(&directory), before);
+
+        fs::write(directory.join("member"), "S1 of S1 S2\n").unwrap();
+        let before = files(&directory);
+        let failure = start_tcp(&directory, None).unwrap_err().to_string();
+        assert!(
+            failure.starts_with("cannot take over the log in ") && failure.contains(&reason),
+            "{failure}"
+        );
+        assert_eq!(files(&directory), before);
+        // A database that has these commands needs none of them again.
+        start_tcp(&directory, Some(Index(index))).unwrap();
+    }
+}
+
+#[test]
+fn takeover_accepts_the_log_of_a_replicated_service() {
+    let directory = directory_with("replicated", &[b"register", b"c1#1 x", b"c9#1 refused", b"c1#1 x"], None);
+    assert_eq!(contents(&single(FileDisk::open(&directory))), [b"x"]);
+}
+
+#[test]
+fn directory_that_a_handle_has_used_opens_in_spite_of_skipped_commands() {
+    let directory = directory_with("used", &[b"increment", b"register", b"c2#1 x"], Some("S1 of S1\n"));
+    assert_eq!(contents(&single(FileDisk::open(&directory))), [b"x"]);
+}
+
+#[test]
+fn takeover_refuses_a_command_that_it_could_not_replicate() {
+    let command = |bytes| [&b"c1#1 "[..], &vec![b'x'; bytes]].concat();
+    let directory = directory_with("large", &[b"register", &command(300_000)], None);
+    let before = files(&directory);
+    let mut small = config(1, 2);
+    small.max_command_bytes = 299_999;
+    let reason = "entry 2 has 300000 bytes, but this server can replicate only 299999";
+    assert_refused(small.clone(), &LocalNetwork::new(), FileDisk::open(&directory), reason);
+    assert_eq!(files(&directory), before);
+    small.max_command_bytes = 300_000;
+    Handle::start(small, LocalNetwork::new(), FileDisk::open(&directory), List::default()).unwrap();
+
+    let before = files(&directory);
+    let failure = start_tcp(&directory, None).unwrap_err().to_string();
+    assert!(
+        failure.contains("entry 2 has 300000 bytes, but this server can replicate only 261120"),
+        "{failure}"
+    );
+    assert_eq!(files(&directory), before);
+    // Version 0.6 took such a log over, and it works as long as no server lacks that command.
+    fs::write(directory.join("member"), "S1 of S1 S2\ncluster 52b0c6a1f3d94e77\n").unwrap();
+    start_tcp(&directory, None).unwrap();
+    start_tcp(&directory_with("largest", &[b"register", &command(261_120)], Some("S1 of S1 S2\n")), None)
+        .unwrap();
+}
+
+#[test]
+fn start_keeps_copies_of_the_log() {
+    let directory = empty_directory("copies");
+    single(FileDisk::create(&directory)).propose("x").wait().unwrap();
+    // The numbers 1 and 20270209 could be those of a block in the format of 0.1.
+    let copies = ["log-1", "log-20270101", "log-20270101.new", "log-20270209", "log-20270209.new", "log.new"];
+    let log = fs::read(directory.join("log")).unwrap();
+    for name in copies {
+        fs::write(directory.join(name), &log).unwrap();
+    }
+    assert_eq!(single(FileDisk::open(&directory)).propose("y").wait(), Ok(2));
+    assert_eq!(LogFile::open(&directory).unwrap().foreign(), [&copies[..5], &["member"]].concat());
+    // They also survive the refused start after a loss of the log.
+    fs::remove_file(directory.join("log")).unwrap();
+    assert_refused(config(1, 1), &LocalNetwork::new(), FileDisk::open(&directory), "missing or damaged");
+    for name in copies {
+        assert_eq!(fs::read(directory.join(name)).unwrap(), log, "{name}");
+    }
 }

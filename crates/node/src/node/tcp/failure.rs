@@ -54,6 +54,9 @@ pub enum Failure {
     Alone,
     /// The server was stopped with [`Stopper::stop`](super::Stopper::stop).
     Stopped,
+    /// Another kind of server wrote the log in this data directory, and this one would skip some of its commands
+    /// or could not replicate them. The string gives the details.
+    IncompatibleLog(PathBuf, String),
 }
 
 /// Advice for an operator whose data directory was rejected. The caller appends the last step.
@@ -126,6 +129,9 @@ impl fmt::Display for Failure {
             }
             Failure::Member(file, reason) => {
                 write!(f, "cannot start: {} does not match this server: {reason}", file.display())
+            }
+            Failure::IncompatibleLog(data, reason) => {
+                write!(f, "cannot take over the log in {}: {reason}", data.display())
             }
             Failure::Disk(data, error) => {
                 write!(f, "stopped: cannot write to {}: {error}", data.display())?;

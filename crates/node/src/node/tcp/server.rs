@@ -5,7 +5,7 @@ use super::event::Event;
 use super::event_loop::EventLoop;
 use super::failure::Failure;
 use super::handles::{Handles, NoHandles, stop_result};
-use super::identity::Identity;
+use super::identity::{ClusterName, Identity};
 use super::listener::{Acceptor, ListenerHandle};
 use super::member_file::{self, Admission, Member};
 use super::old_panics::{OldPanics, last_entry_of_old_peers};
@@ -16,12 +16,12 @@ use super::service::TextService;
 use super::service_adapter::ServiceAdapter;
 use super::settings::Settings;
 use super::stopper::Stopper;
-use super::transport::TcpTransport;
+use super::transport::{MAX_COMMAND_BYTES, TcpTransport};
 use super::upgrade_file::{self, Upgrade, UpgradeFile};
 use crate::handle::release::await_release;
 use crate::handle::shared::Shared;
 use crate::handle::{Config, Handle, Status};
-use crate::node::{Node, Replicated, StateMachine};
+use crate::node::{Node, Replicated, StateMachine, takeover};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::Host;
 use crate::store::{LogFile, OpenError, storage_error};
@@ -101,6 +101,11 @@ impl<S: TextService + 'static> Server<S> {
         settings.peers.remove(&settings.id);
         await_release(settings.id);
         let (file, durable, member) = recover(&settings)?;
+        // A cluster gets its name with its first leader, so a directory with a name is past its takeover.
+        if member.state().cluster.is_none() {
+            check_takeover(&settings, &service, durable.log())
+                .map_err(|reason| Failure::IncompatibleLog(settings.data.clone(), reason))?;
+        }
         let upgrade = Arc::new(open_upgrade_file(&settings, &durable, &member)?);
         let listen_error = |error| Failure::Listen(settings.listen.clone(), error);
         let listener = TcpListener::bind(&settings.listen).map_err(listen_error)?;
@@ -353,6 +358,20 @@ fn handle_config(settings: &Settings) -> Config {
     config.max_command_bytes = MAX_HANDLE_COMMAND_BYTES;
     config.max_queued_bytes = settings.max_queued_bytes;
     config
+}
+
+/// Checks that this server would execute and could replicate a log that it may not have written.
+fn check_takeover(settings: &Settings, service: &impl TextService, log: &Log) -> Result<(), String> {
+    if service.requires_registration() {
+        let applied = settings.applied.unwrap_or_default();
+        let needs_to_run =
+            |index, command: &[u8]| index > applied && ClusterName::from_command(command).is_none();
+        takeover::check_sessions(log, needs_to_run)?;
+    }
+    if settings.peers.is_empty() {
+        return Ok(());
+    }
+    takeover::check_sizes(log, MAX_COMMAND_BYTES)
 }
 
 /// Opens the `upgrade` file. If it is missing, an earlier version wrote the whole log.

@@ -56,6 +56,12 @@ pub trait TextService: Service {
         false
     }
 
+    /// Returns whether the service skips all commands but those of registered clients.
+    #[doc(hidden)]
+    fn requires_registration(&self) -> bool {
+        false
+    }
+
     // Names from earlier releases.
     #[doc(hidden)]
     fn asked(_: &str) -> Result<ClientRequest, String> {
@@ -143,5 +149,9 @@ impl<M: StateMachine<Answer: Display>> TextService for Replicated<M> {
 
     fn continues_after_panic(&self, apply: &Apply) -> bool {
         self.survives_panic(apply)
+    }
+
+    fn requires_registration(&self) -> bool {
+        true
     }
 }

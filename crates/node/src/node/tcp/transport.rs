@@ -8,6 +8,9 @@ use raftglass_raft::{Message, ServerId};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+/// Maximum size of a command in bytes. The rest of a frame is for its request tag and its message.
+pub(super) const MAX_COMMAND_BYTES: usize = MAX_FRAME_BYTES - 1024;
+
 pub(super) struct TcpTransport {
     pub(super) links: BTreeMap<ServerId, Link>,
     pub(super) watcher: Option<Watcher>,
@@ -28,6 +31,6 @@ impl Transport for TcpTransport {
     }
 
     fn largest_command(&self) -> usize {
-        MAX_FRAME_BYTES - 1024
+        MAX_COMMAND_BYTES
     }
 }

@@ -1,6 +1,9 @@
 //! Maps between storage keys and file names.
 
-use super::super::key::STATE;
+use super::super::key::{Key, STATE};
+use super::Directory;
+use super::log_file::is_log_file;
+use crate::store::log_line::LogLine;
 use std::sync::Arc;
 
 /// Name of the file that a process locks while it uses the directory.
@@ -36,6 +39,24 @@ pub(super) fn classify(file: &str) -> FileKind {
         (None, None) if file == LOCK => FileKind::Lock,
         (None, None) => FileKind::Foreign,
     }
+}
+
+/// Returns whether `file` is a block or a temporary file that a `FileStore` wrote. The name alone does not tell,
+/// because an operator may call a copy `log-20270101`. A file that cannot be read does not count.
+pub(super) fn is_own_file(directory: &impl Directory, file: &str) -> bool {
+    let name = file.strip_suffix(TEMP_SUFFIX).unwrap_or(file);
+    let start = match key_of(name).map(|key| Key::parse(&key)) {
+        Some(Key::Block(start)) => start,
+        Some(Key::State) => return name != file,
+        Some(Key::Foreign(_)) | None => return false,
+    };
+    let Ok(bytes) = directory.read(file) else { return false };
+    if name != file {
+        // A crash may leave anything in a temporary file.
+        return !is_log_file(&bytes);
+    }
+    let first_line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    str::from_utf8(first_line).ok().and_then(LogLine::parse).is_some_and(|line| line.id.index == start)
 }
 
 /// Returns the file name for a storage key, such as `log-65` for `log/65`, or `None` if the key is invalid.

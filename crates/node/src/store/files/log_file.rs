@@ -27,7 +27,9 @@
 mod format;
 mod torn_write;
 
-use super::file_names::{FileKind, classify, file_name_of, temp_name_of};
+pub(super) use format::is_log_file;
+
+use super::file_names::{FileKind, LOCK, classify, file_name_of, is_own_file, temp_name_of};
 use super::{Directory, FileStore, OpenError, OsDirectory, storage_error};
 use crate::store::corruption::{Corruption, Expected, FoundContent};
 use crate::store::key::{LOG, STATE};
@@ -121,9 +123,8 @@ impl<D: Directory> LogFile<D> {
     pub fn with_directory(mut directory: D) -> Result<LogFile<D>, OpenError> {
         let failed = |error| OpenError::failed(LOG, error);
         let names = directory.names().map_err(|error| OpenError::failed("", error))?;
-        if names.contains(&temp_name_of(LOG)) {
-            directory.remove(&temp_name_of(LOG)).map_err(failed)?;
-        }
+        // `log.new` stays, because it may be an operator's copy. If it is left from a rewrite, the next write repeats
+        // that rewrite and replaces it.
         if !names.iter().any(|name| name == LOG) {
             return LogFile::open_cell_format(directory);
         }
@@ -132,9 +133,8 @@ impl<D: Directory> LogFile<D> {
         let content = read_and_cross_check(&directory, &names, &bytes)?;
         drop(bytes);
         let mut foreign = names;
-        foreign.retain(|name| {
-            matches!(classify(name), FileKind::Foreign) && *name != LOG && *name != temp_name_of(LOG)
-        });
+        foreign.retain(|name| ![LOG, STATE, LOCK].contains(&name.as_str()) && !is_own_file(&directory, name));
+        foreign.retain(|name| *name != temp_name_of(LOG));
         foreign.sort_unstable();
         let mut file = LogFile::new(directory, Ok(Durable::default()), foreign);
         match content {
@@ -159,7 +159,8 @@ impl<D: Directory> LogFile<D> {
     fn open_cell_format(directory: D) -> Result<LogFile<D>, OpenError> {
         let files = FileStore::with_directory(directory)?;
         let recovered = recover(&files);
-        let FileStore { directory, foreign, used, .. } = files;
+        let FileStore { directory, mut foreign, used, .. } = files;
+        foreign.retain(|name| *name != temp_name_of(LOG));
         let names = directory.names().map_err(|error| OpenError::failed("", error))?;
         let has_cells = names.iter().any(|name| matches!(classify(name), FileKind::Cell(_)));
         let is_lost = used && !has_cells || has_marker(&directory);
@@ -354,9 +355,7 @@ impl<D: Directory> LogFile<D> {
             self.directory.mark_used(true)?;
         }
         let mut old_files = self.directory.names()?;
-        old_files.retain(|name| {
-            name != STATE && matches!(classify(name), FileKind::Cell(_) | FileKind::Temporary)
-        });
+        old_files.retain(|name| is_own_file(&self.directory, name));
         let has_marker = has_marker(&self.directory);
         if !has_marker {
             let new = temp_name_of(STATE);

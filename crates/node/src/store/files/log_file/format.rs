@@ -13,6 +13,11 @@ const VERSION: u64 = 2;
 /// Prefix of the header line, before the version.
 const MAGIC: &str = "raftglass log ";
 
+/// Returns whether `bytes` begin like a log file of any version.
+pub(crate) fn is_log_file(bytes: &[u8]) -> bool {
+    bytes.starts_with(MAGIC.as_bytes())
+}
+
 /// Text before the owner's ID in the header.
 const OWNER_PREFIX: &str = " of ";
 

@@ -1,0 +1,158 @@
+//! A handle's disk in a directory.
+
+use super::Persister;
+use super::disks::{check_owner, owner_text};
+use crate::node::takeover;
+use crate::runtime::atomic_file::write_atomically;
+use crate::store::LogFile;
+use raftglass_raft::{Durable, Index, Log, ServerId, ServerSet, Term, Write};
+use std::error::Error;
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+/// Name of the file in which a [`FileDisk`] records its server and the members. The TCP server has the same file,
+/// with further lines.
+const OWNER_FILE: &str = "member";
+
+/// The files of which a server's directory has at least one, in any version.
+const DISK_FILES: [&str; 3] = ["log", "state", OWNER_FILE];
+
+const NO_DISK: &str = "it has no disk. Is the path right, and is it mounted? Use `FileDisk::create` only at a server's \
+    first start: one that has lost its disk must stay stopped";
+
+const HAS_DISK: &str = "it already has a disk. Use `FileDisk::open` to restart its server";
+
+/// A disk in a directory: a [`LogFile`], with checksums and one flush per write. Each server needs its own
+/// directory, which is locked while it runs.
+///
+/// Use [`create`](FileDisk::create) at a server's first start, and [`open`](FileDisk::open) ever after. Let the
+/// operator say which it is. Never fall back from `open` to `create`: after a wrong path or an unmounted disk, the
+/// server would start empty, and the cluster could lose acknowledged commands.
+///
+/// ```
+/// # mod raftglass { pub use raftglass_node::handle; }
+/// use raftglass::handle::FileDisk;
+///
+/// let directory = "/var/lib/counter";
+/// let is_first_start = std::env::args().any(|argument| argument == "--create");
+/// let disk = if is_first_start { FileDisk::create(directory) } else { FileDisk::open(directory) };
+/// ```
+///
+/// A TCP server can take the directory over if no command exceeds 255 KiB, but not the other way round. A
+/// `FileDisk` refuses to take over a log whose commands it would skip or could not replicate, such as that of a
+/// [`Node`](crate::node::Node) with a plain [`Service`](crate::node::Service).
+#[derive(Debug)]
+pub struct FileDisk {
+    directory: PathBuf,
+    mode: Mode,
+    max_command_bytes: usize,
+    file: Option<LogFile>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Mode {
+    Create,
+    Open,
+    OpenOrCreate,
+}
+
+impl FileDisk {
+    /// Returns the disk for a server's first start, which creates `directory` if necessary. That start fails if
+    /// the directory already has a disk.
+    pub fn create(directory: impl AsRef<Path>) -> FileDisk {
+        FileDisk::with_mode(directory.as_ref(), Mode::Create)
+    }
+
+    /// Returns the disk for a server's restart. That start fails, and creates nothing, if `directory` has no disk.
+    pub fn open(directory: impl AsRef<Path>) -> FileDisk {
+        FileDisk::with_mode(directory.as_ref(), Mode::Open)
+    }
+
+    /// Returns a disk that opens `directory`, or creates it if it has no disk. This cannot tell a first start from
+    /// a wrong path, so use it only for data that you can lose.
+    pub fn new(directory: impl AsRef<Path>) -> FileDisk {
+        FileDisk::with_mode(directory.as_ref(), Mode::OpenOrCreate)
+    }
+
+    fn with_mode(directory: &Path, mode: Mode) -> FileDisk {
+        FileDisk { directory: directory.into(), mode, max_command_bytes: usize::MAX, file: None }
+    }
+
+    fn recover(&mut self, id: ServerId, owner: &str) -> Result<Durable, Box<dyn Error>> {
+        if self.mode == Mode::Open && !self.has_disk_files()? {
+            return Err(NO_DISK.into());
+        }
+        let mut file = LogFile::open(&self.directory)?;
+        let durable =
+            file.recover().map_err(|corruption| format!("the log is missing or damaged ({corruption})"))?;
+        let has_owner_file = self.check_owner_file(owner)?;
+        if has_owner_file && file.is_new() {
+            return Err("the log is missing, but this server has run before".into());
+        }
+        if let Some(other) = file.owner().filter(|other| *other != id) {
+            return Err(format!("the log belongs to {other}").into());
+        }
+        // A creation that was interrupted before the owner file may be repeated.
+        if self.mode == Mode::Create && (has_owner_file || durable != Durable::default()) {
+            return Err(HAS_DISK.into());
+        }
+        // Early TCP servers wrote the same owner file, but a handle registers before its first command.
+        if !has_owner_file || !takeover::has_registration(durable.log()) {
+            takeover::check_sessions(durable.log(), |_, _| true)?;
+            takeover::check_sizes(durable.log(), self.max_command_bytes)?;
+        }
+
+        file.set_owner(id);
+        if file.is_new() {
+            file.write(&Write { term: Term::ZERO, vote: None, log: Log::default(), changed_from: Index(1) })?;
+        }
+        if !has_owner_file {
+            write_atomically(&self.directory, OWNER_FILE, &format!("{owner}\n"))?;
+        }
+        self.file = Some(file);
+        Ok(durable)
+    }
+
+    fn has_disk_files(&self) -> io::Result<bool> {
+        for name in DISK_FILES {
+            let path = self.directory.join(name);
+            if path.try_exists()? && path.is_file() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Checks that the owner file names `owner`. Returns `false` if there is no such file.
+    fn check_owner_file(&self, owner: &str) -> io::Result<bool> {
+        let recorded = match fs::read_to_string(self.directory.join(OWNER_FILE)) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(false),
+            text => text?,
+        };
+        // Further lines may oblige the server to stay out of elections, which only the TCP server does.
+        if recorded.trim().contains('\n') {
+            return Err(io::Error::other(
+                "the directory belongs to a TCP server. Use `Server::spawn` to get its handle",
+            ));
+        }
+        check_owner(recorded.trim_start_matches('\u{feff}').trim(), owner)?;
+        Ok(true)
+    }
+}
+
+impl Persister for FileDisk {
+    fn load(&mut self, id: ServerId, members: ServerSet) -> io::Result<Durable> {
+        self.recover(id, &owner_text(id, members))
+            .map_err(|error| io::Error::other(format!("cannot use {}: {error}", self.directory.display())))
+    }
+
+    fn save(&mut self, write: &Write) -> io::Result<()> {
+        let file = self.file.as_mut().ok_or_else(|| io::Error::other("the disk has not been loaded"))?;
+        file.write(write).map_err(io::Error::other)
+    }
+
+    fn announce_max_command_bytes(&mut self, bytes: usize) {
+        self.max_command_bytes = bytes;
+    }
+}
