@@ -10,6 +10,7 @@ use super::shared::{Shared, Shutdown};
 use super::{Error, RETRY_DELAY, StateMachine, Status};
 use crate::node::{Clock, Disk, Node, Outcome, REGISTER, Reply, RequestTag, Service, Transport};
 use crate::runtime::{MAX_SLEEP, READ_TIME_BUDGET};
+use raftglass_raft::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -223,9 +224,11 @@ impl<M: StateMachine> Driver<M> {
                 if batch.is_empty() {
                     return;
                 }
+                let mut bytes = Vec::new();
                 node.propose_all(batch.into_iter().map(|(command, ticket)| {
                     tag.serial += 1;
-                    (tag.tag(&command), ticket.into())
+                    tag.tag_into(&command, &mut bytes);
+                    (Command::from(bytes.as_slice()), ticket.into())
                 }));
             }
         }

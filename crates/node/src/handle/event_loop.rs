@@ -47,7 +47,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
     let report = move |result| _ = disk_sender.send(Event::Written(result));
     let host = Host {
         transport: NetworkTransport(network),
-        disk: DiskThread::start(durable.clone(), save, report)?,
+        disk: DiskThread::start(save, report)?,
         election_timeout: config.election_timeout.clone(),
         heartbeat: config.heartbeat,
     };

@@ -2,12 +2,13 @@
 
 use super::server::Event;
 use crate::node::Packet;
-use crate::runtime::{format_servers, lock};
+use crate::runtime::format_servers;
 use raftglass_raft::{ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::SyncSender;
-use std::sync::{Arc, Mutex, Weak};
+use std::sync::{Arc, PoisonError, RwLock, Weak};
 
 /// Carries packets between the servers of one cluster. It may lose, delay, duplicate and reorder them, but must
 /// not change them or deliver another cluster's. `examples/own_io.rs` implements it.
@@ -66,13 +67,13 @@ impl Inbox {
 ///
 /// It refuses a server that is already running, lists other members than its peers, or restarts without its disk.
 #[derive(Clone, Debug, Default)]
-pub struct LocalNetwork(Arc<Mutex<BTreeMap<ServerId, Endpoint>>>);
+pub struct LocalNetwork(Arc<RwLock<BTreeMap<ServerId, Endpoint>>>);
 
 #[derive(Debug)]
 struct Endpoint {
     inbox: Inbox,
     /// The latest term that the server is known to have stored. A message leaves only once its term is stored.
-    term: Term,
+    term: AtomicU64,
 }
 
 impl LocalNetwork {
@@ -85,7 +86,7 @@ impl LocalNetwork {
 
 impl Network for LocalNetwork {
     fn connect(&mut self, inbox: Inbox) -> io::Result<()> {
-        let mut endpoints = lock(&self.0);
+        let mut endpoints = self.0.write().unwrap_or_else(PoisonError::into_inner);
         if let Some((peer, endpoint)) =
             endpoints.iter().find(|(_, endpoint)| endpoint.inbox.members != inbox.members)
         {
@@ -96,20 +97,25 @@ impl Network for LocalNetwork {
         }
         match endpoints.get(&inbox.id) {
             Some(earlier) if !earlier.inbox.is_closed() => Err(io::Error::other("it is already running")),
-            Some(earlier) if earlier.term > inbox.recovered_term => Err(io::Error::other(
-                "its disk lacks the state of its last run. Restart a server with the same disk, not with a new one",
-            )),
+            Some(earlier) if earlier.term.load(Ordering::Relaxed) > inbox.recovered_term.0 => {
+                Err(io::Error::other(
+                    "its disk lacks the state of its last run. Restart a server with the same disk, not with a new one",
+                ))
+            }
             _ => {
-                endpoints.insert(inbox.id, Endpoint { term: inbox.recovered_term, inbox });
+                endpoints.insert(inbox.id, Endpoint { term: AtomicU64::new(inbox.recovered_term.0), inbox });
                 Ok(())
             }
         }
     }
 
     fn send(&mut self, packet: Packet) {
-        let mut endpoints = lock(&self.0);
-        if let (Packet::Raft(message), Some(sender)) = (&packet, endpoints.get_mut(&packet.from())) {
-            sender.term = sender.term.max(message.term);
+        // A delivery wakes a thread that may reply at once, so senders must not exclude each other.
+        let endpoints = self.0.read().unwrap_or_else(PoisonError::into_inner);
+        if let Packet::Raft(message) = &packet
+            && let Some(sender) = endpoints.get(&message.from)
+        {
+            sender.term.fetch_max(message.term.0, Ordering::Relaxed);
         }
         if let Some(receiver) = endpoints.get(&packet.to()) {
             receiver.inbox.deliver(packet);

@@ -6,6 +6,7 @@
 use super::pending::Promise;
 use super::queue::{Queue, Queued, Ticket};
 use super::{Error, StateMachine};
+use raftglass_raft::Command;
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 use std::time::Duration;
@@ -15,7 +16,7 @@ pub(super) type Read<M> = Box<dyn FnOnce(Result<&M, Error>) + Send>;
 
 pub(super) struct Requests<M: StateMachine> {
     /// Commands that the node has not accepted yet.
-    pub(super) commands: Queue<(Vec<u8>, Promise<M::Answer>)>,
+    pub(super) commands: Queue<(Command, Promise<M::Answer>)>,
     /// Commands that the node has accepted, in the order of their tickets.
     logged: VecDeque<(Ticket, Promise<M::Answer>)>,
     /// Reads that wait for a leader.
@@ -57,7 +58,7 @@ impl<M: StateMachine> Requests<M> {
 
     /// Counts the first queued commands as logged, and returns them for the node. The command that crosses
     /// `max_bytes` is the last.
-    pub(super) fn log_commands(&mut self, max_count: usize, max_bytes: usize) -> Vec<(Vec<u8>, Ticket)> {
+    pub(super) fn log_commands(&mut self, max_count: usize, max_bytes: usize) -> Vec<(Command, Ticket)> {
         let mut batch = Vec::new();
         let mut batch_bytes = 0;
         while batch.len() < max_count && batch_bytes <= max_bytes {

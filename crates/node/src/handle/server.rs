@@ -68,6 +68,8 @@ impl<H: Transport + Disk + Clock, M: StateMachine> Server<H, M> {
     /// Runs the node, completes the requests that it has answered, and passes new ones to it. Breaks once the
     /// server has stopped on request.
     pub(super) fn turn(&mut self, driver: &mut Driver<M>) -> Result<ControlFlow<()>, String> {
+        // The followers then store the next commands while this server applies the previous ones.
+        driver.submit(&mut self.node);
         let start = self.node.host().now();
         let replies = self.node.turn().map_err(disk_error)?;
         let turn_time = self.node.host().now() - start;

@@ -8,6 +8,7 @@ use super::release::Releasing;
 use super::requests::{Read, Requests};
 use super::{Config, Error, Pending, ServerRole, StateMachine, Status};
 use crate::runtime::lock;
+use raftglass_raft::Command;
 use std::mem;
 use std::sync::{Mutex, MutexGuard};
 
@@ -69,7 +70,7 @@ impl<M: StateMachine> Shared<M> {
     }
 
     /// Queues a command and returns its ticket, or refuses it.
-    pub(super) fn submit_command(&self, command: Vec<u8>, promise: Promise<M::Answer>) -> Option<Ticket> {
+    pub(super) fn submit_command(&self, command: Command, promise: Promise<M::Answer>) -> Option<Ticket> {
         let mut state = self.lock();
         let ticket = state.next_ticket();
         let bytes = command.len();

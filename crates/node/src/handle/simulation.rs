@@ -243,3 +243,23 @@ fn serve_clients(cluster: &mut Cluster, size: usize, commands: usize) {
     }
     cluster.run(50 * MILLISECOND);
 }
+
+#[test]
+fn commands_that_wait_together_share_packets() {
+    let mut cluster = Cluster::new(1, 3);
+    let leader = cluster.start_all();
+    cluster.propose(leader, 1);
+    cluster.run(SECOND);
+
+    let before = cluster.links.packets_sent;
+    cluster.propose(leader, 640);
+    assert!(cluster.settle() < 20 * MILLISECOND);
+    let packets = cluster.links.packets_sent - before;
+    assert!(packets <= 60, "{packets} packets for ten full messages to each of two followers");
+
+    // A lone command takes one round trip and one flush.
+    cluster.propose(leader, 1);
+    cluster.settle();
+    let lone = cluster.history.last().unwrap();
+    assert!(lone.returned - lone.invoked < 2100, "{lone:?}");
+}

@@ -24,9 +24,12 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         // The budget starts now, not at the start of the turn: a slow flush would use it up.
         let deadline = self.now().saturating_add(APPLY_TIME_BUDGET);
         for count in 1.. {
-            for apply in mem::take(&mut self.output.applies) {
+            let mut applies = mem::take(&mut self.output.applies);
+            for apply in applies.drain(..) {
                 self.apply(apply);
             }
+            // Keep the allocation.
+            self.output.applies = applies;
             let is_over_budget = count == MAX_APPLIES_PER_TURN || self.now() > deadline;
             if is_over_budget || !self.has_more_to_apply() {
                 return;

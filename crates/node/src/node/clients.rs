@@ -1,7 +1,7 @@
 //! Tracks pending client requests and their replies.
 
 use raftglass_raft::{EntryId, Index, ReadId, ReadOutcome, ServerId, Term};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::mem;
 use std::ops::Range;
 use std::time::Duration;
@@ -47,9 +47,9 @@ const EXPIRY_SCAN_INTERVAL: Duration = Duration::from_secs(1);
 /// Pending client requests. For a client that is dropped without a reply, the outcome of its command is
 /// unknown.
 pub(super) struct Clients<C, A> {
-    /// Clients waiting for a log entry. Several with different terms may wait at one index: at most one gets
-    /// the answer, and the others are redirected.
-    proposals: BTreeMap<(Index, Term), PendingClient<C>>,
+    /// Clients waiting for a log entry. They are sorted by index and term. Several with different terms may wait at
+    /// one index: at most one gets the answer, and the others are redirected.
+    proposals: VecDeque<((Index, Term), PendingClient<C>)>,
     /// Pending linearizable reads for which this server, as the leader, is confirming its leadership with a
     /// majority.
     reads: BTreeMap<ReadId, Reader<C>>,
@@ -78,7 +78,7 @@ pub(super) struct Clients<C, A> {
 impl<C, A> Clients<C, A> {
     pub(super) fn new() -> Clients<C, A> {
         Clients {
-            proposals: BTreeMap::new(),
+            proposals: VecDeque::new(),
             reads: BTreeMap::new(),
             forwarded_reads: BTreeMap::new(),
             awaiting_apply: Vec::new(),
@@ -114,11 +114,13 @@ impl<C, A> Clients<C, A> {
         self.last_scan = now;
         let is_expired = |waiting: &PendingClient<C>| waiting.deadline <= now;
         let exempt = if self.awaits_committed { commit_index } else { Index::ZERO };
-        let (expired, others) = mem::take(&mut self.proposals)
-            .into_iter()
-            .partition(|((index, _), waiting)| *index > exempt && is_expired(waiting));
-        self.proposals = others;
-        self.unanswered.extend(BTreeMap::into_values(expired).map(|waiting| waiting.client));
+        for (key @ (index, _), waiting) in mem::take(&mut self.proposals) {
+            if index > exempt && is_expired(&waiting) {
+                self.unanswered.push(waiting.client);
+            } else {
+                self.proposals.push_back((key, waiting));
+            }
+        }
         let (expired, others) =
             mem::take(&mut self.forwarded_reads).into_iter().partition(|(_, waiting)| is_expired(waiting));
         self.forwarded_reads = others;
@@ -152,7 +154,14 @@ impl<C, A> Clients<C, A> {
     /// Registers `client` as waiting for the entry `id` to be applied.
     pub(super) fn await_entry(&mut self, id: EntryId, client: C) {
         let waiting = self.with_deadline(client);
-        self.proposals.insert((id.index, id.term), waiting);
+        let key = (id.index, id.term);
+        if self.proposals.back().is_none_or(|(last, _)| *last < key) {
+            self.proposals.push_back((key, waiting));
+        } else {
+            // Clients of an earlier term wait for entries that have been truncated.
+            let position = self.proposals.partition_point(|(other, _)| *other < key);
+            self.proposals.insert(position, (key, waiting));
+        }
     }
 
     /// Registers a read for this server to confirm as the leader, and returns its ID.
@@ -191,8 +200,9 @@ impl<C, A> Clients<C, A> {
     /// never decrease.
     pub(super) fn on_applied(&mut self, id: EntryId, answer: A) {
         let mut answer = Some(answer);
-        while let Some(first) = self.proposals.first_entry().filter(|first| first.key().0 <= id.index) {
-            let (proposed, waiting) = first.remove_entry();
+        while self.proposals.front().is_some_and(|((index, _), _)| *index <= id.index)
+            && let Some((proposed, waiting)) = self.proposals.pop_front()
+        {
             let done = if proposed == (id.index, id.term) { answer.take() } else { None };
             self.push_reply(waiting.client, done.map_or(Reply::Redirect(None), Reply::Done));
         }
@@ -201,7 +211,7 @@ impl<C, A> Clients<C, A> {
                 if term < id.term {
                     self.push_reply(waiting.client, Reply::Redirect(None));
                 } else {
-                    self.proposals.insert(key, waiting);
+                    self.proposals.push_back((key, waiting));
                 }
             }
         }

@@ -39,6 +39,16 @@ pub trait Disk {
     /// Returns an error if the disk fails. The server then stops, because continuing would be unsafe.
     fn write(&mut self, write: &Write) -> Result<Written, StorageError>;
 
+    /// Like [`write`](Disk::write), but lets a disk that completes the write later keep it without a copy. Returns
+    /// the write if it is already durable.
+    #[doc(hidden)]
+    fn write_by_value(&mut self, write: Write) -> Result<Option<Write>, StorageError> {
+        match self.write(&write)? {
+            Written::Now => Ok(Some(write)),
+            Written::Later => Ok(None),
+        }
+    }
+
     /// Checks that `durable`, the state from which a server is starting, matches the contents of the disk.
     /// The default accepts any state.
     ///

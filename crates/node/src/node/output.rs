@@ -1,6 +1,6 @@
 //! Executes the algorithm's output on a node's disk, transport, timers and service.
 
-use super::{Clock, Disk, Effects, Node, Packet, Request, Service, Transport, Written, execute_output};
+use super::{Clock, Disk, Effects, Node, Packet, Request, Service, Transport, execute_output};
 use crate::store::StorageError;
 use raftglass_raft::{Apply, EntryId, Gated, Passage, ReadOutcome, Timer, TimerChange, Write};
 use std::mem;
@@ -65,7 +65,7 @@ impl<H: Transport + Disk + Clock, S: Service, C> Effects for Node<H, S, C> {
     }
 
     fn write(&mut self, write: Write) -> Result<(), StorageError> {
-        if self.host.write(&write)? == Written::Now {
+        if let Some(write) = self.host.write_by_value(write)? {
             self.durable.complete(&write);
             self.has_unreported_write = true;
             self.checked_messages = 0;

@@ -3,6 +3,9 @@
 use std::fmt;
 use std::str::FromStr;
 
+/// The size of the longest tag, with the space after it.
+const MAX_TAG_BYTES: usize = 43;
+
 /// A client's ID, written as `c1`. It must be unique among the clients of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u64);
@@ -43,17 +46,57 @@ impl RequestTag {
     /// Returns `command` prefixed with this tag, ready to propose: `c1#3 add one`.
     #[must_use]
     pub fn tag(self, command: &[u8]) -> Vec<u8> {
-        [format!("{self} ").as_bytes(), command].concat()
+        let mut bytes = Vec::with_capacity(MAX_TAG_BYTES + command.len());
+        self.tag_into(command, &mut bytes);
+        bytes
+    }
+
+    /// Like [`tag`](RequestTag::tag), but replaces the contents of `bytes`.
+    pub(crate) fn tag_into(self, command: &[u8], bytes: &mut Vec<u8>) {
+        bytes.clear();
+        bytes.push(b'c');
+        push_number(self.client.0, bytes);
+        bytes.push(b'#');
+        push_number(self.serial, bytes);
+        bytes.push(b' ');
+        bytes.extend_from_slice(command);
     }
 
     /// Splits bytes built by [`tag`](RequestTag::tag) into the tag and the command. Returns `None` if they do
     /// not start with a valid tag.
     #[must_use]
     pub fn split(command: &[u8]) -> Option<(RequestTag, &[u8])> {
-        let end = command.iter().position(|byte| *byte == b' ')?;
-        let tag = str::from_utf8(command.get(..end)?).ok()?;
-        Some((tag.parse().ok()?, command.get(end + 1..)?))
+        let (client, rest) = split_number(command.strip_prefix(b"c")?)?;
+        let (serial, rest) = split_number(rest.strip_prefix(b"#")?)?;
+        Some((RequestTag { client: ClientId(client), serial }, rest.strip_prefix(b" ")?))
     }
+}
+
+/// Appends a decimal number. This is several times faster than `write!`, and runs for every command.
+fn push_number(mut number: u64, bytes: &mut Vec<u8>) {
+    let start = bytes.len();
+    loop {
+        bytes.push(b'0' + (number % 10) as u8);
+        number /= 10;
+        if number == 0 {
+            return bytes[start..].reverse();
+        }
+    }
+}
+
+/// Splits `bytes` into the decimal number at their start and the rest. Signs and leading zeros are rejected, so that
+/// each tag has exactly one spelling.
+fn split_number(bytes: &[u8]) -> Option<(u64, &[u8])> {
+    let length = bytes.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    let (digits, rest) = bytes.split_at(length);
+    if matches!(digits, [] | [b'0', _, ..]) {
+        return None;
+    }
+    let mut number: u64 = 0;
+    for digit in digits {
+        number = number.checked_mul(10)?.checked_add(u64::from(digit - b'0'))?;
+    }
+    Some((number, rest))
 }
 
 impl FromStr for ClientId {
@@ -105,13 +148,13 @@ impl<'a> TagParser<'a> {
         self.number(terminator).map(ClientId)
     }
 
-    /// Parses a number up to `terminator` or the end of the text. Signs and leading zeros are rejected, so
-    /// that each tag has exactly one spelling.
+    /// Parses a number up to `terminator` or the end of the text.
     fn number(&mut self, terminator: Option<char>) -> Result<u64, BadTag> {
         let rest = self.rest();
         let digits = terminator.and_then(|mark| rest.split(mark).next()).unwrap_or(rest);
-        let number = digits.parse().ok().filter(|number: &u64| number.to_string() == digits);
-        let number = number.ok_or_else(|| self.error(TagPart::Number))?;
+        let Some((number, [])) = split_number(digits.as_bytes()) else {
+            return Err(self.error(TagPart::Number));
+        };
         self.offset += digits.len();
         Ok(number)
     }

@@ -48,7 +48,7 @@ pub(crate) struct Room {
 
 #[cfg(not(target_arch = "wasm32"))]
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
-    /// Returns the room for a batch, at a service's leader that [can propose](Node::can_propose).
+    /// Returns the room for a batch at a service's leader.
     pub(crate) fn room(&mut self) -> Room {
         // This also counts entries of earlier terms, but only until the leader's no-op is committed.
         let uncommitted = self.raft.log().last_index().0.saturating_sub(self.raft.commit_index().0);

@@ -27,7 +27,6 @@ impl DiskThread {
     /// Starts the thread. It makes each write durable with `save`, and passes the new state to `report`. The
     /// first error ends it.
     pub(crate) fn start(
-        mut durable: Durable,
         mut save: impl FnMut(&Write) -> Result<(), StorageError> + Send + 'static,
         report: impl Fn(Result<Durable, StorageError>) + Send + 'static,
     ) -> io::Result<DiskThread> {
@@ -38,8 +37,7 @@ impl DiskThread {
                 if let Err(error) = save(&write) {
                     return report(Err(error));
                 }
-                durable.complete(&write);
-                report(Ok(durable.clone()));
+                report(Ok(Durable::recovered(write.term, write.vote, write.log)));
             }
         };
         let thread = thread::Builder::new().name("disk".into()).spawn(write_all)?;
@@ -48,11 +46,15 @@ impl DiskThread {
 
     /// Queues a write, merging it with any pending one.
     pub(crate) fn write(&self, write: Write) {
-        if let Some(pending) = &mut *lock(&self.queue.pending) {
-            pending.push(write);
-            merge_writes(pending);
+        let mut guard = lock(&self.queue.pending);
+        let Some(pending) = &mut *guard else { return };
+        let is_first = pending.is_empty();
+        pending.push(write);
+        merge_writes(pending);
+        drop(guard);
+        if is_first {
+            self.queue.changed.notify_one();
         }
-        self.queue.changed.notify_one();
     }
 }
 

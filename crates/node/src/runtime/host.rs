@@ -34,6 +34,11 @@ impl<T> Disk for Host<T> {
         self.disk.write(write.clone());
         Ok(Written::Later)
     }
+
+    fn write_by_value(&mut self, write: Write) -> Result<Option<Write>, StorageError> {
+        self.disk.write(write);
+        Ok(None)
+    }
 }
 
 impl<T> Clock for Host<T> {

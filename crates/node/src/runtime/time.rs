@@ -40,5 +40,7 @@ pub fn random_number() -> u64 {
 /// Returns a uniformly random duration in `range`.
 pub(crate) fn random_duration(range: &RangeInclusive<Duration>) -> Duration {
     let span = range.end().saturating_sub(*range.start());
-    *range.start() + span.mul_f64((random_number() >> 11) as f64 / (1_u64 << 53) as f64)
+    // Each `RandomState` has new keys. Unlike `random_number`, this makes no system call.
+    let random = RandomState::new().hash_one(());
+    *range.start() + span.mul_f64((random >> 11) as f64 / (1_u64 << 53) as f64)
 }

@@ -69,3 +69,29 @@ fn errors_after_the_tag_have_the_right_column() {
     assert_eq!(error("c1#y get x"), "column 4: found `y`, expected a number as in `c1#3`");
     assert_eq!(error("c1# get x"), "column 4: found the end of the word, expected a number as in `c1#3`");
 }
+
+#[test]
+fn bytes_of_a_tag_agree_with_its_text() {
+    for number in [0, 1, 9, 10, 1234567890, u64::MAX] {
+        let tag = RequestTag { client: ClientId(number), serial: u64::MAX - number };
+        assert_eq!(tag.tag(b" x"), format!("{tag}  x").into_bytes());
+        assert_eq!(RequestTag::split(&tag.tag(b" x")), Some((tag, &b" x"[..])));
+    }
+    for text in [
+        "",
+        "c#1",
+        "c1#",
+        "c01#1",
+        "c1#00",
+        "c+1#1",
+        "c1#1x",
+        "c1#1#1",
+        "C1#1",
+        "c1#18446744073709551616",
+        "c1#١",
+    ] {
+        assert!(text.parse::<RequestTag>().is_err(), "{text}");
+        assert_eq!(RequestTag::split(format!("{text} x").as_bytes()), None, "{text}");
+    }
+    assert_eq!(RequestTag::split(b"c1#1"), None);
+}

@@ -109,7 +109,7 @@ pub(super) struct Links {
     idle_at: BTreeMap<(usize, usize), Duration>,
     /// Packets by their time of arrival, and then in the order in which they were sent.
     in_flight: BTreeMap<(Duration, u64), Packet>,
-    packets_sent: u64,
+    pub(super) packets_sent: u64,
 }
 
 impl Links {

@@ -41,6 +41,8 @@ pub(super) struct EventLoop<S: TextService> {
     applied_check: AppliedCheck,
     /// Term of the last log entry that is known to be on disk.
     last_durable_term: Term,
+    /// The clients' commands among the events of this iteration.
+    new_commands: Vec<(Vec<u8>, Requester)>,
     /// Linearizable reads that may now be answered from the service's state.
     ready_reads: VecDeque<PendingRequest>,
     /// The last term in which this server proposed a cluster name.
@@ -75,6 +77,7 @@ impl<S: TextService> EventLoop<S> {
             settings,
             identity,
             member,
+            new_commands: Vec::new(),
             ready_reads,
             name_proposed_in,
             regressed_followers,
@@ -109,7 +112,26 @@ impl<S: TextService> EventLoop<S> {
             handled += 1;
             next = if handled < MAX_EVENTS_PER_TURN { self.events.try_recv().ok() } else { None };
         }
+        self.propose_new_commands();
         Ok(())
+    }
+
+    /// Proposes the commands that arrived together as one batch, so that they share messages.
+    fn propose_new_commands(&mut self) {
+        while !self.new_commands.is_empty() {
+            let room = self.node.room();
+            let mut count = 0;
+            let mut bytes = 0;
+            for (command, _) in self.new_commands.iter().take(room.commands) {
+                count += 1;
+                bytes += command.len();
+                if bytes > room.bytes {
+                    break;
+                }
+            }
+            // Without room, the node refuses one command at a time.
+            self.node.propose_all(self.new_commands.drain(..count.max(1)));
+        }
     }
 
     fn turn(&mut self, handles: &mut impl Handles<S>) -> Result<(), Failure> {
@@ -258,7 +280,7 @@ impl<S: TextService> EventLoop<S> {
         match event {
             Event::Packet(packet) => self.node.receive(packet),
             Event::Command(command, client) => match self.node.check(&command) {
-                Ok(()) => _ = self.node.propose(command, Requester::Client(client)),
+                Ok(()) => self.new_commands.push((command, Requester::Client(client))),
                 Err(too_large) => client.send_reply(Reply::Bad(too_large.to_string())),
             },
             Event::Read(client) => self.node.read(Requester::Client(client)),
@@ -270,7 +292,10 @@ impl<S: TextService> EventLoop<S> {
                 self.node.written(durable);
             }
             Event::DiskFailed(error) => return Err(Failure::Disk(self.settings.data.clone(), error)),
-            Event::Stop => self.stop(),
+            Event::Stop => {
+                self.propose_new_commands();
+                self.stop();
+            }
         }
         Ok(())
     }

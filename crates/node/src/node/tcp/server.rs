@@ -296,8 +296,7 @@ impl<S: TextService + 'static> Server<S> {
         let report = move |result: Result<_, _>| {
             _ = events.send(result.map_or_else(Event::DiskFailed, Event::Durable))
         };
-        let disk = DiskThread::start(durable.clone(), move |write| file.write(write), report)
-            .map_err(Failure::Thread)?;
+        let disk = DiskThread::start(move |write| file.write(write), report).map_err(Failure::Thread)?;
         let links = settings.peers.iter().map(|(peer, address)| {
             let (identity, last_contact, journal) =
                 (identity.clone(), last_contact[peer].clone(), settings.journal.clone());
