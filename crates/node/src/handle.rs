@@ -191,6 +191,28 @@ impl<M: StateMachine> Handle<M> {
         self.shared().lock().status
     }
 
+    /// Completes with the server's status once its term, role or leader differs from that in `seen`, at once if it
+    /// does already. Pass each result to the next call. A slow caller skips changes, but never misses the latest.
+    ///
+    /// ```
+    /// # mod raftglass { pub use raftglass_node::handle; }
+    /// # use raftglass::handle::{Config, Handle, LocalNetwork, MemoryDisk, commit_channel};
+    /// # let (machine, _) = commit_channel();
+    /// # let server = Handle::start(Config::new(1, [1]), LocalNetwork::new(), MemoryDisk::new(), machine)?;
+    /// let mut status = server.status();
+    /// while !status.is_leader() {
+    ///     status = server.changed(status).wait()?;
+    /// }
+    /// # Ok::<(), raftglass::handle::Error>(())
+    /// ```
+    ///
+    /// # Errors
+    /// The last change is to [`ServerRole::Stopped`]. Waiting for another returns [`Error::Stopped`], or
+    /// [`Error::Failed`] if the server stopped by itself.
+    pub fn changed(&self, seen: Status) -> Pending<Status> {
+        self.shared().changed(seen)
+    }
+
     /// Stops the server. It first answers the requests in progress, and a leader hands over to a server that is
     /// ready to serve. That takes at most the longest election timeout. Queued commands are not executed. The
     /// result is that of [`stopped`](Handle::stopped).

@@ -170,3 +170,15 @@ fn channels_deliver_the_same_commands_across_a_stop_of_the_leader() {
         assert_eq!(received, [(first, b"a".to_vec()), (second, b"b".to_vec())]);
     }
 }
+
+#[test]
+fn change_of_role_can_be_awaited() {
+    let server = single(MemoryDisk::new());
+    let mut status = server.status();
+    while !status.is_leader() {
+        status = block_on(server.changed(status)).unwrap();
+    }
+    let change = server.changed(status);
+    drop(server.stop());
+    assert_eq!(change.wait().unwrap().role, ServerRole::Stopped);
+}

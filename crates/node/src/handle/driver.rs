@@ -113,7 +113,8 @@ impl<M: StateMachine> Driver<M> {
         if state.closed.is_some() {
             return;
         }
-        state.status = Status::running(node.raft(), node.backlog());
+        let status = Status::running(node.raft(), node.backlog());
+        let awaiting_change = state.set_status(status);
         for (ticket, reply) in replies {
             if ticket == REGISTRATION {
                 self.session = match reply {
@@ -134,6 +135,9 @@ impl<M: StateMachine> Driver<M> {
         let has_confirmed_reads = !state.requests.confirmed_reads.is_empty();
         drop(state);
 
+        for promise in awaiting_change {
+            promise.send(Ok(status));
+        }
         let mut answered = 0;
         for (promise, reply) in command_replies {
             promise.send(match reply {

@@ -40,6 +40,8 @@ pub(super) struct State<M: StateMachine> {
     /// The server's result, once it has released its disk and network.
     exit: Option<Result<(), Error>>,
     awaiting_exit: Vec<Promise<()>>,
+    /// Callers that wait for a change of the term, role or leader in `status`.
+    awaiting_change: Vec<Promise<Status>>,
 }
 
 impl<M: StateMachine> State<M> {
@@ -47,6 +49,22 @@ impl<M: StateMachine> State<M> {
         self.last_ticket.0 += 1;
         self.last_ticket
     }
+
+    /// Sets the status, and returns the callers that have waited for this change.
+    pub(super) fn set_status(&mut self, status: Status) -> Vec<Promise<Status>> {
+        let earlier = mem::replace(&mut self.status, status);
+        if status.has_same_leadership(&earlier) { Vec::new() } else { mem::take(&mut self.awaiting_change) }
+    }
+}
+
+/// Adds a promise to those that wait for an event, and removes the abandoned ones before the list grows. A `select!`
+/// in a loop abandons one in each iteration.
+fn add_waiting<T>(waiting: &mut Vec<Promise<T>>, promise: Promise<T>) {
+    if waiting.len() == waiting.capacity() {
+        waiting.retain(Promise::has_receiver);
+        waiting.reserve(waiting.len());
+    }
+    waiting.push(promise);
 }
 
 impl<M: StateMachine> Shared<M> {
@@ -61,6 +79,7 @@ impl<M: StateMachine> Shared<M> {
             releasing: None,
             exit: None,
             awaiting_exit: Vec::new(),
+            awaiting_change: Vec::new(),
         };
         Shared { config, wake: Box::new(wake), state: Mutex::new(state) }
     }
@@ -134,11 +153,22 @@ impl<M: StateMachine> Shared<M> {
     pub(super) fn stopped(&self) -> Pending<()> {
         let (promise, pending) = Pending::new();
         let mut state = self.lock();
-        // A `select!` in a loop drops one `Pending` in each iteration.
-        state.awaiting_exit.retain(Promise::has_receiver);
         match &state.exit {
             Some(exit) => promise.send(exit.clone()),
-            None => state.awaiting_exit.push(promise),
+            None => add_waiting(&mut state.awaiting_exit, promise),
+        }
+        pending
+    }
+
+    pub(super) fn changed(&self, seen: Status) -> Pending<Status> {
+        let (promise, pending) = Pending::new();
+        let mut state = self.lock();
+        if !state.status.has_same_leadership(&seen) {
+            promise.send(Ok(state.status));
+        } else if let Some(error) = &state.closed {
+            promise.send(Err(error.clone()));
+        } else {
+            add_waiting(&mut state.awaiting_change, promise);
         }
         pending
     }
@@ -150,11 +180,15 @@ impl<M: StateMachine> Shared<M> {
             return;
         }
         state.closed = Some(error.clone());
-        state.status = Status { role: ServerRole::Stopped, leader: None, ..state.status };
+        let status = Status { role: ServerRole::Stopped, leader: None, ..state.status };
+        let awaiting_change = state.set_status(status);
         state.releasing = Some(Releasing::new(state.status.id));
         let requests = mem::take(&mut state.requests);
         drop(state);
         requests.fail(error);
+        for promise in awaiting_change {
+            promise.send(Ok(status));
+        }
     }
 
     /// Reports that the stopped server has released its disk and network.

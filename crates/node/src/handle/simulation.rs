@@ -3,8 +3,9 @@
 mod cluster;
 mod host;
 
-use super::Error;
+use super::{Error, ServerRole};
 use cluster::Cluster;
+use raftglass_raft::ServerId;
 use raftglass_test_support::history::Outcome;
 use raftglass_test_support::seeds;
 use std::time::Duration;
@@ -262,4 +263,33 @@ fn commands_that_wait_together_share_packets() {
     cluster.settle();
     let lone = cluster.history.last().unwrap();
     assert!(lone.returned - lone.invoked < 2100, "{lone:?}");
+}
+
+#[test]
+fn caller_learns_of_each_new_leadership_and_of_the_stop() {
+    let mut cluster = Cluster::new(1, 3);
+    let leader = cluster.start_all();
+    cluster.run(SECOND);
+    let follower = (leader + 1) % 3;
+    let seen = cluster.handle(follower).status();
+    let change = cluster.handle(follower).changed(seen);
+    cluster.propose(leader, 5);
+    cluster.run(SECOND);
+    let change = change.wait_timeout(Duration::ZERO).expect_err("applied commands are no change");
+
+    cluster.crash(leader);
+    let successor = cluster.await_leader();
+    cluster.run(SECOND);
+    let first = change.wait_timeout(Duration::ZERO).unwrap().unwrap();
+    assert_eq!((first.term, first.leader), (seen.term, None));
+    let handle = cluster.handle(follower);
+    let latest = handle.changed(first).wait_timeout(Duration::ZERO).unwrap().unwrap();
+    assert_eq!(latest.leader.map(ServerId::position), Some(successor));
+    assert!(latest.term > seen.term);
+
+    let change = handle.changed(latest);
+    drop(handle.kill());
+    let last = change.wait_timeout(Duration::ZERO).unwrap().unwrap();
+    assert_eq!(last.role, ServerRole::Stopped);
+    assert_eq!(handle.changed(last).wait_timeout(Duration::ZERO).unwrap(), Err(Error::Stopped));
 }

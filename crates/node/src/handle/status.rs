@@ -42,6 +42,10 @@ impl Status {
         self.role == ServerRole::Leader
     }
 
+    pub(super) fn has_same_leadership(&self, other: &Status) -> bool {
+        self.term == other.term && self.role == other.role && self.leader == other.leader
+    }
+
     pub(crate) fn recovered(id: ServerId, durable: &Durable) -> Status {
         let (term, backlog) = (durable.term(), durable.log().last_index().0);
         Status { id, term, role: ServerRole::Follower, leader: None, applied: Index::ZERO, backlog }
