@@ -142,7 +142,8 @@ fn without_a_majority_requests_wait_until_their_timeout_or_the_stop() {
     assert_eq!(propose_to_leader(&[server], "x"), Err(Error::Unavailable));
 
     let server = start(Duration::MAX);
-    let (command, read) = (server.propose("x"), server.read(|_| ()));
+    let command = server.propose("x");
+    let read = server.read(|_| ());
     assert_eq!((server.stop().wait(), server.stop().wait()), (Ok(()), Ok(())));
     assert_eq!((command.wait(), read.wait()), (Err(Error::Stopped), Err(Error::Stopped)));
     assert_eq!(server.status().role, ServerRole::Stopped);

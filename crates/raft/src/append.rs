@@ -62,12 +62,15 @@ impl Raft {
         }
 
         // Step 4: "Append any new entries not already in the log".
-        new_entries.iter().for_each(|entry| self.append(entry.clone()));
+        for entry in new_entries {
+            self.append(entry.clone());
+        }
         let last_new = EntryId {
             index: prev_log.index.plus(entries.len()),
             term: entries.last().map_or(prev_log.term, |entry| entry.term),
         };
-        let (matched, new_entries) = (last_new.index, new_entries.len());
+        let matched = last_new.index;
+        let new_entries = new_entries.len();
         output.explain(|| Decision::AcceptEntries { leader, prev_log, matched, new_entries });
 
         // Step 5: "If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)".
@@ -75,7 +78,8 @@ impl Raft {
         if self.rules.commit_to_last_new_entry {
             bound = bound.min(last_new.index);
         }
-        let (from, to) = (self.commit_index, leader_commit.min(bound));
+        let from = self.commit_index;
+        let to = leader_commit.min(bound);
         if to > from {
             output.explain(|| Decision::FollowCommit { from, to, leader_commit, matched });
             self.commit_to(to, output);
@@ -123,7 +127,8 @@ impl Raft {
     /// Rejects an AppendEntries whose `prev_log` is not in the log, with the conflict hint that lets the
     /// leader skip a whole term (§5.3).
     fn refuse_entries(&self, leader: ServerId, prev_log: EntryId, output: &mut Output) {
-        let (last, mine) = (self.log().last(), self.log().term_at(prev_log.index));
+        let last = self.log().last();
+        let mine = self.log().term_at(prev_log.index);
         output.explain(|| Decision::RefuseEntries { leader, prev_log, mine, last });
         let reply = AppendReply::Mismatch {
             prev_log_index: prev_log.index,

@@ -26,7 +26,8 @@ impl Raft {
     /// "A leader steps down if an election timeout elapses without a successful round of heartbeats to a majority of
     /// its cluster" (Ongaro's thesis, §6.2).
     fn check_quorum(&mut self, output: &mut Output) {
-        let (me, majority) = (self.id, self.members.majority());
+        let me = self.id;
+        let majority = self.members.majority();
         let Role::Leader(leader) = &mut self.role else { return };
         let mut heard = leader.take_heard();
         heard.insert(me);

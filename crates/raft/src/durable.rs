@@ -15,7 +15,8 @@ use std::mem;
 /// use raftglass::raft::*;
 ///
 /// let s1 = ServerId::new(1).ok_or("no such server")?;
-/// let (mut disk, mut output) = (Durable::default(), Output::default());
+/// let mut disk = Durable::default();
+/// let mut output = Output::default();
 /// let start = |disk: &Durable, output: &mut Output| {
 ///     Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), disk, output)
 /// };
@@ -54,14 +55,16 @@ impl Durable {
     /// Records that `write` has reached the disk. Writes must be completed in the order in which they were
     /// output.
     pub fn complete(&mut self, write: &Write) {
-        (self.term, self.vote) = (write.term, write.vote);
+        self.term = write.term;
+        self.vote = write.vote;
         self.log.clone_from(&write.log);
     }
 
     /// Records that `write`, and with it every earlier write, has reached the disk. Returns the previous
     /// durable log, so that its allocation can be reused.
     pub(super) fn replace(&mut self, write: Write) -> Log {
-        (self.term, self.vote) = (write.term, write.vote);
+        self.term = write.term;
+        self.vote = write.vote;
         mem::replace(&mut self.log, write.log)
     }
 

@@ -53,7 +53,9 @@ impl Raft {
 
         // Step 2: "If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's log,
         // grant vote" (§5.2, §5.4).
-        let (term, voted_for, mine) = (self.term(), self.voted_for(), self.log().last());
+        let term = self.term();
+        let voted_for = self.voted_for();
+        let mine = self.log().last();
         let because = match voted_for {
             Some(voted_for) if voted_for != candidate => VoteRefusal::AlreadyVoted { voted_for, term },
             _ if !self.is_up_to_date(theirs) => VoteRefusal::NewerLog { mine, theirs },
@@ -107,7 +109,8 @@ impl Raft {
 
     /// Counts the candidate's vote for itself once that vote is durable.
     pub(super) fn count_own_vote(&mut self, output: &mut Output) {
-        let (me, term) = (self.id, self.term());
+        let me = self.id;
+        let term = self.term();
         let durable = self.durable.term == term && self.durable.vote == Some(me);
         if let Role::Candidate(candidate) = &mut self.role
             && durable

@@ -151,7 +151,7 @@ impl Log {
         let id = EntryId { index: self.last.index.next(), term: entry.term };
         let starts_term = id.term != self.last.term || id.index == Index(1);
         if starts_term || !self.parts.may_append {
-            self.parts.unshare(starts_term.then_some(id));
+            self.parts.unshare(if starts_term { Some(id) } else { None });
         }
         self.parts.tail.push(entry);
         if self.parts.tail.len() == BLOCK_SIZE {
@@ -252,7 +252,8 @@ impl Clone for Log {
 
     /// Copies only the missing entries if one log is a prefix of the other and they share their blocks.
     fn clone_from(&mut self, source: &Log) {
-        let (mine, theirs) = (&mut *self.parts, &*source.parts);
+        let mine = &mut *self.parts;
+        let theirs = &*source.parts;
         if !Arc::ptr_eq(&mine.terms, &theirs.terms) || mine.blocks.len() != theirs.blocks.len() {
             mine.share_blocks(theirs);
         }
@@ -268,7 +269,8 @@ impl Clone for Log {
 /// Compares the entries, regardless of whether they are shared.
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
-        let (mine, theirs) = (&*self.parts, &*other.parts);
+        let mine = &*self.parts;
+        let theirs = &*other.parts;
         self.last == other.last
             && (Arc::ptr_eq(&mine.terms, &theirs.terms)
                 || mine.terms == theirs.terms && mine.blocks == theirs.blocks && mine.tail == theirs.tail)
@@ -280,7 +282,9 @@ impl Eq for Log {}
 impl Hash for Log {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.last.hash(state);
-        self.iter_from(Index(1)).for_each(|(_, entry)| entry.hash(state));
+        for (_, entry) in self.iter_from(Index(1)) {
+            entry.hash(state);
+        }
     }
 }
 

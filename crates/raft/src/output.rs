@@ -19,7 +19,8 @@ use super::rules::{Gated, Passage};
 /// use raftglass::raft::*;
 ///
 /// let s1 = ServerId::new(1).ok_or("no such server")?;
-/// let (disk, mut output) = (Durable::default(), Output::explained());
+/// let disk = Durable::default();
+/// let mut output = Output::explained();
 /// let mut raft = Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), &disk, &mut output);
 /// raft.timeout(Timer::Election, &mut output);
 ///

@@ -25,7 +25,8 @@ impl From<&Durable> for PersistentState {
 impl Raft {
     /// Moves to `term` and clears the vote (§5.1, §5.2).
     pub(super) fn enter_term(&mut self, term: Term) {
-        (self.persistent.term, self.persistent.vote) = (term, None);
+        self.persistent.term = term;
+        self.persistent.vote = None;
         self.mark_changed(self.log().last_index().next());
     }
 

@@ -43,7 +43,8 @@ impl Raft {
             let reply = Body::PreVoteReply { vote_granted: false };
             return self.refuse_stale_term(candidate, term, Some(reply), output);
         }
-        let (mine, vote_granted) = (self.log().last(), self.is_up_to_date(theirs));
+        let mine = self.log().last();
+        let vote_granted = self.is_up_to_date(theirs);
         output.explain(|| {
             let because = VoteRefusal::NewerLog { mine, theirs };
             if vote_granted {

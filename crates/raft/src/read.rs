@@ -27,7 +27,8 @@ impl Raft {
     /// use raftglass::raft::*;
     ///
     /// let me = ServerId::new(1).ok_or("no such server")?;
-    /// let (mut disk, mut output) = (Durable::default(), Output::default());
+    /// let mut disk = Durable::default();
+    /// let mut output = Output::default();
     /// let options = Options { noop_on_election: true, ..Options::default() };
     /// let mut raft = Raft::start(me, ServerSet::up_to(1), options, Rules::default(), &disk, &mut output);
     /// raft.timeout(Timer::Election, &mut output);
@@ -102,7 +103,8 @@ impl Raft {
     /// commitIndex, which covers all commits of earlier leaders once it points to an entry of the current
     /// term; until then no read is served.
     pub(super) fn serve_reads(&mut self, output: &mut Output) {
-        let (index, term) = (self.commit_index, self.term());
+        let index = self.commit_index;
+        let term = self.term();
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.newest_read().is_none() || self.persistent.log.term_at(index) != Some(term) {
             return;

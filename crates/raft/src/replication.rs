@@ -22,7 +22,9 @@ impl Raft {
     /// "If command received from client: append entry to local log" (Figure 2, Leaders), and send it to all.
     pub(super) fn append_own(&mut self, payloads: impl Iterator<Item = Payload>, output: &mut Output) {
         let term = self.term();
-        payloads.for_each(|payload| self.append(Entry { term, payload }));
+        for payload in payloads {
+            self.append(Entry { term, payload });
+        }
         for peer in self.peers() {
             self.send_entries(peer, output);
         }
@@ -66,7 +68,8 @@ impl Raft {
     fn send_append_entries(&mut self, follower: ServerId, max_entries: usize, output: &mut Output) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(progress) = leader.progress_mut(follower) else { return };
-        let (log, next_index) = (&self.persistent.log, progress.next_index());
+        let log = &self.persistent.log;
+        let next_index = progress.next_index();
         let index = next_index.previous();
         // nextIndex is at most one past the last entry, so the entry before it has a term.
         let prev_log = EntryId { index, term: log.term_at(index).unwrap_or(Term::ZERO) };
@@ -119,7 +122,8 @@ impl Raft {
                 if !progress.record_mismatch(prev_log_index, retry_at) {
                     return self.ignore(follower, Ignored::NothingNew, output);
                 }
-                let (from, to) = (next_index, progress.next_index());
+                let from = next_index;
+                let to = progress.next_index();
                 output.explain(|| Decision::BackUp { follower, from, to, prev_log_index, conflict_term });
                 self.send_entries(follower, output);
             }
@@ -132,7 +136,8 @@ impl Raft {
     /// currentTerm: set commitIndex = N" (Figure 2, Leaders; §5.4.2). Followers learn it with the next message.
     pub(super) fn advance_commit(&mut self, output: &mut Output) {
         let Role::Leader(leader) = &self.role else { return };
-        let (from, current) = (self.commit_index, self.term());
+        let from = self.commit_index;
+        let current = self.term();
         let Some(index) = leader.majority_index(from) else { return };
         let term = self.log().term_at(index).unwrap_or(Term::ZERO);
         let stored_on = || leader.stored_on(index, self.id);
@@ -172,7 +177,10 @@ impl Raft {
     /// the end of the log, which is only possible with a rule of the paper turned off.
     fn uncommitted(&self) -> u64 {
         let last = self.log().last();
-        let own = (last.term == self.term()).then(|| self.log().first_of_term_at(last.index)).flatten();
-        own.map_or(0, |first| last.index.0.saturating_sub(self.commit_index.max(first.previous()).0))
+        if last.term != self.term() {
+            return 0;
+        }
+        let Some(first) = self.log().first_of_term_at(last.index) else { return 0 };
+        last.index.0.saturating_sub(self.commit_index.max(first.previous()).0)
     }
 }

@@ -27,13 +27,18 @@ use std::iter;
 /// use raftglass::raft::*;
 /// use std::collections::BTreeMap;
 ///
-/// let (members, options, rules) = (ServerSet::up_to(3), Options::default(), Rules::default());
+/// let members = ServerSet::up_to(3);
+/// let options = Options::default();
+/// let rules = Rules::default();
 /// let start = |id| {
-///     let (disk, mut output) = (Durable::default(), Output::default());
+///     let disk = Durable::default();
+///     let mut output = Output::default();
 ///     (Raft::start(id, members, options, rules, &disk, &mut output), disk, output)
 /// };
 /// let mut servers: Vec<_> = members.iter().map(start).collect();
-/// let (mut network, mut deadlines, mut applied) = (Vec::<Message>::new(), BTreeMap::new(), Vec::new());
+/// let mut network = Vec::<Message>::new();
+/// let mut deadlines = BTreeMap::new();
+/// let mut applied = Vec::new();
 ///
 /// for now in 0..1000 {
 ///     for (raft, disk, output) in &mut servers {

@@ -20,7 +20,8 @@ impl Raft {
     /// use raftglass::raft::*;
     ///
     /// let [s1, s2] = [1, 2].map(|number| ServerId::new(number).unwrap());
-    /// let (mut disk, mut output) = (Durable::default(), Output::default());
+    /// let mut disk = Durable::default();
+    /// let mut output = Output::default();
     /// let mut raft = Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), &disk, &mut output);
     /// # raft.timeout(Timer::Election, &mut output);
     /// # disk.complete(&output.writes.remove(0));

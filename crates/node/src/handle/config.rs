@@ -63,7 +63,8 @@ impl Config {
             ServerId::new(number)
                 .ok_or_else(|| format!("servers are numbered from 1 to {}, not {number}", ServerId::MAX))
         };
-        let (id, mut members) = (server(self.id)?, ServerSet::EMPTY);
+        let id = server(self.id)?;
+        let mut members = ServerSet::EMPTY;
         for number in &self.members {
             if !members.insert(server(*number)?) {
                 return Err(format!("the members list {number} twice"));

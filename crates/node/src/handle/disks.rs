@@ -70,12 +70,14 @@ impl MemoryDisk {
 
 impl Persister for MemoryDisk {
     fn load(&mut self, id: ServerId, members: ServerSet) -> io::Result<Durable> {
-        let (mut contents, owner) = (lock(&self.contents), owner_text(id, members));
+        let mut contents = lock(&self.contents);
+        let owner = owner_text(id, members);
         check_owner(contents.owner.get_or_insert_with(|| owner.clone()), &owner)?;
         if contents.is_in_use {
             return Err(io::Error::other("the disk is in use. Wait until its server has stopped"));
         }
-        (contents.is_in_use, self.is_loaded) = (true, true);
+        contents.is_in_use = true;
+        self.is_loaded = true;
         Ok(contents.durable.clone())
     }
 

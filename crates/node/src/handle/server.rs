@@ -131,7 +131,9 @@ impl<M: StateMachine> Service for PanicGuard<M> {
         }
         catch_panic(|| self.service.apply(apply)).map_err(|panic| {
             let message = panic.at_entry(apply.index);
-            self.fatal_panic = (!self.service.survives_panic(apply)).then(|| message.clone());
+            if !self.service.survives_panic(apply) {
+                self.fatal_panic = Some(message.clone());
+            }
             message
         })
     }

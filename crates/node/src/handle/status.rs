@@ -47,7 +47,8 @@ impl Status {
     }
 
     pub(crate) fn recovered(id: ServerId, durable: &Durable) -> Status {
-        let (term, backlog) = (durable.term(), durable.log().last_index().0);
+        let term = durable.term();
+        let backlog = durable.log().last_index().0;
         Status { id, term, role: ServerRole::Follower, leader: None, applied: Index::ZERO, backlog }
     }
 

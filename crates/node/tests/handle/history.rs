@@ -59,7 +59,8 @@ struct Cluster {
 
 impl Cluster {
     fn start(&self, id: u8, seed: u64) {
-        let (network, isolated) = (self.network.clone(), self.isolated.clone());
+        let network = self.network.clone();
+        let isolated = self.isolated.clone();
         let network =
             FaultyNetwork { network, random: Pcg32::seed_from_u64(seed), isolated, delayed: Vec::new() };
         let disk = self.disks[usize::from(id) - 1].clone();
@@ -72,9 +73,11 @@ impl Cluster {
     }
 
     fn run_client(&self, server: u8, seed: u64) -> Vec<Operation> {
-        let (mut random, mut history) = (Pcg32::seed_from_u64(seed), Vec::new());
+        let mut random = Pcg32::seed_from_u64(seed);
+        let mut history = Vec::new();
         while !self.is_done.load(SeqCst) {
-            let (server, invoked) = (self.server(server), self.clock.fetch_add(1, SeqCst));
+            let server = self.server(server);
+            let invoked = self.clock.fetch_add(1, SeqCst);
             let command = (random.next_u32() % 3 > 0).then_some(invoked);
             let result = command
                 .map_or_else(
@@ -133,7 +136,8 @@ impl Cluster {
 #[test]
 fn history_with_crashes_is_linearizable() {
     seeds::for_each(1..5, |seed| {
-        let (cluster, mut random) = (&Cluster::default(), Pcg32::seed_from_u64(seed));
+        let cluster = &Cluster::default();
+        let mut random = Pcg32::seed_from_u64(seed);
         (1..=3).for_each(|id| cluster.start(id, random.next_u64()));
         let history: Vec<Operation> = thread::scope(|scope| {
             let clients = [1, 1, 2, 2, 3, 3].map(|server| {

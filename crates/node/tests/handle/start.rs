@@ -53,14 +53,16 @@ fn assert_recovers_only_for_its_owner<D: Persister>(disk: impl Fn() -> D) {
 
 #[test]
 fn disks_recover_only_for_their_owner() {
-    let (disk, directory) = (MemoryDisk::new(), empty_directory("owner"));
+    let disk = MemoryDisk::new();
+    let directory = empty_directory("owner");
     assert_recovers_only_for_its_owner(|| disk.clone());
     assert_recovers_only_for_its_owner(|| FileDisk::new(&directory));
 }
 
 #[test]
 fn file_disk_refuses_a_damaged_or_missing_log() {
-    let (directory, network) = (empty_directory("damaged"), LocalNetwork::new());
+    let directory = empty_directory("damaged");
+    let network = LocalNetwork::new();
     single(FileDisk::new(&directory)).propose("x").wait().unwrap();
     let log = directory.join("log");
     fs::write(&log, fs::read_to_string(&log).unwrap().replace("register", "regixter")).unwrap();
@@ -71,7 +73,8 @@ fn file_disk_refuses_a_damaged_or_missing_log() {
 
 #[test]
 fn local_network_refuses_duplicates_other_members_and_forgotten_disks() {
-    let (network, disk) = (LocalNetwork::new(), MemoryDisk::new());
+    let network = LocalNetwork::new();
+    let disk = MemoryDisk::new();
     let start = |id, disk| Handle::start(config(id, 3), network.clone(), disk, List::default()).unwrap();
     let servers = [start(1, disk.clone()), start(2, MemoryDisk::new())];
     assert_eq!(propose_to_leader(&servers, "x"), Ok(1));

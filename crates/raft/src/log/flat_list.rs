@@ -83,7 +83,8 @@ mod tests {
     fn diverging_clones_are_independent() {
         for shared in [0, 1, 63, 64, 65, 200] {
             let mut one = list(0..shared);
-            let (mut other, before) = (one.clone(), one.clone());
+            let mut other = one.clone();
+            let before = one.clone();
             one.push(1000);
             other.push(2000);
             other.push(2001);

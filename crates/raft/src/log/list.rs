@@ -42,7 +42,8 @@ impl<T> List<T> {
     /// Returns the number of leading elements that satisfy `predicate`, by binary search.
     pub(super) fn partition_point(&self, predicate: impl Fn(&T) -> bool) -> usize {
         let holds = |position| self.get(position).is_some_and(&predicate);
-        let (mut start, mut size) = (0, self.len());
+        let mut start = 0;
+        let mut size = self.len();
         while size > 1 {
             let half = size / 2;
             if holds(start + half) {

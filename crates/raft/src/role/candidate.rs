@@ -32,7 +32,9 @@ impl Candidate {
     /// full cluster" (§5.2). This is the only way to create a [`Leader`]. `last_index` is the end of its log,
     /// and `durable` its last entry on disk.
     pub(crate) fn win(&self, last_index: Index, durable: EntryId) -> Option<Leader> {
-        (self.votes.len() >= self.members.majority())
-            .then(|| Leader::elected(self.members, last_index, durable.index))
+        if self.votes.len() < self.members.majority() {
+            return None;
+        }
+        Some(Leader::elected(self.members, last_index, durable.index))
     }
 }

@@ -42,11 +42,11 @@ impl Leader {
     /// Returns the replication progress of `follower`, or `None` if it is not a member.
     #[must_use]
     pub fn progress(&self, follower: ServerId) -> Option<&Progress> {
-        self.followers.get(follower.position()).filter(|_| self.members.contains(follower))
+        if self.members.contains(follower) { self.followers.get(follower.position()) } else { None }
     }
 
     pub(crate) fn progress_mut(&mut self, follower: ServerId) -> Option<&mut Progress> {
-        self.followers.get_mut(follower.position()).filter(|_| self.members.contains(follower))
+        if self.members.contains(follower) { self.followers.get_mut(follower.position()) } else { None }
     }
 
     /// Returns the last durable index of the leader's own log.

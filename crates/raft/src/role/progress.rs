@@ -78,7 +78,8 @@ impl Progress {
     pub(crate) fn window(&self, log: &Log, options: &Options) -> Option<usize> {
         let max_in_flight = options.max_entries_in_flight.max(1);
         match self.replication {
-            Replication::Probe { awaiting_reply } => (!awaiting_reply).then_some(usize::from(max_in_flight)),
+            Replication::Probe { awaiting_reply: true } => None,
+            Replication::Probe { awaiting_reply: false } => Some(usize::from(max_in_flight)),
             Replication::Pipeline => {
                 let in_flight = self.next_index.previous().0.saturating_sub(self.match_index.0);
                 let mut limit = u64::from(max_in_flight);

@@ -111,7 +111,8 @@ impl Rules {
 /// use raftglass::raft::*;
 ///
 /// let [s1, s2] = [1, 2].map(|number| ServerId::new(number).unwrap());
-/// let (mut disk, mut output) = (Durable::default(), Output::default());
+/// let mut disk = Durable::default();
+/// let mut output = Output::default();
 /// let mut raft = Raft::start(s1, ServerSet::up_to(3), Options::default(), Rules::default(), &disk, &mut output);
 ///
 /// // S1 grants its vote to S2, but must not send the reply yet: a restart could still lose the vote.

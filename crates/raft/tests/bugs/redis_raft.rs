@@ -104,8 +104,8 @@ fn healthy_cluster_stops_answering() {
     for seed in 1..=5 {
         let mut world = World::new(Setup::new(seed, 3)).expect("a setup");
         advance(&mut world, 1500);
-        let (first, term) =
-            (leader(&world), world.servers().filter_map(|server| Some(server.raft()?.term())).max());
+        let first = leader(&world);
+        let term = world.servers().filter_map(|server| Some(server.raft()?.term())).max();
         for _ in 0..50 {
             let server = first.expect("a leader");
             world

@@ -89,7 +89,8 @@ fn indexes_and_terms_saturate() {
 #[test]
 fn a_set_of_servers_is_a_set() {
     let mut draw = Pcg32::new(3, 1);
-    let (mut servers, mut expected) = (ServerSet::EMPTY, BTreeSet::new());
+    let mut servers = ServerSet::EMPTY;
+    let mut expected = BTreeSet::new();
     for _ in 0..2000 {
         let server = s((draw.next_u32() % u32::from(ServerId::MAX)) as u8 + 1);
         if draw.next_u32().is_multiple_of(8) && !expected.contains(&server) {

@@ -23,9 +23,10 @@ fn messages_from_outside_the_cluster_change_nothing() {
 fn a_server_that_is_no_member_never_leads() {
     let others: [&[u8]; 4] = [&[], &[2], &[2, 3], &[2, 3, 4]];
     for (members, pre_vote) in others.iter().flat_map(|members| [(members, false), (members, true)]) {
-        let (set, options) =
-            (members.iter().map(|number| s(*number)).collect(), Options { pre_vote, ..Options::default() });
-        let (disk, mut output) = (Durable::default(), Output::explained());
+        let set = members.iter().map(|number| s(*number)).collect();
+        let options = Options { pre_vote, ..Options::default() };
+        let disk = Durable::default();
+        let mut output = Output::explained();
         let raft = Raft::start(s(1), set, options, Rules::default(), &disk, &mut output);
         let mut non_member = Server { raft, disk, output };
         for _ in 0..3 {
@@ -147,8 +148,9 @@ impl Generator {
     }
 
     fn body(&mut self) -> Body {
-        let (last_log, number, vote_granted) =
-            (id(self.number(), self.number()), self.number(), self.below(2) == 0);
+        let last_log = id(self.number(), self.number());
+        let number = self.number();
+        let vote_granted = self.below(2) == 0;
         let read = ReadId(number);
         match self.below(10) {
             0 => Body::RequestVote { last_log },

@@ -267,8 +267,11 @@ fn a_commit_is_explained() {
             .filter(|decision| matches!(decision, Decision::Commit { .. } | Decision::FollowCommit { .. }));
         Vec::from_iter(commits)
     };
-    let (from, to, stored_on) = (Index(0), Index(1), ServerSet::up_to(2));
-    let (term, current) = (Term(1), Term(1));
+    let from = Index(0);
+    let to = Index(1);
+    let stored_on = ServerSet::up_to(2);
+    let term = Term(1);
+    let current = Term(1);
     let matched = Matched::new(stored_on, |_| to);
     assert_eq!(commit_decisions(1), [Decision::Commit { from, to, stored_on, term, current, matched }]);
     assert_eq!(commit_decisions(2), [Decision::FollowCommit { from, to, leader_commit: to, matched: to }]);
@@ -303,7 +306,8 @@ fn a_redundant_acknowledgement_is_ignored() {
     }
     take_decisions(&mut leader);
     leader.matched(2, 2);
-    let (index, stored_on) = (Index(2), ServerSet::up_to(2));
+    let index = Index(2);
+    let stored_on = ServerSet::up_to(2);
     let waits = Decision::WaitForOwnTerm { index, term: Term(2), current: Term(3), stored_on };
     assert_eq!(take_decisions(&mut leader), [waits]);
     let nothing_new = Decision::Ignore { from: s(2), because: Ignored::NothingNew };

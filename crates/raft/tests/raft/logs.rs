@@ -80,7 +80,8 @@ fn assert_same(log: &Log, list: &[Entry]) {
     // Checks the positions near block boundaries, and a sample of the others.
     let near = |position: &usize| position % 32 < 2 || position % 32 > 29 || position.is_multiple_of(7);
     for position in (0..list.len()).filter(near) {
-        let (EntryId { index, term }, entry) = (id(position), &list[position]);
+        let EntryId { index, term } = id(position);
+        let entry = &list[position];
         assert_eq!((log.get(index), log.term_at(index)), (Some(entry), Some(term)));
         assert!(log.contains(id(position)));
         assert!(!log.contains(EntryId { index, term: term.next() }));
@@ -107,7 +108,8 @@ proptest! {
 
     #[test]
     fn a_log_is_a_list_of_entries(changes in proptest::collection::vec(any_change(), 1..16)) {
-        let (mut log, mut list) = (Log::default(), Vec::new());
+        let mut log = Log::default();
+        let mut list = Vec::new();
         let mut copies = Vec::new();
         for step in &changes {
             match (step, copies.last_mut()) {
@@ -142,7 +144,8 @@ proptest! {
             });
             log
         };
-        let (kept, length) = (lengths.0.min(lengths.1), lengths.1);
+        let kept = lengths.0.min(lengths.1);
+        let length = lengths.1;
         let mut log = of(length);
         log.truncate_from(Index(kept as u64 + 1));
         prop_assert_eq!(log, of(kept));

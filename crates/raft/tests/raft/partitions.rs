@@ -33,7 +33,8 @@ fn minute(seed: u64, options: (bool, bool), size: usize, first: u8, links: &[(u8
     assert_eq!(timed.leader(), Some(first), "seed {seed}");
     timed.link(links);
     timed.run(2000);
-    let (leaders, commit) = (timed.leaders.len(), timed.commit());
+    let leaders = timed.leaders.len();
+    let commit = timed.commit();
     timed.run(MINUTE);
     let new_leaders = timed.leaders.len() - leaders;
     Minute { new_leaders, committed: timed.commit() - commit, leader: timed.leader() }

@@ -44,7 +44,8 @@ impl SafetyChecker {
     }
 
     fn check_leader(&mut self, raft: &Raft) {
-        let (term, log) = (raft.term(), raft.log());
+        let term = raft.term();
+        let log = raft.log();
         let (leader, before) = self.leaders.entry(term).or_insert_with(|| (raft.id(), log.clone()));
         if *leader != raft.id() {
             self.violated.insert(SafetyProperty::ElectionSafety);

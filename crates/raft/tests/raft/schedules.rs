@@ -99,7 +99,8 @@ impl World {
     }
 
     fn restart(&mut self, position: usize) {
-        let (size, disk) = (self.servers.len() as u8, self.servers[position].disk.clone());
+        let size = self.servers.len() as u8;
+        let disk = self.servers[position].disk.clone();
         self.servers[position] = Server::new(position as u8 + 1, size, disk, self.options, self.rules);
     }
 

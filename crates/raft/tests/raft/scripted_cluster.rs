@@ -135,7 +135,8 @@ impl Run {
 
     /// Restarts the server from its disk.
     pub fn restart(&mut self, number: u8) {
-        let (size, options) = (self.servers.len() as u8, self.options);
+        let size = self.servers.len() as u8;
+        let options = self.options;
         let old = self.at(number);
         *old = Server::new(number, size, old.disk.clone(), options, *old.raft.rules());
         self.up.insert(s(number));

@@ -135,7 +135,8 @@ impl TimedCluster {
             self.arriving.insert((self.now + LATENCY, self.sent), message);
             self.sent += 1;
         }
-        let (id, changes) = (server.raft.id(), std::mem::take(&mut server.output.timers));
+        let id = server.raft.id();
+        let changes = std::mem::take(&mut server.output.timers);
         if matches!(server.raft.role(), Role::Leader(_)) {
             self.leaders.insert(server.raft.term(), id);
         }

@@ -202,7 +202,8 @@ impl State {
     /// Returns the node after `call`, or `None` if the call changed nothing.
     fn handle(&self, position: usize, call: impl FnOnce(&mut Raft, &mut Output)) -> Option<Node> {
         let before = &*self.nodes[position];
-        let (mut raft, mut output) = (before.raft.clone(), Output::default());
+        let mut raft = before.raft.clone();
+        let mut output = Output::default();
         call(&mut raft, &mut output);
         if raft == before.raft && output.writes.is_empty() && output.messages.is_empty() {
             return None;
@@ -227,7 +228,8 @@ impl State {
     }
 
     fn check_leader(&mut self, node: &Node) -> Option<SafetyProperty> {
-        let (raft, term) = (&node.raft, node.raft.term());
+        let raft = &node.raft;
+        let term = node.raft.term();
         if !matches!(raft.role(), Role::Leader(_)) {
             return None;
         }
@@ -300,7 +302,8 @@ impl Model for Cluster {
         }
         steps.extend(state.network.iter().cloned().map(Step::Deliver));
         for node in &state.nodes {
-            let (id, position) = (node.raft.id(), node.raft.id().position());
+            let id = node.raft.id();
+            let position = node.raft.id().position();
             let left = |budget: &[u8]| budget.get(position).is_some_and(|left| *left > 0);
             let leads = matches!(node.raft.role(), Role::Leader(_));
             if left(&state.left.elections) && !leads {

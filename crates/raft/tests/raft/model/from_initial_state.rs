@@ -31,7 +31,8 @@ fn search(crashing: u8, late_disks: bool, min_states: usize) {
         crashes,
         late_disks,
     };
-    let (options, rules) = (Options::default(), Rules::default());
+    let options = Options::default();
+    let rules = Rules::default();
     let run = Run::with(options, rules, 0, &[&[], &[], &[]]);
     let checker = Cluster::after(run, options, rules, budgets).checker().threads(2);
     if depth().is_none() {
@@ -41,7 +42,8 @@ fn search(crashing: u8, late_disks: bool, min_states: usize) {
         return assert_eq!(checked.discovery(SAFETY), None);
     }
     let checked = checker.spawn_bfs().join();
-    let (states, depth) = (checked.unique_state_count(), checked.max_depth());
+    let states = checked.unique_state_count();
+    let depth = checked.max_depth();
     println!("from nothing, S{crashing} crashes: {states} states, up to {depth} steps");
     checked.assert_no_discovery(SAFETY);
     checked.assert_any_discovery(COVERAGE);
