@@ -5,9 +5,9 @@
 bench() {
   local part=${1:-all}
   case $part in
-    all) bench_page && bench_core && bench_service && bench_sim && bench_history && bench_scripts && bench_lab ;;
+    all) bench_page && bench_core && bench_handle && bench_service && bench_sim && bench_history && bench_scripts && bench_lab ;;
     page) bench_page "${@:2}" ;;
-    core | service | sim | history | scripts | lab | doc)
+    core | handle | service | sim | history | scripts | lab | doc)
       shift
       case " $* " in
         *' --help '*) help ;;
@@ -15,7 +15,7 @@ bench() {
       esac
       ;;
     -*) bench_page "$@" ;;
-    *) give_up "./dev bench measures \`page\`, \`core\`, \`service\`, \`sim\`, \`history\`, \`scripts\` or \`lab\`, or writes \`doc\`, not \`$part\`." ;;
+    *) give_up "./dev bench measures \`page\`, \`core\`, \`handle\`, \`service\`, \`sim\`, \`history\`, \`scripts\` or \`lab\`, or writes \`doc\`, not \`$part\`." ;;
   esac
 }
 
@@ -49,6 +49,20 @@ build_peers() {
 
 peers_folder() {
   echo "$(target_folder)/peers"
+}
+
+# bench_handle [ROUNDS]
+bench_handle() {
+  build_handle
+  say "Measuring the handle beside openraft: about 4 minutes."
+  "$(peers_folder)/release/examples/handle" "$@"
+}
+
+build_handle() {
+  need_rust
+  say "Building the handle and openraft: about 2 minutes the first time."
+  cargo build --quiet --release --locked --example handle --manifest-path benches/handle/Cargo.toml --target-dir "$(peers_folder)" ||
+    give_up "benches/handle could not be built; cargo's message is above."
 }
 
 # bench_service [ROUNDS]
@@ -148,16 +162,17 @@ speed_heading() {
   node tools/docs/speed-doc.mjs "$(rustc --version)" "$@"
 }
 
-# Writes docs/reference/speed.md from the output of core, service, sim, history, scripts and lab. The last section needs a build of
+# Writes docs/reference/speed.md from the output of core, handle, service, sim, history, scripts and lab. The last section needs a build of
 # another version, so it is copied.
 bench_doc() {
   local new
   new=$(target_folder)/speed.md
-  build_peers && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
-  say "Measuring core, service, simulator, history, long scripts and lab: about 15 minutes."
+  build_peers && build_handle && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
+  say "Measuring core, handle, service, simulator, history, long scripts and lab: about 20 minutes."
   {
     node tools/docs/speed-doc.mjs &&
       speed_heading core 'The core beside other libraries' && "$(peers_folder)/release/examples/peers" &&
+      speed_heading handle 'The handle beside openraft' && "$(peers_folder)/release/examples/handle" &&
       speed_heading service 'The example service' && measure_service &&
       speed_heading sim 'The simulator' && measure_simulator &&
       speed_heading history 'The past of a run' && measure_history &&

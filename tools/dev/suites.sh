@@ -33,7 +33,11 @@ kind_of() {
 ADAPTER=examples/raft_rs/Cargo.toml
 
 set_up_format() { need_checkers; }
-run_format() { cargo fmt --all --check -- --color never && cargo fmt --manifest-path "$ADAPTER" --check -- --color never; }
+run_format() {
+  cargo fmt --all --check -- --color never &&
+    cargo fmt --manifest-path "$ADAPTER" --check -- --color never &&
+    cargo fmt --manifest-path benches/handle/Cargo.toml --check -- --color never
+}
 
 set_up_lint() { need_node_modules && need_shellcheck; }
 run_lint() {

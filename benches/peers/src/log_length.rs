@@ -19,7 +19,7 @@ pub fn print(rounds: usize) {
     eprintln!("logs of 1,000 to 1,000,000 entries …");
     println!(
         "\nRaftglass by existing log length: {SERVERS} servers, one command of {COMMAND_BYTES} bytes at \
-         a time.\n"
+         a time.\nEach sample is {COMMITS} commits in a copy of a warm cluster, so only the ratios are comparable.\n"
     );
     let clusters = LENGTHS.map(cluster_with_log);
     let mut nanos: [Vec<f64>; 4] = Default::default();
@@ -28,10 +28,12 @@ pub fn print(rounds: usize) {
             nanos.push(nanos_per_commit(cluster.fork()));
         }
     }
-    print_header(&["entries", "ns per commit (interquartile range)"]);
+    print_header(&["entries", "time per commit, relative to the first row (interquartile range)"]);
+    let unit = Spread::quartiles(nanos[0].clone()).median;
     for (length, nanos) in LENGTHS.iter().zip(nanos) {
-        let Spread { low, median, high } = Spread::quartiles(nanos);
-        print_row(&[length.to_string(), format!("{median:.0} ({low:.0}–{high:.0})")]);
+        let Spread { low, median, high } =
+            Spread::quartiles(nanos.iter().map(|nanos| nanos / unit).collect());
+        print_row(&[length.to_string(), format!("{median:.2} ({low:.2}–{high:.2})")]);
     }
 }
 
