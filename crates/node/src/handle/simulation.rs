@@ -293,3 +293,17 @@ fn caller_learns_of_each_new_leadership_and_of_the_stop() {
     assert_eq!(last.role, ServerRole::Stopped);
     assert_eq!(handle.changed(last).wait_timeout(Duration::ZERO).unwrap(), Err(Error::Stopped));
 }
+
+#[test]
+fn only_a_queued_command_can_be_withdrawn() {
+    let (mut cluster, leader) = slow_cluster(1, None);
+    cluster.propose(leader, 1);
+    cluster.run(SECOND);
+    cluster.links.isolated = Some(leader);
+    let (logged, _) = cluster.handle(leader).submit(&[0; 8]);
+    cluster.run(3 * SECOND / 2);
+    let (queued, _) = cluster.handle(leader).submit(&[1; 8]);
+    assert!(!cluster.handle(leader).shared().withdraw(logged.unwrap()));
+    assert!(cluster.handle(leader).shared().withdraw(queued.unwrap()));
+    assert_eq!(cluster.handle(leader).shared().lock().requests.commands.bytes(), 0);
+}

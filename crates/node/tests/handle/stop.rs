@@ -1,6 +1,6 @@
 //! Tests that a server stops, and that its callers move on, while its disk, state machine or network hangs.
 
-use super::{List, config, single};
+use super::{List, config, contents, single};
 use crate::node::tcp_cluster::wait_for;
 use raftglass_node::handle::{
     Config, Error, Handle, Inbox, LocalNetwork, MemoryDisk, Network, Pending, Persister, ServerRole,
@@ -150,6 +150,8 @@ struct WatchedNetwork {
     isolated: Arc<AtomicU8>,
     /// Blocks the sender of the next packet with the command `y`, after its delivery.
     on_command: Arc<Mutex<Option<Gate>>>,
+    /// The number of that sender.
+    hung: Arc<AtomicU8>,
 }
 
 impl Network for WatchedNetwork {
@@ -161,10 +163,12 @@ impl Network for WatchedNetwork {
         let mut bytes = Vec::new();
         packet.encode_into(&mut bytes);
         let gate = self.on_command.lock().unwrap().take_if(|_| bytes.windows(2).any(|pair| pair == b" y"));
-        if ![packet.from().number(), packet.to().number()].contains(&self.isolated.load(SeqCst)) {
+        let sender = packet.from().number();
+        if ![sender, packet.to().number()].contains(&self.isolated.load(SeqCst)) {
             self.network.send(packet);
         }
         if let Some(gate) = gate {
+            self.hung.store(sender, SeqCst);
             gate.block();
         }
     }
@@ -180,21 +184,16 @@ fn start(network: &WatchedNetwork) -> (Vec<Handle<List>>, usize) {
 }
 
 #[test]
-fn drop_lets_a_stop_finish() {
-    let (gate, control) = gate();
+fn drop_does_not_kill_a_server_that_is_stopping() {
     let other = single(MemoryDisk::new());
-    let mut patient = config(1, 1);
-    patient.election_timeout = Duration::from_secs(2)..=Duration::from_secs(2);
-    let disk = HangingDisk(MemoryDisk::new(), gate);
-    let server = Handle::start(patient, LocalNetwork::new(), disk, List::default()).unwrap();
-    let control = control;
-    let logged = server.propose("x");
-    control.entered.recv().unwrap();
-    // A drop in a server's thread does not wait, so the disk can be released after it.
+    let server = single(MemoryDisk::new());
+    let control = block_thread(&server);
+    let change = server.changed(server.status());
     let stopped = server.stop();
+    // A drop in a server's thread does not wait.
     other.read(move |_| drop(server)).wait().unwrap();
+    change.wait_timeout(Duration::ZERO).expect_err("a kill would have changed the role");
     drop(control);
-    assert_eq!(logged.wait(), Ok(1));
     assert_eq!(stopped.wait(), Ok(()));
 }
 
@@ -230,16 +229,14 @@ fn command_stays_at_a_leader_that_has_logged_it() {
     thread::scope(|scope| {
         let result = scope.spawn(|| propose_to_leader(&servers, "y"));
         control.entered.recv().unwrap();
-        wait_for("the successor's commit", || {
-            let successor = servers
-                .iter()
-                .filter(|server| server.status().is_leader())
-                .max_by_key(|server| server.status().term)?;
-            let length = successor.read(|list| list.0.len()).wait_timeout(Duration::from_millis(100));
-            (length.ok() == Some(Ok(2))).then_some(())
-        });
+        let hung = usize::from(network.hung.load(SeqCst)) - 1;
+        let mut others = servers.clone();
+        others.remove(hung);
+        propose_to_leader(&others, "z").unwrap();
         drop(control);
-        assert_eq!(result.join().unwrap(), Ok(2));
+        result.join().unwrap().unwrap();
     });
-    assert_eq!(propose_to_leader(&servers, "z"), Ok(3));
+    let mut executed = contents(&servers[0]);
+    executed.sort();
+    assert_eq!(executed, [b"x", b"y", b"z"]);
 }
