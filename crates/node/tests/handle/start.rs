@@ -146,7 +146,7 @@ fn start_tcp(directory: &Path, applied: Option<Index>) -> Result<(), Failure> {
 
 #[test]
 fn takeover_refuses_a_log_that_it_would_skip() {
-    let logs: [(&[&[u8]], Option<&str>, u64); 4] = [
+    let logs: [(&[&[u8]], _, u64); 4] = [
         (&[b"increment"], None, 1),
         (&[b"register", b"c1#1 x", b"increment"], None, 3),
         (&[b"c7#1 set x 5"], None, 1),

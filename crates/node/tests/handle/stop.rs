@@ -192,7 +192,7 @@ fn drop_does_not_kill_a_server_that_is_stopping() {
     let stopped = server.stop();
     // A drop in a server's thread does not wait.
     other.read(move |_| drop(server)).wait().unwrap();
-    change.wait_timeout(Duration::ZERO).expect_err("a kill would have changed the role");
+    assert!(change.wait_timeout(Duration::ZERO).is_err(), "a kill would have changed the role");
     drop(control);
     assert_eq!(stopped.wait(), Ok(()));
 }
