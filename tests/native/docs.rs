@@ -103,6 +103,16 @@ fn the_readme_has_the_measured_figures() {
     let readme = include_str!("../../README.md").split_whitespace().collect::<Vec<_>>().join(" ");
     let stated = format!("{} as many commands per second as the crate `raft`", range(3));
     assert!(readme.contains(&stated), "README.md does not say “{stated}”");
+
+    // Each ratio is that to openraft's faster setting.
+    let [one, some, many] = [1, 64, 4096].map(|clients| {
+        let rows = speed.lines().filter(|line| line.starts_with(&format!("| {clients} | openraft")));
+        let ratios =
+            rows.map(|row| row.rsplit('|').nth(1).expect("a cell").trim().parse().expect("a number"));
+        ratios.fold(f64::MAX, f64::min)
+    });
+    let stated = format!("{one:.1}, {some:.1} and {many:.1} times as many commands per second as openraft");
+    assert!(readme.contains(&stated), "README.md does not say “{stated}”");
 }
 
 /// Checks the number of days until a log fills 4 GB, extrapolated from the memory use of five million
