@@ -2,6 +2,8 @@
 //!
 //! Run it with `./dev bench handle`. The output is Markdown.
 
+#![expect(clippy::disallowed_methods, reason = "a benchmark measures real time")]
+
 mod clients;
 mod counters;
 mod report;
