@@ -85,3 +85,18 @@ fn rolling_restart_skips_the_server_with_a_backlog() {
     drop(release);
     wait_for("S2 to be ready", || cluster.status(2).contains(" applied 10006 log ").then_some(()));
 }
+
+#[test]
+fn settings_limit_the_queue_of_a_handle() {
+    let cluster = Cluster::new("handle-queue", 3);
+    let peers = (1..).map(id).zip(cluster.addresses());
+    let mut settings = Settings::new(id(1), "127.0.0.1:0", peers, cluster.data(1));
+    settings.journal = Journal::new(|_| {});
+    settings.max_queued_bytes = Some(1000);
+    // Without its peers, this server logs nothing.
+    let server = Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap();
+    let queued = server.propose([b'x'; 500]);
+    assert_eq!(server.propose([b'x'; 500]).wait(), Err(Error::Overloaded));
+    drop(server.kill());
+    assert_eq!(queued.wait(), Err(Error::Stopped));
+}
