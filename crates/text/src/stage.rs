@@ -25,7 +25,7 @@ pub const SEND: Label = label!("Send a command");
 pub const SEND_A_COMMAND: Label = label!("Set x to 5");
 pub const CRASH_THE_LEADER: Label = label!("Crash the leader");
 pub const CUT_THE_NETWORK: Label = label!("Partition the network");
-pub const HINT: Label = label!("Click a server, or draw a line to split the ring.");
+pub const HINT: Label = label!("Click a server, or draw a dividing line.");
 
 pub fn restart(server: ServerId) -> String {
     t!("Restart {server}", server)

@@ -10,6 +10,7 @@ use crate::page::common::dom::measure::{SizeObserver, zoom};
 use crate::page::common::dom::query::set_style;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::{keyed_part, on_event};
+use crate::page::common::widgets::shapes::shapes;
 use crate::page::common::widgets::{icons, log_marks};
 use raftglass_raft::{Index, Payload, ServerId, Term};
 use raftglass_text::{self as text, Language};
@@ -17,8 +18,8 @@ use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::{LogView, RoleView, ServerView};
 use raftglass_view::stage::logs::cell::{self, Cell};
-use raftglass_view::stage::logs::keyboard_navigation;
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
+use raftglass_view::stage::logs::{indexes, keyboard_navigation};
 use raftglass_view::stage::reason::Grid;
 use row::{InspectedEntry, LogRow};
 use std::ops::Range;
@@ -44,9 +45,14 @@ pub struct Props {
     /// Whether there is a field that jumps to an index.
     #[prop_or_default]
     pub has_jump_field: bool,
-    /// Whether a lesson or challenge is open.
+    /// Whether the column after the last entry has a number, for a text about nextIndex.
     #[prop_or_default]
-    pub in_task: bool,
+    pub numbers_next_index: bool,
+    #[prop_or_default]
+    pub is_paused: bool,
+    /// Whether an unsaved term or vote is marked even on a healthy disk. During playback, that mark would only blink.
+    #[prop_or_default]
+    pub marks_unsaved: bool,
     /// The cells to highlight. They may be empty.
     #[prop_or_default]
     pub marked: Rc<[(ServerId, Index)]>,
@@ -206,15 +212,22 @@ impl Component for Logs {
     }
 
     fn view(&self, ctx: &Context<Logs>) -> Html {
-        let Props { logs, has_legend, quorum, on, names, has_jump_field, in_task, marked, overlay, .. } =
-            ctx.props();
+        let Props {
+            logs,
+            has_legend,
+            quorum,
+            on,
+            names,
+            has_jump_field,
+            numbers_next_index,
+            marked,
+            overlay,
+            ..
+        } = ctx.props();
         let window = self.window();
         let (width, height) = (self.extent.view as i32, self.row_height);
-        // A lesson may speak of the next index.
-        let filled = (self.extent.last_index + 1 + u64::from(*in_task))
-            .saturating_sub(window.first)
-            .min(window.columns);
-        let numbered = Window { columns: filled, ..window };
+        let last_used = self.extent.last_index + u64::from(*numbers_next_index);
+        let last_numbered = marked.iter().map(|(_, index)| index.0).fold(last_used, u64::max);
         let active = quorum.as_ref().filter(|quorum| window.shows(quorum.entry.index));
         let active = active.map(|quorum| input::element_id(quorum.server, quorum.entry.index));
         let marks =
@@ -228,7 +241,7 @@ impl Component for Logs {
                     <div class="log-window" onmouseover={on.reform(input::on_mouse_over)} onmouseout={on.reform(input::on_mouse_out)}
                         onclick={on_event(on, input::on_click)}>
                         <svg class="log-indexes" width={width.to_string()} height="24" aria-hidden="true">
-                            { headers::indexes(&numbered) }
+                            { shapes(&indexes::headings(&window, last_numbered, self.cell())) }
                             <g class="entry log-letters"><text class="entry-command" ref={self.sample.clone()}>{ SAMPLE_TEXT }</text></g>
                         </svg>
                         { for logs.iter().enumerate().map(|(row, view)| {

@@ -5,17 +5,22 @@ use crate::common::servers::LIST_SEPARATOR;
 use raftglass_raft::{Index, ServerId};
 
 pub const IN_MEMORY: Label = label!("In memory");
-/// Followed by a filled cell.
-pub const ERASED: Label = label!("crashes erase role, value, commit marks");
+pub const ERASED: Label = label!("erased by crashes");
 pub const OUTDATED: Label = label!("outdated");
 
 pub const ON_DISK: Label = label!("On disk");
-pub const SURVIVES: Label = label!("survives crashes");
-pub const SURVIVES_RELOAD: Label = label!("survives crashes and page reloads");
+pub const SURVIVES: Label = label!("term, vote and log survive crashes");
+pub const SURVIVES_RELOAD: Label = label!("term, vote and log survive crashes and reloads");
 pub const TERM: Label = label!("term");
 pub const VOTE: Label = label!("vote");
 pub const UNSAVED: Label = label!("unsaved");
+#[doc(hidden)]
 pub const TERM_IS_COPY: Label = label!("also on disk");
+
+/// Returns the heading of the first visible column of the logs.
+pub fn index_heading(index: u64) -> String {
+    t!("index {index}", index)
+}
 
 pub const DAMAGED: Label = label!("damaged");
 pub const MISSING: Label = label!("disk missing");
@@ -40,7 +45,7 @@ pub fn replays(server: ServerId) -> String {
 
 /// Invites a reload. `storage` is localStorage or sessionStorage.
 pub fn reload_hint(storage: &str) -> String {
-    t!("Try reloading this page: the disks are in your {storage}.", storage)
+    t!("Try reloading: the disks are in your {storage}.", storage)
 }
 
 pub const EDIT_FOUND: Label =

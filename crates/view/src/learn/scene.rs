@@ -12,6 +12,8 @@ use std::slice;
 pub struct Scene {
     /// Whether the task is about the disks: entries, votes or restarts. This is the same for all its steps.
     pub has_logs: bool,
+    /// Whether any step of a lesson shows the votes. Their column then keeps its place in the other steps.
+    pub has_vote_column: bool,
     /// The optional parts that are drawn.
     pub details: Vec<Detail>,
     /// The highlighted servers.
@@ -83,7 +85,13 @@ impl Scene {
         let details: Vec<Detail> = Detail::ALL.iter().copied().filter(is_shown).collect();
         let values = if details.contains(&Detail::Values) { Values::OnceUsed } else { Values::Hidden };
         let service = Parts { key: only_key(lines), values, clients: Clients::Recent, ..Parts::default() };
-        Scene { has_logs: needs_disks(lines), details, service, ..Scene::default() }
+        Scene {
+            has_logs: needs_disks(lines),
+            has_vote_column: shows_votes(lines),
+            details,
+            service,
+            ..Scene::default()
+        }
     }
 
     /// Returns the picture of a lesson that waits at `text`, which begins at index `line`.
@@ -128,6 +136,9 @@ impl Scene {
     pub fn class(&self) -> String {
         let mut class = String::from(if self.forbidden.is_some() { "guided challenge" } else { "guided" });
         class.extend(self.details.iter().flat_map(|detail| [" with-", detail.name()]));
+        if self.has_vote_column {
+            class.push_str(" has-vote-column");
+        }
         if self.service.hides_conclusions {
             class.push_str(" without-conclusions");
         }
@@ -222,11 +233,17 @@ fn has_show(lines: &[Line]) -> bool {
     lines.iter().any(|line| matches!(line, Line::Show(_)))
 }
 
-/// Returns whether a lesson has entries, votes or crashes to show. One without `show` lines has the votes.
-fn needs_disks(lines: &[Line]) -> bool {
+/// Returns whether any step of a lesson shows the votes. A lesson without `show` lines always does.
+fn shows_votes(lines: &[Line]) -> bool {
+    let votes = Subject::Detail(Detail::Votes);
     !has_show(lines)
+        || lines.iter().any(|line| matches!(line, Line::Show(subjects) if subjects.contains(&votes)))
+}
+
+/// Returns whether a lesson has entries, votes or crashes to show.
+fn needs_disks(lines: &[Line]) -> bool {
+    shows_votes(lines)
         || lines.iter().any(|line| match line {
-            Line::Show(subjects) => subjects.contains(&Subject::Detail(Detail::Votes)),
             Line::Step {
                 step:
                     Step::Act(

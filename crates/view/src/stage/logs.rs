@@ -2,6 +2,7 @@
 //! and keyboard navigation.
 
 pub mod cell;
+pub mod indexes;
 pub mod keyboard_navigation;
 pub mod window;
 

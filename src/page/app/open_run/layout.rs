@@ -20,6 +20,7 @@ use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Index;
 use raftglass_run::Persistence;
+use raftglass_script::script::Detail;
 use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::common::quorum::Quorum;
@@ -265,11 +266,15 @@ impl OpenRun {
         let survives_reload =
             self.save_status == Persistence::Saved && self.scene().is_none() && self.task_kind().is_none();
         let marked: Rc<[_]> = self.scene().map(|scene| scene.entries[..].into()).unwrap_or_default();
+        let numbers_next_index = self.scene().is_some_and(|scene| scene.details.contains(&Detail::NextIndex));
+        let is_paused = !self.playback.playing;
+        let marks_unsaved = is_paused || self.scene().is_some() || self.world().setup().rules.modified();
         html! {
             if is_shown {
                 <Logs logs={snapshot.logs.clone()} has_legend=true {survives_reload}
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
-                    {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()} in_task={self.scene().is_some()}
+                    {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()}
+                    {numbers_next_index} {is_paused} {marks_unsaved}
                     language={text::language()} on={self.on.clone()} />
             }
         }

@@ -1,4 +1,4 @@
-//! The headers of the logs: the heading, the indexes, and each row's name, term and vote.
+//! The headers of the logs: the heading, and each row's name, term and vote.
 
 use super::Props;
 use crate::page::common::message::{Msg, Selection};
@@ -7,8 +7,6 @@ use crate::page::common::widgets::shapes::shapes;
 use raftglass_text::{self as text, stage::disk};
 use raftglass_view::common::shape::Shape;
 use raftglass_view::common::views::{ServerView, term_colour};
-use raftglass_view::stage::logs::cell::GAP;
-use raftglass_view::stage::logs::window::Window;
 use raftglass_view::stage::server_shape::CYLINDER;
 use yew::{Html, html};
 
@@ -17,6 +15,9 @@ pub fn view(props: &Props, field: Option<Html>) -> Html {
     let has_disks = props.servers.iter().all(|view| view.disk.is_some());
     let has_unsaved = props.logs.iter().any(|log| !log.unsaved().is_empty())
         || props.servers.iter().any(|view| view.disk.is_some_and(|disk| !disk.has_vote));
+    // A healthy disk saves so quickly that the key would blink.
+    let has_lagging_disk = props.servers.iter().any(|view| view.disk.is_some_and(|disk| disk.lags()));
+    let has_key = has_lagging_disk || has_unsaved && props.is_paused;
     let detail = match &props.quorum {
         Some(quorum) => span(
             "log-count",
@@ -33,7 +34,7 @@ pub fn view(props: &Props, field: Option<Html>) -> Html {
                 }
                 <b>{ if has_disks { disk::ON_DISK } else { text::LOGS } }</b>
                 { has_disks.then_some(detail) }
-                { has_unsaved.then(|| span("unsaved-key", &disk::UNSAVED)) }
+                { has_key.then(|| span("unsaved-key", &disk::UNSAVED)) }
                 { field }
             </div>
             <div class="log-names">
@@ -48,19 +49,12 @@ pub fn view(props: &Props, field: Option<Html>) -> Html {
     }
 }
 
-pub fn indexes(window: &Window) -> Html {
-    let index = |column: u64| {
-        let x = ((column as f64 + 0.5) * window.column - window.cut) as i32 - GAP / 2;
-        Shape::words("", x, 17, (window.first + column).to_string())
-    };
-    shapes(&(0..window.columns).map(index).collect::<Vec<_>>())
-}
-
-fn row_header(view: &ServerView, Props { selected, names, on, .. }: &Props) -> Html {
+fn row_header(view: &ServerView, Props { selected, names, on, marks_unsaved, .. }: &Props) -> Html {
     let selected = if *selected == Some(view.id) { " selected" } else { "" };
     let faults = view.disk.map(|disk| disk::list(&disk.faults())).filter(|faults| !faults.is_empty());
     let faulty = if faults.is_some() { " faulty" } else { "" };
     let class = format!("log-name {} term-{}{selected}{faulty}", view.class(), term_colour(view.term));
+    let is_marked = *marks_unsaved || faults.is_some();
     let (selection, name) = match view.disk {
         Some(_) => (Selection::Disk(view.id), disk::title(view.id)),
         None => (Selection::Server(view.id), text::inspect(view.id)),
@@ -71,8 +65,8 @@ fn row_header(view: &ServerView, Props { selected, names, on, .. }: &Props) -> H
                 { names.substitute(view.id.to_string()) }
             </button>
             if let Some([(term, has_term), (vote, has_vote)]) = view.term_and_vote() {
-                { span(if has_term { "disk-term" } else { "disk-term unsaved" }, &term) }
-                { span(if has_vote { "disk-vote" } else { "disk-vote unsaved" }, &vote) }
+                { span(if has_term || !is_marked { "disk-term" } else { "disk-term unsaved" }, &term) }
+                { span(if has_vote || !is_marked { "disk-vote" } else { "disk-vote unsaved" }, &vote) }
             }
             { faults.map(|faults| span("disk-fault", &faults)) }
         </div>

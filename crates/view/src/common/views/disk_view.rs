@@ -40,6 +40,12 @@ impl DiskView {
         }
     }
 
+    /// Returns whether a fault keeps writes unsaved for long.
+    #[must_use]
+    pub fn lags(&self) -> bool {
+        self.lies || self.is_slow
+    }
+
     /// Returns the names of the faults, the most serious first.
     #[must_use]
     pub fn faults(&self) -> Vec<&'static str> {

@@ -69,7 +69,20 @@ impl Cell {
 /// Returns the display width of an entry's command in the logs panel, in characters.
 #[must_use]
 pub fn letters(payload: &Payload) -> usize {
-    text::display_width(&text::command_in_short(payload, usize::MAX))
+    command_width(&text::command_in_short(payload, usize::MAX))
+}
+
+/// Estimates the width of a command in digits. The widest letters count one and a half.
+fn command_width(command: &str) -> usize {
+    let wide_letters = command.chars().filter(|letter| matches!(letter, 'm' | 'w' | 'A'..='Z' | '…' | '→'));
+    text::display_width(command) + wide_letters.count() / 2
+}
+
+/// Abbreviates a command to the width of `max_width` digits.
+#[must_use]
+pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
+    let mut forms = (1..=max_width).rev().map(|length| text::command_in_short(payload, length));
+    forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
@@ -150,7 +163,7 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
         ));
     }
     let command =
-        text::command_in_short(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
+        fitted_command(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
     if !command.is_empty() {
         shapes.push(Shape::words("entry-command", (head + width) / 2, baseline(height / 2), command));
     }
