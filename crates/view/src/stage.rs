@@ -6,6 +6,7 @@ pub mod disk_contents;
 pub mod disk_notice;
 pub mod geometry;
 pub mod leadership;
+pub mod legend;
 pub mod lines_between_servers;
 pub mod logs;
 pub mod menu_placement;

@@ -28,6 +28,8 @@ pub struct Header {
     pub reduced: bool,
     /// Whether a reduced toolbar has *Share*, which the author of a lesson needs.
     pub keeps_share: bool,
+    /// Whether a button opens the legend. With the panels, *Details* has it.
+    pub has_legend: bool,
     pub dark: bool,
     /// Whether the run is playing during the introduction; `None` outside of the introduction.
     pub introduction: Option<bool>,
@@ -96,11 +98,10 @@ impl Part for Header {
                 if !follows_page || is_package {
                     { languages::menu(on) }
                 }
-                if self.panels_open == Some(false) {
-                    if !self.reduced {
-                        { icon_button("quiet bare", text::LEGEND, icons::LEGEND, None, on, open(Dialog::Legend)) }
-                    }
-                } else {
+                if self.has_legend {
+                    { icon_button("quiet bare", text::LEGEND, icons::LEGEND, None, on, open(Dialog::Legend)) }
+                }
+                if self.panels_open != Some(false) {
                     if !(follows_page || self.offers_course && has_panels) {
                         { icon_button("quiet bare", text::theme(self.dark), icons::THEME, None, on, Msg::Theme(None)) }
                     }

@@ -1,7 +1,7 @@
 //! Formats the commands of log entries, in full and abbreviated.
 
 use crate::Label;
-use raftglass_node::kv::RequestTag;
+use raftglass_node::kv::{Proposal, RequestTag};
 use raftglass_raft::Payload;
 
 /// Returns the command of a log entry as text, or “no-op”.
@@ -15,18 +15,24 @@ pub fn command(payload: &Payload) -> String {
 /// Abbreviates an entry's command for a narrow column: `set x 5` is `x=5`, `get x` is `x?`, `del x` is `−x`,
 /// `incr x` is `x+1`, and `cas x 5 6` is `x:5→6`.
 ///
+/// A text that only resembles a command, such as `x=7`, has no effect and is put in quotation marks.
+///
 /// A client's tag is omitted. The text is truncated to a [`display_width`] of `max_width`, and is empty if
 /// not even one character fits.
 pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
     let full = command(payload);
     let tagged = full.split_once(' ').filter(|(tag, _)| tag.parse::<RequestTag>().is_ok());
     let words: Vec<&str> = tagged.map_or(&*full, |(_, command)| command).split(' ').collect();
+    let is_plain = |word: &&str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric());
     let short = match words[..] {
+        // Plain words need no parser, which would be slow for every cell.
+        _ if !words.iter().all(is_plain) && is_lookalike(&full) => format!("“{}”", words.join(" ")),
         ["set", key, value] => format!("{key}={value}"),
         ["get", key] => format!("{key}?"),
         ["del", key] => format!("−{key}"),
         ["incr", key] => format!("{key}+1"),
         ["cas", key, old, new] => format!("{key}:{old}→{new}"),
+        _ if is_lookalike(&full) => format!("“{}”", words.join(" ")),
         _ => full,
     };
     if display_width(&short) <= max_width {
@@ -38,6 +44,11 @@ pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
         .last()
         .and_then(|end| short.get(..end))
         .map_or_else(String::new, |start| format!("{start}…"))
+}
+
+/// Returns whether a text looks like a command or its abbreviation, although the key-value store rejects it.
+fn is_lookalike(text: &str) -> bool {
+    text.len() > 1 && text.contains([' ', '=', '+', '?', '−', '→']) && text.parse::<Proposal>().is_err()
 }
 
 /// Returns the width of a text in characters of a monospace font. A Chinese character counts 5/3.
@@ -75,6 +86,12 @@ mod tests {
             ("set colour red", "colou…"),
             ("c1#3 incr x", "x+1"),
             ("hello", "hello"),
+            ("x=7", "“x=7”"),
+            ("c1#3 x+1", "“x+1”"),
+            ("SET x 5", "“SET …"),
+            ("set x = 5", "“set …"),
+            ("set x \"5", "“set …"),
+            ("set x -5", "x=-5"),
             ("set 名字 张三", "名字=…"),
             ("", ""),
         ] {

@@ -12,6 +12,7 @@ mod clip;
 mod cost_tests;
 mod disks;
 mod interner;
+mod message;
 mod moment;
 mod printout;
 mod recording;

@@ -1,8 +1,20 @@
 //! The icons of messages in flight: a diamond for votes, a square for log entries, a small dot for heartbeats.
-//! Requests are filled, and replies are outlined. Only a reply that decides something has a tick or a cross.
+//! An arrowhead points at the receiver. Only a reply that decides something has a tick or a cross.
 
 use raftglass_raft::{AppendReply, Body, Message, Role};
 use raftglass_sim::World;
+
+/// SVG path of the arrowhead in front of a message of full size that moves to the right.
+pub const ARROW: &str = "M15-5.5 23 0 15 5.5Z";
+
+/// Returns the SVG transform that points a message's arrowhead at its receiver. `degrees` is from -180 to 180.
+#[must_use]
+pub fn arrow_transform(degrees: i32, has_cargo: bool) -> String {
+    // Entries are wider than they are high.
+    let slope = degrees.abs().min(180 - degrees.abs());
+    let offset = if has_cargo { ((80 - slope) / 3).clamp(0, 12) } else { 0 };
+    format!("rotate({degrees}) translate({offset} 0)")
+}
 
 /// The icon of a message in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -84,15 +96,12 @@ impl Glyph {
         }
     }
 
-    /// Returns the SVG path of the trail behind a message that moves to the right. The trail is longest for
-    /// messages with entries.
+    /// Returns the SVG path of the arrowhead in front of a message that moves to the right.
     #[must_use]
-    pub fn wake(self) -> &'static str {
+    pub fn arrow(self) -> &'static str {
         match self {
-            Glyph::VoteRequest | Glyph::VoteGranted | Glyph::VoteRefused => "M0-9-48 0 0 9Z",
-            Glyph::Append => "M0-10-60 0 0 10Z",
-            Glyph::Appended | Glyph::AppendRefused => "M0-8-40 0 0 8Z",
-            Glyph::Heartbeat | Glyph::HeartbeatReply => "M0-3-18 0 0 3Z",
+            Glyph::Heartbeat | Glyph::HeartbeatReply => "M7-3 12 0 7 3Z",
+            _ => ARROW,
         }
     }
 

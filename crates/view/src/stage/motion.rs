@@ -59,12 +59,17 @@ pub struct MessageIcon {
     pub class: &'static str,
     pub outline: &'static str,
     pub mark: &'static str,
-    pub wake: &'static str,
+    pub arrow: &'static str,
 }
 
 impl From<Glyph> for MessageIcon {
     fn from(glyph: Glyph) -> MessageIcon {
-        MessageIcon { class: glyph.class(), outline: glyph.outline(), mark: glyph.mark(), wake: glyph.wake() }
+        MessageIcon {
+            class: glyph.class(),
+            outline: glyph.outline(),
+            mark: glyph.mark(),
+            arrow: glyph.arrow(),
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! Values that are animated between two events: the progress of messages, and the remaining time of timers.
 
+use super::logs::cell::fitted_command;
 use raftglass_raft::{Body, Message, ServerId, Term};
 use raftglass_sim::{Armed, Dials, InFlight, Micros, Setup, World};
 
@@ -52,7 +53,7 @@ pub fn cargo(message: &Message) -> Option<Cargo> {
     Some(Cargo {
         first_term: entries.iter().next().filter(|_| entries.len() > 1).map(|first| first.term),
         term: last.term,
-        command: raftglass_text::command_in_short(&last.payload, CARGO_WIDTH),
+        command: fitted_command(&last.payload, CARGO_WIDTH),
     })
 }
 

@@ -10,7 +10,7 @@ mod mentions;
 mod property_tests;
 mod repair;
 mod ring_marks;
-mod signs;
+pub mod signs;
 #[cfg(test)]
 pub(super) mod tests;
 mod wording;

@@ -22,7 +22,7 @@ pub struct ServerShape<'a> {
 pub const CYLINDER: &str = "M-9-7A9 3.5 0 0 1 9-7V7A9 3.5 0 0 1-9 7ZM9-7A9 3.5 0 0 1-9-7";
 
 /// SVG path of a leader's crown.
-pub(super) const CROWN: &str = "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z";
+pub const CROWN: &str = "M-9 6-11-5-5 0 0-8 5 0 11-5 9 6Z";
 
 /// The SVG definitions that the shapes need. There are none any more.
 #[doc(hidden)]

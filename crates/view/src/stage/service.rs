@@ -10,6 +10,7 @@ mod tests;
 mod values;
 mod wrong_answer;
 
+pub use client_row::PERSON;
 pub use clients::{ClientView, Clients};
 pub use drawing::Drawing;
 pub use lost_write::{LostWrite, is_violation_news};

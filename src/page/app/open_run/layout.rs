@@ -105,6 +105,9 @@ impl OpenRun {
             keeps_share: !options.embed
                 && !options.hide.has(embed::Part::Exits)
                 && self.tools.as_ref().is_some_and(|tools| tools.has_custom_task()),
+            has_legend: !self.panels_open
+                && !self.is_introducing()
+                && (self.scene().is_some() || !in_task && !options.embed),
             modified: self.world().setup().rules.modified(),
             offers_course: offers_course && !in_task,
             save_status: opening::save_status_label(&self.save_status),

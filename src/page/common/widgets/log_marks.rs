@@ -75,7 +75,7 @@ pub fn legend(logs: &[LogView], quorum: Option<&Quorum>, names: &Names) -> Html 
     };
     html! {
         <ul class="log-key" aria-label={text::MARKS}>
-            <li><b>{ row.map(|view| names.substitute(view.id.to_string())) }</b></li>
+            <li>{ text::stage::disk::IN_MEMORY }<b>{ row.map(|view| names.substitute(view.id.to_string())) }</b></li>
             { for marks.into_iter().map(mark) }
         </ul>
     }

@@ -6,6 +6,7 @@ use super::{PaintInput, set_style};
 use crate::page::common::message::MESSAGE_ID;
 use raftglass_sim::MessageId;
 use raftglass_view::common::views::term_colour;
+use raftglass_view::stage::message_icons::arrow_transform;
 use raftglass_view::stage::motion::{MessageIcon, MessageLabel, MovingMessage};
 use raftglass_view::stage::moving::Cargo;
 use std::fmt::Write as _;
@@ -48,8 +49,9 @@ struct Sprite {
     pool: usize,
     /// Position in whole pixels, at which a layer stays sharp.
     position: (i64, i64),
-    /// Rotation of the wake (the trail behind the message), in degrees; `None` before it is drawn.
-    angle: Option<i16>,
+    /// Rotation of the arrowhead, in degrees; `None` before it is drawn.
+    angle: Option<i32>,
+    has_cargo: bool,
     /// Opacity in tenths.
     opacity: u8,
     selected: bool,
@@ -141,6 +143,7 @@ impl Flights {
             pool,
             position: (i64::MIN, 0),
             angle: None,
+            has_cargo: label.cargo.is_some(),
             opacity: 10,
             selected: false,
             marked: false,
@@ -171,7 +174,7 @@ impl Sprite {
                 set_style(&self.layer, "transform", buffer);
             }
         }
-        self.rotate_wake(input.ring.direction(from, to));
+        self.rotate_arrow(input.ring.direction(from, to));
         self.fade(message.opacity);
         let element = &self.element;
         toggle_class(element, "selected", &mut self.selected, input.selected == Some(message.id));
@@ -179,14 +182,13 @@ impl Sprite {
         toggle_class(element, "held", &mut self.held, message.held);
     }
 
-    /// Rotates the wake (the trail behind the message) to `direction`, in radians. It shows where a message
-    /// comes from, and so distinguishes requests from replies on one link.
-    fn rotate_wake(&mut self, direction: Option<f64>) {
-        let angle = direction.map(|direction| direction.to_degrees().round() as i16);
+    /// Points the arrowhead in `direction`, in radians.
+    fn rotate_arrow(&mut self, direction: Option<f64>) {
+        let angle = direction.map(|direction| direction.to_degrees().round() as i32);
         if replace(&mut self.angle, angle) != angle
-            && let (Some(angle), Some(wake)) = (angle, self.element.first_element_child())
+            && let (Some(angle), Some(arrow)) = (angle, self.element.first_element_child())
         {
-            wake.set_attribute("transform", &format!("rotate({angle})")).ok();
+            arrow.set_attribute("transform", &arrow_transform(angle, self.has_cargo)).ok();
         }
     }
 
@@ -240,7 +242,7 @@ fn template(document: &Document, icon: MessageIcon, has_cargo: bool) -> Option<E
     };
     let item = create("g", &[("class", icon.class), ("role", "listitem")])?;
     let button = create("g", &[("role", "button"), ("tabindex", "-1")])?;
-    let wake = create("path", &[("class", "wake"), ("d", icon.wake)])?;
+    let arrow = create("path", &[("class", "arrowhead"), ("d", icon.arrow)])?;
     let (count_x, count_y, radius) = if has_cargo { ("30", "-14", "28") } else { ("13", "-7", "19") };
     let count =
         create("text", &[("class", "count"), ("x", count_x), ("y", count_y), ("aria-hidden", "true")])?;
@@ -258,7 +260,7 @@ fn template(document: &Document, icon: MessageIcon, has_cargo: bool) -> Option<E
         let outline = create("path", &[("class", "outline"), ("d", icon.outline)])?;
         append(&button, &[hit, outline, create("path", &[("class", "mark"), ("d", icon.mark)])?])?;
     }
-    append(&item, &[wake, count, button])?;
+    append(&item, &[arrow, count, button])?;
     let (layer, drawing) = (document.create_element("div").ok()?, create("svg", &[("role", "none")])?);
     append(&drawing, &[item])?;
     append(&layer, &[drawing])?;

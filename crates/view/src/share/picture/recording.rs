@@ -43,6 +43,8 @@ pub struct Flight {
     pub ends: (usize, usize),
     /// Label such as `×3` for the number of entries that the message carries; `None` for fewer than two.
     pub weight: Option<String>,
+    /// The entries that the message carries, which are drawn instead of its icon.
+    pub cargo: Option<moving::Cargo>,
     /// Index of the first frame in which the message is visible.
     pub first: usize,
     /// For each frame from `first` on: the message's progress from 0 to 1, and its opacity in tenths.
@@ -90,6 +92,7 @@ impl Flight {
             glyph: Glyph::in_cluster(&flight.message, world),
             ends: (flight.message.from.position(), flight.message.to.position()),
             weight: moving::weight(&flight.message),
+            cargo: moving::cargo(&flight.message),
             first: frame,
             steps: vec![step(flight, world.now())],
         }

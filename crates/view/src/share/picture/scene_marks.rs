@@ -58,6 +58,7 @@ const MARKERS: [Marker; 4] = [
 
 /// Distance between two items of the legend, in CSS pixels.
 const LEGEND_STEP: i32 = 116;
+const LEGEND_TITLE_WIDTH: i32 = 88;
 
 /// The visible cells of one log. Lengths are in CSS pixels.
 pub struct Row {
@@ -100,11 +101,15 @@ pub fn in_log(scene: &Scene, log: &LogView, row: &Row) -> Vec<Shape> {
     highlights.chain(markers).collect()
 }
 
-/// Returns the legend of the markers, in two columns that begin at `(x, y)`.
+/// Returns the legend of the markers, a title at `(x, y)` with two columns beside it.
 pub fn legend(scene: &Scene, (x, y): (i32, i32)) -> Vec<Shape> {
     let items = (0..).zip(markers(scene)).flat_map(|(number, marker)| {
-        let (x, y) = (x + 12 + number % 2 * LEGEND_STEP, y + number / 2 * 22);
+        let (x, y) = (x + LEGEND_TITLE_WIDTH + number % 2 * LEGEND_STEP, y + number / 2 * 22);
         [marker.shape(x, y), Shape::words("cited", x + 12, y + 5, marker.name.to_string())]
     });
-    items.collect()
+    let mut shapes: Vec<Shape> = items.collect();
+    if !shapes.is_empty() {
+        shapes.push(Shape::words("log-owner", x, y + 5, text::stage::disk::IN_MEMORY.to_string()));
+    }
+    shapes
 }

@@ -3,13 +3,14 @@
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::recording::{Flight, Frame, failure};
 use super::svg::{self, HEADER_HEIGHT, LINE_HEIGHT, SIDE_MARGIN};
-use super::{Picture, attributes, scene_marks};
+use super::{Picture, attributes, message, scene_marks};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, one_decimal};
 use crate::learn::scene::Scene;
 use crate::stage::geometry::Ring;
 use crate::stage::logs::cell::{self, Cell};
-use crate::stage::logs::window::Window;
+use crate::stage::logs::indexes;
+use crate::stage::logs::window::{COLUMN, Window};
 use crate::stage::moving::WHOLE;
 use crate::stage::narration::Story;
 use crate::stage::outlines::arc;
@@ -27,7 +28,7 @@ const STYLE: &str = include_str!("still.css");
 /// Height of a log, including the gap below it. This and the following lengths are in CSS pixels.
 const ROW_HEIGHT: i32 = 46;
 const CELL: Cell = Cell { column: 0.0, height: 39, letter: cell::LETTER };
-const MIN_LOGS_WIDTH: i32 = 200;
+const MIN_LOGS_WIDTH: i32 = 220;
 const MAX_LOGS_WIDTH: i32 = 420;
 const MIN_COLUMN: i32 = 32;
 /// Number of characters to which a long command is shortened.
@@ -161,24 +162,16 @@ fn servers(ring: &Ring, frame: &Frame, highlighted: ServerSet) -> String {
 }
 
 fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String> {
-    let ((from, to), (progress, opacity), glyph) = (flight.ends, *flight.steps.first()?, flight.glyph);
+    let (from, to) = flight.ends;
+    let (progress, opacity) = *flight.steps.first()?;
     let at = ring.on_the_way(from, to, progress)?;
-    let transform = Some(format!("rotate({:.0})", ring.direction(from, to)?.to_degrees()));
-    let mut shapes = vec![
-        Shape::Path { class: "wake".into(), d: glyph.wake().into(), transform },
-        Shape::path("outline", glyph.outline()),
-        Shape::path("mark", glyph.mark()),
-    ];
-    shapes.extend(is_highlighted.then(|| Shape::circle("highlight", 16)));
-    shapes.extend(svg::entry_count(flight));
-    Some(format!(
-        "<g class=\"{}\" opacity=\"{}\" transform=\"translate({:.0} {:.0})\">{}</g>",
-        glyph.class(),
-        one_decimal(f64::from(opacity) / 10.0),
-        at.x,
-        at.y,
-        markup(&shapes)
-    ))
+    let mut drawing = message::markup(flight, ring.direction(from, to)?.to_degrees().round() as i32);
+    if is_highlighted {
+        let radius = if flight.cargo.is_some() { 28 } else { 19 };
+        drawing.insert_str(0, &Shape::circle("highlight", radius).to_string());
+    }
+    let opacity = one_decimal(f64::from(opacity) / 10.0);
+    Some(format!("<g opacity=\"{opacity}\" transform=\"translate({:.0} {:.0})\">{drawing}</g>", at.x, at.y))
 }
 
 /// Renders as many of the newest entries as fit, or the entries that `reason` or `scene` is about, with their
@@ -202,12 +195,14 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let entries =
         logs.iter().flat_map(|log| newest(MIN_COLUMN).filter_map(|index| log.log.get(Index(index))));
     let index_width = 9 * last.to_string().len() as i32;
+    // As on the stage, a column is too narrow for "term 1" only if that shows more entries.
+    let roomy = (MAX_LOGS_WIDTH as u64 / last.max(1)).min(COLUMN as u64) as i32;
     let column = entries
         .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
-        .fold(MIN_COLUMN.max(index_width), i32::max);
+        .fold(MIN_COLUMN.max(index_width).max(roomy), i32::max);
     // nextIndex and the marks of a reason may be beyond the last entry.
     let spare = i32::from(scene.details.contains(&Detail::NextIndex) || reason.is_some());
-    let columns = (newest(column).count() as i32 + spare).max(MIN_LOGS_WIDTH / column);
+    let columns = (newest(column).count() as i32 + spare).max((MIN_LOGS_WIDTH + column / 2) / column);
     let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
     let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
 
@@ -225,6 +220,11 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
         });
     }
     let first = *newest(column).start();
+    let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
+    let last_used = last + u64::from(scene.details.contains(&Detail::NextIndex));
+    let last_numbered = scene.entries.iter().map(|(_, index)| index.0).fold(last_used, u64::max);
+    let headings = markup(&indexes::headings(&window, last_numbered, cell));
+    let _ = write!(svg, "<g class=\"log-indexes\" transform=\"translate({NAMES_WIDTH} 0)\">{headings}</g>");
     for (y, log) in rows() {
         let indexes = first..=first + columns as u64 - 1;
         let row = scene_marks::Row { at: (NAMES_WIDTH, y + band), indexes, column, height: cell_height };
@@ -233,7 +233,6 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let words = reason.map(|reason| reason.words(logs.iter().map(|log| log.id).collect()));
     if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
         let (words, words_height) = disks::reason(&words, NAMES_WIDTH + width, height + 16);
-        let window = Window { first, columns: columns as u64, cut: 0.0, column: cell.column };
         let grid = svg::grid(window, f64::from(width), ROW_HEIGHT, CELL);
         let mut marks = reason.map(|reason| reason.log_marks(&grid, logs).shapes).unwrap_or_default();
         marks.extend(frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)));

@@ -1,16 +1,17 @@
 //! Lays out the animated picture and writes its SVG: the narration, the ring, the logs, and a progress bar.
 
-use super::Picture;
 use super::animation::{Animations, Layer, simplify_curve};
 use super::clip::{Clip, FPS};
 use super::disks::{self, HEADING_HEIGHT, NAMES_WIDTH};
 use super::recording::{Flight, Frame, Recording};
+use super::{Picture, message};
 use crate::common::server_names::Names;
 use crate::common::shape::{Shape, escaped, lines_of, one_decimal};
 use crate::common::views::{LogView, term_colour};
 use crate::stage::geometry::Ring;
 use crate::stage::lines_between_servers;
 use crate::stage::logs::cell::{self, Cell};
+use crate::stage::logs::indexes;
 use crate::stage::logs::window::{Extent, Window};
 use crate::stage::message_icons::Glyph;
 use crate::stage::moving::WHOLE;
@@ -131,14 +132,14 @@ fn definitions(recording: &Recording) -> String {
          <stop offset=\"1\" class=\"stage-edge\"/></radialGradient>",
     );
     for (number, glyph) in Glyph::ALL.into_iter().enumerate() {
-        if recording.flights.iter().any(|flight| flight.glyph == glyph) {
+        if recording.flights.iter().any(|flight| flight.glyph == glyph && flight.cargo.is_none()) {
             let _ = write!(
                 definitions,
                 "<g id=\"g{number}\" class=\"{class}\"><path class=\"outline\" d=\"{}\"/><path class=\"mark\" d=\"{}\"/></g>\
-                 <g id=\"w{number}\" class=\"{class}\"><path class=\"wake\" d=\"{}\"/></g>",
+                 <g id=\"w{number}\" class=\"{class}\"><path class=\"arrowhead\" d=\"{}\"/></g>",
                 glyph.outline(),
                 glyph.mark(),
-                glyph.wake(),
+                glyph.arrow(),
                 class = glyph.class()
             );
         }
@@ -294,12 +295,12 @@ impl SvgWriter<'_> {
         };
         let number = Glyph::ALL.iter().position(|glyph| *glyph == flight.glyph)?;
         let angle = self.ring.direction(from, to)?.to_degrees().round();
-        let count = entry_count(flight).map(|count| count.to_string());
-        Some(format!(
-            "<g class=\"{class}\"{at}{}><use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>{}</g>",
-            self.animations.animation(keyframes),
-            count.unwrap_or_default()
-        ))
+        let drawing = if flight.cargo.is_some() {
+            message::markup(flight, angle as i32)
+        } else {
+            format!("<use href=\"#w{number}\" transform=\"rotate({angle})\"/><use href=\"#g{number}\"/>")
+        };
+        Some(format!("<g class=\"{class}\"{at}{}>{drawing}</g>", self.animations.animation(keyframes)))
     }
 
     fn logs(&mut self, height: i32) -> String {
@@ -331,6 +332,11 @@ impl SvgWriter<'_> {
         };
         let cells = self.layer(|frame, show| {
             let visible = window_of(frame);
+            // The whole layer is shifted by the scroll offset.
+            let unshifted = Window { cut: visible.cut - scroll_offset(&visible), ..visible };
+            for heading in indexes::headings(&unshifted, last_index(&frame.logs), CELL) {
+                show("log-indexes", heading.to_string());
+            }
             for index in (visible.first..visible.first + visible.columns).map(Index) {
                 let x = (index.0 as f64 - 1.0) * COLUMN;
                 let rows = (0..).map(|row| HEADER_HEIGHT + ROW_HEIGHT * row).zip(&frame.logs);
@@ -395,12 +401,7 @@ pub fn service(ring: &Ring, frame: &Frame, explains: bool) -> [Vec<String>; 2] {
     layers
 }
 
-/// Returns the label of a message that carries several entries.
-pub fn entry_count(flight: &Flight) -> Option<Shape> {
-    flight.weight.clone().map(|count| Shape::words("count", 13, -7, count))
-}
-
-/// Renders an index and its entries at `x`. `rows` yields each log with its y coordinate, and `show` receives
+/// Renders the entries of an index at `x`. `rows` yields each log with its y coordinate, and `show` receives
 /// each SVG fragment with its CSS class.
 pub fn log_column<'a>(
     index: Index,
@@ -410,8 +411,6 @@ pub fn log_column<'a>(
     rows: impl Iterator<Item = (i32, &'a LogView)>,
     show: &mut dyn FnMut(&str, String),
 ) {
-    let middle = x + (size.column - f64::from(cell::GAP)) / 2.0;
-    show("log-indexes", format!("<text x=\"{middle:.0}\" y=\"15\">{index}</text>"));
     for (y, log) in rows {
         let Some(entry) = log.log.get(index) else { continue };
         let y = y + size.band();
@@ -430,9 +429,12 @@ pub fn grid(window: Window, width: f64, row: i32, cell: Cell) -> Grid {
 
 /// Returns the visible columns of the logs, scrolled to the newest entries.
 fn window(logs: &[LogView], width: i32) -> Window {
-    let last_index = logs.iter().map(|log| log.last().index.0).max().unwrap_or_default();
-    let extent = Extent { view: f64::from(width), last_index, column: COLUMN };
+    let extent = Extent { view: f64::from(width), last_index: last_index(logs), column: COLUMN };
     extent.window(extent.end())
+}
+
+fn last_index(logs: &[LogView]) -> u64 {
+    logs.iter().map(|log| log.last().index.0).max().unwrap_or_default()
 }
 
 /// Returns the scroll offset of the logs for a window, in pixels.

@@ -15,7 +15,7 @@ pub const LETTER: f64 = 7.3;
 const PADDING: f64 = 4.0;
 
 /// SVG path of a circular arrow.
-const RETRY: &str = "M3.2 1.5A3.5 3.5 0 1 1 3-1.8M3.5-4.2V-1.2H.6";
+pub const RETRY: &str = "M3.2 1.5A3.5 3.5 0 1 1 3-1.8M3.5-4.2V-1.2H.6";
 
 /// The size of a cell (the box that shows one log entry) with its band, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -165,7 +165,8 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
     let command =
         fitted_command(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
     if !command.is_empty() {
-        shapes.push(Shape::words("entry-command", (head + width) / 2, baseline(height / 2), command));
+        let class = if command.starts_with('“') { "entry-command no-effect" } else { "entry-command" };
+        shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
     }
     if conflicts {
         shapes.push(Shape::path("conflict-mark", format!("M3 {height}H{}", width - 3)));

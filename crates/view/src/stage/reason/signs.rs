@@ -8,12 +8,12 @@ use crate::stage::outlines::{group, pair};
 pub(super) const BADGE_RADIUS: f64 = 9.0;
 
 // The signs in badges, as SVG paths.
-pub(super) const TICK: &str = "M-4 0-1 3.5 4.5-3.5";
-pub(super) const EQUAL: &str = "M-4-2H4M-4 2H4";
-pub(super) const UNEQUAL: &str = "M-4-2H4M-4 2H4M2.5-5-2.5 5";
-pub(super) const UNKNOWN: &str = "M-3-2.5A3 3 0 1 1 1.5 0Q0 1 0 2M0 5V5.1";
-pub(super) const DISK: &str = "M-4-3A4 1.6 0 0 1 4-3V3A4 1.6 0 0 1-4 3ZM4-3A4 1.6 0 0 1-4-3";
-pub(super) const REPLY: &str = "M4 0H-4M-1-3.5-4.5 0-1 3.5";
+pub const TICK: &str = "M-4 0-1 3.5 4.5-3.5";
+pub const EQUAL: &str = "M-4-2H4M-4 2H4";
+pub const UNEQUAL: &str = "M-4-2H4M-4 2H4M2.5-5-2.5 5";
+pub const UNKNOWN: &str = "M-3-2.5A3 3 0 1 1 1.5 0Q0 1 0 2M0 5V5.1";
+pub const DISK: &str = "M-4-3A4 1.6 0 0 1 4-3V3A4 1.6 0 0 1-4 3ZM4-3A4 1.6 0 0 1-4-3";
+pub const REPLY: &str = "M4 0H-4M-1-3.5-4.5 0-1 3.5";
 
 /// The colour of a mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -80,6 +80,7 @@ fn log_marks(reason: &Reason, world: &World, grid: &Grid) -> Vec<String> {
 
 fn marks_and_words(reason: &Reason, world: &World) -> String {
     let ReasonWords { dots, title, detail, .. } = reason.words(world.members());
+    let dots: String = dots.iter().map(|is_counted| if *is_counted { '●' } else { '○' }).collect();
     [log_marks(reason, world, &grid(1, 9)), vec![dots + &title, detail]].concat().join(" | ")
 }
 

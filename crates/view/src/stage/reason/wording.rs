@@ -11,8 +11,8 @@ use raftglass_text::stage::{reason as text, reason_words as words};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReasonWords {
     pub(super) tone: Tone,
-    /// A dot for each server that a count needs, filled for each that it has; empty without a count.
-    pub dots: String,
+    /// A dot for each server that a count needs, `true` for each that it has; empty without a count.
+    pub dots: Vec<bool>,
     /// The result, which is a complete statement without the detail.
     pub title: String,
     /// The values that lead to the result.
@@ -21,7 +21,7 @@ pub struct ReasonWords {
 
 impl ReasonWords {
     pub(in crate::stage) fn failure([title, detail]: [String; 2]) -> ReasonWords {
-        ReasonWords { tone: Tone::No, dots: String::new(), title, detail }
+        ReasonWords { tone: Tone::No, dots: Vec::new(), title, detail }
     }
 
     /// Returns the CSS classes that set the colour.
@@ -70,9 +70,9 @@ impl Reason {
         let (dots, missing) = match self.operands {
             Operands::Tally { counted, .. } | Operands::Replies { counted, .. } => {
                 let missing = members.majority().saturating_sub(counted.len());
-                ("●".repeat(counted.len()) + &"○".repeat(missing), missing)
+                ((0..counted.len() + missing).map(|dot| dot < counted.len()).collect(), missing)
             }
-            _ => (String::new(), 0),
+            _ => (Vec::new(), 0),
         };
         let (tone, [title, detail]) = self.result(missing);
         let (tone, title) = match self.check {

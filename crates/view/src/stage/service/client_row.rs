@@ -11,7 +11,7 @@ use raftglass_text::CommandState;
 use raftglass_text::stage::service as text;
 
 /// SVG path of a person, for a client without a short name.
-const PERSON: &str = "M-3-3a3 3 0 1 0 6 0a3 3 0 1 0-6 0M-6 6a6 5 0 0 1 12 0Z";
+pub const PERSON: &str = "M-3-3a3 3 0 1 0 6 0a3 3 0 1 0-6 0M-6 6a6 5 0 0 1 12 0Z";
 
 /// The space between two cards, and the width of the count of further clients, in CSS pixels.
 const GAP: f64 = 6.0;

@@ -3,7 +3,7 @@
 use super::cues::{Fate, Flight};
 use super::{Playback, Position, scale};
 use crate::common::views::RoleView;
-use crate::stage::message_icons::Glyph;
+use crate::stage::message_icons::{ARROW, Glyph};
 use crate::stage::motion::{MessageIcon, MessageLabel, MessageVisitor, Motion, MovingMessage};
 use crate::stage::moving::{self, WHOLE};
 use crate::traces::event_view::compared_index;
@@ -24,7 +24,7 @@ const UNKNOWN_REQUEST: MessageIcon = MessageIcon {
     class: "glyph unknown asks",
     outline: "M-6-10H6L12 0 6 10H-6L-12 0Z",
     mark: "M-3-3A3 3 0 1 1 1.5-.4Q0 .5 0 2M0 5.5V5.6",
-    wake: "M0-8-40 0 0 8Z",
+    arrow: ARROW,
 };
 /// The icon of a reply of which the trace does not show whether it is positive.
 const UNKNOWN_REPLY: MessageIcon = MessageIcon { class: "glyph unknown answers", ..UNKNOWN_REQUEST };
@@ -136,8 +136,8 @@ impl Frame<'_> {
         };
         let Flight { from, to, is_reply, fate, .. } = *flight;
         let name = text::message(self.trace, rpc_name(call), is_reply, (from, to), fate == Fate::Lost);
-        // The wake suggests a speed, so it is left out if the trace has no flight time.
-        let icon = if fate == Fate::Untimed { MessageIcon { wake: "", ..icon } } else { icon };
+        // The arrowhead suggests movement, so it is left out if the trace has no flight time.
+        let icon = if fate == Fate::Untimed { MessageIcon { arrow: "", ..icon } } else { icon };
         let cargo = match &call.request {
             Request::Message(message) if !is_reply => moving::cargo(message),
             _ => None,

@@ -190,7 +190,7 @@ fn trace_without_steps_opens_before_its_wrong_vote_and_has_no_timers_or_speeds()
     assert_eq!(run.playback.next_event(run.test(), opening), run.judgement.first);
     assert_eq!(run.arcs(opening), [0; 3]);
     let [(request, label)] = &run.messages(opening)[..] else { panic!() };
-    assert_eq!((request.link, request.progress, label.icon.wake), ((2, 1), 1.0, ""));
+    assert_eq!((request.link, request.progress, label.icon.arrow), ((2, 1), 1.0, ""));
     let wrong = run.playback.step(opening, true, None).expect("a step");
     assert!(run.caption(wrong).starts_with("S2 votes for S3 in term 1. According to Figure 2, it must not"));
     let vote = |position| run.playback.servers(position)[1].vote.map(|vote| run.trace.name_of(vote));
