@@ -64,7 +64,12 @@ impl Part for IntroductionCard {
         };
         html! {
             <section class="introduction" aria-label={text::INTRODUCTION}>
-                <p class="lesson-place"><b>{ text::PITCH }</b><span>{ text::progress(moment.step(), last.step()) }</span></p>
+                <p class="lesson-place">
+                    if *moment == Moment::NoLeader {
+                        <b>{ text::PITCH }</b>
+                    }
+                    <span>{ text::progress(moment.step(), last.step()) }</span>
+                </p>
                 <p class="says" aria-live="polite">
                     if let Some(lost) = *guess {
                         { if lost { text::WRONG } else { text::RIGHT } }{ " " }

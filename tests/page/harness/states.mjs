@@ -5,7 +5,7 @@ import { advanceUntil } from "./frames.mjs";
 import { openWriteRaft } from "./write-raft.mjs";
 
 /** All panels. */
-const PANELS = ["details", "events", "clients", "network", "script", "promises", "logs", "diagram"];
+const PANELS = ["details", "events", "clients", "network", "script", "promises", "diagram", "logs"];
 
 /** Where they stand: as at first, and the other way round. */
 
@@ -69,7 +69,6 @@ async function choices(page, look) {
   await look("a message", ".side");
   // In a low window, the card has the place of the logs.
   await page.keyboard.press("Escape");
-  await front(page, "logs");
   await page.locator(".log-row [role=option]").first().click();
   await look("an entry", ".side");
   await page.locator('[data-server="S2"]').click({ button: "right" });

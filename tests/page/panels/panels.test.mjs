@@ -16,7 +16,7 @@ test("a panel is moved, hidden and brought back, and the choice outlives the pag
   const { page, cluster } = await openCluster(t, { query: "?seed=11&speed=1", panels: true });
   await cluster.leader();
   await soon(() => front(page, "side"), "details");
-  await soon(() => front(page, "bottom"), "logs");
+  await page.locator(".bottom.shows-logs").waitFor();
 
   await page.getByRole("button", { name: "Panels", exact: true }).click();
   await place(page, "Script", "Bottom");
@@ -36,7 +36,7 @@ test("a panel is moved, hidden and brought back, and the choice outlives the pag
   await page.getByRole("button", { name: "Panels", exact: true }).click();
   await page.getByRole("button", { name: "Reset" }).click();
   await page.getByRole("button", { name: "Done" }).click();
-  await soon(() => front(page, "bottom"), "logs");
+  await page.locator(".bottom.shows-logs").waitFor();
   await soon(async () => (await panels(page, "side")).includes("network"), true);
 });
 

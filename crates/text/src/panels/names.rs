@@ -42,3 +42,4 @@ pub const PLACE_BOTTOM: Label = label!("Bottom");
 pub const PLACE_HIDDEN: Label = label!("Hidden");
 pub const PANELS_RESET: Label = label!("Reset");
 pub const DONE: Label = label!("Done");
+pub const CLOSE_PANEL: Label = label!("Close the panel");

@@ -127,11 +127,7 @@ impl ServerShape<'_> {
                 term if half_width(&term) < self.radius => term,
                 _ => text::term_in_short(view.term),
             };
-            // The icon says that the term is a copy of the disk's.
-            let disk = view.disk.filter(|_| half_width(&term) + 10 < self.radius);
-            let class = if disk.is_some_and(|disk| disk.has_term) { "disk" } else { "disk unsaved" };
-            shapes.extend(disk.map(|_| icon(class, CYLINDER, (-half_width(&term) - 4, y - 4), "0.45")));
-            shapes.push(Shape::words("server-term", if disk.is_some() { 7 } else { 0 }, y, term));
+            shapes.push(Shape::words("server-term", 0, y, term));
         }
         let diagonal = self.ring() * 3 / 4;
         if view.cut_off {

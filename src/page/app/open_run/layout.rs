@@ -227,7 +227,7 @@ impl OpenRun {
         format!("?{}", Options { servers, seed, script, language, theme, ..Options::default() }).into()
     }
 
-    /// Renders a dock, unless it has no panels. The logs are on the stage, so their dock has only its tabs.
+    /// Renders a dock, unless it has no panels. The logs are on the stage, so a dock with them in front is closed.
     fn dock(&self, dock: Dock, loading: Loading) -> Html {
         let Some(front) = self.layout.front(dock) else { return Html::default() };
         let class =
@@ -262,7 +262,7 @@ impl OpenRun {
         let snapshot = &self.snapshot;
         let has_entries = || snapshot.logs.iter().any(|view| view.last().index > Index::ZERO);
         let is_shown = match self.shows_panels() {
-            true => self.layout.in_sight(Panel::Logs),
+            true => self.layout.place(Panel::Logs).is_some(),
             false => self.scene().is_none_or(|scene| scene.has_logs || has_entries()),
         };
         // After a reload, a task is played again instead of being read from the disks.
