@@ -24,7 +24,7 @@ pub fn card(view: &ChallengeView, on: &Callback<Msg>) -> Card {
         <>
             <p>{ &challenge.task }</p>
             <ul class="goals" aria-label={text::GOALS}>
-                { for goals.map(|(index, item)| checklist_item((&item.text).into(), index < view.ticks())) }
+                { for goals.map(|(index, item)| checklist_item(text::goal(&item.text).into(), index < view.ticks())) }
             </ul>
             <div>
                 { status(view) }
@@ -120,15 +120,16 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
     let button = |label, msg: TaskMsg| Button::new(label, msg.into()).view(on);
     html! {
         <>
+            // It comes first, so that no button that appears later takes its place.
+            if !solved && *hints_shown < hint_count && !view.is_dead_end() {
+                { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
+            }
             if judgement.forbidden.is_some() {
                 { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).primary().view(on) }
             }
             { remedy_button(view, on) }
             if (judgement.begins_otherwise || view.begun && !solved) && !exits::can_start_again() {
                 { button(text::START_AGAIN.to_string(), TaskMsg::Restart) }
-            }
-            if !solved && *hints_shown < hint_count && !view.is_dead_end() {
-                { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
             }
             if solved && view.has_wrong_rule {
                 { Button::new(text::REPLAY, TaskMsg::ReplayCorrectly.into()).primary().view(on) }

@@ -208,13 +208,20 @@ impl LearnDialog {
             takes_focus: self.answer.is_none(),
             on,
         };
+        let has_article = !single_file::is_active();
+        let is_newcomer = *status == CourseStatus::default();
         let debug = Button::new(debug_dialog::DEBUG, Msg::Dialog(Some(Dialog::Debug)));
         html! {
             <>
                 if self.answer.is_some() { { short_answers(self.answer, on) } }
+                if has_article && is_newcomer {
+                    <a class="course-article" href={text::learn::course::article_path()} target="_blank">
+                        <b>{ text::learn::course::ARTICLE }</b>{" "}<span>{ text::learn::course::START_HERE }</span>
+                    </a>
+                }
                 { course.view() }
                 <p class="course-more">
-                    if !single_file::is_active() {
+                    if has_article && !is_newcomer {
                         <a href={text::learn::course::article_path()} target="_blank">{ text::learn::course::ARTICLE }</a>
                     }
                     { Button { tooltip: debug_dialog::DEBUG_IN_SHORT.as_str(), ..debug }.view(on) }

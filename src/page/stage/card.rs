@@ -89,7 +89,7 @@ impl SelectionCard {
         }
     }
 
-    /// Moves the focus from a server or message into its new card, and back if the card closes with it.
+    /// Scrolls a new card to its title. Moves the focus from a server or message into its new card, and back if the card closes with it.
     pub fn move_focus(&mut self) -> Option<()> {
         let Some(card) = self.node.cast::<Element>().filter(|card| card.is_connected()) else {
             let subject = find(&format!("main {}", self.rendered.take()?.selector()?))?;
@@ -97,6 +97,9 @@ impl SelectionCard {
             return (focused()?.tag_name() == "BODY").then(|| focus(&button));
         };
         let is_new = self.rendered.replace(self.selection) != Some(self.selection);
+        if is_new {
+            card.set_scroll_top(0);
+        }
         // The button that opens a disk has disappeared with the server's card.
         let has_lost_focus = matches!(self.selection, Selection::Disk(_)) && focused()?.tag_name() == "BODY";
         (is_new && (has_lost_focus || is_in(&focused()?, ".stage"))).then(|| focus(&card))

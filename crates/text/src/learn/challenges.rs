@@ -119,6 +119,11 @@ pub const ALL_CHALLENGES: Label = label!("All challenges");
 pub const BEGINS_OTHERWISE: Label =
     label!("This moment is before the beginning of the challenge. Go forward, or start again.");
 
+/// Labels a goal, which would otherwise read as a statement about the cluster.
+pub fn goal(goal: &str) -> String {
+    t!("Goal: {goal}", goal)
+}
+
 /// Says why nothing happens in a challenge with a wrong rule, without suggesting an action.
 pub const NO_TIMERS: Label =
     label!("Nothing more will happen soon. Here, you decide when an election or a heartbeat comes.");

@@ -11,6 +11,8 @@ pub const PERSISTENCE_AND_CLIENTS: Label = label!("Persistence and clients");
 pub const TYPICAL_MISTAKES: Label = label!("Typical mistakes");
 
 pub const ARTICLE: Label = label!("Raft in ten minutes");
+pub const START_HERE: Label = label!("New to Raft? Read this first.");
+pub const START_COURSE: Label = label!("Start the course");
 
 /// Returns the path of the article in the current language.
 pub fn article_path() -> &'static str {

@@ -66,15 +66,15 @@ impl Moment {
                 t!("A majority voted for {server}, so it leads, and clients talk to it. Be a client: give x a value.", server)
             }
             Moment::Copies(server) => {
-                t!("{server} adds x=5 to its log and copies it to the others. Once a majority has it on disk, the servers set x to 5.", server)
+                t!("{server} adds x=5 to its log and copies it to the others. Once a majority has it on disk, it is final: committed.", server)
             }
             Moment::Committed(leader) => {
                 t!("The client is done, and all five servers have x = 5. Their leader, {leader}, crashes next. Is the value lost?", leader)
             }
             Moment::Crashed(server) => {
-                t!("{server} has crashed, and its value is gone. Without its messages, the others' timers run out, and they vote again.", server)
+                t!("{server} has crashed, but the others still have x. Without its messages, their timers run out, and they vote again.", server)
             }
-            Moment::Kept(server) => t!("{server} is the new leader. Does it know x? Ask it.", server),
+            Moment::Kept(server) => t!("{server} is the new leader. Each leader begins with an empty entry, a no-op. Does it know x? Ask it.", server),
             Moment::Read => t!(
                 "The client still reads 5. A majority had x=5 in their logs, and they vote only for a server whose log has it, too."
             )

@@ -274,7 +274,7 @@ impl OpenRun {
         Some(IntroductionCard {
             moment: progress.moment(),
             can_go_back: !history.is_empty(),
-            guess: guess.filter(|_| progress.moment() == Moment::Read),
+            guess: guess.filter(|_| matches!(progress.moment(), Moment::Crashed(_))),
             last: self.last_moment(),
             beat: self.beat_sentence(),
             lesson: is_last.then(lesson_button).flatten().map(|button| button.label),

@@ -50,6 +50,7 @@ impl CourseList<'_> {
         let action = match self.saved_step(next) {
             _ if self.loading == Some(next) => text::FETCHING.to_string(),
             Some(step) => lessons::continue_at(step),
+            None if *self.status == CourseStatus::default() => course_text::START_COURSE.to_string(),
             None => course_text::CONTINUE.to_string(),
         };
         let skip = self

@@ -100,7 +100,9 @@ fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
         };
         assert_eq!(candidates, [(Term(1), first), (Term(2), second)], "seed {seed}");
         assert_eq!(leader, first);
-        assert!(moments.iter().all(|moment| !moment.text().contains("no-op")));
+        let first_use = |word| moments.iter().map(|moment| moment.text()).find(|text| text.contains(word));
+        assert!(first_use("no-op").is_some_and(|text| text.contains("an empty entry")));
+        assert!(first_use("committed").is_some_and(|text| text.contains("a majority has it on disk")));
         let read = &world.reads().back().expect("a read").result;
         assert!(matches!(read, ReadResult::Answered { value: Some(value), .. } if value == "5"), "{read:?}");
         assert!(moments[2].text().contains(&format!("voted for {leader}")));
