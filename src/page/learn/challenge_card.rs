@@ -20,11 +20,12 @@ pub fn card(view: &ChallengeView, on: &Callback<Msg>) -> Card {
     let ChallengeView { loaded, score, .. } = view;
     let (card, challenge) = (loaded.card, &loaded.challenge);
     let goals = challenge.goals.iter().enumerate();
+    let goal = |goal: &str| html! { <span data-label={text::GOAL}>{ goal }</span> };
     let body = html! {
         <>
             <p>{ &challenge.task }</p>
             <ul class="goals" aria-label={text::GOALS}>
-                { for goals.map(|(index, item)| checklist_item(text::goal(&item.text).into(), index < view.ticks())) }
+                { for goals.map(|(index, item)| checklist_item(goal(&item.text), index < view.ticks())) }
             </ul>
             <div>
                 { status(view) }

@@ -18,7 +18,7 @@ pub fn words(reason: &Reason, members: ServerSet, names: &Names) -> Html {
 }
 
 fn slot(words: ReasonWords, names: &Names) -> Html {
-    let dots = words.dots.iter().map(|is_counted| html! { <i class={is_counted.then_some("counted")} /> });
+    let dots = words.dots.iter().map(|is_counted| html! { <i class={is_counted.then_some("got")} /> });
     html! {
         <p class={format!("reason-words {}", words.class())}>
             <b><span class="dots" aria-hidden="true">{ for dots }</span>{ names.substitute(words.title) }</b>

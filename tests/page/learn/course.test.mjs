@@ -53,7 +53,7 @@ test("after a skipped introduction, Learn leads to lesson 1", async (t) => {
 
 test("Learn opens with the focus on Continue, and shows Write Raft on a phone without scrolling", async (t) => {
   const { page } = await openCluster(t, { query: "?learn&speed=10", context: PHONE });
-  await continues(page, "Continue 1.1 The first election");
+  await continues(page, "Start the course 1.1 The first election");
   await learn(page).getByText(/^About \d+ min left/).waitFor();
   const { y, height } = await learn(page).getByRole("button", { name: /^Write Raft/ }).boundingBox();
   assert.ok(y + height <= PHONE.viewport.height - 16, `Write Raft is at ${y} px`);

@@ -71,7 +71,8 @@ test("Next leads to a question that the run answers, and then to the stage with 
   const second = leaderOf(await cluster.view());
   assert.notEqual(second.id, leader.id);
   assert.match(answers.at(-2), new RegExp(`^${second.id} is the new leader`));
-  assert.match(answers.at(-1), /^You said it is lost\. The client still reads 5/);
+  assert.match(answers.at(-3), /^You said it is lost\. S\d has crashed, but the others still have x/);
+  assert.match(answers.at(-1), /^The client still reads 5/);
   assert.match(await page.locator(".sender.done .client-outcome").last().textContent(), /^read 5 · \d+ ms$/);
   assert.equal(await introduction(page).getByText("8 of 11").count(), 1);
   assert.equal((await page.locator(".ring").boundingBox()).height, ring.height, "the ring has another size");
@@ -171,7 +172,8 @@ test("each part appears with the sentence that names it, and the tally is at the
     assert.equal(await introduction(page).locator(".lesson-place > span").innerText(), `${index + 1} of 11`);
     assert.equal(await shown(), expected, `${says}`);
   }
-  assert.match(await page.locator(".reason-words b").textContent(), /^●{3,5}Entry 2 is committed$/);
+  assert.match(await page.locator(".reason-words b").textContent(), /^Entry 2 is committed$/);
+  assert.ok((await page.locator(".dots .got").count()) >= 3);
   const centre = async (locator) => locator.boundingBox().then(({ x, width }) => x + width / 2);
   const offset = (await centre(page.locator(".counted"))) - (await centre(page.locator("#entry-S1-2 rect")));
   assert.ok(Math.abs(offset) < 4, `the count is ${offset} px beside its entry`);
@@ -210,8 +212,9 @@ for (const input of ["keyboard", "touch"]) {
     assert.deepEqual(await violations(page), []);
     await (touch ? introduction(page).getByRole("button", { name: "No", exact: true }).tap() : page.keyboard.press("2"));
     await advanceUntil(introduction(page).getByText("6 of 11"));
+    assert.equal(await says("You are right").count(), 1);
     await act("Ask it", "Read x");
-    await act("You are right", "Next");
+    await act("still reads 5", "Next");
     await (touch ? cluster.button("Next").tap() : cluster.button("Next").press("Enter"));
     await advanceUntil(says("Power cut"));
     await goOnTo("x is 5 again");

@@ -46,9 +46,9 @@ test("ten entries fit at 1440×900, under one band for each term", async (t) => 
 });
 
 test("only a saved run promises to survive a reload", async (t) => {
-  for (const [query, promise] of [[LED, "survives crashes and page reloads"], [`${LED}&embed`, "survives crashes"], ["?lesson=one-entry", "survives crashes"]]) {
+  for (const [query, promise] of [[LED, "crashes and reloads"], [`${LED}&embed`, "crashes"], ["?lesson=one-entry", "crashes"]]) {
     const { page } = await openCluster(t, { query });
-    await soon(texts(page.locator(".logs .heading > *:not(svg)")), ["On disk", promise]);
+    await soon(texts(page.locator(".logs .heading > *:not(svg)")), ["On disk", `term, vote and log survive ${promise}`]);
   }
 });
 

@@ -16,7 +16,7 @@ import { card, counts, openStage, sentence } from "../harness/stage.mjs";
 const STORED = 'raftglass servers=3\nelect S1\npropose S1 "set x 3"\npropose S1 "incr x"\nwait 200ms\n';
 const LYING = `${STORED}disk S1 fake-fsync\ndisk S2 fake-fsync\ndisk S3 fake-fsync\nask c2 "set x 2"\nwait 200ms`;
 
-const hint = (page) => page.getByText("Try reloading this page: the disks are in your localStorage.");
+const hint = (page) => page.getByText("Try reloading: the disks are in your localStorage.");
 const lines = (page) => card(page).locator("li code").allTextContents();
 const stateKey = async (page) => Object.entries(await storage(page)).find(([key]) => key.endsWith("/S2/state"));
 

@@ -60,7 +60,8 @@ test("at the automatic pace a repair is one story, and its marks go afterwards",
 test("the tally fills as replies arrive", async (t) => {
   const { page, cluster } = await openStage(t, LED);
   await cluster.button("Send a command").click();
-  const tally = async () => (await words(page)).find((line) => line.includes("●"));
+  const tally = () => page.locator("main .reason-words b").evaluateAll(([title]) =>
+    title && [...title.querySelectorAll("i")].map((dot) => (dot.matches(".got") ? "●" : "○")).join("") + title.textContent);
   await soon(tally, "●○○Entry 2 needs 2 more confirmations", passing(page));
   await soon(tally, "●●●Entry 2 is committed", passing(page));
   await soon(() => page.locator(".logs .yes > .operand-badge").count(), 3);

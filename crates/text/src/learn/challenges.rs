@@ -120,9 +120,7 @@ pub const BEGINS_OTHERWISE: Label =
     label!("This moment is before the beginning of the challenge. Go forward, or start again.");
 
 /// Labels a goal, which would otherwise read as a statement about the cluster.
-pub fn goal(goal: &str) -> String {
-    t!("Goal: {goal}", goal)
-}
+pub const GOAL: Label = label!("Goal:");
 
 /// Says why nothing happens in a challenge with a wrong rule, without suggesting an action.
 pub const NO_TIMERS: Label =

@@ -5,7 +5,7 @@ use raftglass_raft::{AppendReply, Body, Message, Role};
 use raftglass_sim::World;
 
 /// SVG path of the arrowhead in front of a message of full size that moves to the right.
-pub const ARROW: &str = "M15-5.5 23 0 15 5.5Z";
+pub const ARROW: &str = "M6-1H17L15-4.5 25 0 15 4.5 17 1H6Z";
 
 /// Returns the SVG transform that points a message's arrowhead at its receiver. `degrees` is from -180 to 180.
 #[must_use]
@@ -100,7 +100,7 @@ impl Glyph {
     #[must_use]
     pub fn arrow(self) -> &'static str {
         match self {
-            Glyph::Heartbeat | Glyph::HeartbeatReply => "M7-3 12 0 7 3Z",
+            Glyph::Heartbeat | Glyph::HeartbeatReply => "M8 0 7-2.5 13 0 7 2.5Z",
             _ => ARROW,
         }
     }
