@@ -7,20 +7,17 @@ use raftglass_view::stage::narration::{Beat, BeatView};
 use raftglass_view::stage::reason::Grid;
 use yew::{Html, html};
 
-/// Renders the caption that marks a beat as a replay. The other beats show the present, and have none.
+/// Renders the caption that marks a beat as a replay. The other beats have none.
 pub fn caption(view: &BeatView) -> Option<Html> {
+    if view.beat != Beat::Replay {
+        return None;
+    }
     let value = |(number, (_, label)): (usize, &(_, String))| {
         html! { <span class={if number == view.cursor { "value cursor" } else { "value" }}><span>{ label }</span></span> }
     };
-    let (title, detail): (String, Html) = match view.beat {
-        Beat::PowerCut => (text::POWER_CUT.to_string(), text::INSTANT.into()),
-        Beat::Boot => (text::BOOT.to_string(), text::INSTANT.into()),
-        Beat::Replay => {
-            (text::replays(view.servers.iter().next()?), view.values.iter().enumerate().map(value).collect())
-        }
-        _ => return None,
-    };
-    Some(html! { <p class="reason-words beat"><b>{ title }</b><span>{ detail }</span></p> })
+    let title = text::replays(view.servers.iter().next()?);
+    let values = view.values.iter().enumerate().map(value);
+    Some(html! { <p class="reason-words beat"><b>{ title }</b><span>{ for values }</span></p> })
 }
 
 /// Renders a frame around the rows whose disks are read, including their terms and votes.

@@ -40,7 +40,9 @@ pub struct Subjects {
 impl Subjects {
     /// Renders the contents of the slot below the logs.
     pub fn words(&self, members: ServerSet) -> Html {
-        if let Some(view) = &self.beat {
+        if let Some(view) = &self.beat
+            && self.reason.is_none()
+        {
             return beat::caption(view).unwrap_or_default();
         }
         let words = self

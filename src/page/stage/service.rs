@@ -61,7 +61,7 @@ impl Service {
         let mut drawn = view.clone();
         if let Some(beat) = marked.and_then(|marked| marked.beat.as_ref()) {
             beat.retell(&mut Rc::make_mut(&mut drawn).values);
-            reason = beat.ring_marks(ring);
+            reason.extend(beat.ring_marks(ring));
         }
         html! {
             <>

@@ -51,7 +51,7 @@ test("at the automatic pace a repair is one story, and its marks go afterwards",
   await soon(() => sentence(page), /^S4 has no entry 4, so S1 steps back/, passing(page));
   await soon(() => framed(page), ["S1:3", "S4:3"], passing(page));
   assert.match(await sentence(page), /^S4 has no entry 4/);
-  await soon(() => sentence(page), /^S1 and S4 agree up to entry 2\. S4 deletes what conflicts/, passing(page));
+  await soon(() => sentence(page), /^S4 deletes what conflicts, and appends .* from S1/, passing(page));
   assert.deepEqual(await framed(page), ["S1:2", "S4:2"]);
   assert.match((await words(page))[1], /^It deletes its entry 3/);
   await advanceUntil(page.locator(".logs .operands"), { state: "detached" });

@@ -34,11 +34,7 @@ pub fn list(states: &[&str]) -> String {
     states.join(LIST_SEPARATOR.as_str())
 }
 
-// The captions of a restart's beats.
-pub const POWER_CUT: Label = label!("Slow motion: the memory is lost");
-pub const BOOT: Label = label!("Slow motion: the disk is read");
-pub const INSTANT: Label = label!("The restart took only an instant.");
-
+/// Returns the caption of a restart's replay.
 pub fn replays(server: ServerId) -> String {
     t!("Slow motion: {server} replays its log", server)
 }

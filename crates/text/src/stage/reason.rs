@@ -81,6 +81,16 @@ pub fn repaired(
     deletes: bool,
     (from, to): (Index, Index),
 ) -> Sentence {
+    let entries = entry_range(from, to);
+    if deletes {
+        let sentence = t!(
+            "{follower} deletes what conflicts, and appends {entries} from {leader}.",
+            follower,
+            entries,
+            leader
+        );
+        return Sentence::new("§5.3", sentence);
+    }
     // The message may begin with entries that the follower already has.
     let agreed = agreed.max(from.previous());
     let check = if agreed == Index::ZERO {
@@ -88,14 +98,7 @@ pub fn repaired(
     } else {
         t!("{leader} and {follower} agree up to entry {agreed}.", leader, follower, agreed)
     };
-    let entries = entry_range(from, to);
-    let sentence = match deletes {
-        false => t!("{check} {follower} appends {entries}.", check, follower, entries),
-        true => {
-            t!("{check} {follower} deletes what conflicts, and appends {entries}.", check, follower, entries)
-        }
-    };
-    Sentence::new("§5.3", sentence)
+    Sentence::new("§5.3", t!("{check} {follower} appends {entries}.", check, follower, entries))
 }
 
 pub fn steps_down(server: ServerId, own: Term, sender: ServerId, theirs: Term) -> Sentence {

@@ -42,9 +42,7 @@ impl Obstacle {
 /// The facts of a sentence. A `server` of `None` stands for all servers after a reload.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Statement {
-    MemoryLost {
-        server: Option<ServerId>,
-    },
+    PowerCut,
     DiskRead {
         server: Option<ServerId>,
     },
@@ -70,6 +68,19 @@ pub enum Statement {
     Replays {
         server: ServerId,
         key: String,
+    },
+    /// A restarted follower applies its log up to the index `to`.
+    LearnsCommit {
+        server: ServerId,
+        leader: ServerId,
+        to: Index,
+    },
+    /// A restarted follower appends the entries `from` to `to`.
+    GetsMissed {
+        server: ServerId,
+        leader: ServerId,
+        from: Index,
+        to: Index,
     },
     /// These servers have the `value` that was committed before they stopped.
     ValueIsBack {
@@ -139,11 +150,8 @@ pub enum Statement {
 impl Statement {
     pub fn sentence(&self) -> Sentence {
         let sentence = match self {
-            Statement::MemoryLost { server: None } => {
+            Statement::PowerCut => {
                 t!("Power cut: every server loses its memory. The disks remain.").to_owned()
-            }
-            Statement::MemoryLost { server: Some(server) } => {
-                t!("{server} lost its memory. Its disk remains.", server)
             }
             Statement::DiskRead { server: None } => {
                 t!("The servers restart with term, vote and log from disk. None knows what is committed.")
@@ -183,6 +191,18 @@ impl Statement {
             Statement::Replays { server, key } => {
                 t!("{server} now knows what is committed, and replays its log to rebuild {key}.", server, key)
             }
+            Statement::LearnsCommit { server, leader, to } => t!(
+                "{server} learns from {leader} what is committed, and applies {entries}.",
+                server,
+                leader,
+                entries = entry_range(Index(1), *to)
+            ),
+            Statement::GetsMissed { server, leader, from, to } => t!(
+                "{leader} sends {server} what its log lacks: {entries}.",
+                leader,
+                server,
+                entries = entry_range(*from, *to)
+            ),
             Statement::ValueIsBack { servers, key, value } => t!(
                 "{key} is {value} again on {servers}: the log on disk kept it.",
                 key,
@@ -253,7 +273,7 @@ impl Statement {
     fn section(&self) -> &'static str {
         match self {
             Statement::DiskRead { .. } => t!("Figure 2"),
-            Statement::Appends { is_retry: false, .. } => "§5.3",
+            Statement::Appends { is_retry: false, .. } | Statement::GetsMissed { .. } => "§5.3",
             Statement::CommitsEarlierTerms { .. } => "§5.4.2",
             Statement::Appends { .. }
             | Statement::TimedOut { .. }

@@ -170,7 +170,7 @@ impl Narrator {
     }
 
     fn tell(&mut self, story: Story) {
-        self.restart.take_if(|restart| restart.statement.is_some());
+        self.restart.take_if(|restart| !restart.give_way());
         self.revision += 1;
         self.postponed.take_if(|_| !matches!(story.topic, Some(Topic::Rejection | Topic::Repaired)));
         self.reading_ms = story.reading_ms();
@@ -236,9 +236,8 @@ impl Narrator {
         let (beat, before) = (restart.beat(), restart.statement.clone());
         restart.update(world, is_read, self.paced);
         self.revision += u64::from(restart.statement != before);
-        if let Some(statement) =
-            restart.statement.as_ref().filter(|_| before.is_none() || restart.beat() != beat)
-        {
+        let is_new = before.is_none() || restart.beat() != beat && restart.statement != before;
+        if let Some(statement) = restart.statement.as_ref().filter(|_| is_new) {
             (self.next, self.shown_ms, self.reading_ms) = (None, 0.0, reading_ms(&statement.sentence()));
         }
     }

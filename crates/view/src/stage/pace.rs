@@ -190,6 +190,8 @@ mod playing;
 #[cfg(test)]
 mod restart_tests;
 #[cfg(test)]
+mod shown_values;
+#[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod truth_tests;

@@ -16,7 +16,7 @@ pub use drawing::Drawing;
 pub use lost_write::{LostWrite, is_violation_news};
 pub use sides::Side;
 pub use values::{DEFAULT_KEY, ValueState, ValueView, earlier_values};
-pub(super) use values::{in_sentence, latest_values, shown_key, shown_value};
+pub(super) use values::{in_sentence, latest_values, shown_key, shown_value, unknown_label};
 pub use wrong_answer::{Bar, WrongAnswerView, current_wrong_answer};
 
 use crate::common::views::{self, ServerView};

@@ -15,6 +15,8 @@ pub enum Beat {
     /// The servers have yet to learn what is committed.
     Waiting,
     Replay,
+    /// The servers have applied entries, and get the rest from the leader.
+    CatchUp,
     Result,
     /// The servers cannot learn what is committed until the user acts.
     Blocked,
@@ -46,7 +48,9 @@ impl BeatView {
             if self.beat == Beat::PowerCut {
                 value.state = ValueState::Empty;
             } else if let Some((_, label)) = self.values.get(self.cursor) {
-                (value.state, value.label) = (ValueState::Replayed, label.clone());
+                value.state =
+                    if self.beat == Beat::Replay { ValueState::Replayed } else { ValueState::Rebuilding };
+                value.label.clone_from(label);
             }
         }
     }

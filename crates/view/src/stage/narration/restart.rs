@@ -1,4 +1,4 @@
-//! Retells a restart in four beats: the memory is lost, the disk is read, the log is replayed, and the value is back.
+//! Tells a restart in beats: the disk is read, the committed entries are applied, and the leader sends the rest.
 //!
 //! The beats only choose sentences, marks and the pace, so they have no effect on the run.
 
@@ -7,16 +7,27 @@ use super::retained::newest_first;
 use super::{Topic, disks};
 use crate::common::availability::{Availability, unreadable_disks};
 use crate::stage::quick_actions::user_journeys;
-use crate::stage::service::{LostWrite, in_sentence, latest_values, shown_key, shown_value};
-use raftglass_raft::{Index, Log, ServerId, ServerSet};
+use crate::stage::reason::truncation_before;
+use crate::stage::service::{LostWrite, in_sentence, latest_values, shown_key, shown_value, unknown_label};
+use crate::stage::waiting;
+use raftglass_raft::{Decision, Index, Log, ServerId, ServerSet};
 use raftglass_sim::{
-    Action, JourneyEnd, Micros, NotificationKind, Placed, RequestOutcome, Server, WhyGaveUp, WhyUnknown,
-    World,
+    Action, JourneyEnd, Micros, Notification, NotificationKind, Placed, RequestOutcome, Server, WhyGaveUp,
+    WhyUnknown, World,
 };
 use raftglass_text::stage::statement::{Obstacle, Statement};
 
 /// Maximum number of events that are simulated in search of a beat's end.
 const MAX_EVENTS_AHEAD: usize = 1_500;
+
+/// The first entries that a restarted server has applied.
+#[derive(Clone, Debug)]
+struct Replay {
+    server: ServerId,
+    /// The last values that the server went through.
+    values: Vec<(Index, String)>,
+    statement: Statement,
+}
 
 /// The story of the restart that is the run's last action.
 #[derive(Clone, Debug)]
@@ -25,7 +36,7 @@ pub(in crate::stage) struct Restart {
     server: Option<ServerId>,
     servers: ServerSet,
     key: String,
-    /// The sentences of the first two beats.
+    /// The sentences of the first two beats. Only a reload begins with a power cut.
     power_cut: Statement,
     boot: Statement,
     /// The index up to which a server has to apply its log to have caught up.
@@ -33,8 +44,10 @@ pub(in crate::stage) struct Restart {
     /// The longest log that was read from a disk.
     log: Log,
     beat: Beat,
-    /// The server that has caught up first, and the last values that it went through.
-    replay: Option<(ServerId, Vec<(Index, String)>)>,
+    /// Whether one of the servers has applied an entry.
+    has_applied: bool,
+    /// The replay, until another sentence follows it.
+    replay: Option<Replay>,
     /// The key's value, if the replay has found it in the entries from before the restart.
     restored: Option<String>,
     /// The virtual time at which the beat ends, if it waits for an event that will occur.
@@ -44,7 +57,7 @@ pub(in crate::stage) struct Restart {
 }
 
 impl Restart {
-    /// Begins at `beat`. Returns `None` unless the last action has started servers that know of no commit yet.
+    /// A reload begins at `beat`. Returns `None` unless the last action has started servers that know of no commit yet.
     /// `has_opened` is whether the run has just been opened.
     pub(super) fn begin(world: &World, beat: Beat, has_opened: bool) -> Option<Restart> {
         let actions = world.record().actions();
@@ -73,22 +86,16 @@ impl Restart {
             NotificationKind::Reloaded => server.is_none(),
             _ => false,
         });
-        let boot = disks::read_in(restart?, world);
-        // The first beat says that the disk remains.
-        let has_no_disk = server.is_some() && matches!(boot, Statement::EmptyDisks { .. });
         Some(Restart {
             server,
-            power_cut: if server.is_none() {
-                power_cut(world, last.at)
-            } else {
-                Statement::MemoryLost { server }
-            },
-            boot,
+            power_cut: power_cut(world, last.at),
+            boot: disks::read_in(restart?, world),
             servers: started().map(Server::id).collect(),
             key: shown_key(world),
             goal: world.committed_upto().min(last_index),
             log: started().map(Server::log).max_by_key(|log| log.last())?.clone(),
-            beat: if has_no_disk { Beat::Boot } else { beat },
+            beat: if server.is_some() { Beat::Boot } else { beat },
+            has_applied: false,
             replay: None,
             restored: None,
             due: None,
@@ -99,28 +106,87 @@ impl Restart {
     /// Goes on to the next beat if the current sentence `is_read`. Unless playback is `paced`, the cluster does not
     /// wait for the beats, and only the last one is told.
     pub(super) fn update(&mut self, world: &World, is_read: bool, paced: bool) {
-        let first = self.caught_up(world).iter().next();
-        self.beat = match (self.beat, first) {
-            (Beat::PowerCut | Beat::Boot | Beat::Replay, _) if !paced => Beat::Waiting,
-            (Beat::Blocked, _) if first.is_some() || self.obstacle(world).is_none() => Beat::Waiting,
-            (Beat::Waiting, Some(server)) if is_read || self.statement.is_some() => {
-                self.replay(server, world, paced)
-            }
-            (beat, _) if !is_read => beat,
-            (Beat::PowerCut, _) => Beat::Boot,
-            (Beat::Boot | Beat::Waiting, None) if self.obstacle(world).is_some() => Beat::Blocked,
-            (Beat::Boot, Some(server)) => self.replay(server, world, paced),
-            (Beat::Boot, None) => {
-                self.due = self.time_until_caught_up(world, 1).filter(|_| self.server.is_none());
-                Beat::Waiting
-            }
-            (Beat::Replay, _) if self.due.is_none_or(|due| due <= world.now()) => Beat::Result,
-            (beat, _) => beat,
-        };
+        if !self.has_applied
+            && let Some(server) = self.first_to_apply(world)
+        {
+            self.has_applied = true;
+            self.replay = self.replay_of(server, world);
+            self.beat = self.waiting_beat();
+            self.due = None;
+        }
+        if !paced && !matches!(self.beat, Beat::Blocked | Beat::Result) {
+            self.replay = None;
+            self.beat = self.waiting_beat();
+        }
+        self.beat = self.next_beat(world, is_read);
         self.statement = self.current_statement(world, paced);
     }
 
-    fn replay(&mut self, server: ServerId, world: &World, paced: bool) -> Beat {
+    fn next_beat(&mut self, world: &World, is_read: bool) -> Beat {
+        let first = self.caught_up(world).iter().next();
+        // A beat's sentence about waiting ends with the wait. That of another event is read first.
+        let may_go_on = is_read || self.statement.is_some();
+        match (self.beat, first) {
+            (Beat::Blocked, _) if first.is_some() || self.obstacle(world).is_none() => self.waiting_beat(),
+            (Beat::Waiting, _) if may_go_on && self.replay.is_some() => {
+                self.due = self.end_of_replay(world);
+                Beat::Replay
+            }
+            (Beat::CatchUp, Some(server)) if may_go_on => self.finish(server, world),
+            (beat, _) if !is_read => beat,
+            (Beat::PowerCut, _) => Beat::Boot,
+            (Beat::Boot | Beat::Waiting | Beat::CatchUp, None) if self.obstacle(world).is_some() => {
+                self.replay = None;
+                Beat::Blocked
+            }
+            (Beat::Boot, _) => {
+                if self.server.is_none() {
+                    self.due = self.time_until_caught_up(world, 1);
+                }
+                Beat::Waiting
+            }
+            (Beat::Replay, _) if self.due.is_some_and(|due| due > world.now()) => Beat::Replay,
+            (Beat::Replay, Some(server)) => self.finish(server, world),
+            (Beat::Replay, None) => Beat::CatchUp,
+            (beat, _) => beat,
+        }
+    }
+
+    /// Returns the beat that precedes the replay, or the one that follows it if there is none left to tell.
+    fn waiting_beat(&self) -> Beat {
+        if self.has_applied && self.replay.is_none() { Beat::CatchUp } else { Beat::Waiting }
+    }
+
+    fn first_to_apply(&self, world: &World) -> Option<ServerId> {
+        self.applied_up_to(Index(1), world).iter().next()
+    }
+
+    /// Returns `None` if the disk had no log, or if no applied entry changes the key.
+    fn replay_of(&self, server: ServerId, world: &World) -> Option<Replay> {
+        let values = latest_values(world, server, &self.key);
+        if values.len() < 2 || self.log.last_index() == Index::ZERO {
+            return None;
+        }
+        let raft = world.server(server)?.raft()?;
+        let statement = match raft.leader().filter(|leader| *leader != server) {
+            Some(leader) => Statement::LearnsCommit { server, leader, to: raft.last_applied() },
+            None => Statement::Replays { server, key: in_sentence(&self.key) },
+        };
+        Some(Replay { server, values, statement })
+    }
+
+    /// Returns the virtual time at which the replay's beat ends, or `None` if the ordinary pace applies.
+    fn end_of_replay(&self, world: &World) -> Option<Micros> {
+        let Some(server) = self.caught_up(world).iter().next() else {
+            // The missing entries may travel meanwhile, unless a client's answer could pass untold.
+            return waiting::requests(world).next().map(|_| world.now());
+        };
+        let availability = Availability::of(world);
+        let reached = self.servers.iter().filter(|other| availability.reaches(server, *other));
+        self.time_until_caught_up(world, reached.count()).or(Some(world.now()))
+    }
+
+    fn finish(&mut self, server: ServerId, world: &World) -> Beat {
         let values = latest_values(world, server, &self.key);
         let was_on_disk = |index: Index| {
             index <= self.goal
@@ -128,15 +194,35 @@ impl Restart {
         };
         self.restored = shown_value(world, server, &self.key)
             .filter(|_| values.last().is_some_and(|(index, _)| was_on_disk(*index)));
-        // Without a command, there is nothing to replay.
-        if !paced || values.len() < 2 || self.log.last_index() == Index::ZERO {
-            return Beat::Result;
+        Beat::Result
+    }
+
+    /// Leaves the sentence to another event. Returns whether the beats continue after it.
+    pub(super) fn give_way(&mut self) -> bool {
+        if matches!(self.beat, Beat::Replay | Beat::CatchUp) {
+            self.beat = Beat::CatchUp;
+            self.replay = None;
+            self.statement = None;
         }
-        let availability = Availability::of(world);
-        let reached = self.servers.iter().filter(|other| availability.reaches(server, *other));
-        self.due = self.time_until_caught_up(world, reached.count());
-        self.replay = Some((server, values));
-        Beat::Replay
+        self.statement.is_none()
+    }
+
+    /// Returns whether a notification reports the leader's first change to the log that was read from the disk.
+    pub(super) fn is_repaired_by(&self, notification: &Notification, world: &World) -> bool {
+        let NotificationKind::Decided { server, decision } = notification.what else { return false };
+        if self.server != Some(server) || self.beat == Beat::Result {
+            return false;
+        }
+        match decision {
+            Decision::Truncate { .. } => true,
+            Decision::AcceptEntries { matched, new_entries: count @ 1.., .. } => {
+                let kept = Index(matched.0.saturating_sub(count as u64));
+                kept == self.log.last_index()
+                    && kept < self.goal
+                    && truncation_before(notification, world).is_none()
+            }
+            _ => false,
+        }
     }
 
     fn current_statement(&self, world: &World, paced: bool) -> Option<Statement> {
@@ -149,7 +235,7 @@ impl Restart {
             Beat::Waiting if !paced || server.is_some() || self.goal == Index::ZERO => return None,
             Beat::Waiting => Statement::AwaitsLeader { key },
             Beat::Blocked => Statement::CannotRebuild { key, obstacle: self.obstacle(world)? },
-            Beat::Replay => Statement::Replays { server: self.replay.as_ref()?.0, key },
+            Beat::Replay | Beat::CatchUp => self.replay.as_ref()?.statement.clone(),
             Beat::Result => {
                 let servers = Some(self.caught_up(world)).filter(|servers| !servers.is_empty())?;
                 let value = shown_value(world, servers.iter().next()?, &self.key);
@@ -168,10 +254,15 @@ impl Restart {
     }
 
     fn caught_up(&self, world: &World) -> ServerSet {
-        let has_caught_up = |server: &&Server| {
-            self.servers.contains(server.id()) && self.goal > Index::ZERO && applied(server) >= self.goal
+        self.applied_up_to(self.goal, world)
+    }
+
+    /// Returns the restarted servers that have applied `index`; none if nothing was committed before the restart.
+    fn applied_up_to(&self, index: Index, world: &World) -> ServerSet {
+        let has_applied = |server: &&Server| {
+            self.servers.contains(server.id()) && self.goal > Index::ZERO && applied(server) >= index
         };
-        world.servers().filter(has_caught_up).map(Server::id).collect()
+        world.servers().filter(has_applied).map(Server::id).collect()
     }
 
     /// Returns the time at which `count` servers will have caught up, by running a copy of the cluster.
@@ -224,6 +315,7 @@ impl Restart {
                 matches!(topic, Topic::Campaign | Topic::Refusal { .. })
                     && Availability::of(world).leader().is_some()
             }
+            Beat::CatchUp => false,
             _ => self.statement.is_some(),
         }
     }
@@ -232,20 +324,24 @@ impl Restart {
     /// the ordinary pace applies.
     pub(in crate::stage) fn end_of_beat(&self, world: &World) -> Option<Micros> {
         match self.beat {
-            Beat::Waiting if self.caught_up(world).is_empty() => self.due,
-            Beat::Replay => self.due.or(Some(world.now())),
-            Beat::PowerCut | Beat::Boot | Beat::Waiting => Some(world.now()),
+            Beat::Waiting if !self.has_applied => self.due,
+            Beat::Replay => self.due,
+            Beat::CatchUp if self.caught_up(world).is_empty() => None,
+            Beat::PowerCut | Beat::Boot | Beat::Waiting | Beat::CatchUp => Some(world.now()),
             Beat::Blocked | Beat::Result => None,
         }
     }
 
-    /// Returns the picture after this `share` of the beat's time, or `None` while other events are told.
+    /// Returns the picture after this `share` of the beat's time, or `None` if the beats do not affect it.
     pub(super) fn view(&self, share: f64) -> Option<BeatView> {
-        self.statement.as_ref()?;
-        let (servers, values) = match &self.replay {
-            Some((server, values)) if self.beat == Beat::Replay => {
-                ([*server].into_iter().collect(), values.clone())
+        let only = |server| ServerSet::from_iter([server]);
+        let (servers, values) = match (&self.replay, self.beat) {
+            (Some(replay), Beat::Replay) => (only(replay.server), replay.values.clone()),
+            // One message can both repair and commit a log. The value waits until the repair has been told.
+            (Some(replay), Beat::Waiting) => {
+                (only(replay.server), vec![(Index::ZERO, unknown_label(&self.key))])
             }
+            _ if self.statement.is_none() => return None,
             _ => (self.servers, Vec::new()),
         };
         // The last value stays twice as long as the others.
@@ -263,7 +359,7 @@ fn power_cut(world: &World, at: Micros) -> Statement {
     if client.is_some() || world.requests().iter().any(|request| request.outcome == unknown) {
         Statement::CutOff { client }
     } else {
-        Statement::MemoryLost { server: None }
+        Statement::PowerCut
     }
 }
 

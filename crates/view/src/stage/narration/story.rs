@@ -4,7 +4,7 @@ use super::retained::newest_first;
 use super::topic::Topic;
 use super::{is_part_of, statement};
 use crate::stage::reason::{Operands, Reason};
-use raftglass_raft::{Decision, Payload, ServerId};
+use raftglass_raft::{Decision, Index, Payload, ServerId};
 use raftglass_sim::{ClientStep, Micros, Notification, NotificationKind, Weight, World, weight};
 use raftglass_text::stage::statement::Statement;
 use raftglass_text::{self as text, Sentence};
@@ -32,6 +32,21 @@ impl Story {
         let mut story =
             Story { notification: notification.clone(), topic, first_reason, statement, ending: None };
         story.update(world);
+        story
+    }
+
+    /// Returns the story of the first entries that a restarted server gets from its leader.
+    pub(super) fn of_catching_up(notification: &Notification, world: &World) -> Story {
+        let mut story = Story::new(notification, world);
+        if let NotificationKind::Decided { server, decision } = notification.what
+            && let Decision::AcceptEntries { leader, matched, new_entries, .. } = decision
+            && story.topic != Some(Topic::SkippedCheck)
+        {
+            let from = Index(matched.0.saturating_sub(new_entries as u64)).next();
+            story.topic = Some(Topic::Repaired);
+            story.statement = Some(Statement::GetsMissed { server, leader, from, to: matched });
+            story.first_reason.take_if(|reason| matches!(reason.operands, Operands::Unsaved(_)));
+        }
         story
     }
 

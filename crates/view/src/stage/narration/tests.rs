@@ -64,7 +64,7 @@ fn step_stops_at_each_sentence_of_a_repair() {
             "S1 cannot commit entry 4 yet: a majority has it, but it is from term 3. A leader only counts replicas of \
              entries from its own term, 4.",
             "S4's entry 3 is from another term, so S1 steps back until their logs agree.",
-            "S1 and S4 agree up to entry 2. S4 deletes what conflicts, and appends entries 3 to 4."
+            "S4 deletes what conflicts, and appends entries 3 to 4 from S1."
         ]
     );
 }

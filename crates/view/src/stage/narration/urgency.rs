@@ -42,6 +42,9 @@ impl Narrator {
 
     /// Classifies a notification at the automatic pace, and notes its topic. Returns `None` if it is not told.
     fn urgency(&mut self, notification: &Notification, world: &World) -> Option<Urgency> {
+        if self.repairs_restarted_log(notification, world) {
+            return Some(Urgency::News);
+        }
         let topic = Topic::of(notification, world)?;
         if self.restart.as_ref().is_some_and(|restart| restart.omits(topic, world))
             || self.is_distraction(topic, notification, world)
@@ -105,6 +108,10 @@ impl Narrator {
         }
     }
 
+    fn repairs_restarted_log(&self, notification: &Notification, world: &World) -> bool {
+        self.restart.as_ref().is_some_and(|restart| restart.is_repaired_by(notification, world))
+    }
+
     /// Returns whether an event would only distract from a waiting client, or delay its answer.
     fn is_distraction(&self, topic: Topic, notification: &Notification, world: &World) -> bool {
         let current =
@@ -152,7 +159,11 @@ impl Narrator {
         {
             return;
         }
-        let story = Story::new(notification, world);
+        let story = if self.repairs_restarted_log(notification, world) {
+            Story::of_catching_up(notification, world)
+        } else {
+            Story::new(notification, world)
+        };
         if story.has_ended() {
             return;
         }

@@ -37,7 +37,7 @@ fn a_reload_reaches_its_result_within_15_seconds_and_does_not_change_the_run() {
 }
 
 #[test]
-fn one_server_has_the_same_beats_and_its_cursor_visits_each_command() {
+fn one_server_begins_with_its_disk_and_its_cursor_visits_each_command() {
     for seed in 1..=20 {
         let mut playing = stored(&format!("seed={seed}"), &format!("crash S2\nwait {}ms", 3 * seed));
         playing.act(restart_s2());
@@ -55,7 +55,7 @@ fn one_server_has_the_same_beats_and_its_cursor_visits_each_command() {
         assert_eq!(visited, ["2: x = 3", "3: x = 4"]);
         assert_sentences(
             &playing.told_after(1),
-            &["S2 lost its memory", "S2 restarts with term", "S2 now knows", "x is 4 again on S2:"],
+            &["S2 restarts with term", "S2 learns from S1", "x is 4 again on S2:"],
         );
     }
 }

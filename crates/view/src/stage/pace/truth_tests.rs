@@ -2,6 +2,7 @@
 //! their words, and the state of the simulator.
 
 use super::playing::{Playing, disk_edits, side, working_leader};
+use super::shown_values::ShownValues;
 use crate::stage::disk_notice::DiskNotice;
 use crate::stage::quick_actions::{next_client, next_command};
 use crate::stage::service::{Parts, ServiceView, ValueState};
@@ -11,7 +12,7 @@ use raftglass_sim::{Action, Generator, JourneyEnd, LegOutcome, Placed, ReplayEnd
 use std::collections::{BTreeSet, VecDeque};
 
 /// Splits a text into its wording, with `#` for each number and one `S#` for a list of servers, and its numbers.
-fn parse(text: &str) -> (String, Vec<u64>) {
+pub(super) fn parse(text: &str) -> (String, Vec<u64>) {
     let numbers =
         text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok()).collect();
     let mut wording = text.replace(|letter: char| letter.is_ascii_digit(), "#");
@@ -120,10 +121,22 @@ fn event_occurs(wording: &str, numbers: &[u64], before: &World, after: &World) -
         let client = world.clients().iter().find(|client| client.id().0 == number)?;
         Some((u64::from(client.contact().number()), client.call()?.attempt))
     };
+    let repairs = |leader, follower, agreed: u64, last| {
+        let agrees = |world, index| {
+            entry(world, follower, index)
+                == after.server(id(leader)).and_then(|server| server.log().get(Index(index)))
+        };
+        agrees(before, agreed)
+            && !agrees(before, agreed + 1)
+            && agrees(after, last)
+            && entry(before, follower, agreed + 1).is_some() == has("deletes")
+    };
     Some(match *numbers {
         [server] if has("crashes") => raft(before, server).is_some() && raft(after, server).is_none(),
-        [server] if has("lost its memory") => {
-            raft(before, server).is_none() && commit(after, server) == Some(0)
+        [server, leader, .., to] if has("learns from") => {
+            commit(before, server) == Some(0)
+                && commit(after, server) == Some(to)
+                && raft(after, server)?.leader() == Some(id(leader))
         }
         _ if has("has caught up") => {
             numbers.iter().all(|server| commit(after, *server) == Some(after.committed_upto().0))
@@ -144,15 +157,13 @@ fn event_occurs(wording: &str, numbers: &[u64], before: &World, after: &World) -
             leads(before, server, own) && term(after, server) == Some(theirs)
         }
         [leader, follower, ref rest @ ..] if has("agree up to") || has("from the start") => {
-            let agreed = if has("agree") { rest[0] } else { 0 };
-            let agrees = |world, index| {
-                entry(world, follower, index)
-                    == after.server(id(leader)).and_then(|server| server.log().get(Index(index)))
-            };
-            agrees(before, agreed)
-                && !agrees(before, agreed + 1)
-                && agrees(after, *rest.last()?)
-                && entry(before, follower, agreed + 1).is_some() == has("deletes")
+            repairs(leader, follower, if has("agree") { rest[0] } else { 0 }, *rest.last()?)
+        }
+        [leader, follower, from, ..] if has("what its log lacks") => {
+            repairs(leader, follower, from - 1, *numbers.last()?)
+        }
+        [follower, ref span @ .., leader] if has("deletes what conflicts") => {
+            repairs(leader, follower, span[0] - 1, *span.last()?)
         }
         [voter, candidate, ..] if has("does not vote for") => raft(after, voter)
             .zip(after.server(id(candidate)))
@@ -279,6 +290,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
             sentence: playing.sentence(),
         };
         let mut version = 0;
+        let mut values = ShownValues::default();
         for frame in 0..7_200 {
             match (random.below(400) == 0).then(|| playing.random_action(&mut random, 3)).flatten() {
                 Some(action) => playing.act(action),
@@ -286,6 +298,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
             }
             let (world, sentence) = (&playing.world, playing.sentence());
             witness.catch_up(world);
+            values.check(&playing);
             assert!(witness.confirms(&sentence, world), "seed {seed}, frame {frame}: {sentence}");
             // The labels change only with the cluster.
             if std::mem::replace(&mut version, world.version()) != version {
@@ -339,7 +352,7 @@ fn disks_hold(text: &str, world: &World) -> Option<bool> {
         _ if has("empty disk") => numbers
             .iter()
             .all(|server| raft(world, *server).is_some_and(|raft| raft.log().last_index() == Index::ZERO)),
-        [server] if has("restarts with term") || has("Its disk remains") => !cells(server).is_empty(),
+        [server] if has("restarts with term") => !cells(server).is_empty(),
         [server] if has("keeps its disk") => !is_edited_since_crash(id(server), world),
         [] if has("The servers restart") => running().count() > 0,
         _ => return None,

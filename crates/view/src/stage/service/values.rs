@@ -127,7 +127,7 @@ pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
         let (state, label) = match server.kv() {
             None => (ValueState::Empty, String::new()),
             Some(kv) if has_restarted && kv.last_applied() == Index::ZERO => {
-                (ValueState::Rebuilding, label(key, Some("?")))
+                (ValueState::Rebuilding, unknown_label(key))
             }
             Some(kv) if marks_old && is_old(kv) => (ValueState::Old, label(key, kv.get(key))),
             Some(kv) => (ValueState::Current, label(key, kv.get(key))),
@@ -163,6 +163,11 @@ fn label(key: &str, value: Option<&str>) -> String {
     format!("{} = {}", shortened(key, MAX_KEY), shortened(value.unwrap_or(ABSENT), MAX_VALUE))
 }
 
+/// Returns the label of a restarted server that has not applied any entry.
+pub(in crate::stage) fn unknown_label(key: &str) -> String {
+    label(key, Some("?"))
+}
+
 /// Returns the first server whose value is not rebuilt yet, and what it waits for.
 pub(super) fn rebuilding(world: &World, values: &[ValueView]) -> Option<(ServerId, Label)> {
     let server = values.iter().find(|value| value.state == ValueState::Rebuilding)?.server;
@@ -179,7 +184,7 @@ pub(in crate::stage) fn latest_values(world: &World, server: ServerId, key: &str
     let Some(raft) = world.server(server).and_then(Server::raft) else { return Vec::new() };
     let mut kv =
         if world.setup().clients.duplicate_table { KvStore::default() } else { KvStore::without_sessions() };
-    let (mut labels, mut value) = (vec![(Index::ZERO, label(key, Some("?")))], None);
+    let (mut labels, mut value) = (vec![(Index::ZERO, unknown_label(key))], None);
     for (index, entry) in
         raft.log().iter_from(Index(1)).take_while(|(index, _)| *index <= raft.last_applied())
     {
