@@ -216,7 +216,8 @@ impl Narrate for Narration {
     }
 
     fn sentence(&self) -> Option<String> {
-        Some(self.loss.clone().or_else(|| self.narrator.sentence())?.sentence)
+        let event = self.narrator.story().filter(|_| self.is_transition).map(Story::event_sentence);
+        Some(self.loss.clone().or(event).or_else(|| self.narrator.sentence())?.sentence)
     }
 
     fn marks(&self) -> &Marks {
@@ -232,7 +233,7 @@ impl Narrate for Narration {
     ) -> Html {
         if self.is_transition {
             let story = self.narrator.story().filter(|story| !story.has_ended());
-            return html! { <p class="narration">{ story.map(|story| story.sentence().sentence) }</p> };
+            return html! { <p class="narration">{ story.map(|story| story.event_sentence().sentence) }</p> };
         }
         let is_decision = |event: &Notification| {
             matches!(event.what, NotificationKind::Decided { .. } | NotificationKind::VoteRefused { .. })
@@ -246,7 +247,7 @@ impl Narrate for Narration {
             classes: words.as_ref().map(|words| words.classes(snapshot)).unwrap_or_default(),
             words,
             is_wrong_answer: failure.is_some(),
-            warning: warning(Leadership::of(&snapshot.servers)).filter(|_| {
+            warning: warning(Leadership::of(&snapshot.servers)).or(self.narrator.split_vote()).filter(|_| {
                 self.marks
                     .subjects
                     .beat

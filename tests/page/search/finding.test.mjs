@@ -51,7 +51,7 @@ test("a step leads to the next important event, and one back to the one before",
     await soon(async () => (await told()) !== before, true);
     sentences.push(await told());
   }
-  assert.match(sentences[0], /candidate in term 1/);
+  assert.match(sentences[0], /asks for votes in term 1/);
   const { timeUs } = await cluster.view();
   await page.keyboard.press(",");
   const back = await cluster.until((view) => view.timeUs < timeUs, "the event before");

@@ -119,8 +119,8 @@ test("after a crash, a client shows its timer and its wait, and screen readers g
   await cluster.button("Send a command").click();
   await cluster.play();
   await advanceUntil(page.locator(".client-token .client-timer"));
-  await advanceUntil(page.locator(".narration", { hasText: "c1 timed out at S1, and tries S2." }));
-  assert.equal(await page.getByRole("log").textContent(), "c1 timed out at S1, and tries S2.");
+  await advanceUntil(page.locator(".narration", { hasText: "c1 timed out at S1, and tries again." }));
+  assert.equal(await page.getByRole("log").textContent(), "c1 timed out at S1, and tries again.");
   await advanceUntil(page.locator(".sender.done", { hasText: /done · 4\d\d ms/ }));
   assert.equal(await page.locator(".tl-band.led + .tl-band title").textContent(), "Unavailable: no leader can commit");
 });

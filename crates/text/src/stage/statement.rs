@@ -123,7 +123,6 @@ pub enum Statement {
     TimedOut {
         client: ClientId,
         server: ServerId,
-        next: ServerId,
     },
     Redirected {
         client: ClientId,
@@ -136,6 +135,26 @@ pub enum Statement {
     },
     GaveUp {
         client: ClientId,
+    },
+    Campaigns {
+        server: ServerId,
+        term: Term,
+    },
+    /// A leader has appended a `command`, but the servers that it has `reached`, including itself, are no majority.
+    CannotCommit {
+        server: ServerId,
+        command: String,
+        reached: usize,
+        all: usize,
+    },
+    /// The majority has elected a `new` leader, from which the `old` one is cut off.
+    TwoLeaders {
+        new: ServerId,
+        old: ServerId,
+    },
+    /// All running servers follow this leader, and have applied its whole log.
+    Reunited {
+        leader: ServerId,
     },
     Leads {
         server: ServerId,
@@ -198,7 +217,7 @@ impl Statement {
                 entries = entry_range(Index(1), *to)
             ),
             Statement::GetsMissed { server, leader, from, to } => t!(
-                "{leader} sends {server} what its log lacks: {entries}.",
+                "{leader} has sent {server} the missing {entries}.",
                 leader,
                 server,
                 entries = entry_range(*from, *to)
@@ -246,11 +265,8 @@ impl Statement {
                 entries = entry_range(*from, *to)
             ),
             Statement::Saved { server } => t!("{server} has finished its write.", server),
-            Statement::TimedOut { client, server, next } if server == next => {
+            Statement::TimedOut { client, server } => {
                 t!("{client} timed out at {server}, and tries again.", client, server)
-            }
-            Statement::TimedOut { client, server, next } => {
-                t!("{client} timed out at {server}, and tries {next}.", client, server, next)
             }
             Statement::Redirected { client, server, leader } => {
                 t!("{server} redirects {client} to {leader}.", server, client, leader)
@@ -260,6 +276,22 @@ impl Statement {
             }
             Statement::GaveUp { client } => {
                 t!("{client} gives up, without knowing whether its request took effect.", client)
+            }
+            Statement::Campaigns { server, term } => {
+                t!("{server} times out, and asks for votes in term {term}.", server, term)
+            }
+            Statement::CannotCommit { server, command, reached, all } => t!(
+                "{server} cannot commit {command}: it reaches only {reached} of {all} servers.",
+                server,
+                command,
+                reached,
+                all
+            ),
+            Statement::TwoLeaders { new, old } => {
+                t!("{new} now leads the majority. {old} still leads, but cannot commit.", new, old)
+            }
+            Statement::Reunited { leader } => {
+                t!("All running servers follow {leader}, and have the same log.", leader)
             }
             Statement::Leads { server, term } => t!("{server} leads term {term}.", server, term),
             Statement::Unavailable { obstacle: None } => t!("The cluster needs a new leader.").to_owned(),
@@ -273,7 +305,10 @@ impl Statement {
     fn section(&self) -> &'static str {
         match self {
             Statement::DiskRead { .. } => t!("Figure 2"),
-            Statement::Appends { is_retry: false, .. } | Statement::GetsMissed { .. } => "§5.3",
+            Statement::Appends { is_retry: false, .. }
+            | Statement::GetsMissed { .. }
+            | Statement::CannotCommit { .. } => "§5.3",
+            Statement::Campaigns { .. } | Statement::TwoLeaders { .. } => "§5.2",
             Statement::CommitsEarlierTerms { .. } => "§5.4.2",
             Statement::Appends { .. }
             | Statement::TimedOut { .. }

@@ -2,6 +2,7 @@
 //! read.
 
 mod beat;
+mod conclusion;
 mod condition;
 mod disks;
 mod restart;
@@ -18,9 +19,11 @@ pub use story::Story;
 pub(super) use topic::Topic;
 pub use topic::is_stop;
 
+use super::leadership::Leadership;
 use super::reason::Reason;
+use super::waiting;
 use raftglass_raft::{Decision, Gated, Kind};
-use raftglass_sim::{Micros, Notification, NotificationKind, Server, World};
+use raftglass_sim::{Action, Micros, Notification, NotificationKind, Server, World};
 pub use raftglass_sim::{Weight, weight};
 use raftglass_text::Sentence;
 use raftglass_text::stage::statement::Statement;
@@ -86,6 +89,9 @@ pub struct Narrator {
     last_seen: [Option<Micros>; 9],
     /// The number of the run's actions when `last_seen` was cleared.
     actions: usize,
+    /// Whether the last action has repaired the network, and that story has not ended yet.
+    is_healing: bool,
+    split_vote: Option<Leadership>,
     /// Whether playback has the [automatic pace](super::pace). Only news is narrated then, and each sentence
     /// stays until it has been read.
     pub paced: bool,
@@ -103,7 +109,13 @@ impl Narrator {
         self.beat_statement().map(Statement::sentence).or_else(|| self.story().map(Story::sentence))
     }
 
-    /// Returns a number that changes whenever the sentence does.
+    /// Returns the status that precedes the sentence while a vote is split, also within one side of a partition.
+    #[must_use]
+    pub fn split_vote(&self) -> Option<Leadership> {
+        self.split_vote
+    }
+
+    /// Returns a number that changes whenever the sentence or [`Narrator::split_vote`] does.
     #[must_use]
     pub fn revision(&self) -> u64 {
         self.revision
@@ -189,11 +201,13 @@ impl Narrator {
         world: &World,
         omits: &dyn Fn(&Notification) -> bool,
     ) {
+        let was_unread = self.shown_ms < self.reading_ms;
         self.shown_ms += elapsed_ms;
         let start = std::mem::replace(&mut self.last_number, world.notification_count());
         let has_acted = std::mem::replace(&mut self.actions, world.record().actions().len()) != self.actions;
         if has_acted {
             (self.last_seen, self.postponed) = Default::default();
+            self.is_healing = world.record().actions().last().is_some_and(|last| is_healing(&last.action));
         }
         // An action or a step ends the beats.
         if (has_acted || !running && start != self.last_number)
@@ -214,6 +228,38 @@ impl Narrator {
         self.follow_restart(running && !has_acted && self.is_read(), world);
         if start != self.last_number || has_acted {
             self.keep_true(world);
+            self.follow_split_vote(world);
+        }
+        if self.is_healing && running && (was_unread || start != self.last_number) {
+            self.end_healing(world);
+        }
+    }
+
+    /// Notes whether the vote is split, and leaves time to read that.
+    fn follow_split_vote(&mut self, world: &World) {
+        let status = conclusion::split_vote(world).filter(|_| self.beat_statement().is_none());
+        if status == self.split_vote {
+            return;
+        }
+        self.split_vote = status;
+        self.revision += 1;
+        if let Some(status) = status {
+            let status_ms = reading_ms(&Sentence { sentence: status.name(), section: "" });
+            self.reading_ms = self.reading_ms.max(self.shown_ms + status_ms);
+        }
+    }
+
+    /// Tells that the servers agree again, once all else has been read. Playback does not wait for this sentence.
+    fn end_healing(&mut self, world: &World) {
+        if self.shown_ms < self.reading_ms || self.next.is_some() || waiting::requests(world).next().is_some()
+        {
+            return;
+        }
+        if let Some(ending) = conclusion::reunited(world)
+            && let Some(story) = self.current.take()
+        {
+            self.is_healing = false;
+            self.tell(Story { ending: Some(ending), ..story });
         }
     }
 
@@ -302,6 +348,10 @@ impl Narrator {
             self.next = Some(Story::new(best, world));
         }
     }
+}
+
+fn is_healing(action: &Action) -> bool {
+    matches!(action, Action::HealAll | Action::Heal { .. } | Action::Connect { .. })
 }
 
 /// Returns whether a notification is one of the restarts that the reload `whole` consists of. The reload says more.

@@ -1,7 +1,7 @@
 //! The condition under which a story's sentence is true, and the ending that replaces it afterwards.
 
 use super::retained::after;
-use super::{Story, Topic, statement};
+use super::{Story, Topic, conclusion, statement};
 use crate::common::availability::Availability;
 use crate::stage::reason::{Check, Operands};
 use crate::stage::waiting;
@@ -12,6 +12,9 @@ use raftglass_text::stage::statement::Statement;
 impl Story {
     /// Returns whether the state that the sentence describes still holds. A sentence about an event stays true.
     pub(super) fn holds(&self, world: &World) -> bool {
+        if self.conclusion.is_some() {
+            return conclusion::of(self, world) == self.conclusion;
+        }
         let is = |id: ServerId, condition: &dyn Fn(&Raft) -> bool| {
             world.server(id).and_then(Server::raft).is_some_and(condition)
         };
@@ -62,6 +65,11 @@ impl Story {
 
     /// Returns how the story has ended, or else the state of the cluster. It is true in `world`.
     pub(super) fn ending(&self, world: &World) -> Statement {
+        if matches!(self.ending, Some(Statement::Reunited { .. }))
+            && let Some(reunited) = conclusion::reunited(world)
+        {
+            return reunited;
+        }
         let is_current = |raft: &&Raft| raft.last_applied() >= world.committed_upto().max(Index(1));
         let subject =
             self.subject().and_then(|id| world.server(id)).filter(|server| server.running().is_some());

@@ -32,6 +32,10 @@ pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement
             let command = command_in_short(&log.get(index)?.payload, MAX_COMMAND);
             Some(Statement::Appends { server, command, index, is_retry: first_attempt(log, index).is_some() })
         }
+        NotificationKind::Decided {
+            server,
+            decision: Decision::Campaign { term, majority: 2.., told_by: None },
+        } => Some(Statement::Campaigns { server, term }),
         NotificationKind::Decided { server, decision: Decision::Commit { from, to, term, current, .. } } => {
             let is_own_noop =
                 term == current && world.server(server)?.log().get(to)?.payload == Payload::Noop;
@@ -65,11 +69,8 @@ fn why_asked(notification: &Notification, tag: RequestTag, world: &World) -> Opt
     if previous.attempt < attempt {
         return match Availability::of(world).obstacle() {
             Some(obstacle) => Some(Statement::NoAnswer { client, obstacle }),
-            None => (attempt == 2 && journey.omitted == 0).then_some(Statement::TimedOut {
-                client,
-                server: previous.server,
-                next,
-            }),
+            None => (attempt == 2 && journey.omitted == 0)
+                .then_some(Statement::TimedOut { client, server: previous.server }),
         };
     }
     let names_leader = |fate| matches!(fate, LegOutcome::Redirected { leader: Some(_) });

@@ -2,7 +2,7 @@
 
 use super::retained::newest_first;
 use super::topic::Topic;
-use super::{is_part_of, statement};
+use super::{conclusion, is_part_of, statement};
 use crate::stage::reason::{Operands, Reason};
 use raftglass_raft::{Decision, Index, Payload, ServerId};
 use raftglass_sim::{ClientStep, Micros, Notification, NotificationKind, Weight, World, weight};
@@ -12,6 +12,9 @@ use raftglass_text::{self as text, Sentence};
 /// The age up to which a decision is a part of the moment on the screen: about a round trip and a heartbeat.
 const MAX_AGE: Micros = Micros::from_millis(60);
 
+/// Minimum real time from a candidacy to its result, in milliseconds, so that the votes can be followed.
+const MIN_ELECTION_MS: f64 = 3_050.0;
+
 /// The subject of one sentence.
 #[derive(Clone, Debug)]
 pub struct Story {
@@ -20,8 +23,10 @@ pub struct Story {
     /// The reason as it was when the story began. The sentence is made from it.
     pub(super) first_reason: Option<Reason>,
     pub(super) statement: Option<Statement>,
+    /// The observer's conclusion from the event, which is told instead of it.
+    pub(super) conclusion: Option<Statement>,
     /// The statement that replaces the sentence once that is no longer true.
-    ending: Option<Statement>,
+    pub(super) ending: Option<Statement>,
 }
 
 impl Story {
@@ -29,8 +34,15 @@ impl Story {
     pub fn new(notification: &Notification, world: &World) -> Story {
         let (topic, first_reason) = (Topic::of(notification, world), Reason::of(notification, world));
         let statement = statement::of(notification, world);
-        let mut story =
-            Story { notification: notification.clone(), topic, first_reason, statement, ending: None };
+        let mut story = Story {
+            notification: notification.clone(),
+            topic,
+            first_reason,
+            statement,
+            conclusion: None,
+            ending: None,
+        };
+        story.conclusion = conclusion::of(&story, world);
         story.update(world);
         story
     }
@@ -132,6 +144,13 @@ impl Story {
 
     #[must_use]
     pub fn sentence(&self) -> Sentence {
+        let conclusion = self.conclusion.as_ref().filter(|_| !self.has_ended());
+        conclusion.map_or_else(|| self.event_sentence(), Statement::sentence)
+    }
+
+    /// Returns the sentence without the observer's conclusion, which could answer a lesson's question.
+    #[must_use]
+    pub fn event_sentence(&self) -> Sentence {
         if let Some(statement) = self.ending.as_ref().or(self.statement.as_ref()) {
             return statement.sentence();
         }
@@ -191,7 +210,8 @@ impl Story {
     /// Returns the time that the sentence takes to read, in milliseconds.
     #[must_use]
     pub fn reading_ms(&self) -> f64 {
-        reading_ms(&self.sentence())
+        let ms = reading_ms(&self.sentence());
+        if self.topic == Some(Topic::Campaign) && !self.has_ended() { ms.max(MIN_ELECTION_MS) } else { ms }
     }
 }
 

@@ -45,7 +45,7 @@ fn at_a_fixed_speed_a_sentence_stays_until_it_expires_or_is_outranked() {
 fn after_a_jump_the_sentence_is_about_the_moment() {
     let after = |script: &str| listen(&mut Narrator::default(), 0.0, false, &world(script));
     let refused = "seed=4\nelect S1\nwait 40ms\ncrash S5\npropose S1 \"a\"\nwait 100ms\ncrash S1\nrestart S5\ntimeout S5\n";
-    assert!(after(refused).starts_with("S5's election timeout elapsed"), "{}", after(refused));
+    assert!(after(refused).starts_with("S5 times out"), "{}", after(refused));
     assert!(after(&format!("{refused}wait 15ms")).contains("does not vote for S5"));
     assert!(after("\nelect S1\npropose S1 \"a\"\nwait 60ms").contains("commits entr"));
     for seed in 1..=30 {

@@ -1,5 +1,6 @@
 //! Decides which events are told at the automatic pace, and whether playback waits for them.
 
+use super::conclusion::leads_minority;
 use super::story::commits_noop;
 use super::{Narrator, Story, Topic, is_part_of, statement};
 use crate::common::availability::Availability;
@@ -132,7 +133,9 @@ impl Narrator {
                 is_blocked || is_hopeless(server)
             }
             (.., Some(Statement::NoAnswer { .. })) => is_blocked,
-            (.., Some(Statement::Redirected { .. })) => is_blocked || waiting::requests(world).count() > 1,
+            (.., Some(Statement::Redirected { leader, .. })) => {
+                is_blocked || waiting::requests(world).count() > 1 || leads_minority(leader, world)
+            }
             (_, NotificationKind::Decided { decision: Decision::Truncate { .. }, .. }, _) => false,
             (
                 Topic::Refusal { .. }

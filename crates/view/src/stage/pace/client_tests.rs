@@ -67,7 +67,7 @@ fn a_timeout_takes_about_a_second_and_is_told_with_the_redirect() {
     assert_sentences(
         &playing.told_after(200),
         &[
-            "c1 timed out at S1, and tries S2.",
+            "c1 timed out at S1, and tries again.",
             "S2 redirects c1 to S3.",
             "S3 appends x=2 as entry 4.",
             "S3 commits entry 4",

@@ -54,6 +54,9 @@ fn copies(world: &World, number: u64, index: u64) -> usize {
 fn state_holds(wording: &str, numbers: &[u64], world: &World) -> Option<bool> {
     let (has, majority) = (|words| wording.contains(words), world.members().majority());
     let is = |number, holds: &dyn Fn(&Raft) -> bool| raft(world, number).is_some_and(holds);
+    let leads_minority = |number| {
+        is(number, &|raft| matches!(raft.role(), Role::Leader(_))) && side(world, id(number)).len() < majority
+    };
     let waits = || {
         !has("gets no answer")
             || world.clients().iter().any(|client| client.id().0 == numbers[0] && client.call().is_some())
@@ -70,10 +73,21 @@ fn state_holds(wording: &str, numbers: &[u64], world: &World) -> Option<bool> {
         }
         _ if has("needs a new leader") => working_leader(world).is_none(),
         [server, term, ..] if has("is leader of term") || has("leads term") => leads(world, server, term),
-        [server, term, votes] if has("becomes a candidate") => {
-            votes as usize == majority
-                && is(server, &|raft| matches!(raft.role(), Role::Candidate(_)) && raft.term() == Term(term))
+        [server, term] if has("asks for votes") => {
+            is(server, &|raft| matches!(raft.role(), Role::Candidate(_)) && raft.term() == Term(term))
         }
+        [server, _, reached, all] if has("it reaches only") => {
+            leads_minority(server)
+                && side(world, id(server)).len() == reached as usize
+                && world.members().len() == all as usize
+        }
+        [new, old] if has("now leads the majority") => {
+            working_leader(world).is_some_and(|leader| leader.id() == id(new)) && leads_minority(old)
+        }
+        [leader] if has("have the same log") => world
+            .servers()
+            .filter_map(|server| server.raft())
+            .all(|other| other.leader() == Some(id(leader)) && is(leader, &|raft| raft.log() == other.log())),
         [server, index, _, term] if has("cannot commit entry") => {
             leads(world, server, term)
                 && is(server, &|raft| raft.commit_index().0 < index)
@@ -159,7 +173,7 @@ fn event_occurs(wording: &str, numbers: &[u64], before: &World, after: &World) -
         [leader, follower, ref rest @ ..] if has("agree up to") || has("from the start") => {
             repairs(leader, follower, if has("agree") { rest[0] } else { 0 }, *rest.last()?)
         }
-        [leader, follower, from, ..] if has("what its log lacks") => {
+        [leader, follower, from, ..] if has("the missing") => {
             repairs(leader, follower, from - 1, *numbers.last()?)
         }
         [follower, ref span @ .., leader] if has("deletes what conflicts") => {
@@ -177,8 +191,8 @@ fn event_occurs(wording: &str, numbers: &[u64], before: &World, after: &World) -
                     && matches!(leg.fate, LegOutcome::Read { index: read } if read.0 >= index)
             })
         }
-        [client, server, ..] if has("timed out") => {
-            (call(before, client), call(after, client)) == (Some((server, 1)), Some((*numbers.last()?, 2)))
+        [client, server] if has("timed out") => {
+            call(before, client) == Some((server, 1)) && matches!(call(after, client), Some((_, 2)))
         }
         [server, client, leader] if has("redirects") => {
             call(before, client).is_some_and(|(asked, attempt)| {

@@ -128,7 +128,7 @@ fn the_probe_moves_left_until_the_logs_agree() {
     );
     assert_told(
         &format!("{repair}wait until S4 last 4"),
-        "S1 and S4 agree up to entry 2. S4 deletes what conflicts, and appends entries 3 to 4.",
+        "S4 deletes what conflicts, and appends entries 3 to 4 from S1.",
         "S1@2 | S4@2 | =2 | S4@3 | ✕3 | S4 accepts, since entry 2 matches | It deletes its entry 3 · It copies entries 3 to 4",
     );
 }
