@@ -192,6 +192,8 @@ mod restart_tests;
 #[cfg(test)]
 mod shown_values;
 #[cfg(test)]
+mod story_tests;
+#[cfg(test)]
 mod tests;
 #[cfg(test)]
 mod truth_tests;
