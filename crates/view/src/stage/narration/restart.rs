@@ -80,7 +80,6 @@ impl Restart {
         if started().any(|server| applied(server) > Index::ZERO) || LostWrite::is_latest_write(world) {
             return None;
         }
-        let last_index = world.servers().map(|server| server.log().last_index()).max()?;
         let restart = newest_first(world, u64::MAX).find(|earlier| match earlier.what {
             NotificationKind::Started { server: started, .. } => server == Some(started),
             NotificationKind::Reloaded => server.is_none(),
@@ -92,7 +91,7 @@ impl Restart {
             boot: disks::read_in(restart?, world),
             servers: started().map(Server::id).collect(),
             key: shown_key(world),
-            goal: world.committed_upto().min(last_index),
+            goal: last_committed(world),
             log: started().map(Server::log).max_by_key(|log| log.last())?.clone(),
             beat: if server.is_some() { Beat::Boot } else { beat },
             has_applied: false,
@@ -106,6 +105,11 @@ impl Restart {
     /// Goes on to the next beat if the current sentence `is_read`. Unless playback is `paced`, the cluster does not
     /// wait for the beats, and only the last one is told.
     pub(super) fn update(&mut self, world: &World, is_read: bool, paced: bool) {
+        // Later commits count too, except under a workload, where a follower is always a little behind.
+        let is_catching_up = self.server.is_some() && self.goal > Index::ZERO && self.beat != Beat::Result;
+        if is_catching_up && world.setup().clients.count == 0 {
+            self.goal = last_committed(world);
+        }
         if !self.has_applied
             && let Some(server) = self.first_to_apply(world)
         {
@@ -361,6 +365,12 @@ fn power_cut(world: &World, at: Micros) -> Statement {
     } else {
         Statement::PowerCut
     }
+}
+
+/// Returns the last committed index that a log still reaches.
+fn last_committed(world: &World) -> Index {
+    let last_index = world.servers().map(|server| server.log().last_index()).max();
+    world.committed_upto().min(last_index.unwrap_or(Index::ZERO))
 }
 
 fn applied(server: &Server) -> Index {

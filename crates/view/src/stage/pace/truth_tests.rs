@@ -295,7 +295,8 @@ impl Witness {
 #[test]
 fn the_sentence_and_the_labels_are_true_in_every_frame() {
     let mut wordings = BTreeSet::new();
-    for seed in 0..21 {
+    // With seed 95, an entry is committed while a restarted server catches up.
+    for seed in (0..21).chain([95]) {
         let (mut playing, mut random) =
             (Playing::new(seed, 3 + (seed % 7) as u8), Generator::new(seed, b"bar", 0));
         let mut witness = Witness {
