@@ -24,7 +24,7 @@ pub const NOW: Label = label!("Now");
 pub const LOOKING_AT_THE_PAST: Label = label!("Viewing the past");
 /// The timeline's status while the end of the run is shown, rather than its past.
 pub const LIVE: Label = label!("Now");
-pub const LIVE_HINT: Label = label!("drag to go back");
+pub const LIVE_HINT: Label = label!("drag to rewind");
 /// The accessible name of the timeline's group of buttons for stepping back, undo and redo.
 pub const BACK_GROUP: Label = label!("Back in time");
 pub const COMPARING: Label = label!("Looking for the first difference…");

@@ -13,6 +13,9 @@ use raftglass_view::stage::reason::{self, mentions};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
+/// The number of characters that fit into three lines of a small stage.
+const MAX_WIDTH_IN_THREE_LINES: usize = 110;
+
 /// Returns `status` if the sentence has to state it: a safety violation, or the reason why no leader is elected.
 pub fn warning(status: Leadership) -> Option<Leadership> {
     let is_stuck = matches!(status, Leadership::NoMajority { .. } | Leadership::SplitVote { .. });
@@ -80,7 +83,7 @@ impl Part for SentenceView {
     fn view(&self) -> Html {
         html! {
             <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
-                <div>
+                <div class={self.is_long().then_some("long")}>
                     if let Some(warning) = self.warning {
                         <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.name() }</b>{" "}
                     }
@@ -101,6 +104,13 @@ impl Part for SentenceView {
 }
 
 impl SentenceView {
+    fn is_long(&self) -> bool {
+        let pieces = self.words.iter().flat_map(|words| &words.pieces);
+        let sentence: usize = pieces.map(|(words, _)| text::display_width(words)).sum();
+        let warning = self.warning.map_or(0, |warning| text::display_width(&warning.name()));
+        sentence + warning > MAX_WIDTH_IN_THREE_LINES
+    }
+
     fn sentence(&self, words: &Words) -> Html {
         let piece = |((words, part), look): (&(String, _), &Option<_>)| match look {
             None => words.clone().into(),
