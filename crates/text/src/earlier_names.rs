@@ -57,6 +57,16 @@ pub(crate) mod embed_dialog {
     pub const HEIGHT: Label = label!("Height in pixels");
 }
 
+/// The captions that the stage no longer has.
+pub(crate) mod disk_captions {
+    use crate::Label;
+
+    pub const TERM_IS_COPY: Label = label!("also on disk");
+    pub const POWER_CUT: Label = label!("Slow motion: the memory is lost");
+    pub const BOOT: Label = label!("Slow motion: the disk is read");
+    pub const INSTANT: Label = label!("The restart took only an instant.");
+}
+
 impl Label {
     #[doc(hidden)]
     pub fn say(self) -> &'static str {

@@ -35,7 +35,7 @@ test("the bar sends a command, crashes the leader and restarts it, at the automa
 
   const now = () => page.evaluate(() => frameClock.now());
   await cluster.button("Crash the leader").click();
-  await soon(() => sentence(page), /crashes\. It loses its memory but keeps its disk/);
+  await soon(() => sentence(page), /crashes\. It keeps its disk, but forgets what is committed/);
   assert.equal(await cluster.button("Crash the leader").getAttribute("aria-disabled"), "true");
   const crashed = await now();
   await cluster.until(({ servers }) => servers.some(({ role }) => role === "candidate"), "a candidate");

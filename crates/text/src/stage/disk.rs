@@ -14,8 +14,6 @@ pub const SURVIVES_RELOAD: Label = label!("term, vote and log survive crashes an
 pub const TERM: Label = label!("term");
 pub const VOTE: Label = label!("vote");
 pub const UNSAVED: Label = label!("unsaved");
-#[doc(hidden)]
-pub const TERM_IS_COPY: Label = label!("also on disk");
 
 /// Returns the heading of the first visible column of the logs.
 pub fn index_heading(index: u64) -> String {
@@ -114,3 +112,7 @@ impl DiskState {
         t!("{state} Restart {server} to see what it does.", state, server)
     }
 }
+
+// Names from earlier releases.
+#[doc(hidden)]
+pub use crate::earlier_names::disk_captions::*;

@@ -42,6 +42,10 @@ impl Obstacle {
 /// The facts of a sentence. A `server` of `None` stands for all servers after a reload.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Statement {
+    /// A server crashes in a cluster that has committed entries.
+    Crashes {
+        server: ServerId,
+    },
     PowerCut,
     DiskRead {
         server: Option<ServerId>,
@@ -169,6 +173,9 @@ pub enum Statement {
 impl Statement {
     pub fn sentence(&self) -> Sentence {
         let sentence = match self {
+            Statement::Crashes { server } => {
+                t!("{server} crashes. It keeps its disk, but forgets what is committed.", server)
+            }
             Statement::PowerCut => {
                 t!("Power cut: every server loses its memory. The disks remain.").to_owned()
             }
@@ -260,7 +267,7 @@ impl Statement {
                 entry = entry_range(*index, *index)
             ),
             Statement::CommitsEarlierTerms { server, from, to } => t!(
-                "{server} commits its no-op, and with it the older {entries}.",
+                "{server} commits its no-op, which confirms the older {entries}.",
                 server,
                 entries = entry_range(*from, *to)
             ),

@@ -45,7 +45,7 @@ pub struct MessageLabel {
     pub kind: &'static str,
     pub from: ServerId,
     pub to: ServerId,
-    /// The number of entries, such as `×3`; see [`moving::weight`].
+    /// The number of further entries, such as `+2`; see [`moving::weight`].
     pub weight: Option<String>,
     /// The entries that an AppendEntries carries.
     pub cargo: Option<moving::Cargo>,

@@ -22,11 +22,11 @@ pub fn opacity(flight: &InFlight, now: Micros) -> u8 {
     if progress_to_loss < 0.5 { 10 } else { ((1.0 - progress_to_loss) * 20.0) as u8 }
 }
 
-/// Returns a label such as `×3` for a message that carries more than one entry.
+/// Returns a label such as `+2` for the entries that a message carries besides its last one.
 #[must_use]
 pub fn weight(message: &Message) -> Option<String> {
     match &message.body {
-        Body::AppendEntries { entries, .. } if entries.len() > 1 => Some(format!("×{}", entries.len())),
+        Body::AppendEntries { entries, .. } if entries.len() > 1 => Some(format!("+{}", entries.len() - 1)),
         _ => None,
     }
 }

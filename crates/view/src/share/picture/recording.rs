@@ -41,7 +41,7 @@ pub struct Flight {
     pub glyph: Glyph,
     /// The zero-based indexes of sender and receiver among the servers.
     pub ends: (usize, usize),
-    /// Label such as `×3` for the number of entries that the message carries; `None` for fewer than two.
+    /// Label such as `+2` for the entries that the message carries besides its last one.
     pub weight: Option<String>,
     /// The entries that the message carries, which are drawn instead of its icon.
     pub cargo: Option<moving::Cargo>,

@@ -167,7 +167,7 @@ fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String>
     let at = ring.on_the_way(from, to, progress)?;
     let mut drawing = message::markup(flight, ring.direction(from, to)?.to_degrees().round() as i32);
     if is_highlighted {
-        let radius = if flight.cargo.is_some() { 28 } else { 19 };
+        let radius = if flight.cargo.is_some() { 40 } else { 28 };
         drawing.insert_str(0, &Shape::circle("highlight", radius).to_string());
     }
     let opacity = one_decimal(f64::from(opacity) / 10.0);

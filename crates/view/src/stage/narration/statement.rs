@@ -6,7 +6,7 @@ use crate::common::availability::Availability;
 use crate::common::views::first_attempt;
 use crate::stage::quick_actions::user_journeys;
 use raftglass_node::kv::RequestTag;
-use raftglass_raft::{Decision, Payload};
+use raftglass_raft::{Decision, Index, Payload};
 use raftglass_sim::{ClientStep, Leg, LegOutcome, Notification, NotificationKind, WhyGaveUp, World};
 use raftglass_text::command_in_short;
 use raftglass_text::stage::statement::Statement;
@@ -18,6 +18,10 @@ pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement
     match notification.what {
         NotificationKind::Started { incarnation: 2.., .. } | NotificationKind::Reloaded => {
             Some(disks::read_in(notification, world))
+        }
+        // Its cells are no longer filled, which must not look as if a commit were undone.
+        NotificationKind::Crashed { server } if world.committed_upto() > Index::ZERO => {
+            Some(Statement::Crashes { server })
         }
         NotificationKind::DiskChanged { server } => {
             Some(Statement::DiskChanged { server, state: disks::state_after(notification, server, world)? })

@@ -95,7 +95,7 @@ fn a_story_has_an_ending() {
         (
             "servers=3 disk=60..70ms election-timeout=300..600ms",
             "reload-all\nelect S1\nwait 1s",
-            "S1 commits its no-op, and with it the older entries 1 to 2.",
+            "S1 commits its no-op, which confirms the older entries 1 to 2.",
         ),
         ("", "reload S2\nwait 99ms", "S2 has caught up."),
     ] {
