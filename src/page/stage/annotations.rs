@@ -87,11 +87,12 @@ fn highlights(named: ServerSet, target: Option<Target>, ring: &Ring) -> Html {
         }
         Some(Target::Button) | None => ("highlight", named),
     };
+    let gap = if ring.is_compact { HIGHLIGHT_GAP - 2.0 } else { HIGHLIGHT_GAP };
     let circle = |server: ServerId| {
         let centre = ring.servers.get(server.position())?;
         Some(html! {
             <circle {class} data-highlight={server.to_string()} cx={px(centre.x).to_string()} cy={px(centre.y).to_string()}
-                r={px(ring.radius + TIMER_GAP + HIGHLIGHT_GAP).to_string()} />
+                r={px(ring.radius + TIMER_GAP + gap).to_string()} />
         })
     };
     html! {

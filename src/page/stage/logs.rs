@@ -280,7 +280,14 @@ impl Logs {
         });
         let cell = self.cell();
         let (term, longest) = term_and_command_width(logs);
-        let min_chars = if single_letter_commands { 1 } else { MIN_COLUMN_CHARS };
+        let min_chars = if single_letter_commands {
+            1
+        } else if cell.band() == 0 {
+            // Most cells have no term, and use its room too.
+            longest.clamp(MIN_COLUMN_CHARS - 1, MIN_COLUMN_CHARS + 1)
+        } else {
+            MIN_COLUMN_CHARS
+        };
         let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);

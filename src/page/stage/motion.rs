@@ -112,6 +112,8 @@ impl Painter {
             .filter_map(|(server, centre)| TimerArc::place(&self.root, *server, *centre, ring.radius))
             .collect();
         self.ring = ring.clone();
+        // The style sheets reserve a row of the logs for each server.
+        set_style(&self.root, "--servers", &self.servers.len().to_string());
         // print.css scales the layers on paper.
         if let Some(stage) = find(&self.root, ".stage") {
             set_style(&stage, "--ring-width", &format!("{}px", px(ring.width)));

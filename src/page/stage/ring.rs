@@ -14,7 +14,7 @@ use raftglass_view::common::views::{ServerView, term_colour};
 use raftglass_view::stage::geometry::{Point, Ring};
 use raftglass_view::stage::lines_between_servers::{self, px};
 use std::rc::Rc;
-use yew::{Callback, Html, NodeRef, html};
+use yew::{Callback, Html, NodeRef, classes, html};
 
 /// The layers that the network panel draws on the cluster: links and partitions.
 #[derive(Clone)]
@@ -65,7 +65,7 @@ impl Part for Stage {
             keyed_part(u64::from(view.id.number()), node)
         };
         html! {
-            <section class={if overlay.is_some() { "stage divisible" } else { "stage" }} aria-label={text::CLUSTER} ref={node_ref}
+            <section class={classes!("stage", overlay.is_some().then_some("divisible"), ring.is_compact.then_some("compact"))} aria-label={text::CLUSTER} ref={node_ref}
                 onpointerdown={overlay.as_ref().map(|_| on_pointer_down(ring, on))}
                 onpointermove={on_pointer_move(ring, on)}
                 onpointerup={on_pointer_end(Gesture::End, on)}

@@ -35,7 +35,7 @@ function shown() {
 }
 
 for (const servers of [3, 5, 9]) {
-  for (const [width, height] of [[1440, 900], [800, 580], [390, 844]]) {
+  for (const [width, height] of [[1440, 900], [800, 580], [390, 844], [390, 664]]) {
     for (const lang of ["en", "zh-Hans"]) {
       test(`${servers} servers at ${width}×${height} in ${lang}`, async (t) => {
         const random = randomNumbers(servers * width + lang.length);

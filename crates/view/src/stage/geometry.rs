@@ -11,8 +11,21 @@ pub struct Point {
 }
 
 impl Point {
-    pub(super) fn distance(&self, other: &Point) -> f64 {
+    pub(crate) fn distance(&self, other: &Point) -> f64 {
         (self.x - other.x).hypot(self.y - other.y)
+    }
+
+    /// Returns the point at the fraction `share` of the way to `other`.
+    pub(crate) fn towards(&self, other: &Point, share: f64) -> Point {
+        Point { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
+    }
+
+    /// Returns the distance to the nearest point of a line segment.
+    pub(crate) fn distance_to_line(&self, from: &Point, to: &Point) -> f64 {
+        let dx = to.x - from.x;
+        let dy = to.y - from.y;
+        let share = ((self.x - from.x) * dx + (self.y - from.y) * dy) / (dx * dx + dy * dy).max(1.0);
+        self.distance(&from.towards(to, share.clamp(0.0, 1.0)))
     }
 }
 
@@ -25,6 +38,8 @@ pub struct Ring {
     pub heading: f64,
     /// The height of the clients' row below the servers.
     pub client_row: f64,
+    /// Whether the stage has a phone's size. It then has no heading, and the clients are in its upper corners.
+    pub is_compact: bool,
     /// The center of the ellipse on which the servers lie.
     pub center: Point,
     /// The radius of a server's disc, in CSS pixels.
@@ -38,6 +53,9 @@ pub const TIMER_GAP: f64 = 6.0;
 
 /// Minimum radius of a server's disc, in CSS pixels.
 const MIN_RADIUS: f64 = 16.0;
+
+/// The radius to which discs shrink on a phone before the gaps between them do, in CSS pixels.
+const PHONE_RADIUS: f64 = 24.0;
 
 /// Minimum distance from a server's disc to the side of the stage, in CSS pixels.
 pub const HALO: f64 = 20.0;
@@ -60,6 +78,9 @@ impl Ring {
     /// Like [`Ring::new`], but leaves room for the heading and the clients' row.
     #[must_use]
     pub fn round(count: usize, width: f64, height: f64) -> Ring {
+        if has_phone_size(width, height) && count <= 5 {
+            return Ring::compact(count, width, height);
+        }
         // A low stage has one line for each client, then no heading, and in the end only the clients' tokens.
         let (heading, client_row) = match height as u32 {
             300.. => (20.0, 48.0),
@@ -70,10 +91,38 @@ impl Ring {
         Ring { width, height, heading, client_row, ..Ring::default() }.with_servers(count)
     }
 
+    /// Spreads up to five small servers over a phone's stage, and leaves its upper corners free.
+    fn compact(count: usize, width: f64, height: f64) -> Ring {
+        let radius = match height as u32 {
+            330.. => 34.0,
+            250.. => 27.0,
+            _ => PHONE_RADIUS,
+        };
+        // The margin has room for a highlight.
+        let margin = radius + TIMER_GAP + 6.0;
+        let half_height = height / 2.0 - margin;
+        let half_width = (width / 2.0 - margin - 12.0).min(2.2 * half_height);
+        let units: &[(f64, f64)] = match count {
+            ..=1 => &[(0.0, 0.0)],
+            2 => &[(-0.7, 0.0), (0.7, 0.0)],
+            3 => &[(0.0, -1.0), (0.75, 1.0), (-0.75, 1.0)],
+            4 => &[(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)],
+            _ => &[(0.0, -1.0), (1.0, -0.27), (0.5, 1.0), (-0.5, 1.0), (-1.0, -0.27)],
+        };
+        let center = Point { x: width / 2.0, y: height / 2.0 };
+        let place =
+            |(x, y): &(f64, f64)| Point { x: center.x + x * half_width, y: center.y + y * half_height };
+        let servers = units.iter().map(place).collect();
+        Ring { width, height, is_compact: true, center, radius, servers, ..Ring::default() }
+    }
+
     /// Stretches the ellipse, and then shrinks the servers, until messages have room between them.
     fn with_servers(mut self, count: usize) -> Ring {
         let gap_per_radius = if count > 5 { 0.4 } else { 0.7 };
         self.radius = (self.width.min(self.height) * 0.093).clamp(42.0, 76.0).round();
+        if count > 5 && has_phone_size(self.width, self.height) {
+            self.radius = PHONE_RADIUS;
+        }
         loop {
             for stretch in [1.2, 1.6, 2.2, 3.0, 1_000.0] {
                 self.place(count, stretch);
@@ -93,10 +142,11 @@ impl Ring {
     /// Places the servers on the largest ellipse that fits, and whose aspect ratio is at most `stretch`.
     fn place(&mut self, count: usize, stretch: f64) {
         let height = self.height - self.heading - self.client_row;
+        let highlight = if has_phone_size(self.width, self.height) { 8.0 } else { 0.0 };
         // The value reaches beyond a very small disc, and must stay clear of the clients' row.
         let margin = self.radius.max(self.client_row.min(20.0))
             + TIMER_GAP
-            + ((height - 200.0) * 0.07).clamp(3.0, 32.0);
+            + ((height - 200.0) * 0.07).clamp(3.0, 32.0).max(highlight);
         let max_half_width = (self.width / 2.0 - self.radius - HALO.max(self.width * 0.05)).max(0.0);
         let mut units = circle(count);
         // Equal angles crowd the ends of an ellipse, so each round moves the servers towards equal distances.
@@ -157,6 +207,10 @@ impl Ring {
         let lane = LANE_OFFSET * self.scale();
         Some(Point { x: from.x + ux * along - uy * lane, y: from.y + uy * along + ux * lane })
     }
+}
+
+fn has_phone_size(width: f64, height: f64) -> bool {
+    (300.0..480.0).contains(&width) && (190.0..400.0).contains(&height)
 }
 
 /// Returns the minimum and maximum of one coordinate of the points.
@@ -221,6 +275,24 @@ mod tests {
                     "{size}"
                 );
                 assert!((0.6..1.7).contains(&((right - left) / (bottom - top))), "{size}");
+            }
+        }
+    }
+
+    #[test]
+    fn on_a_phone_messages_have_room_and_no_link_crosses_a_server() {
+        for (width, height) in
+            [(360.0, 204.0), (390.0, 204.0), (375.0, 250.0), (390.0, 256.0), (390.0, 380.0)]
+        {
+            for count in 2..=5 {
+                let ring = Ring::round(count, width, height);
+                let size = format!("{count} in {width}×{height}");
+                assert!(ring.smallest_gap() >= 46.0, "{size}: {}", ring.smallest_gap());
+                for (number, server) in ring.servers.iter().enumerate() {
+                    let before = &ring.servers[(number + count - 1) % count];
+                    let after = &ring.servers[(number + 1) % count];
+                    assert!(server.distance_to_line(before, after) > ring.radius + TIMER_GAP + 2.0, "{size}");
+                }
             }
         }
     }

@@ -42,6 +42,15 @@ pub const CROSS: &str = "M-3.5-3.5 3.5 3.5M-3.5 3.5 3.5-3.5";
 pub const SUSPENDED: &str = "M-2-4V4M2-4V4";
 pub const FROZEN: &str = "M0-5.5V5.5M-4.8-2.8 4.8 2.8M-4.8 2.8 4.8-2.8";
 
+/// Minimum radius of a disc with space between itself and its timer, in pixels. A smaller one needs that space for
+/// its text, and shows its value in place of its term.
+const MIN_RADIUS_WITH_RIM: i32 = 30;
+
+/// Returns the radius with which a disc is drawn, in pixels.
+pub(super) fn drawn_radius(radius: i32) -> i32 {
+    if radius < MIN_RADIUS_WITH_RIM { radius + 4 } else { radius }
+}
+
 /// The fixed places in a disc, as distances in pixels down from its centre, and the font sizes of `ring.css`.
 pub(super) struct Lettering {
     class: &'static str,
@@ -62,6 +71,7 @@ impl Lettering {
         match radius {
             56.. => Lettering { class: " large", emblem: -44, name: -9, line_height: 17, lines: 2, line_font: 14.0, value: 38, value_font: 18.0 },
             40.. => Lettering { class: "", emblem: -32, name: -6, line_height: 13, lines: 2, line_font: 12.0, value: 29, value_font: 14.0 },
+            ..MIN_RADIUS_WITH_RIM => Lettering { class: " small tiny", emblem: -19, name: -1, line_height: 12, lines: 1, line_font: 12.0, value: 12, value_font: 12.0 },
             _ => Lettering { class: " small", emblem: -25, name: -7, line_height: 12, lines: 1, line_font: 12.0, value: 20, value_font: 12.0 },
         }
     }
@@ -91,7 +101,7 @@ impl ServerShape<'_> {
         vec![
             Shape::circle("focus", self.ring() + 5),
             Shape::circle("timer-track", self.ring()),
-            Shape::circle("disc", self.radius),
+            Shape::circle("disc", drawn_radius(self.radius)),
         ]
     }
 

@@ -8,7 +8,7 @@ use raftglass_raft::{ServerId, ServerSet};
 use raftglass_text as text;
 use raftglass_view::common::shape::one_decimal;
 use raftglass_view::common::views::{LinkState, LinkView};
-use raftglass_view::panels::network::partition::{Groups, boundaries, midpoint};
+use raftglass_view::panels::network::partition::{Groups, boundaries, boundary_path, midpoint};
 use raftglass_view::stage::geometry::{Point, Ring};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
@@ -58,7 +58,7 @@ fn boundary(ring: &Ring, groups: &Groups) -> Option<(Point, Point)> {
 }
 
 pub fn boundary_line(ring: &Ring, groups: &Groups, class: &'static str) -> Html {
-    let line = |(from, to): (Point, Point)| html! { <path {class} d={line_path(from, to)} /> };
+    let line = |ends| html! { <path {class} d={boundary_path(ring, ends)} /> };
     boundary(ring, groups).map(line).unwrap_or_default()
 }
 

@@ -73,7 +73,7 @@ impl Part for LogRow {
                     </text>
                 }
                 { commit_mark(view, window, cell) }
-                { follower_marks(view, window, cell) }
+                { follower_marks(view, window, cell, *width) }
             </svg>
         }
     }
@@ -163,10 +163,11 @@ fn applied_mark(view: &LogView, window: &Window, cell: Cell) -> Html {
 }
 
 /// Renders matchIndex as a dot on the edge of its entry, and nextIndex as a triangle that points into its cell.
-fn follower_marks(view: &LogView, window: &Window, cell: Cell) -> Html {
+fn follower_marks(view: &LogView, window: &Window, cell: Cell, width: i32) -> Html {
     let Some(marks) = view.marks else { return Html::default() };
     let mark = |index: Index, mark: log_marks::Mark, class: &'static str, d: &'static str| {
-        let x = column_x(window, index.0) + (window.column as i32 - GAP) / 2;
+        let left = column_x(window, index.0);
+        let x = (left + (window.column as i32 - GAP) / 2).min(width - 7).max(left);
         // Beside no entry, a mark on the edge would lie between two rows.
         let y = if index > view.last().index { (cell.height + cell.band()) / 2 + 2 } else { cell.height + 2 };
         window.shows(index).then(|| {

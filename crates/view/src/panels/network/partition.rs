@@ -5,7 +5,7 @@ mod boundary;
 mod line;
 mod stroke;
 
-pub use boundary::boundaries;
+pub use boundary::{boundaries, boundary_path};
 pub use line::other_side;
 pub use stroke::Stroke;
 

@@ -45,9 +45,9 @@ impl Cell {
         (if self.band() > 0 { command.max(term) } else { term + command } + f64::from(GAP)).ceil()
     }
 
-    /// Returns the width of a term's short label, whose digits are as wide as a command's letters.
+    /// Returns the width of a term's short label.
     fn head_width(&self, term: Term) -> f64 {
-        text::term_in_short(term).len() as f64 * self.letter + PADDING
+        text::term_in_short(term).len() as f64 * self.letter + PADDING / 2.0
     }
 
     /// Returns the width of a label in CSS pixels. Its letters are narrower than those of a command.
@@ -74,6 +74,10 @@ pub fn letters(payload: &Payload) -> usize {
 
 /// Estimates the width of a command in digits. The widest letters count one and a half.
 fn command_width(command: &str) -> usize {
+    // It is not bold, and its hyphen is narrow.
+    if command == "no-op" {
+        return 4;
+    }
     let wide_letters = command.chars().filter(|letter| matches!(letter, 'm' | 'w' | 'A'..='Z' | '…' | '→'));
     text::display_width(command) + wide_letters.count() / 2
 }
@@ -81,7 +85,7 @@ fn command_width(command: &str) -> usize {
 /// Abbreviates a command to the width of `max_width` digits.
 #[must_use]
 pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
-    let mut forms = (1..=max_width).rev().map(|length| text::command_in_short(payload, length));
+    let mut forms = (1..=max_width + 1).rev().map(|length| text::command_in_short(payload, length));
     forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
 }
 
@@ -154,10 +158,10 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
         if f64::from(width - head) < cell.letter + PADDING {
             head = width;
         }
-        shapes.push(Shape::path("term-band", format!("M1 1H{head}V{height}H1Z")));
+        shapes.push(Shape::path("term-band in-cell", format!("M4 1H{head}V{height}H4l-3-3V4Z")));
         shapes.push(Shape::words(
             "entry-term",
-            head / 2 + 1,
+            (head + 1) / 2,
             baseline(height / 2),
             cell.term_label(entry.term, head),
         ));

@@ -7,14 +7,14 @@ use raftglass_raft::Index;
 pub const COLUMN: f64 = 52.0;
 
 /// Minimum width of a log entry's column in CSS pixels, which fits only the term.
-const MIN_COLUMN: f64 = 22.0;
+const MIN_COLUMN: f64 = 20.0;
 
 /// Returns the column width for logs that end at `last_index`, in a viewport `view` pixels wide. The width
 /// `wide` fits whole commands, and `narrow` just enough to distinguish them. With `single_letters` for
 /// commands, as in the paper's figures, columns shrink further to show all entries.
 #[must_use]
 pub fn column(view: f64, last_index: u64, (wide, narrow): (f64, f64), single_letters: bool) -> f64 {
-    let available = (view / (last_index as f64 + NEXT_COLUMN_FRACTION)).floor();
+    let available = (view / (last_index as f64 + next_column_fraction(view))).floor();
     let roomy = [wide.max(COLUMN), narrow.max(COLUMN)].into_iter().find(|width| available >= *width);
     roomy.unwrap_or(if single_letters && available >= MIN_COLUMN { available } else { narrow })
 }
@@ -22,8 +22,11 @@ pub fn column(view: f64, last_index: u64, (wide, narrow): (f64, f64), single_let
 /// Number of empty columns after the last entry, so that nextIndex has a column to point to.
 const SPARE_COLUMNS: u64 = 1;
 
-/// Fraction of the first empty column that is kept visible, since nextIndex is drawn in its middle.
-const NEXT_COLUMN_FRACTION: f64 = 0.58;
+/// Returns the fraction of the first empty column that is kept visible for nextIndex. That is drawn in the column's
+/// middle, unless the viewport is narrow.
+fn next_column_fraction(view: f64) -> f64 {
+    if view < 270.0 { 0.25 } else { 0.58 }
+}
 
 /// The largest scroll position, in CSS pixels: browsers limit it to about 17 million.
 const MAX_SCROLL: f64 = 8_000_000.0;
@@ -100,7 +103,7 @@ impl Extent {
     /// Returns the maximum horizontal offset of the columns, in pixels. It is a multiple of the column width,
     /// so that the first column is not clipped.
     fn max_offset(&self) -> f64 {
-        let entries = (self.view / self.column - NEXT_COLUMN_FRACTION).floor().max(1.0);
+        let entries = (self.view / self.column - next_column_fraction(self.view)).floor().max(1.0);
         (self.last_index as f64 - entries).max(0.0) * self.column
     }
 
@@ -179,6 +182,7 @@ mod tests {
     fn the_logs_of_figure_7_fit_on_a_phone() {
         let widths = |letters| [3, 5, 7, 12].map(|last| column(290.0, last, (COLUMN, NARROW), letters));
         assert_eq!(widths(true), [COLUMN, 51.0, 38.0, 23.0]);
+        assert_eq!(column(248.0, 12, (COLUMN, NARROW), true), 20.0, "beside the votes");
         assert_eq!(widths(false), [COLUMN, NARROW, NARROW, NARROW], "a longer command stays legible");
     }
 

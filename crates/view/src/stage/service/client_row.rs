@@ -1,11 +1,12 @@
-//! Draws the clients: a token on each one's server, and its words in the row below the ring.
+//! Draws the clients: a token on each one's server, and its words in the row below the ring. On a phone, the
+//! words are in the ring's upper corners.
 
 use super::{ClientView, ServiceView};
-use crate::common::shape::Shape;
+use crate::common::shape::{Shape, lines_of};
 use crate::stage::geometry::{Point, Ring};
 use crate::stage::lines_between_servers::px;
 use crate::stage::outlines::{arc, fitted, group, outline, width};
-use crate::stage::placement::{Space, TOKEN_RADIUS};
+use crate::stage::placement::{Area, Space, TOKEN_RADIUS};
 use raftglass_sim::Origin;
 use raftglass_text::CommandState;
 use raftglass_text::stage::service as text;
@@ -16,6 +17,8 @@ pub const PERSON: &str = "M-3-3a3 3 0 1 0 6 0a3 3 0 1 0-6 0M-6 6a6 5 0 0 1 12 0Z
 /// The space between two cards, and the width of the count of further clients, in CSS pixels.
 const GAP: f64 = 6.0;
 const COUNT_WIDTH: f64 = 54.0;
+/// The width of that count without its word.
+const SHORT_COUNT_WIDTH: f64 = 24.0;
 
 /// Minimum width of a stage whose labels have their full size, in CSS pixels, as in `service.css`.
 const WIDE_STAGE: f64 = 520.0;
@@ -25,21 +28,58 @@ pub(super) fn font_scale(ring: &Ring) -> f64 {
     if ring.width < WIDE_STAGE { 12.0 / 14.0 } else { 1.0 }
 }
 
-/// Returns the tokens with their keys, and the row. Waiting clients for which the row has no room are counted.
-pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Shape)>, Vec<Shape>) {
-    let ring = space.ring;
-    let (is_low, scale) = (ring.client_row < 40.0, font_scale(ring));
-    let min_width = if is_low { 290.0 } else { 180.0 } * scale;
+/// Returns the upper left and right corner of a compact ring.
+fn corners(ring: &Ring) -> [Area; 2] {
+    let size = Point { x: ring.width / 2.0 - ring.radius - 22.0, y: 38.0 };
+    let x = 8.0 + size.x / 2.0;
+    [x, ring.width - x].map(|x| Area { centre: Point { x, y: 2.0 + size.y / 2.0 }, size })
+}
+
+/// Draws a note in the upper right corner of a compact ring.
+pub(super) fn corner_note(note: &str, ring: &Ring) -> Shape {
+    let [_, corner] = corners(ring);
+    let lines = lines_of(note, ((corner.size.x - SHORT_COUNT_WIDTH) / 3.4) as usize);
+    let words = (0..).zip(lines).map(|(number, line)| Shape::words("", 0, 13 * number, line));
+    group("stage-note in-corner", Point { x: ring.width - 8.0, y: 14.0 }, words.collect())
+}
+
+/// Returns the places for the clients' cards in the corners of a compact ring, and reserves those in use.
+fn places_in_corners(service: &ServiceView, space: &mut Space) -> Vec<Area> {
+    let [left, right] = corners(space.ring);
+    let clients = service.clients.len() + service.more_clients;
+    // Without a client, the left corner has the hint.
+    space.taken.push(left);
+    if clients > 1 || !service.notes.is_empty() {
+        space.taken.push(right);
+    }
+    let is_right_free = service.notes.is_empty() && clients <= 2 && service.more_clients == 0;
+    if is_right_free { vec![left, right] } else { vec![left] }
+}
+
+/// Returns the places for the clients' cards in the row below the ring.
+fn places_in_row(ring: &Ring) -> Vec<Area> {
+    let is_low = ring.client_row < 40.0;
+    let min_width = if is_low { 290.0 } else { 180.0 } * font_scale(ring);
     let room = ring.width - COUNT_WIDTH - 2.0 * GAP;
-    let places = (room / min_width).floor().clamp(1.0, 3.0);
+    let count = (room / min_width).floor().clamp(1.0, 3.0);
     let size = Point {
-        x: (room / places).min(1.3 * min_width).max(60.0) - GAP,
+        x: (room / count).min(1.3 * min_width).max(60.0) - GAP,
         y: ring.client_row - if is_low { 2.0 } else { GAP },
     };
+    let place = |number: u8| {
+        let x = 2.0 * GAP + f64::from(number) * (size.x + GAP) + size.x / 2.0;
+        Area { centre: Point { x, y: ring.height - ring.client_row / 2.0 }, size }
+    };
+    (0..count as u8).map(place).collect()
+}
 
+/// Returns the tokens with their keys, and the cards. Waiting clients whose cards have no room are counted.
+pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Shape)>, Vec<Shape>) {
+    let ring = space.ring;
+    let places = if ring.is_compact { places_in_corners(service, space) } else { places_in_row(ring) };
     let (mut shown, mut more): (Vec<&ClientView>, usize) =
         (service.clients.iter().collect(), service.more_clients);
-    while shown.len() > places as usize {
+    while shown.len() > places.len() {
         // An answer is visible only briefly, whereas a waiting client can be counted.
         let last = |state| shown.iter().rposition(|client| client.state == state);
         let oldest = shown.iter().position(|client| !client.is_wrong);
@@ -49,19 +89,25 @@ pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Sh
     }
     let (mut tokens, mut row) = (Vec::new(), Vec::new());
     let mut at = Point { x: 2.0 * GAP, y: ring.height - ring.client_row / 2.0 };
-    for client in shown {
+    for (client, Area { centre, size }) in shown.into_iter().zip(places) {
         let Some(server) = ring.servers.get(client.server.position()) else { continue };
         let [token_class, card_class] = classes(client);
         tokens.push((key(client.origin), group(token_class, space.take_on_rim(*server), token(client))));
-        row.push(group(card_class, Point { x: at.x + size.x / 2.0, ..at }, card(client, size, scale)));
+        row.push(group(card_class, centre, card(client, size, font_scale(ring))));
         at.x += size.x + GAP;
     }
     if more > 0 {
+        let mut is_low = ring.client_row < 40.0;
+        if ring.is_compact {
+            let [_, corner] = corners(ring);
+            at = Point { x: corner.centre.x - corner.size.x / 2.0, ..corner.centre };
+            is_low = !service.notes.is_empty();
+        }
         let mut words = vec![Shape::words("", 0, if is_low { 4 } else { -3 }, format!("+{more}"))];
         words.extend((!is_low).then(|| Shape::words("", 0, 13, text::WAITING.to_string())));
         row.push(group("more-clients", at, words));
     }
-    (tokens, if ring.client_row > 0.0 { row } else { Vec::new() })
+    (tokens, if ring.client_row > 0.0 || ring.is_compact { row } else { Vec::new() })
 }
 
 fn classes(client: &ClientView) -> [&'static str; 2] {
@@ -96,7 +142,9 @@ fn card(client: &ClientView, size: Point, scale: f64) -> Vec<Shape> {
     let outcome = client
         .waited
         .as_ref()
-        .map_or_else(|| client.outcome.clone(), |waited| format!("{} · {waited}", client.outcome));
+        .map(|waited| format!("{} · {waited}", client.outcome))
+        .filter(|outcome| width(outcome) <= 1.05 * room)
+        .unwrap_or_else(|| client.outcome.clone());
     let title = fitted(&title, if is_low { room / 2.0 } else { room });
     let (indent, first, second) = if is_low { (1.25 * width(&title) + 12.0, 4, 4) } else { (0.0, -3, 13) };
     vec![

@@ -4,12 +4,12 @@ use super::client_row::{self, font_scale};
 use super::values::ABSENT;
 use super::{ServiceView, Side, ValueState, ValueView};
 use crate::common::shape::Shape;
-use crate::panels::network::partition::boundaries;
+use crate::panels::network::partition::{boundaries, boundary_path};
 use crate::stage::geometry::{Point, Ring, TIMER_GAP};
 use crate::stage::lines_between_servers::px;
-use crate::stage::outlines::{around_points, fitted, group, outline, pair, width};
+use crate::stage::outlines::{around_points, fitted, group, outline, width};
 use crate::stage::placement::{Area, Space};
-use crate::stage::server_shape::Lettering;
+use crate::stage::server_shape::{Lettering, drawn_radius};
 use raftglass_raft::ServerSet;
 use raftglass_text::stage::service as text;
 
@@ -18,9 +18,6 @@ const LINE_HEIGHT: i32 = 16;
 
 /// The distance by which the tint of a side extends beyond its servers' discs, in CSS pixels.
 const TINT_MARGIN: f64 = 14.0;
-
-/// The radius below which a disc is too small to hold its value, in CSS pixels.
-const MIN_RADIUS_WITH_VALUE: f64 = 29.0;
 
 /// The shapes of the service.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -70,6 +67,9 @@ impl Drawing {
                 fitted(&notes.join(" · "), ring.width / font_scale(ring) - 12.0),
             ));
         }
+        if ring.is_compact {
+            labels.extend(service.notes.first().map(|note| client_row::corner_note(&note.to_string(), ring)));
+        }
         let is_tinted = |side: &&Side| {
             side.leader.is_none() && (boundary.is_some() || lines.is_empty() && side.servers.len() == 1)
         };
@@ -77,7 +77,7 @@ impl Drawing {
             tints: service.sides.iter().filter(is_tinted).map(|side| tint(side, ring)).collect(),
             boundaries: lines
                 .iter()
-                .map(|(from, to)| Shape::path("boundary", format!("M{}L{}", pair(from), pair(to))))
+                .map(|line| Shape::path("boundary", boundary_path(ring, *line)))
                 .collect(),
             values,
             labels,
@@ -92,17 +92,22 @@ fn value(view: &ValueView, space: &mut Space) -> Option<Shape> {
     let (ring, lettering) = (space.ring, Lettering::of(px(space.ring.radius)));
     let server = ring.servers.get(view.server.position())?;
     let scale = lettering.value_font / 14.0;
-    let shorten = |label: &str, suffix: &str| {
-        let (room, tight) = (2.0 * (ring.radius + 2.0) / scale, label.replacen(" = ", "=", 1));
-        let value = label.split_once(" = ").map_or(label, |(_, value)| value);
-        let forms = [format!("{label}{suffix}"), format!("{tight}{suffix}"), tight];
-        forms.into_iter().find(|form| width(form) <= room).unwrap_or_else(|| fitted(value, room))
-    };
+    let radius = f64::from(drawn_radius(px(ring.radius)));
+    let is_inside = |label: &str| (scale * width(label) / 2.0).hypot(f64::from(lettering.value)) <= radius;
+    let room = 2.0 * (ring.radius + 2.0) / scale;
+    let tight = view.label.replacen(" = ", "=", 1);
+    let bare = view.label.split_once(" = ").map_or(&*view.label, |(_, value)| value);
     let is_old = view.state == ValueState::Old && !view.label.ends_with(ABSENT);
-    let label = shorten(&view.label, &if is_old { format!(" {}", text::OLD) } else { String::new() });
+    let label = if is_old {
+        // It has a plate, which may reach beyond the disc.
+        let forms = [format!("{} {}", view.label, text::OLD), format!("{tight} {}", text::OLD), tight];
+        forms.into_iter().find(|form| width(form) <= room)
+    } else {
+        [view.label.clone(), tight].into_iter().find(|form| is_inside(form))
+    };
+    let label = label.unwrap_or_else(|| fitted(bare, room));
     let widest = scale * width(&label);
-    let overflows =
-        ring.radius < MIN_RADIUS_WITH_VALUE || (widest / 2.0).hypot(f64::from(lettering.value)) > ring.radius;
+    let overflows = !is_inside(&label);
     let class = match view.state {
         ValueState::Empty => return None,
         ValueState::Old if !view.is_catching_up => "stored old",
@@ -133,7 +138,9 @@ fn count(side: &Side, space: &mut Space) -> Option<Shape> {
     let centres = || near.iter().filter_map(|server| ring.servers.get(server.position()));
     let mean = |along: fn(&Point) -> f64| centres().map(along).sum::<f64>() / near.len() as f64;
     let middle = Point { x: mean(|at| at.x), y: mean(|at| at.y) };
-    let scale = 1.0 + (ring.radius + TINT_MARGIN) / middle.distance(&ring.center).max(1.0);
+    // A compact ring has room only in the stage's corners.
+    let distance = if ring.is_compact { ring.width / 2.0 } else { ring.radius + TINT_MARGIN };
+    let scale = 1.0 + distance / middle.distance(&ring.center).max(1.0);
     let outside = Point {
         x: ring.center.x + (middle.x - ring.center.x) * scale,
         y: ring.center.y + (middle.y - ring.center.y) * scale,
@@ -158,5 +165,6 @@ fn tint(side: &Side, ring: &Ring) -> Shape {
     let corners: Vec<&Point> =
         side.servers.iter().filter_map(|server| ring.servers.get(server.position())).collect();
     let class = if side.is_majority { "side-tint majority" } else { "side-tint minority" };
-    Shape::path(class, around_points(&corners, ring.radius + TINT_MARGIN))
+    let margin = if ring.is_compact { TINT_MARGIN - 2.0 } else { TINT_MARGIN };
+    Shape::path(class, around_points(&corners, ring.radius + margin))
 }

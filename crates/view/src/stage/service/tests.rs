@@ -163,6 +163,17 @@ fn a_client_is_drawn_on_the_side_of_its_server_and_changes_sides() {
 }
 
 #[test]
+fn a_value_of_six_letters_fits_its_circle() {
+    let view = view("raftglass\nelect S1\npropose S1 \"set x banana\"\nwait 200ms");
+    for (width, height) in [(360.0, 204.0), (390.0, 256.0), (390.0, 380.0), (400.0, 444.0)] {
+        for value in Drawing::new(&view, &Ring::round(5, width, height)).values {
+            let markup = value.to_string();
+            assert!(markup.contains("banana<") && !markup.contains("plated"), "{width}×{height}: {markup}");
+        }
+    }
+}
+
+#[test]
 fn any_ring_can_be_drawn() {
     for servers in 1..=9 {
         let view = view(&format!(

@@ -2,7 +2,8 @@
 
 use super::{Groups, midpoint};
 use crate::common::sorting::sort_by_numbers;
-use crate::stage::geometry::{Point, Ring};
+use crate::stage::geometry::{Point, Ring, TIMER_GAP};
+use crate::stage::lines_between_servers::px;
 use raftglass_raft::ServerId;
 
 /// Distance by which a partition's boundary line extends beyond the ring of servers, in CSS pixels.
@@ -29,6 +30,38 @@ pub fn boundaries(ring: &Ring, groups: &Groups) -> Vec<(Point, Point)> {
     sort_by_numbers(&mut pairs, |(one, other)| (*one as u64, *other as u64));
     pairs.dedup();
     pairs.iter().filter_map(|(one, other)| line_through(ring, *one, *other)).collect()
+}
+
+/// Returns the SVG path of one of the [`boundaries`]. Where a straight line would cross a server, it bends towards
+/// the middle of the ring.
+#[must_use]
+pub fn boundary_path(ring: &Ring, line: (Point, Point)) -> String {
+    let corners: Vec<String> =
+        corners(ring, line).iter().map(|at| format!("{} {}", px(at.x), px(at.y))).collect();
+    format!("M{}", corners.join("L"))
+}
+
+fn corners(ring: &Ring, (from, to): (Point, Point)) -> Vec<Point> {
+    let straight = vec![from, to];
+    if is_clear(ring, &straight) {
+        return straight;
+    }
+    let overhang_share = OVERHANG / from.distance(&to);
+    let gaps = [from.towards(&to, overhang_share), to.towards(&from, overhang_share)];
+    let bent = |tenths: u8| {
+        let bend = midpoint(&from, &to).towards(&ring.center, f64::from(tenths) / 10.0);
+        let [start, end] = gaps.map(|gap| gap.towards(&bend, -ring.radius / gap.distance(&bend).max(1.0)));
+        vec![start, bend, end]
+    };
+    (0..=12).map(bent).find(|corners| is_clear(ring, corners)).unwrap_or(straight)
+}
+
+/// Returns whether the line through `corners` touches no server.
+fn is_clear(ring: &Ring, corners: &[Point]) -> bool {
+    let reach = ring.radius + TIMER_GAP + 4.0;
+    let avoids =
+        |server: &Point| corners.windows(2).all(|ends| server.distance_to_line(&ends[0], &ends[1]) >= reach);
+    ring.servers.iter().all(avoids)
 }
 
 /// Returns the end points of the line through two gaps between neighbouring servers. Gap n follows the server
@@ -69,6 +102,27 @@ mod tests {
                     assert_eq!(lines.len(), 1, "{first} to {last} of {count}");
                     let (start, end) = lines[0];
                     assert_eq!(other_side(&ring, &[start, end]), Some(side), "{first} to {last} of {count}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn no_boundary_crosses_one_of_up_to_five_servers() {
+        for (width, height) in
+            [(328.0, 204.0), (360.0, 204.0), (390.0, 256.0), (390.0, 380.0), (400.0, 444.0)]
+        {
+            for count in 2..=5_u8 {
+                let ring = Ring::round(count.into(), width, height);
+                for (first, last) in
+                    (2..=count).flat_map(|first| (first..=count).map(move |last| (first, last)))
+                {
+                    let side: ServerSet = (first..=last).filter_map(ServerId::new).collect();
+                    let line = boundaries(&ring, &Groups::whole(ServerSet::up_to(count)).split(side))[0];
+                    assert!(
+                        is_clear(&ring, &corners(&ring, line)),
+                        "{first} to {last} of {count} in {width}×{height}"
+                    );
                 }
             }
         }
