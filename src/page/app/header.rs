@@ -30,6 +30,8 @@ pub struct Header {
     pub keeps_share: bool,
     /// Whether a button opens the legend. With the panels, *Details* has it.
     pub has_legend: bool,
+    /// The open task's title, which replaces the product's name on a phone. Screen readers get it from the card.
+    pub task_title: Option<String>,
     pub dark: bool,
     /// Whether the run is playing during the introduction; `None` outside of the introduction.
     pub introduction: Option<bool>,
@@ -68,6 +70,9 @@ impl Part for Header {
         html! {
             <header class="head" onmouseover={preload}>
                 <h1>{ text::NAME }</h1>
+                if let Some(title) = &self.task_title {
+                    <span class="task-title" aria-hidden="true" data-title={title.clone()} />
+                }
                 if self.offers_course {
                     { continue_button().view(on) }
                 }

@@ -90,9 +90,7 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.host.watch_height();
-                if self.learning.has_card() {
-                    self.card.focus.apply();
-                }
+                self.card.after_render(&self.learning);
                 card_keys::after_render();
             }
             RunEvent::LanguageChanged => with_task_run(run, timeline, |run| self.learning.retranslate(run)),

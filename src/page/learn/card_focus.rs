@@ -18,7 +18,7 @@ pub struct CardFocus {
 /// The scroll target after the focus has moved to a card.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scroll {
-    /// Scrolls the card to the start of its text.
+    /// Scrolls to the title of an exercise. Other cards leave the ring in view.
     Start,
     /// Scrolls the card to the focused element.
     Element,
@@ -50,7 +50,7 @@ impl CardFocus {
         {
             self.next = None;
             match scroll {
-                Scroll::Start => reset_scroll(),
+                Scroll::Start => scroll_card_to(".exercise > .lesson-place"),
                 Scroll::Element => scroll_card_to(selector),
                 Scroll::RightAnswer => scroll_to_right_answer(),
             }
@@ -69,11 +69,6 @@ impl CardFocus {
         // The next step may not be rendered yet.
         focus(&find(TEXT)?)
     }
-}
-
-/// Scrolls the card's text to its start, for the next step.
-pub fn reset_scroll() {
-    find(TEXT).inspect(|text| text.set_scroll_top(0));
 }
 
 /// Scrolls to as many answers as fit, and then to the first right one that the learner missed, or else chose.

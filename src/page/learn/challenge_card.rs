@@ -43,9 +43,8 @@ pub fn card(view: &ChallengeView, on: &Callback<Msg>) -> Card {
             </div>
         </>
     };
-    let title = card.map(|card| card.title.into());
     Card {
-        title: title.or_else(|| Some(challenge.script.title()?.to_owned().into())),
+        title: view.title().map(Into::into),
         subtitle: card.map(|card| card.difficulty().to_string()).unwrap_or_default(),
         body,
         buttons: buttons(view, on),

@@ -124,7 +124,7 @@ fn verdict_view(verdict: &Verdict) -> Html {
     html! {
         <div class={classes!("feedback", wrong_answer.map(|_| "wrong"))}>
             if let Some((answer, _)) = wrong_answer {
-                <p class="earlier">{ &verdict.question }{" "}<span class="guess">{ lessons::guessed(answer) }</span></p>
+                <p class="earlier"><span class="asked-before">{ &verdict.question }{" "}</span><span class="guess">{ lessons::guessed(answer) }</span></p>
             } else if verdict.chosen.is_none() {
                 <p class="earlier">{ &verdict.question }</p>
             }

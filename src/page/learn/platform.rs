@@ -1,6 +1,6 @@
 //! Connects the logic of tasks to the browser: lends it the open run, and executes its effects.
 
-use super::{card_focus, figure_task, progress_storage, saved_page_attempt, script_loading, task_resumption};
+use super::{figure_task, progress_storage, saved_page_attempt, script_loading, task_resumption};
 use crate::page::common::browser::task_runs::Browser;
 use crate::page::common::browser::{self, WebStorage};
 use crate::page::common::dom::{clock, url};
@@ -96,7 +96,6 @@ fn execute(effect: Effect, run: &mut RunState) {
         Effect::ShowRules => on.emit(RulesMsg::Write.into()),
         Effect::RaiseScriptPanel => on.emit(Msg::RaisePanel(Panel::Script)),
         Effect::ClearSelection => *run.selection = Selection::Nothing,
-        Effect::ScrollCardToTop => card_focus::reset_scroll(),
         Effect::BriefNotice(text) => run.brief_notice(text),
         Effect::Jump => run.jumped = true,
         Effect::RunSlice => emit_deferred(on, TaskMsg::RunSlice),

@@ -1,8 +1,10 @@
 //! The card of the open task, with the state that only the page needs: the focus, and an exam question's form.
 
 use super::card_focus::{CardFocus, Scroll};
+use super::page_overflow::PageOverflow;
 use super::practice::question::{QuestionTask, QuestionView};
 use super::practice::question_code::QuestionCode;
+use super::step_scrolling::StepScrolling;
 use super::{card, challenge_card, lesson_card};
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
@@ -20,10 +22,21 @@ use yew::{Callback, Html};
 #[derive(Default)]
 pub struct CardState {
     pub focus: CardFocus,
+    overflow: PageOverflow,
+    scrolling: StepScrolling,
     question: Option<QuestionTask>,
 }
 
 impl CardState {
+    /// Updates the page's length, its scroll position and the focus for the rendered card.
+    pub fn after_render(&mut self, learning: &Learning) {
+        self.overflow.watch();
+        if learning.has_card() {
+            self.focus.apply();
+            self.scrolling.apply(learning);
+        }
+    }
+
     /// Opens, updates or closes the form of the exam question, and passes its score to `learning`.
     pub fn refresh(&mut self, learning: &mut Learning, run: &RunState) {
         let Some((posed, code)) = learning.question().zip(QuestionCode::loaded()) else {

@@ -226,6 +226,12 @@ impl ChallengeTask {
 }
 
 impl ChallengeView {
+    #[must_use]
+    pub fn title(&self) -> Option<String> {
+        let built_in = self.loaded.card.map(|card| card.title.as_str());
+        built_in.or_else(|| self.loaded.challenge.script.title()).map(str::to_owned)
+    }
+
     pub fn scene(&self) -> Scene {
         Scene::of_challenge(&self.loaded.challenge, self.judgement.reached).with_damage(self.damage)
     }

@@ -10,6 +10,8 @@ use std::slice;
 /// The picture that goes with a task's text.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Scene {
+    /// The task's title, which a phone shows in the header.
+    pub title: Option<String>,
     /// Whether the task is about the disks: entries, votes or restarts. This is the same for all its steps.
     pub has_logs: bool,
     /// Whether any step of a lesson shows the votes. Their column then keeps its place in the other steps.

@@ -47,7 +47,6 @@ pub enum Effect {
     ShowRules,
     RaiseScriptPanel,
     ClearSelection,
-    ScrollCardToTop,
     BriefNotice(Label),
     /// Resets the views, because time has passed without being shown.
     Jump,

@@ -111,6 +111,7 @@ impl OpenRun {
             modified: self.world().setup().rules.modified(),
             offers_course: offers_course && !in_task,
             save_status: opening::save_status_label(&self.save_status),
+            task_title: self.scene().and_then(|scene| scene.title.clone()),
             dark,
             introduction: self.is_introducing().then_some(self.playback.playing),
             panels_open: (has_inspect && !self.is_introducing()).then_some(self.panels_open),

@@ -1,9 +1,13 @@
 //! Observes an element's size (`ResizeObserver`), and the spacer of a virtual list.
 
+use super::query::find;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::{Callback, Html, html};
+
+pub const SCENE_FRAME: &str = "#app .page > main";
+pub const SCENE: &str = "#app .page > main > .scene";
 
 /// A `ResizeObserver` that disconnects when dropped.
 pub struct SizeObserver {
@@ -37,6 +41,12 @@ impl Drop for SizeObserver {
 /// Returns the factor by which CSS `zoom` enlarges an element, as it does on a projector.
 pub fn zoom(element: &Element) -> f64 {
     js_sys::Reflect::get(element, &"currentCSSZoom".into()).ok().and_then(|zoom| zoom.as_f64()).unwrap_or(1.0)
+}
+
+/// Returns the height by which a task's text makes the scene higher than its frame, in CSS pixels of the page.
+pub fn scene_overflow() -> u32 {
+    let height = |selector| find(selector).map_or(0.0, |element| element.get_bounding_client_rect().height());
+    (height(SCENE) - height(SCENE_FRAME)).round() as u32
 }
 
 /// Renders a spacer of `height` CSS pixels for the rows of a virtually scrolled list that are not rendered.

@@ -162,7 +162,6 @@ impl Learning {
             return;
         }
         self.tried_other_action = false;
-        run.emit(Effect::ScrollCardToTop);
         if !run.panels_open && self.scene.is_some() {
             // The next step's text needs the room of the selection's card.
             run.emit(Effect::ClearSelection);

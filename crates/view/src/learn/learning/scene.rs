@@ -23,7 +23,7 @@ impl Learning {
 
     pub(super) fn build_scene(&self, world: &World) -> Option<Scene> {
         if let Some(OpenTask::Challenge(challenge)) = &self.task {
-            return Some(challenge.view.scene());
+            return Some(Scene { title: challenge.view.title(), ..challenge.view.scene() });
         }
         let is_open = self.task.is_none() && !self.is_closed;
         let is_shown = |player: &&Player| {
@@ -44,6 +44,7 @@ impl Learning {
         if let Some(PromptedAction { target: Target::Message(message), .. }) = self.prompted() {
             scene.messages = vec![*message];
         }
+        scene.title = self.step.as_ref().and_then(|step| step.title.as_deref()).map(str::to_owned);
         scene.phase = match &self.step {
             Some(step) if step.diverged => Phase::Detour,
             Some(step) if step.between_steps => Phase::Transition(player.paused_after),
