@@ -1,5 +1,6 @@
 //! The web app in a course page or a lecture: the `postMessage` API, the embed dialog, and presenter mode.
 
+mod attention;
 pub mod dialog;
 pub mod host;
 pub mod presenter;

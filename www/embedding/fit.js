@@ -96,9 +96,11 @@ export function setHeight(figure, height) {
   if (figure.style.height === height) return;
   const scroller = withAncestors(figure).find((element) => element.scrollTop > 0);
   const visibleTop = !scroller || scroller === document.scrollingElement ? 0 : scroller.getBoundingClientRect().top;
-  const { bottom } = figure.getBoundingClientRect();
+  // If CSS sets the height of the element, a change inside it moves nothing.
+  const { host } = /** @type {ShadowRoot} */ (figure.getRootNode());
+  const { bottom } = host.getBoundingClientRect();
   figure.style.height = height;
-  const shift = figure.getBoundingClientRect().bottom - bottom;
+  const shift = host.getBoundingClientRect().bottom - bottom;
   if (bottom <= visibleTop && Math.abs(shift) >= 1) scroller?.scrollBy({ top: shift, behavior: "instant" });
 }
 

@@ -1,6 +1,7 @@
 //! Leaves swipes over a figure to its host page, until the reader taps the figure outside of its task's card.
 //! The figure is passive again once it loses the focus or is scrolled out of view. Vertical swipes always scroll.
 
+use super::attention;
 use crate::page::common::dom::key_press::target;
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::Array;
@@ -38,10 +39,14 @@ pub fn listen(window: &Window) -> Option<()> {
         })
         .forget();
     }
+    for name in ["click", "keydown"] {
+        EventListener::new_with_options(window, name, capture, |_| attention::set_may_grow(true)).forget();
+    }
     let blurred_root = root.clone();
     EventListener::new(window, "blur", move |_| set_passive(&blurred_root, true)).forget();
     let on_visibility = Closure::<dyn FnMut(Array)>::new(|entries: Array| {
         let last = entries.pop().unchecked_into::<IntersectionObserverEntry>();
+        attention::set_may_grow(!last.is_intersecting());
         if !last.is_intersecting() {
             set_passive(&last.target(), true);
         }

@@ -1,11 +1,14 @@
 //! Automatic height of an embedded frame: requests the preferred height from hosts that support resizing.
 //!
-//! The height depends only on the frame's width and on its panels, so that it is the same at every step.
+//! The base height depends on the frame's width and on its panels. If a task's text needs more, the frame grows, but
+//! only while that moves nothing unexpectedly. It does not shrink again until its base height or width changes.
 
 use super::channel::{Channel, object};
-use crate::page::common::dom::measure::SizeObserver;
-use crate::page::common::dom::query::find;
+use crate::page::common::dom::measure::{SCENE, SCENE_FRAME, SizeObserver, scene_overflow};
+use crate::page::common::dom::query::{find, set_style};
+use crate::page::embedding::attention;
 use serde::Serialize;
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::Window;
@@ -28,7 +31,12 @@ fn figure_height(width: f64) -> f64 {
 }
 
 #[derive(Default)]
-pub struct AutoHeight(Option<SizeObserver>);
+pub struct AutoHeight(Vec<SizeObserver>);
+
+thread_local! {
+    /// The width and base height for which the last height was requested. It outlasts the open run.
+    static BASE_SIZE: Cell<(f64, u32)> = const { Cell::new((0.0, 0)) };
+}
 
 #[derive(Serialize)]
 struct Size {
@@ -39,14 +47,15 @@ impl AutoHeight {
     /// Observes the size of the stage, and requests a new iframe height from the host page
     /// whenever the preferred one changes. Does nothing until the cluster is rendered.
     pub fn watch(&mut self, channel: &Rc<Channel>) {
-        if self.0.is_some() {
+        if !self.0.is_empty() {
             return;
         }
         let Some(window) = web_sys::window() else { return };
-        let stage = find(".page > main");
         let channel = channel.clone();
-        let on_resize = Callback::from(move |_| request_height(&channel, &window));
-        self.0 = stage.and_then(|stage| SizeObserver::new(&stage, on_resize));
+        let update = Callback::from(move |()| request_height(&channel, &window));
+        let observe = |selector| SizeObserver::new(&find(selector)?, update.reform(|_| ()));
+        self.0 = [SCENE, SCENE_FRAME].into_iter().filter_map(observe).collect();
+        attention::on_change(update);
     }
 }
 
@@ -62,7 +71,24 @@ fn request_height(channel: &Channel, window: &Window) {
     }
     // The cast is safe after clamping: no frame is that high.
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-    let requested = requested.clamp(0.0, 10_000.0) as u32;
+    let base = requested.clamp(0.0, 10_000.0) as u32;
+    let Some(page) = find("#app .page") else { return };
+    let mut requested = channel.height.get().unwrap_or(base);
+    if BASE_SIZE.replace((width, base)) != (width, base) {
+        requested = base;
+        set_style(&page, "--base-height", "");
+        page.remove_attribute("data-grown").ok();
+    } else {
+        // A host with a fixed height has ignored the last request.
+        let height = window.inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
+        let is_resizable = (height - f64::from(requested)).abs() <= 1.0;
+        let needed = base + scene_overflow();
+        if needed > requested + 1 && is_resizable && attention::may_grow() {
+            requested = needed;
+            set_style(&page, "--base-height", &format!("{base}px"));
+            page.set_attribute("data-grown", if width > f64::from(base) { "wide" } else { "upright" }).ok();
+        }
+    }
     if channel.height.replace(Some(requested)) != Some(requested) {
         send_height(channel);
     }
