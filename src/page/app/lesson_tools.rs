@@ -90,7 +90,7 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.host.watch_height();
-                self.card.after_render(&self.learning);
+                self.card.after_render(&self.learning, run.playback.playing);
                 card_keys::after_render();
             }
             RunEvent::LanguageChanged => with_task_run(run, timeline, |run| self.learning.retranslate(run)),

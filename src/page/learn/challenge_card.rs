@@ -123,6 +123,8 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
             // It comes first, so that no button that appears later takes its place.
             if !solved && *hints_shown < hint_count && !view.is_dead_end() {
                 { button(text::hint(hints_shown + 1, hint_count), TaskMsg::Hint) }
+            } else if !solved && *hints_shown == hint_count {
+                { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
             }
             if judgement.forbidden.is_some() {
                 { Button::new(timeline::UNDO, TimelineMsg::Undo.into()).primary().view(on) }
@@ -133,7 +135,7 @@ fn buttons(view: &ChallengeView, on: &Callback<Msg>) -> Html {
             }
             if solved && view.has_wrong_rule {
                 { Button::new(text::REPLAY, TaskMsg::ReplayCorrectly.into()).primary().view(on) }
-            } else if solved || *hints_shown == hint_count {
+            } else if solved {
                 { button(text::WATCH_SOLUTION.to_string(), TaskMsg::Solution) }
             }
             if solved && !view.has_wrong_rule && shows_links() {

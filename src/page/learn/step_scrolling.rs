@@ -10,6 +10,8 @@ enum Subject {
     Ring,
     /// The step that begins at this line of the script.
     Step(usize),
+    /// A challenge that waits for the reader.
+    Move,
     /// The result of a challenge.
     Result,
 }
@@ -21,10 +23,11 @@ pub struct StepScrolling {
 
 impl StepScrolling {
     /// Scrolls if the rendered card has a new subject.
-    pub fn apply(&mut self, learning: &Learning) {
+    pub fn apply(&mut self, learning: &Learning, is_playing: bool) {
         let subject = match (learning.challenge(), learning.shown_step()) {
             (Some(challenge), _) if challenge.score.is_some() || challenge.is_dead_end() => Subject::Result,
-            (Some(_), _) => Subject::Ring,
+            (Some(_), _) if is_playing => Subject::Ring,
+            (Some(_), _) => Subject::Move,
             (None, Some(step)) if step.between_steps => Subject::Ring,
             (None, Some(step)) => Subject::Step(step.line),
             (None, None) => return,
@@ -37,6 +40,8 @@ impl StepScrolling {
         // Each part takes precedence over those before it.
         let parts: &[&str] = match subject {
             Subject::Step(_) if before.is_some() => &[".head", ".stage", ".lesson-says", ".lesson-says > *"],
+            Subject::Move if before.is_some() => &[],
+            Subject::Ring if before == Some(Subject::Move) => &[".stage"],
             Subject::Result => &[".lesson-go", ".goals + div", ".lesson-says .verdict"],
             _ => &[".head", ".stage"],
         };

@@ -29,11 +29,11 @@ pub struct CardState {
 
 impl CardState {
     /// Updates the page's length, its scroll position and the focus for the rendered card.
-    pub fn after_render(&mut self, learning: &Learning) {
+    pub fn after_render(&mut self, learning: &Learning, is_playing: bool) {
         self.overflow.watch();
         if learning.has_card() {
             self.focus.apply();
-            self.scrolling.apply(learning);
+            self.scrolling.apply(learning, is_playing);
         }
     }
 

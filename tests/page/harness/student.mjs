@@ -288,7 +288,8 @@ export class Student {
   /** Lets time pass in a challenge until nothing more happens. */
   async playToRest() {
     await this.press(this.page.getByRole("button", { name: "Play", exact: true }));
-    await advanceUntil(this.card.getByText("Nothing more will happen soon."));
+    // Hints hide this sentence.
+    await advanceUntil(this.card.getByText("Nothing more will happen soon."), { state: "attached" });
     await this.press(this.page.getByRole("button", { name: "Pause", exact: true }));
   }
 
