@@ -289,14 +289,14 @@ impl Logs {
             MIN_COLUMN_CHARS
         };
         let preferred_width = cell.column_for(longest.clamp(min_chars, MAX_COLUMN_CHARS), term);
+        let mut narrow_width = cell.column_for(min_chars, term);
+        // In a wide font, short commands give up their spare room to show more entries.
+        if longest < min_chars && cell.band() > 0 {
+            narrow_width = narrow_width.min((0.9 * narrow_width).floor().max(window::COLUMN));
+        }
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);
-        *column = window::column(
-            *view,
-            *last_index,
-            (preferred_width, cell.column_for(min_chars, term)),
-            single_letter_commands,
-        );
+        *column = window::column(*view, *last_index, (preferred_width, narrow_width), single_letter_commands);
         let end = self.extent.end();
         let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));

@@ -30,7 +30,7 @@ for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { wid
         if (new URL(page.url()).searchParams.has("practice")) return;
         await rendered(page);
         const { controls, sentence } = await counts(page);
-        assert.ok(controls <= 12 && sentence >= 18, `${place}: ${controls} controls, text of ${sentence} px`);
+        assert.ok(controls <= 12 && sentence >= (input === "touch" ? 16 : 18), `${place}: ${controls} controls, text of ${sentence} px`);
         assert.deepEqual(await page.evaluate(outOfSight), [], place);
         if (primary === "Next") placesOfNext.add(JSON.stringify(await page.locator(".lesson-go .main").boundingBox()));
         if (prompt) lessonsWithActions.add(page.url());

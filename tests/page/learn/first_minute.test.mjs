@@ -89,7 +89,7 @@ test("Next leads to a question that the run answers, and then to the stage with 
   await free(page, cluster);
   const { x, y, width } = await page.locator(".ring").boundingBox();
   assert.deepEqual([x, y, width], [ring.x, ring.y, ring.width], "the bar takes room only below the ring");
-  await advanceUntil(page.getByText("Click a server, or draw a line"));
+  await advanceUntil(page.getByText("Click a server, or draw a dividing line"));
   await cluster.button("Partition the network").click();
   await cluster.until(({ servers }) => servers.filter(({ role }) => role === "leader").length === 2, "a second leader");
 });

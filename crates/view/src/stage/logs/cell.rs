@@ -52,7 +52,7 @@ impl Cell {
 
     /// Returns the width of a label in CSS pixels. Its letters are narrower than those of a command.
     fn label_width(&self, label: &str) -> f64 {
-        text::display_width(label) as f64 * self.letter * 0.84 + PADDING
+        text::display_width(label) as f64 * self.letter * 0.76 + PADDING
     }
 
     /// Returns the longest label of `term` that fits into `width` pixels. A bare number looks like an index, so it
