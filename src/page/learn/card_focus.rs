@@ -75,7 +75,16 @@ impl CardFocus {
 fn scroll_to_right_answer() {
     for selector in [".choices", ".choices > [data-taken=right]", ".choices > [data-taken=missed]"] {
         scroll_card_to(selector);
+        scroll_above_verdict(selector);
     }
+}
+
+/// Scrolls the page until the verdict, which sticks to the window's lower edge, no longer covers an element.
+fn scroll_above_verdict(selector: &str) -> Option<()> {
+    let bounds = find(selector)?.get_bounding_client_rect();
+    let covered = bounds.bottom() - find(".lesson-go")?.get_bounding_client_rect().top();
+    window()?.scroll_by_with_x_and_y(0.0, covered.min(bounds.top()).max(0.0).ceil());
+    Some(())
 }
 
 /// Scrolls the element with this selector into view.
