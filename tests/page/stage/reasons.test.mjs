@@ -71,15 +71,16 @@ test("the tally fills as replies arrive", async (t) => {
 test("a word in the sentence has its part's colour, and highlights it", async (t) => {
   const { page } = await openStage(t, after(`${CONFLICT}elect S1\nwait until S4 last 4`));
   const style = (locator, name) => locator.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
-  const [leader, entry] = ["S1", "entry 2"].map((text) => page.locator(".mention").getByText(text, { exact: true }));
-  const [disc, cell] = [page.locator('[data-server="S1"] .disc'), page.locator('[data-log="S4"] [data-index="2"] rect')];
+  const [leader, entry] = ["S1", "entries 3 to 4"].map((text) => page.locator(".mention").getByText(text, { exact: true }));
+  const [disc, cell] = [page.locator('[data-server="S1"] .disc'), page.locator('[data-log="S4"] [data-index="4"] rect')];
   await soon(() => style(disc, "fill"), await style(leader, "background-color"));
   assert.equal(await style(entry, "--term"), await style(cell, "--term"));
   await leader.hover();
   await page.locator('[data-highlight="S1"]').waitFor();
   await entry.hover();
   await page.locator("[data-highlight]").waitFor({ state: "detached" });
-  const [highlight, expected] = await Promise.all([page.locator(".operands .highlight"), cell].map(centre));
+  const [highlight, first, last] = await Promise.all([page.locator(".operands .highlight"), page.locator("#entry-S4-3 rect"), cell].map(centre));
+  const expected = { x: (first.x + last.x) / 2, y: last.y };
   assert.ok(Math.hypot(highlight.x - expected.x, highlight.y - expected.y) < 3);
   await page.mouse.move(0, 0);
   await page.locator(".highlight").waitFor({ state: "detached" });

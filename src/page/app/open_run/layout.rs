@@ -97,6 +97,7 @@ impl OpenRun {
 
     fn header(&self, dark: bool, offers_course: bool, options: &Options) -> Header {
         let in_task = self.scene().is_some() || self.task_kind().is_some();
+        let in_lesson = self.scene().is_some_and(|scene| scene.forbidden.is_none());
         // In an iframe, *Inspect* only closes panels that the reader has opened.
         let has_inspect = !options.embed || self.panels_open && options.panels.is_none();
         let has_link = !options.hide.has(embed::Part::Links) && !options.hide.has(embed::Part::Exits);
@@ -107,7 +108,7 @@ impl OpenRun {
                 && self.tools.as_ref().is_some_and(|tools| tools.has_custom_task()),
             has_legend: !self.panels_open
                 && !self.is_introducing()
-                && (self.scene().is_some() || !in_task && !options.embed),
+                && (in_lesson || !in_task && !options.embed),
             modified: self.world().setup().rules.modified(),
             offers_course: offers_course && !in_task,
             save_status: opening::save_status_label(&self.save_status),
