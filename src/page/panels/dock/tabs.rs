@@ -20,6 +20,14 @@ impl Part for Tabs {
     fn view(&self) -> Html {
         let Tabs { layout, dock, on } = self;
         let tab = |panel: Panel| {
+            // The logs are on the stage. Bringing them to the front closes the dock's open panel.
+            if panel == Panel::Logs {
+                return html! {
+                    <button type="button" class="quiet bare close-panel" data-panel={panel.name()}
+                        aria-label={text::CLOSE_PANEL} title={text::CLOSE_PANEL}
+                        onclick={on_click(on, Msg::ShowPanel(panel))}>{ icons::icon(icons::CLOSE) }</button>
+                };
+            }
             let front = layout.front(*dock) == Some(panel);
             html! {
                 <button type="button" class="tab" aria-pressed={if front { "true" } else { "false" }}
@@ -30,13 +38,7 @@ impl Part for Tabs {
         };
         html! {
             <nav class="tabs" aria-label={if *dock == Dock::Side { text::DOCK_SIDE } else { text::DOCK_BOTTOM }}>
-                { for layout.panels(*dock).filter(|panel| *panel != Panel::Logs).map(tab) }
-                // The logs are on the stage. Bringing them to the front closes the dock's open panel.
-                if layout.place(Panel::Logs) == Some(*dock) {
-                    <button type="button" class="quiet bare close-panel" data-panel={Panel::Logs.name()}
-                        aria-label={text::CLOSE_PANEL} title={text::CLOSE_PANEL}
-                        onclick={on_click(on, Msg::ShowPanel(Panel::Logs))}>{ icons::icon(icons::CLOSE) }</button>
-                }
+                { for layout.panels(*dock).map(tab) }
                 if *dock == Dock::Side {
                     { icon_button("quiet bare choose-panels", text::PANELS, icons::MORE, None, on, Msg::Dialog(Some(Dialog::Panels))) }
                 }
