@@ -55,7 +55,7 @@ pub const TIMER_GAP: f64 = 6.0;
 const MIN_RADIUS: f64 = 16.0;
 
 /// The radius to which discs shrink on a phone before the gaps between them do, in CSS pixels.
-const PHONE_RADIUS: f64 = 24.0;
+pub(super) const PHONE_RADIUS: f64 = 24.0;
 
 /// Minimum distance from a server's disc to the side of the stage, in CSS pixels.
 pub const HALO: f64 = 20.0;

@@ -5,7 +5,7 @@ use super::values::ABSENT;
 use super::{ServiceView, Side, ValueState, ValueView};
 use crate::common::shape::Shape;
 use crate::panels::network::partition::{boundaries, boundary_path};
-use crate::stage::geometry::{Point, Ring, TIMER_GAP};
+use crate::stage::geometry::{PHONE_RADIUS, Point, Ring, TIMER_GAP};
 use crate::stage::lines_between_servers::px;
 use crate::stage::outlines::{around_points, fitted, group, outline, width};
 use crate::stage::placement::{Area, Space};
@@ -103,7 +103,10 @@ fn value(view: &ValueView, space: &mut Space) -> Option<Shape> {
         let forms = [format!("{} {}", view.label, text::OLD), format!("{tight} {}", text::OLD), tight];
         forms.into_iter().find(|form| width(form) <= room)
     } else {
-        [view.label.clone(), tight].into_iter().find(|form| is_inside(form))
+        // A disc that is smaller than a phone's would lose the key of most values, so it gets a plate too.
+        let may_overflow = ring.radius < PHONE_RADIUS;
+        let fits = |form: &String| is_inside(form) || may_overflow && width(form) <= room;
+        [view.label.clone(), tight].into_iter().find(fits)
     };
     let label = label.unwrap_or_else(|| fitted(bare, room));
     let widest = scale * width(&label);
