@@ -26,19 +26,20 @@ pub fn view(props: &Props, field: Option<Html>) -> Html {
         None if props.survives_reload => span("", &disk::SURVIVES_RELOAD),
         None => span("", &disk::SURVIVES),
     };
+    let heading = if has_disks { disk::ON_DISK } else { text::LOGS };
     html! {
         <>
             <div class="heading">
                 if has_disks {
                     <svg viewBox="-11 -12 22 24" aria-hidden="true">{ shapes(&[Shape::path("disk", CYLINDER)]) }</svg>
                 }
-                <b>{ if has_disks { disk::ON_DISK } else { text::LOGS } }</b>
+                <b>{ heading }</b>
                 { has_disks.then_some(detail) }
                 { has_key.then(|| span("unsaved-key", &disk::UNSAVED)) }
                 { field }
             </div>
             <div class="log-names">
-                <div class="log-head" aria-hidden="true">
+                <div class="log-head" data-heading={heading} aria-hidden="true">
                     if has_disks {
                         { span("disk-term", &disk::TERM) }{ span("disk-vote", &disk::VOTE) }
                     }
