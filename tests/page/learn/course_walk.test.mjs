@@ -21,6 +21,13 @@ function outOfSight() {
   return [...document.querySelectorAll(".log-row, .question, .prompt")].filter(isHidden).map(({ textContent }) => textContent);
 }
 
+/** Returns a button's box. On a phone, a long text lengthens the page, so the box is measured from the page's end. */
+function placeOf(button, isPhone) {
+  const { x, y, width, height } = button.getBoundingClientRect();
+  const origin = isPhone ? document.querySelector(".scene").getBoundingClientRect().bottom : 0;
+  return [x, y - origin, width, height].map(Math.round).join();
+}
+
 for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { width: 1366, height: 768 } }]]) {
   for (const [lesson, steps, lessons] of CHAPTERS) {
     test(`the chapter of ${lesson}, by ${input}`, async (t) => {
@@ -32,12 +39,12 @@ for (const [input, context] of [["touch", PHONE], ["keyboard", { viewport: { wid
         const { controls, sentence } = await counts(page);
         assert.ok(controls <= 12 && sentence >= (input === "touch" ? 16 : 18), `${place}: ${controls} controls, text of ${sentence} px`);
         assert.deepEqual(await page.evaluate(outOfSight), [], place);
-        if (primary === "Next") placesOfNext.add(JSON.stringify(await page.locator(".lesson-go .main").boundingBox()));
+        if (primary === "Next") placesOfNext.add(await page.locator(".lesson-go .main").evaluate(placeOf, input === "touch"));
         if (prompt) lessonsWithActions.add(page.url());
       };
       const labels = await new Student(page, { input, reloads: true, acts: true, onCard }).follow(steps);
       assert.match(labels.at(-1), /^Next( chapter|: Write the rules)/);
-      assert.deepEqual([placesOfNext.size, lessonsWithActions.size], [1, lessons]);
+      assert.deepEqual([placesOfNext.size, lessonsWithActions.size], [1, lessons], [...placesOfNext].join(" "));
     });
   }
 }
