@@ -71,8 +71,15 @@ for (const puzzle of PUZZLES) {
     await student.solve();
     faults.push(...(await resultCodeFaults(page)));
     await inspectInBothLanguages();
-    await student.replay();
-    await inspectInBothLanguages();
+    // A replay keeps the language in which it has begun.
+    for (const [lang, replay] of [["zh-Hans", /\p{Script=Han}/u], ["en", /Replay/]]) {
+      await speak(page, lang);
+      await card(page).locator(".main", { hasText: replay }).click();
+      await advanceUntil(page.locator("[data-playing=false] .lesson-card:has(.main):not(.passing, :has(.goals))"));
+      faults.push(...(await inspectCard(page)).flatMap((result) => result.faults));
+      await card(page).locator(".lesson-go > button").last().click();
+      await advanceUntil(page.locator(".result-code"));
+    }
     assert.deepEqual(faults, []);
   });
 }
