@@ -39,7 +39,7 @@ pub fn listen(window: &Window) -> Option<()> {
         })
         .forget();
     }
-    for name in ["click", "keydown"] {
+    for name in ["click", "keydown", "touchend"] {
         EventListener::new_with_options(window, name, capture, |_| attention::set_may_grow(true)).forget();
     }
     let blurred_root = root.clone();

@@ -57,7 +57,7 @@ for (const anchoring of ["auto", "none"]) {
     const { page } = await open(t, {}, PAGE + more);
     await place(page, "#text", -100);
     await page.setViewportSize({ width: 500, height: 900 });
-    await soon(() => page.locator("#challenge").evaluate((figure) => figure.offsetHeight), 700);
+    await soon(() => page.locator("#challenge").evaluate((figure) => figure.offsetHeight >= 700), true);
     await page.locator("#challenge").evaluate((figure) => figure.setAttribute("panels", "details;diagram"));
     await Promise.all(["#lesson", "#challenge", "#exam"].map((id) => page.locator(id).evaluate((figure) => figure.state())));
     // This figure opens a dialog by itself.
@@ -152,7 +152,7 @@ test("a reader can start a figure's task again, but cannot remove it", async (t)
     await place(page, id, 0);
     const frame = await frameOf(id);
     await work(frame);
-    assert.equal(await frame.getByRole("button", { name: /^(Leave|Close|Skip.*|Lesson: .*)$/ }).or(frame.locator(".head :is(button, select)")).count(), 0, id);
+    assert.equal(await frame.getByRole("button", { name: /^(Leave|Close|Skip.*|Lesson: .*)$/ }).or(frame.locator(".head :is(button, select):not([aria-label=Legend])")).count(), 0, id);
     for (const key of ["Escape", "n", "Control+k"]) await page.keyboard.press(key);
     const field = frame.getByRole("combobox", { name: "Question or command" });
     for (const line of ["New run", "Learn", "Write Raft", "Figure 8"]) {

@@ -83,7 +83,9 @@ fn request_height(channel: &Channel, window: &Window) {
         let height = window.inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
         let is_resizable = (height - f64::from(requested)).abs() <= 1.0;
         let needed = base + scene_overflow();
-        if needed > requested + 1 && is_resizable && attention::may_grow() {
+        let must_grow = needed > requested + 1 && is_resizable;
+        page.toggle_attribute_with_force("data-will-grow", must_grow && !attention::may_grow()).ok();
+        if must_grow && attention::may_grow() {
             requested = needed;
             set_style(&page, "--base-height", &format!("{base}px"));
             page.set_attribute("data-grown", if width > f64::from(base) { "wide" } else { "upright" }).ok();
