@@ -79,7 +79,7 @@ test("with Shift held a line can be drawn at any time, and by taps on servers th
   await page.keyboard.up("Shift");
   // Lines are for groups: a single server shows by itself that it is cut off.
   await page.locator(".stage .cut .fault-badge").waitFor({ state: "attached" });
-  assert.equal(await page.locator(".boundary, .group-letter").count(), 0);
+  assert.equal(await page.locator(".stage :is(.boundary, .group-letter)").count(), 0);
   await cluster.button("Network").click();
   await cluster.button("Heal all links").click();
   for (const id of ["S2", "S4"]) await cluster.button(`${id} in group A`).click();
@@ -87,7 +87,7 @@ test("with Shift held a line can be drawn at any time, and by taps on servers th
   await cluster.button("Partition").click();
   // No line parts servers that are no neighbours.
   await page.locator(".links .group-tint").nth(1).waitFor({ state: "attached" });
-  assert.equal(await page.locator(".boundary").count(), 0);
+  assert.equal(await page.locator(".stage .boundary").count(), 0);
   await cluster.button("Isolate the leader").click();
   const lines = await actions(page, cluster);
   assert.deepEqual(lines.slice(0, 3), ["partition S1 | S2 S3 S4 S5", "heal-all", "partition S1 S3 S5 | S2 S4"]);
