@@ -85,8 +85,8 @@ fn check_one(assignment: &Assignment, code: &str, location: &str, host: &mut dyn
         Ok(grade) => {
             let verdict = if grade.is_full() { "ok" } else { "failed" };
             print_verdict(Some(location), verdict, &grade.summary, host);
-            if grade.lacks_lesson_name {
-                host.print_error(&escape_control(&format!("{location}: note: {}", cli::LESSON_UNCHECKED)));
+            for warning in &grade.warnings {
+                host.print_error(&escape_control(&format!("{location}: note: {warning}")));
             }
             if grade.is_full() { Outcome::Passed } else { Outcome::Failed }
         }
@@ -114,6 +114,9 @@ fn check_table(
         return Err(cli::LEGACY_TABLE.to_string());
     }
     while table.grade_next(assignment) {}
+    for note in table.notes() {
+        host.print_error(&escape_control(&format!("{file}: note: {note}")));
+    }
     let tally = table.tally();
     match output {
         None => host.print(table.text().trim_end()),

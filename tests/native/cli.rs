@@ -9,6 +9,7 @@ mod completions;
 mod conventions;
 mod exam;
 mod grading;
+mod grading_lists;
 mod harness;
 mod lab;
 mod picture;

@@ -129,6 +129,22 @@ pub fn name_of_file(path: &str) -> Option<&str> {
     Some(name).filter(|name| !["", "lesson"].contains(name))
 }
 
+/// Returns a lesson name for a script without a file: the first words of its title.
+#[doc(hidden)]
+#[must_use]
+pub fn name_of_title(script: &Script) -> Option<String> {
+    let slug = slugify(script.title()?);
+    let words: Vec<&str> = slug.split('-').filter(|word| !word.is_empty()).take(6).collect();
+    Some(words.join("-")).filter(|name| !name.is_empty())
+}
+
+/// Returns the lesson name in an intact `answers=` result code.
+#[doc(hidden)]
+#[must_use]
+pub fn lesson_of_code(code: &str) -> Option<String> {
+    Answers::from_code(code)?.ok()?.lesson
+}
+
 /// Grades a result code (a student's encoded answers or solution) against `script`, ignoring any lesson name
 /// in the code.
 ///

@@ -78,6 +78,7 @@ impl GradesDialog {
                         <p role="status"><b>{ self.title.clone() }</b>{ text::graded(tally.graded, tally.students) }</p>
                         { Button::new(text::DOWNLOAD, GradesMsg::Save.into()).primary().view(on) }
                     </div>
+                    { for self.table.notes().into_iter().map(|note| html! { <p class="grades-note">{ note }</p> }) }
                     <div class="grades-table" tabindex="0" role="group" aria-label={text::GRADES}>
                         <table>
                             <thead>{ for rows.next().map(|header| self.row("th", header)) }</thead>

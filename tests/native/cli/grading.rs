@@ -60,8 +60,10 @@ fn detects_separator_and_code_columns() {
     assert_eq!(print(&format!("sep=;\r\n{codes}")), graded);
     // The best of several attempts counts, in whichever column it is.
     assert_eq!(
-        print("answers=1.1.1,answers=2.2.2,Ann\n"),
-        ",,,points,of,remark\nanswers=1.1.1,answers=2.2.2,Ann,3,3,…\n"
+        graded_lines("figure-8", "answers=1.1.1,answers=2.2.2,Ann\n")[1],
+        format!(
+            "answers=1.1.1,answers=2.2.2,Ann,3,3,\"{NO_LESSON}; the best of several different codes counts\""
+        )
     );
 }
 
@@ -108,8 +110,8 @@ fn finds_codes_inside_other_text() {
         (format!("Result code: {}", FULL.to_uppercase()), "3,3,"),
         (format!("<p>{FULL}</p><p>&nbsp;</p>"), "3,3,"),
         (format!("成绩码：{FULL}谢谢"), "3,3,"),
-        (format!("{partial} {FULL}"), "3,3,"),
-        (format!("{FULL},{partial}"), "3,3,"),
+        (format!("{partial} {FULL}"), "3,3,the best of several different codes counts"),
+        (format!("{FULL},{partial}"), "3,3,the best of several different codes counts"),
         (format!("({partial})"), "2,3,"),
         ("It is answers=crashes-2.2.2-8720".into(), ",,this code belongs to the lesson crashes"),
         ("-".into(), ",,no code"),

@@ -1,6 +1,7 @@
-//! The texts of the web app's table of grades.
+//! The texts of the table of grades.
 
 use crate::Label;
+use crate::common::units::truncated;
 
 pub const GRADES: Label = label!("Grades");
 pub const GRADE_CODES: Label = label!("Grade result codes");
@@ -8,6 +9,12 @@ pub const DOWNLOAD: Label = label!("Download as CSV");
 pub const NO_TASK: Label = label!(
     "This is a list of result codes. To grade it, open the page that you handed out, and drop the list there."
 );
+pub const SEVERAL_CODES: Label = label!("the best of several different codes counts");
+pub const OPEN_QUOTE: Label = label!("this row has an unclosed quotation mark");
+pub const UNCLEAR_COLUMNS: Label =
+    label!("it is unclear which column the student wrote. Delete the other columns with codes");
+pub const SAME_CODE: Label = label!("All rows have the same code. Check that it is not a model answer.");
+pub const CODE_IN_HEADING: Label = label!("A code in the headings was not graded.");
 
 pub fn graded(graded: usize, students: usize) -> String {
     t!("Graded: {graded} of {students}.", graded, students)
@@ -15,4 +22,24 @@ pub fn graded(graded: usize, students: usize) -> String {
 
 pub fn first_rows(count: usize) -> String {
     t!("The first {count} rows are shown. The download has all.", count)
+}
+
+pub fn named_lesson(name: &str) -> String {
+    t!("the code names the lesson {name}. Check that it is this one", name)
+}
+
+/// Names a column by its number, from 1, and the start of its heading.
+pub fn column(number: usize, heading: &str) -> String {
+    if heading.is_empty() { number.to_string() } else { format!("{number} “{}”", truncated(heading, 40)) }
+}
+
+pub fn graded_columns(columns: &str) -> String {
+    t!("Graded columns: {columns}.", columns)
+}
+
+pub fn ignored_columns(columns: &str) -> String {
+    t!(
+        "Ignored as a question or model answer, because all rows have the same code: {columns}. If students wrote it, delete the graded columns.",
+        columns
+    )
 }

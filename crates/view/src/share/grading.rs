@@ -1,6 +1,8 @@
 //! Grades result codes for a lesson, a challenge, practice questions or a teacher's own script.
 
 mod codes;
+mod layout;
+mod records;
 mod table;
 
 pub use codes::contains_code;
@@ -10,6 +12,7 @@ use raftglass_practice::{Kind, QuestionFilter, Series};
 use raftglass_run::student_result::{self, AnswerKey, Reached, Uncheckable};
 use raftglass_script::script::Script;
 use raftglass_text::learn::lessons::questions_right;
+use raftglass_text::share::grading as remarks;
 use raftglass_text::{self as text, cli};
 
 /// The exercise against which students' result codes are verified.
@@ -28,13 +31,13 @@ pub struct Grade {
     pub summary: String,
     /// Text for the remark column of a graded table.
     pub remark: String,
-    /// Whether the code could belong to another lesson with as many questions.
-    pub lacks_lesson_name: bool,
+    /// Reasons to check the grade, such as a code that could belong to another lesson.
+    pub warnings: Vec<String>,
 }
 
 impl Grade {
     fn new(points: usize, total: usize, summary: String, remark: String) -> Grade {
-        Grade { points, total, summary, remark, lacks_lesson_name: false }
+        Grade { points, total, summary, remark, warnings: Vec::new() }
     }
 
     pub fn is_full(&self) -> bool {
@@ -53,12 +56,26 @@ impl Assignment {
     /// Returns the best grade of all result codes in `texts`, or else the first error. Returns `None` if there
     /// is nothing like a code.
     pub fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, String>> {
-        let checked = texts.into_iter().flat_map(codes::candidates).map(|code| self.check(code));
-        checked.reduce(|best, next| match (&best, &next) {
-            (Ok(one), Ok(other)) if other.points > one.points => next,
-            (Err(_), Ok(_)) => next,
-            _ => best,
-        })
+        let mut valid = Vec::new();
+        let mut first_error = None;
+        for code in texts.into_iter().flat_map(codes::candidates) {
+            match self.check(&code) {
+                Ok(grade) => {
+                    valid.push((code.to_lowercase().replace(|ch: char| !ch.is_alphanumeric(), ""), grade))
+                }
+                Err(error) => first_error = first_error.or(Some(error)),
+            }
+        }
+        // One code may be found both with and without the text around it.
+        let differ =
+            valid.windows(2).any(|pair| !pair[0].0.contains(&pair[1].0) && !pair[1].0.contains(&pair[0].0));
+        let Some((_, mut best)) = valid.into_iter().rev().max_by_key(|(_, grade)| grade.points) else {
+            return first_error.map(Err);
+        };
+        if differ {
+            best.warnings.push(remarks::SEVERAL_CODES.to_string());
+        }
+        Some(Ok(best))
     }
 
     /// Verifies a result code and returns its grade. The error is a message for the user.
@@ -70,8 +87,19 @@ impl Assignment {
                     .map_err(|error| text::result_error(&error))
             }),
         };
-        let grade = Grade::from(reached.reduce(Result::or).unwrap_or_else(|| Err(cli::NO_MARK.to_string()))?);
-        Ok(Grade { lacks_lesson_name: codes::lacks_lesson_name(code), ..grade })
+        let mut grade =
+            Grade::from(reached.reduce(Result::or).unwrap_or_else(|| Err(cli::NO_MARK.to_string()))?);
+        if codes::lacks_lesson_name(code) {
+            grade.warnings.push(cli::LESSON_UNCHECKED.to_string());
+        } else if let Assignment::Scripts(None, scripts) = self
+            && let Some(lesson) = student_result::lesson_of_code(code)
+            && !scripts
+                .iter()
+                .any(|(script, _)| student_result::name_of_title(script).as_ref() == Some(&lesson))
+        {
+            grade.warnings.push(remarks::named_lesson(&lesson));
+        }
+        Ok(grade)
     }
 }
 

@@ -6,6 +6,7 @@ use crate::learn::script_start::Task;
 use crate::share::grading::Assignment;
 use crate::share::saved_page::PageContent;
 use raftglass_practice::QuestionFilter;
+use raftglass_run::student_result::name_of_title;
 use raftglass_script::script::Challenge;
 
 /// The name of a script without one. Result codes leave it out.
@@ -52,7 +53,10 @@ impl Learning {
         };
         let TaskScript { script, name, .. } = self.task_script()?;
         Some(PageContent::Script {
-            name: custom_name.or(name).unwrap_or_else(|| UNNAMED.to_owned()),
+            name: custom_name
+                .or(name)
+                .or_else(|| name_of_title(&script))
+                .unwrap_or_else(|| UNNAMED.to_owned()),
             text: script.to_string(),
         })
     }

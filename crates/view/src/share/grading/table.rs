@@ -1,13 +1,12 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
+use super::layout::{CodeColumns, find_header, has_code};
+use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
-use csv::{ReaderBuilder, StringRecord};
 use raftglass_input as typed;
-use raftglass_practice::Series;
-use raftglass_run::student_result::{is_code, is_continuation};
 use raftglass_text::cli as text;
-use std::collections::{BTreeMap, BTreeSet};
-use std::iter;
+use raftglass_text::share::grading as remarks;
+use std::collections::BTreeSet;
 
 /// A CSV file. It is written with its original separator and encoding, so that the same spreadsheet program
 /// can open it.
@@ -15,7 +14,9 @@ pub struct Table {
     rows: Vec<Vec<String>>,
     separator: u8,
     encoding: Encoding,
-    code_columns: BTreeSet<usize>,
+    columns: CodeColumns,
+    /// For each row, whether it has an unclosed quote.
+    has_open_quote: Vec<bool>,
     /// The index of the header row.
     header: usize,
     /// The index of the row to grade next.
@@ -48,13 +49,6 @@ pub struct Tally {
 const ADDED_COLUMNS: usize = 3;
 /// Maximum number of cells, after all rows are padded to the length of the longest.
 const MAX_CELLS: usize = 5_000_000;
-/// Maximum number of cells that are joined into one code: more than its questions and check digits.
-const MAX_JOINED_CELLS: usize = 2 * Series::MAX_QUESTIONS;
-/// Candidate CSV separators, in order of preference.
-const SEPARATORS: [u8; 3] = *b"\t;,";
-/// Parts of the usual column headings, in lowercase.
-const HEADING_WORDS: [&str; 10] =
-    ["name", "code", "mail", "student", "answer", "response", "姓名", "学号", "邮箱", "码"];
 /// Characters that start a formula in a spreadsheet, including their full-width forms.
 const FORMULA_PREFIXES: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
@@ -96,26 +90,33 @@ impl Table {
             Some((hint, rest)) if hint.trim_end_matches('\r').len() == 1 => (hint.as_bytes()[0], rest),
             _ => (detect_separator(&text), text.as_str()),
         };
-        let rows = records(text, separator).filter(|record| !is_code_fence(record));
-        let mut rows: Vec<Vec<String>> = rows.map(cells).collect();
+        let rows =
+            records(&format!("{text}\n"), separator).into_iter().filter(|(row, _)| !is_code_fence(row));
+        let (mut rows, mut has_open_quote): (Vec<_>, Vec<_>) =
+            rows.map(|(row, is_open)| (cells(row), is_open)).unzip();
         let width = rows.iter().map(Vec::len).max().unwrap_or_default();
         if rows.len().saturating_mul(width) > MAX_CELLS {
             return Err(text::too_many_cells(MAX_CELLS));
         }
-        let code_columns = rows.iter().flat_map(|row| columns_where(row, is_code)).collect();
-        let first = rows.iter().position(|row| row.iter().any(|cell| is_code(cell)));
-        let header = find_header(&rows[..first.ok_or_else(|| text::NO_CODES.to_string())?], &code_columns);
-        let header = header.unwrap_or_else(|| {
+        if !rows.iter().any(|row| has_code(row)) {
+            return Err(text::NO_CODES.to_string());
+        }
+        let header = find_header(&rows).unwrap_or_else(|| {
             rows.insert(0, Vec::new());
+            has_open_quote.insert(0, false);
             0
         });
+        let mut columns = CodeColumns::find(&rows[header], &rows[header + 1..]);
+        // A platform's export has a header, and a student's name beside the question or model answer.
+        columns.are_uniform &= !rows[header].is_empty() && width > 2;
         rows[header].resize(width, String::new());
         rows[header].extend(encoding.translate(grade_headers));
         Ok(Table {
             rows,
             separator,
             encoding,
-            code_columns,
+            columns,
+            has_open_quote,
             header,
             next: header + 1,
             tally: Tally::default(),
@@ -130,19 +131,50 @@ impl Table {
     /// Grades the next row. Returns `false` if none is left.
     pub fn grade_next(&mut self, assignment: &Assignment) -> bool {
         let width = self.input_width();
-        let Some(row) = self.rows.get_mut(self.next) else { return false };
-        self.next += 1;
+        let Some(row) = self.rows.get(self.next) else { return false };
         if row.iter().any(|cell| !cell.trim().is_empty()) {
-            let added = self.encoding.translate(|| {
-                let grade = assignment
-                    .best(self.code_columns.iter().filter_map(|column| Some(row.get(*column)?.as_str())));
-                self.tally.count(grade.as_ref());
-                grade_cells(grade)
-            });
-            row.resize(width, String::new());
-            row.extend(added);
+            let grade = self.encoding.translate(|| self.grade(row, assignment));
+            self.tally.count(grade.as_ref());
+            let added = self.encoding.translate(|| grade_cells(grade, self.has_open_quote[self.next]));
+            self.rows[self.next].resize(width, String::new());
+            self.rows[self.next].extend(added);
         }
+        self.next += 1;
         true
+    }
+
+    fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, String>> {
+        let cells = || self.columns.graded.iter().filter_map(|column| Some(row.get(*column)?.as_str()));
+        if self.columns.are_uniform && self.columns.graded.len() > 1 {
+            let points = cells().map(|cell| Some(assignment.best([cell])?.ok()?.points));
+            if points.collect::<BTreeSet<_>>().len() > 1 {
+                return Some(Err(remarks::UNCLEAR_COLUMNS.to_string()));
+            }
+        }
+        assignment.best(cells())
+    }
+
+    /// Returns sentences that name the graded and the ignored columns, unless there was nothing to choose.
+    pub fn notes(&self) -> Vec<String> {
+        let header = &self.rows[self.header];
+        let name = |column: &usize| {
+            let is_readable = !self.is_legacy() || header[*column].is_ascii();
+            remarks::column(column + 1, if is_readable { &header[*column] } else { "" })
+        };
+        let names = |columns: &BTreeSet<usize>| columns.iter().map(name).collect::<Vec<_>>().join(", ");
+        let mut notes = Vec::new();
+        if self.columns.are_uniform {
+            notes.push(remarks::SAME_CODE.to_string());
+        } else if !self.columns.ignored.is_empty() {
+            notes.push(remarks::ignored_columns(&names(&self.columns.ignored)));
+        }
+        if self.rows[..=self.header].iter().any(|row| has_code(row)) {
+            notes.push(remarks::CODE_IN_HEADING.to_string());
+        }
+        if !notes.is_empty() || self.columns.graded.len() > 1 {
+            notes.insert(0, remarks::graded_columns(&names(&self.columns.graded)));
+        }
+        notes
     }
 
     /// Returns the number of rows that are done, and that of all rows.
@@ -160,7 +192,7 @@ impl Table {
     }
 
     pub fn is_code_column(&self, column: usize) -> bool {
-        self.code_columns.contains(&column)
+        self.columns.graded.contains(&column) || self.columns.ignored.contains(&column)
     }
 
     /// Returns the header and the graded rows.
@@ -194,103 +226,25 @@ impl Table {
     }
 }
 
-/// Returns the separator that gives the most rows the same number of cells.
-fn detect_separator(text: &str) -> u8 {
-    let consistent_rows = |separator: &u8| {
-        let mut rows = BTreeMap::new();
-        for record in records(text, *separator).filter(|record| record.len() > 1) {
-            *rows.entry(record.len()).or_insert(0) += 1;
-        }
-        rows.into_values().max().unwrap_or(0)
-    };
-    // Reversed, because `max_by_key` returns the last of equal elements.
-    SEPARATORS
-        .into_iter()
-        .rev()
-        .filter(|separator| consistent_rows(separator) > 0)
-        .max_by_key(consistent_rows)
-        .unwrap_or(b',')
-}
-
-fn records(text: &str, separator: u8) -> impl Iterator<Item = Vec<String>> {
-    let mut builder = ReaderBuilder::new();
-    builder.has_headers(false).flexible(true).delimiter(separator);
-    // The iterators of `csv` would copy the buffers of the longest row for every later row.
-    let (mut reader, mut record) = (builder.from_reader(text.as_bytes()), StringRecord::new());
-    // Parsing cannot fail: rows may have any length, and the input is valid UTF-8.
-    iter::from_fn(move || {
-        reader.read_record(&mut record).ok()?.then(|| record.iter().map(str::to_owned).collect())
-    })
-}
-
-/// Returns whether a row is only the start or the end of a Markdown code block, as in text copied from a chat.
-fn is_code_fence(record: &[String]) -> bool {
-    let mut cells = record.iter().map(|cell| cell.trim());
-    let is_fence = |cell: &str| {
-        let language = cell.trim_start_matches(['`', '~']).trim_start();
-        (cell.starts_with("```") || cell.starts_with("~~~")) && language.chars().all(char::is_alphanumeric)
-    };
-    cells.next().is_some_and(is_fence) && cells.all(str::is_empty)
-}
-
-/// Returns the cells of a row. Rejoins codes for practice questions, which contain commas and are not always
-/// quoted.
-fn cells(record: Vec<String>) -> Vec<String> {
-    let mut cells: Vec<String> = Vec::new();
-    let mut joined = 1;
-    for cell in record {
-        match cells.last_mut() {
-            Some(code) if joined < MAX_JOINED_CELLS && is_continuation(code, &cell) => {
-                code.extend([",", &cell]);
-                joined += 1;
-            }
-            _ => {
-                cells.push(cell);
-                joined = 1;
-            }
-        }
-    }
-    cells
-}
-
-/// Returns the indices of the cells that satisfy `predicate`.
-fn columns_where(row: &[String], predicate: impl Fn(&str) -> bool) -> impl Iterator<Item = usize> {
-    row.iter().enumerate().filter(move |(_, cell)| predicate(cell)).map(|(column, _)| column)
-}
-
-/// Returns the index of the header among the rows above the first code, which may also be titles or students
-/// without a code.
-fn find_header(rows: &[Vec<String>], code_columns: &BTreeSet<usize>) -> Option<usize> {
-    let is_label = |cell: &str| cell.contains(char::is_alphabetic) && !cell.contains('=');
-    let is_heading = |cell: &str| HEADING_WORDS.iter().any(|word| cell.to_lowercase().contains(word));
-    let labelled = rows
-        .iter()
-        .enumerate()
-        .filter(|(_, row)| columns_where(row, is_label).any(|column| code_columns.contains(&column)));
-    // Reversed, because `max_by_key` returns the last of equal elements.
-    let header = labelled.rev().max_by_key(|(_, row)| {
-        (columns_where(row, is_heading).count(), columns_where(row, is_label).count())
-    });
-    header.map(|(number, _)| number)
-}
-
 /// Returns the headers of the added columns.
 fn grade_headers() -> [String; ADDED_COLUMNS] {
     [text::POINTS, text::OF, text::REMARK].map(|name| name.to_string())
 }
 
 /// Returns the points, total and remark to add for a student's grade.
-fn grade_cells(grade: Option<Result<Grade, String>>) -> [String; ADDED_COLUMNS] {
-    let remark = |remark| [String::new(), String::new(), remark];
-    match grade {
-        None => remark(text::WITHOUT_CODE.to_string()),
-        Some(Err(error)) => remark(error),
+fn grade_cells(grade: Option<Result<Grade, String>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
+    let (points, total, mut notes) = match grade {
+        None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
+        Some(Err(error)) => (String::new(), String::new(), vec![error]),
         Some(Ok(grade)) => {
-            let remark =
-                if grade.lacks_lesson_name { text::LESSON_UNCHECKED.to_string() } else { grade.remark };
-            [grade.points.to_string(), grade.total.to_string(), remark]
+            (grade.points.to_string(), grade.total.to_string(), [vec![grade.remark], grade.warnings].concat())
         }
+    };
+    if has_open_quote {
+        notes.push(remarks::OPEN_QUOTE.to_string());
     }
+    notes.retain(|note| !note.is_empty());
+    [points, total, notes.join("; ")]
 }
 
 /// Formats a cell, so that spreadsheets do not evaluate it as a formula and terminals receive no control
