@@ -138,6 +138,21 @@ pub fn name_of_title(script: &Script) -> Option<String> {
     Some(words.join("-")).filter(|name| !name.is_empty())
 }
 
+/// Returns the codes of the lesson `name` whose answers and check digits are in `text`, whatever precedes them.
+#[doc(hidden)]
+#[must_use]
+pub fn restore_codes(name: &str, text: &str) -> Vec<String> {
+    let text = normalize_code(text);
+    let parts: Vec<&str> = text.split('-').collect();
+    let restore = |pair: &[&str]| {
+        let given = parse_answers(pair[0])?;
+        let digits = pair[1].get(..4)?;
+        let codes = [name, original_name(name)].map(|name| code_of_lesson(Some(name), &given));
+        codes.into_iter().find(|code| code.ends_with(digits))
+    };
+    parts.windows(2).filter_map(restore).collect()
+}
+
 /// Returns the lesson name in an intact `answers=` result code.
 #[doc(hidden)]
 #[must_use]

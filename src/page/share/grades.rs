@@ -100,8 +100,8 @@ impl GradesDialog {
         };
         html! {
             <tr>
-                { for own.iter().take(MAX_COLUMNS).enumerate().map(own_cell) }
                 { for added.iter().map(|cell| html! { <@{tag}>{ cell }</@> }) }
+                { for own.iter().take(MAX_COLUMNS).enumerate().map(own_cell) }
             </tr>
         }
     }

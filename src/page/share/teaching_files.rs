@@ -7,7 +7,7 @@ use js_sys::Uint8Array;
 use raftglass_embed::{self as embed, Options};
 use raftglass_run::share::{FromFile, MAX_FILE_BYTES, from_file};
 use raftglass_text::cli;
-use raftglass_text::share::web_page;
+use raftglass_text::share::{grading, web_page};
 use raftglass_view::share::grading::{Table, contains_code};
 use raftglass_view::share::saved_page::PageContent;
 use wasm_bindgen_futures::JsFuture;
@@ -45,6 +45,7 @@ pub async fn read(file: &File) -> Result<TeachingFile, String> {
         None if is_table || extension != "raft" && is_list(&bytes) => {
             TeachingFile::Codes(Table::read(&bytes)?)
         }
+        None if extension == "zip" && !can_leave() => return Err(grading::ZIPPED.to_string()),
         _ if !can_leave() => return Err(web_page::ONLY_ITS_TASK.to_string()),
         None => TeachingFile::Other,
         Some(PageContent::Script { name, text }) => {

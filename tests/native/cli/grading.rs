@@ -82,6 +82,7 @@ fn codes_of_exam_questions_are_read_one_a_line() {
 fn rejects_ungradable_file_with_a_reason() {
     for (codes, cause) in [
         (&b"PK\x03\x04\x14\0\0\0"[..], "Export the spreadsheet as CSV"),
+        (b"Name,Code (starts with answers=)\nAnn,-\n", "no result codes found"),
         (b"Name,Code\n", "no result codes found"),
         (b"Zo\xeb,answers=2.2.2\n", "Use -o FILE.csv to preserve them"),
     ] {

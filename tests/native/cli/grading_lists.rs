@@ -137,7 +137,7 @@ fn an_encoding_that_garbles_the_lessons_name_changes_no_points() {
         let written = fs::read(folder.0.join("out.csv")).unwrap();
         let table = String::from_utf8_lossy(&written);
         assert_eq!(column(&table, "points"), ["1", "0", ""], "{table}");
-        if str::from_utf8(garbled).is_err() || garbled == b"???" {
+        if std::str::from_utf8(garbled).is_err() || garbled == b"???" {
             assert!(column(&table, "remark")[2].contains("CSV UTF-8"), "{table}");
         }
     }

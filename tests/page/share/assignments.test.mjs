@@ -116,7 +116,7 @@ test("the page grades Excel's CSV as the CLI does, and the app opens the page as
   const list = Buffer.from(`Name;Code\r\nZoë;${code}\r\n=1+1;${code.replace("-1-1-", "-1-2-")}\r\n<b>A</b>;\r\n`, "latin1");
   await dropFile(page, list, "codes.csv");
   const rows = await gradedRows(page);
-  assert.deepEqual(rows.map((row) => row.replace(/[^|]+$/, "remark")), ["Zoë|1|1|", "=1+1|||remark", "<b>A</b>|||remark"]);
+  assert.deepEqual(rows.map((row) => row.replace(/^\|\|[^|]+/, "||remark")), ["1|1||Zoë", "||remark|=1+1", "||remark|<b>A</b>"]);
   assert.deepEqual(await violations(page, ".grades"), []);
   const download = await savePage(t, page, "Download as CSV");
   await writeFile(`${file}.csv`, list);
@@ -133,7 +133,7 @@ test("the page grades Excel's CSV as the CLI does, and the app opens the page as
   await dropFile(app, `${await readFile(file, "utf8")}<script>top.hasRun = true</script>`, "renamed.html");
   await shows(app, "First.");
   await paste(app, `A\t${code}\nB\tanswers=figure-8-2.2.2-2724`);
-  assert.deepEqual(await gradedRows(app), ["A|1|1|", "B|||this code belongs to the lesson figure-8"]);
+  assert.deepEqual(await gradedRows(app), ["1|1||A", "||this code belongs to the lesson figure-8|B"]);
   assert.equal(await app.evaluate(() => globalThis.hasRun), undefined);
 });
 
@@ -148,7 +148,7 @@ test("pages with a built-in challenge or exam questions resume and grade", async
   await dropFile(app, await readFile(challenge, "utf8"), "page.html");
   await shows(app, "Make S3 the leader.");
   await paste(app, `A,${await resultCode(page)}`);
-  assert.match((await gradedRows(app))[0], /^A\|1\|1\|solved/);
+  assert.match((await gradedRows(app))[0], /^1\|1\|solved.*\|A$/);
 
   const questions = await handOut(t, "?practice=elected*2");
   const first = await open(questions);
@@ -161,5 +161,29 @@ test("pages with a built-in challenge or exam questions resume and grade", async
   await answer(second);
   await card(second).locator(".lesson-go .main").click();
   await paste(second, `A\t${await resultCode(second)}`);
-  assert.match((await gradedRows(second))[0], /^A\|\d\|2\|elected/);
+  assert.match((await gradedRows(second))[0], /^\d\|2\|elected.*\|A$/);
+});
+
+test("a pasted lesson's page has a name, and shows the grades of a wide list without scrolling", async (t) => {
+  const open = await offlineProfile(t);
+  const teacher = await open(SINGLE_FILE, "?seed=1");
+  await dropFile(teacher, LESSON, "lesson.raft");
+  await shows(teacher, "First.");
+  await command(teacher, "Share");
+  const page = await open(await savePage(t, teacher));
+  const code = await take(page, "One");
+  assert.match(code, /^answers=week-1-1-/);
+  await dropFile(page, "PK", "list.csv.zip");
+  await page.getByText("Unzip it").waitFor();
+
+  const rows = [code, "answers=figure-8-2.2.2-2724"].map((response) => `${"student@example.edu,".repeat(9)}${response},${code}\n`);
+  await dropFile(page, `${"Mail,".repeat(9)}Response 1,Right answer 1\n${rows.join("")}`, "list.csv");
+  assert.deepEqual((await gradedRows(page)).map((row) => row.split("|")[0]), ["1", ""]);
+  assert.match((await page.locator(".grades-note").allInnerTexts()).join(" "), /Graded.*Response 1.*Ignored.*Right answer 1/);
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    const box = await page.locator(".grades-table").boundingBox();
+    const remark = await page.getByRole("cell", { name: "this code belongs" }).boundingBox();
+    assert.ok(remark.x + remark.width <= box.x + box.width, `at ${width} px`);
+  }
 });

@@ -15,6 +15,9 @@ pub const UNCLEAR_COLUMNS: Label =
     label!("it is unclear which column the student wrote. Delete the other columns with codes");
 pub const SAME_CODE: Label = label!("All rows have the same code. Check that it is not a model answer.");
 pub const CODE_IN_HEADING: Label = label!("A code in the headings was not graded.");
+pub const GARBLED_CODE: Label =
+    label!("the list's encoding may have changed this code. Save the list as CSV UTF-8");
+pub const ZIPPED: Label = label!("This is a ZIP file. Unzip it, and open the file inside.");
 
 pub fn graded(graded: usize, students: usize) -> String {
     t!("Graded: {graded} of {students}.", graded, students)

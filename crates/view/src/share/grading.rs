@@ -58,7 +58,7 @@ impl Assignment {
     pub fn best<'a>(&self, texts: impl IntoIterator<Item = &'a str>) -> Option<Result<Grade, String>> {
         let mut valid = Vec::new();
         let mut first_error = None;
-        for code in texts.into_iter().flat_map(codes::candidates) {
+        for code in texts.into_iter().flat_map(|text| self.codes_in(text)) {
             match self.check(&code) {
                 Ok(grade) => {
                     valid.push((code.to_lowercase().replace(|ch: char| !ch.is_alphanumeric(), ""), grade))
@@ -76,6 +76,18 @@ impl Assignment {
             best.warnings.push(remarks::SEVERAL_CODES.to_string());
         }
         Some(Ok(best))
+    }
+
+    /// Returns the possible codes in `text`. A file's encoding may have garbled a lesson name that is not ASCII.
+    fn codes_in(&self, text: &str) -> Vec<String> {
+        let mut found: Vec<String> = codes::candidates(text).into_iter().map(str::to_owned).collect();
+        if let Assignment::Scripts(Some(name), _) = self
+            && !name.is_ascii()
+            && found.iter().all(|code| student_result::lesson_of_code(code).is_none())
+        {
+            found.extend(student_result::restore_codes(name, text));
+        }
+        found
     }
 
     /// Verifies a result code and returns its grade. The error is a message for the user.

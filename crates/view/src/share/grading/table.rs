@@ -4,6 +4,7 @@ use super::layout::{CodeColumns, find_header, has_code};
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
 use raftglass_input as typed;
+use raftglass_run::student_result::is_code;
 use raftglass_text::cli as text;
 use raftglass_text::share::grading as remarks;
 use std::collections::BTreeSet;
@@ -98,7 +99,8 @@ impl Table {
         if rows.len().saturating_mul(width) > MAX_CELLS {
             return Err(text::too_many_cells(MAX_CELLS));
         }
-        if !rows.iter().any(|row| has_code(row)) {
+        // A heading may mention `answers=`, but every code has a digit.
+        if !rows.iter().flatten().any(|cell| is_code(cell) && cell.contains(char::is_numeric)) {
             return Err(text::NO_CODES.to_string());
         }
         let header = find_header(&rows).unwrap_or_else(|| {
@@ -151,7 +153,14 @@ impl Table {
                 return Some(Err(remarks::UNCLEAR_COLUMNS.to_string()));
             }
         }
-        assignment.best(cells())
+        // A spreadsheet writes “?” for a character that its encoding lacks.
+        let is_garbled = |cell: &str| self.is_legacy() && !cell.is_ascii() || cell.contains("??");
+        match assignment.best(cells())? {
+            Err(error) if error == text::DAMAGED_CODE.as_str() && cells().any(is_garbled) => {
+                Some(Err(remarks::GARBLED_CODE.to_string()))
+            }
+            grade => Some(grade),
+        }
     }
 
     /// Returns sentences that name the graded and the ignored columns, unless there was nothing to choose.
