@@ -245,8 +245,14 @@ impl TestView {
     fn of(trace: &Trace, test: &Test, judgement: &Judgement) -> TestView {
         let events = test.events.iter().zip(&judgement.verdicts).enumerate();
         let has_suspect = test.suspect_reply(judgement).is_some();
-        let fault = |(number, fault)| {
-            test.events.get(number).map(|event| FaultView::of(trace, number, event, fault, has_suspect))
+        let fault = |(number, fault): (usize, &Fault)| {
+            let event = test.events.get(number)?;
+            let Sentence { sentence, section } = text::finding(trace, test, event, fault);
+            Some(FaultView {
+                text: sentence,
+                section,
+                ..FaultView::of(trace, number, event, fault, has_suspect)
+            })
         };
         TestView {
             name: test.name.clone(),

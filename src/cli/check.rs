@@ -126,7 +126,7 @@ fn report_test(
         print(Some(hang.line), "hangs", &text::judged_hang(trace, hang, true));
     }
     for (event, fault) in judgement.faults() {
-        let Sentence { sentence, section } = text::fault(trace, fault);
+        let Sentence { sentence, section } = text::finding(trace, test, &test.events[event], fault);
         let (label, sentence) = if test.is_harmless(judgement, fault) {
             let Some(tests) = harmless_tests.take() else { continue };
             ("harmless", text::harmless_in_tests(sentence, tests))

@@ -20,7 +20,7 @@ pub use contradictions::{cause, loss};
 pub(crate) use coverage::check_with_reason;
 pub use coverage::{ok_verdict, skip_reason, unchecked};
 pub use failure_hints::{OTHER_REASONS, SERVICE_LESSONS, hints, service_lessons, why_failed};
-pub use findings::fault;
+pub use findings::{fault, finding};
 pub use hangs::{hang, hang_in, judged_hang};
 pub use inconclusive::not_judged;
 pub use line_times::with_times;

@@ -125,10 +125,20 @@ impl Test {
     }
 
     /// Checks the test without correcting clock skew. If there is no fault other than a stale term, but calls
-    /// may be missing or times are coarse, checks again assuming a complete trace, and stores any fault as
+    /// or crashes may be missing or times are coarse, checks again assuming a complete trace, and stores any fault as
     /// suspected (`Judgement::doubt`).
     async fn judge_with_recorded_times(&self, pause: &mut impl Pause) -> Judgement {
-        let mut judgement = self.run_checks(&Facts::of(self), pause).await;
+        let mut facts = Facts::of(self);
+        let mut judgement = self.run_checks(&facts, pause).await;
+        if !judgement.verdicts.iter().any(is_harmful) && !facts.stopping_periods.is_empty() {
+            facts.stopping_periods.clear();
+            let strict = self.run_checks(&facts, pause).await;
+            if let Some((event, fault)) = strict.fault().filter(|(_, fault)| !fault.is_harmless()) {
+                judgement.doubt = Some((event, Box::new(fault.clone())));
+                judgement.coverage.limit(Check::Replies, SkipReason::NoCrash, Some(self.events[event].line));
+                return judgement;
+            }
+        }
         if !judgement.verdicts.iter().any(is_harmful) && (self.may_hide_calls() || self.blur > 0) {
             let strict = self.run_checks(&Facts::assuming_complete(self), pause).await;
             judgement.doubt = strict
@@ -175,6 +185,9 @@ impl Test {
         let mut coverage = Coverage::default();
         for (event_index, reason) in checkers.iter().flat_map(|checker| &checker.unchecked_requests) {
             coverage.limit(Check::Elections, *reason, Some(self.events[*event_index].line));
+        }
+        for event_index in checkers.iter().filter_map(|checker| checker.unjudged_contradiction) {
+            coverage.limit(Check::Replies, SkipReason::PossibleLoss, Some(self.events[event_index].line));
         }
         for (event_index, verdict) in checkers.into_iter().flat_map(|checker| checker.verdicts) {
             judgement.set_verdict(event_index, verdict);

@@ -20,7 +20,7 @@ use raftglass_raft::{Body, EntryId, Index, Log, Message, ServerId, ServerSet, Te
 use silent_candidates::SilentCandidates;
 use stale_reply_terms::adopts_term_after_reply;
 use std::collections::{BTreeMap, BTreeSet};
-use unrecorded_crashes::unrecorded_crashes;
+use unrecorded_crashes::{stopping_periods, unrecorded_crashes};
 
 /// Properties of a test, computed from all of its events before any server is replayed.
 pub(crate) struct Facts<'a> {
@@ -83,6 +83,8 @@ pub(crate) struct Facts<'a> {
     leaders_ignore_candidates: bool,
     /// See `unrecorded_crashes`.
     unrecorded_crashes: BTreeMap<(ServerId, u64), u64>,
+    /// See `stopping_periods`.
+    pub(crate) stopping_periods: BTreeMap<(ServerId, u64), u64>,
     silent_candidates: SilentCandidates,
 }
 
@@ -156,6 +158,7 @@ impl<'a> Facts<'a> {
             followers_ignore_candidates: may_ignore_candidates(test, false),
             leaders_ignore_candidates: may_ignore_candidates(test, true),
             unrecorded_crashes: unrecorded_crashes(test),
+            stopping_periods: stopping_periods(test),
             silent_candidates: SilentCandidates::of(test),
         }
     }

@@ -408,6 +408,7 @@ impl Reader {
         self.trace.has_too_many_servers = self.parser.ids.has_too_many_servers;
         let mixes_names = self.parser.mixes_names();
         let guessed = self.parser.guessed_fields();
+        let snapshot_index = self.parser.inferred_snapshot_index();
         self.trace.ambiguous = self.parser.ambiguous_rpcs();
         self.trace.unclear =
             self.parser.problems.into_iter().map(|(rpc, problems)| (rpc, problems.finish())).collect();
@@ -431,6 +432,9 @@ impl Reader {
             self.details.assign(test);
             remove_placeholders(test);
             test.guessed.clone_from(&guessed);
+            if let Some(name) = &snapshot_index {
+                test.verify_snapshot_index(name);
+            }
             test.shares_commit_index = self.parser.shares_commit_index;
             test.has_too_many_servers = self.trace.has_too_many_servers;
             let mixed = mixes_names.then_some(Unread::MixedNames);

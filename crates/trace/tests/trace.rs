@@ -23,6 +23,7 @@ mod hangs;
 mod hints;
 mod html_report_times;
 mod inconclusive;
+mod killed_servers;
 mod last_seconds;
 mod leader_requests;
 mod library_habits;

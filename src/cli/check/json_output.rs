@@ -27,7 +27,7 @@ pub(super) fn format(trace: &Trace, judged: &[(&Test, Judgement)]) -> JsonObject
 fn format_test(trace: &Trace, test: &Test, judgement: &Judgement) -> JsonObject {
     let at = |line: usize| JsonObject::default().with("line", line);
     let fault = |(event, fault): (usize, &Fault)| {
-        let Sentence { sentence, section } = text::fault(trace, fault);
+        let Sentence { sentence, section } = text::finding(trace, test, &test.events[event], fault);
         let object = at(line_of(test, event)).with("kind", fault.place().name()).with("section", section);
         object.with("text", sentence).with("harmless", test.is_harmless(judgement, fault))
     };

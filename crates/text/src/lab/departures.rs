@@ -1,20 +1,21 @@
 //! Describes a step that departs from Figure 2, and claims no more than the evidence shows.
 
 use crate::{Numbering, Sentence, traces};
-use raftglass_lab::{Review, Severity};
+use raftglass_lab::{Review, Severity, WrongStep};
 use raftglass_trace::Fault;
 
-pub(super) fn departure(review: &Review, fault: &Fault, severity: Severity) -> Sentence {
+pub(super) fn departure(review: &Review, step: WrongStep<'_>, severity: Severity) -> Sentence {
     let trace = &review.trace;
-    let mut fault = fault.clone();
+    let mut fault = step.fault.clone();
     if let Fault::Answer { earlier: Some(earlier), .. } | Fault::LostLog { earlier: Some(earlier), .. } =
         &mut fault
     {
         // Nothing has confirmed that an entry was lost.
         earlier.loss.take_if(|_| severity.is_lead());
     }
-    let (Sentence { sentence, section }, server) =
-        (traces::fault(trace, &fault), trace.name_of(fault.server()));
+    let test = &trace.tests[0];
+    let Sentence { sentence, section } = traces::finding(trace, test, &test.events[step.event], &fault);
+    let server = trace.name_of(fault.server());
     let commits = |index: String| {
         t!(
             "{server} treats entry {index} as committed. This departs from Figure 2, where it would wait longer.",

@@ -231,7 +231,7 @@ impl Findings {
         let first = causes().find(|(step, _)| review.judgement.first == Some(step.event));
         let main = first.or(causes().next_back()).map(|(step, _)| step.event);
         for (step, severity) in &assessment.steps {
-            let Sentence { sentence: text, section } = departure(review, step.fault, *severity);
+            let Sentence { sentence: text, section } = departure(review, *step, *severity);
             findings.steps.push(FaultyStep {
                 line: step.line,
                 section: Some(section),

@@ -92,7 +92,7 @@ impl NodeReport {
         let first = |is_unsafe: bool| {
             let (step, severity) =
                 findings.iter().find(|(_, severity)| (*severity == Severity::Unsafe) == is_unsafe)?;
-            Some((step.line, super::departures::departure(review, step.fault, *severity)))
+            Some((step.line, super::departures::departure(review, *step, *severity)))
         };
         NodeReport {
             unsafe_step: first(true),

@@ -73,6 +73,10 @@ fn reason(reason: SkipReason) -> &'static str {
         SkipReason::UncertainState => t!("a server's state is uncertain"),
         SkipReason::Snapshot => t!("a snapshot may be involved"),
         SkipReason::Restart => t!("a restarted server may have kept what it applied"),
+        SkipReason::NoCrash => t!("a crash is not recorded"),
+        SkipReason::PossibleLoss => {
+            t!("a reply contradicts what its server had before a restart, but may not have saved")
+        }
         SkipReason::NoEntries => t!("entries are not recorded"),
         SkipReason::NoSaves => t!("no save is recorded"),
         SkipReason::NoSavedState => t!("what is saved is not recorded"),

@@ -3,7 +3,36 @@
 use super::rule_violations;
 use crate::common::decisions::Sentence;
 use raftglass_raft::{Decision, ServerId, Term, VoteRefusal};
-use raftglass_trace::{Earlier, Fault, Trace};
+use raftglass_trace::{Earlier, Event, Fault, Test, Trace};
+
+/// Describes the `error` in `event` as [`fault`] does, with the restart that it spans or the reply behind it.
+pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sentence {
+    if let Fault::NotCommitted { server: leader, says, .. } = error
+        && let Some((follower, line, last)) = test.overstated_reply(event, error)
+    {
+        let [last, says] = [last, *says].map(|index| crate::Numbering::of(trace).index(index));
+        let sentence = t!(
+            "{follower}'s reply in line {line} names a later index, although that request confirms its log only up to entry {last}. \
+             {leader} then treats entry {says} as committed. Only the entries up to the end of a request may count as acknowledged.",
+            follower,
+            line,
+            last,
+            leader,
+            says
+        );
+        return Sentence::new("§5.3", trace.rename(&sentence));
+    }
+    let Sentence { sentence, section } = fault(trace, error);
+    // A loss has a sentence of its own.
+    let restart = match test.restart_before(event, error).filter(|_| error.loss().is_none()) {
+        Some((server, line, true)) => {
+            t!("{server} restarted in line {line}, with an empty disk.", server, line)
+        }
+        Some((server, line, false)) => t!("{server} restarted in line {line}.", server, line),
+        None => return Sentence::new(section, sentence),
+    };
+    Sentence::new(section, [sentence, trace.rename(&restart)].join(" "))
+}
 
 /// Describes an error in a trace: what the server did, what Figure 2 requires, and the section. Uses the
 /// trace's server names.

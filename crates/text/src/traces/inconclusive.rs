@@ -1,8 +1,8 @@
 //! Explains why the check of a test in a trace is inconclusive.
 
-use super::{fault, too_many_servers};
+use super::{finding, too_many_servers};
 use crate::{Label, Sentence};
-use raftglass_trace::{FieldForm, Judgement, Test, Trace, UnclearField, Unread};
+use raftglass_trace::{FieldForm, Judgement, SkipReason, Test, Trace, UnclearField, Unread};
 
 const NOTHING_JUDGED: Label =
     label!("no reply in this test can be judged: the trace lacks the earlier events");
@@ -23,7 +23,16 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
     let nothing = (judgement.judged == 0).then(|| NOTHING_JUDGED.to_string());
     let doubt = || {
         let (event, doubt) = judgement.doubt.as_ref()?;
-        let (line, Sentence { sentence, .. }) = (test.events.get(*event)?.line, fault(trace, doubt));
+        let event = test.events.get(*event)?;
+        let (line, Sentence { sentence, .. }) = (event.line, finding(trace, test, event, doubt));
+        if judgement.coverage.unchecked().iter().any(|item| item.reason == SkipReason::NoCrash) {
+            return Some(t!(
+                "line {line} is wrong, unless the server had already been stopped in its last second of replies before it \
+                 restarted. To be sure, write a crash line when it stops. {sentence}",
+                line,
+                sentence
+            ));
+        }
         if test.calls().any(|(_, call)| call.number.is_some()) {
             return Some(match test.blur {
                 0 => t!(

@@ -88,6 +88,11 @@ pub(crate) struct ReplyChecker<'a> {
     /// state, or when the server accepts a non-empty AppendEntries without assumptions while no other handler
     /// is running.
     lost_track: bool,
+    /// Whether `lost_track` has been set since the last restart, and was not set before it.
+    lost_track_at_restart: bool,
+    /// The states in which an unrecorded crash may have left the disk, and whether that list is incomplete.
+    stopping_states: BTreeMap<StateKey, PossibleState>,
+    lost_track_while_stopping: bool,
     /// Upper bound, over time, on the commit index that the server can have learned from requests.
     pub(crate) known_commit: KnownCommit,
     /// Upper bound on the commit index that the server can have reached as leader.
@@ -95,6 +100,8 @@ pub(crate) struct ReplyChecker<'a> {
     /// For each AppendEntries whose reply is positive or names an index, by event index: the last index up to
     /// which the server's log may match the leader's.
     pub(crate) matched: BTreeMap<usize, Index>,
+    /// Event index of the first reply that fits no state from before a restart, but cannot be blamed.
+    pub(crate) unjudged_contradiction: Option<usize>,
     /// Verdicts so far, each with its event index.
     pub(crate) verdicts: Vec<(usize, Verdict)>,
     /// Event indexes of the RequestVotes that fit no known state but may be correct, each with the reason.
@@ -132,9 +139,13 @@ impl<'a> ReplyChecker<'a> {
             may_be_down: false,
             has_started: false,
             lost_track: false,
+            lost_track_at_restart: false,
+            stopping_states: BTreeMap::new(),
+            lost_track_while_stopping: false,
             known_commit: KnownCommit::default(),
             max_leader_commit: Index::ZERO,
             matched: BTreeMap::new(),
+            unjudged_contradiction: None,
             verdicts: Vec::new(),
             unchecked_requests: Vec::new(),
         };
@@ -154,6 +165,12 @@ impl<'a> ReplyChecker<'a> {
     /// `server_events`.
     pub(crate) fn step(&mut self, time: u64, server_event: ServerEvent) {
         self.lost_track |= self.facts.may_have_crashed(self.server, time);
+        self.lost_track_at_restart &= self.lost_track;
+        if self.facts.may_be_stopping(self.server, time) && !self.lost_track_while_stopping {
+            self.stopping_states.extend(self.hypotheses.iter().map(|it| (it.state.key(), it.state.clone())));
+            self.lost_track_while_stopping =
+                self.lost_track || self.hypotheses.is_empty() || self.stopping_states.len() > MAX_HYPOTHESES;
+        }
         match server_event {
             ServerEvent::HandlerStart(event) => match self.call(event) {
                 Some(call) if call.delivered_after.is_some() => self.on_unanswered(call),
@@ -178,16 +195,21 @@ impl<'a> ReplyChecker<'a> {
             }
             ServerEvent::Crash => self.on_crash(),
             ServerEvent::Start => {
+                let was_lost = self.lost_track;
+                // Without the time of the crash, the last replies may have come after it, and not be on disk.
+                for state in mem::take(&mut self.stopping_states).into_values() {
+                    self.hypotheses.push(Hypothesis { state, applied_early: Vec::new() });
+                }
+                self.lost_track |= mem::take(&mut self.lost_track_while_stopping);
                 // The first start may precede the trace.
                 let has_run = |state: &PossibleState| state.server.term() > Term::ZERO;
                 if self.has_started || self.facts.bootstrap.is_none() && self.possible_states().any(has_run) {
-                    // Without the time of the crash, the last replies may have come after it, and not be on disk.
-                    self.lost_track |= !self.is_down;
                     self.on_crash();
                     self.on_restart();
                 }
                 (self.has_started, self.is_down, self.may_be_down) = (true, false, false);
                 self.load_recorded_state(time);
+                self.lost_track_at_restart |= self.lost_track && !was_lost;
             }
         }
     }
@@ -351,6 +373,9 @@ impl<'a> ReplyChecker<'a> {
             self.assume_commit_learned(call);
         }
         if after.is_empty() {
+            if self.lost_track_at_restart {
+                self.unjudged_contradiction.get_or_insert(event);
+            }
             let verdict = match self.on_mismatch(call, observed) {
                 Verdict::Wrong(fault) if self.open.may_explain(&fault) => Verdict::Unsure,
                 verdict => verdict,

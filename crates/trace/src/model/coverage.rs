@@ -87,6 +87,10 @@ pub enum SkipReason {
     TooManyServers,
     /// A restarted server skips commands, which its state machine may have kept.
     Restart,
+    /// A step is wrong, unless its server's last replies came after a crash that has no line.
+    NoCrash,
+    /// A reply contradicts state that its server may have lost in a restart, such as a leader's unsaved entries.
+    PossibleLoss,
 }
 
 impl SkipReason {
@@ -113,6 +117,8 @@ impl SkipReason {
             SkipReason::OtherFault => "otherFault",
             SkipReason::TooManyServers => "tooManyServers",
             SkipReason::Restart => "restart",
+            SkipReason::NoCrash => "noCrash",
+            SkipReason::PossibleLoss => "possibleLoss",
         }
     }
 }

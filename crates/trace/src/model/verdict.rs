@@ -449,7 +449,7 @@ pub struct Judgement {
     /// kind.
     pub old_term: Option<usize>,
     /// A suspected fault with its event index, set only if `first` is `None` or a [`Fault::OldTerm`]. It is a
-    /// real fault unless an earlier call is missing or not understood, calls with the same timestamp ran in
+    /// real fault unless an earlier call or crash is missing or not understood, calls with the same timestamp ran in
     /// another order, or a field was guessed wrongly ([`Test::guesses_behind`](crate::Test::guesses_behind)).
     pub doubt: Option<(usize, Box<Fault>)>,
     /// The number of replies that were found to be correct or faulty, that is, have a verdict other than

@@ -142,6 +142,15 @@ impl CallParser {
         first.filter(|first| self.offsets.values().all(|offset| offset == first)).unwrap_or(0)
     }
 
+    /// Returns the field that is read as a snapshot's index, unless it is named as in the paper.
+    pub(crate) fn inferred_snapshot_index(&self) -> Option<String> {
+        let name = self.rpcs.iter().flatten().find_map(|(_, rpc)| match rpc {
+            Rpc::Known(names) if names.kind == Some(RpcKind::Snapshot) => names.args.index.clone(),
+            _ => None,
+        });
+        name.filter(|name| !mentions(name, &["includ"]))
+    }
+
     /// Returns the guessed fields of all RPCs, at most one for each field of Figure 2.
     pub(crate) fn guessed_fields(&self) -> Vec<GuessedField> {
         let mut fields: Vec<GuessedField> = Vec::new();

@@ -102,3 +102,20 @@ fn the_service_is_suspected_only_if_raft_shows_nothing() {
     assert!(!suspects_service(true, |lines| lines.line(PANIC)));
     assert!(!suspects_service(true, |lines| lines.vote(2, 1, 2, (0, 0), (2, true))));
 }
+
+#[test]
+fn a_late_message_does_not_fail_the_next_test() {
+    let mut first = TraceBuilder::replicated("first", 1);
+    first.end(true);
+    first.event("crash", 0);
+    let mut second = TraceBuilder::replicated("second", 1);
+    second.end(false);
+    let later = second.text.replace(r#""t":1"#, r#""t":2"#);
+    // The message is written before or after the next test's first start.
+    for time in [first.time + 1, 2_001_500] {
+        let message = format!(r#"{{"t":{time},"event":"fail","message":"no agreement"}}"#);
+        let trace = Trace::read(format!("{}{later}{message}", first.text).as_bytes()).expect("a trace");
+        let found = Vec::from_iter(trace.tests.iter().map(|test| (test.failed, test.failure_messages.len())));
+        assert_eq!(found, [(Some(true), 1), (Some(false), 0)]);
+    }
+}

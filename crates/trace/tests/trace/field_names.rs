@@ -272,3 +272,18 @@ fn a_term_is_no_result_and_a_sender_is_no_commit_index() {
         lines.text.replace(",\"LeaderCommit\":0", "").replace("\"LeaderId\":2", "\"LeaderId\":2,\"from\":2");
     assert_eq!(summarize(&text), Summary::Right);
 }
+
+#[test]
+fn a_number_in_a_snapshot_is_its_index_only_if_the_trace_confirms_it() {
+    for (field, is_index) in [(r#""Offset":0"#, false), (r#""ChunkIndex":1"#, false), (r#""Offset":4"#, true)]
+    {
+        let mut lines = TraceBuilder::replicated("snapshot", 1);
+        lines.append((0, 2, 1), (1, 1), &[1, 1, 1], 1, (1, true));
+        let args = format!(r#"{{"Term":1,"LeaderId":0,{field},"LastIncludedTerm":1}}"#);
+        lines.handled(1, "InstallSnapshot", &args, r#"{"Term":1}"#);
+        lines.append((0, 1, 1), (4, 1), &[], 4, (1, true));
+        assert_eq!(judged(&lines.text).0, None, "{field}");
+        lines.append((0, 1, 1), (9, 1), &[], 4, (1, true));
+        assert_eq!(judged(&lines.text).0.is_some(), is_index, "{field}");
+    }
+}

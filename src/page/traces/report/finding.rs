@@ -34,9 +34,9 @@ pub fn verdict(trace: &Trace, test: &Test, judgement: &Judgement) -> Html {
     html! {
         <>
             { for open.map(|text| html! { <p class="found is-open">{ text }</p> }) }
-            if let Some((_, fault)) = judgement.fault() {
+            if let Some((event, fault)) = judgement.fault() {
                 <p class="hint">{ heading(fault, test.is_harmless(judgement, fault)) }</p>
-                <p class="found at-fault">{ text::fault(trace, fault).sentence }</p>
+                <p class="found at-fault">{ text::finding(trace, test, &test.events[event], fault).sentence }</p>
             }
             if outcome == TestOutcome::Ok {
                 <p class="found">{ text::ok_verdict(test, judgement) }</p>
@@ -61,7 +61,7 @@ pub fn details(trace: &Trace, file: &str, test: &Test, judgement: &Judgement, on
     html! {
         <>
             if let Some(fault) = fault {
-                { view_fault(trace, file, fault, old_vote(test, judgement), on) }
+                { view_fault(trace, test, file, fault, old_vote(test, judgement), on) }
                 <p class="hint">{ if test.is_harmless(judgement, fault.1) { text::HARMLESS } else { text::CORRECT_FIRST } }</p>
             }
             if let Some(report) = test.report.as_ref().filter(|report| report.failure.is_some()) {
@@ -90,12 +90,13 @@ fn lesson_link(lesson: &Lesson) -> Html {
 
 fn view_fault(
     trace: &Trace,
+    test: &Test,
     file: &str,
     (event, fault): (&Event, &Fault),
     stale_vote: Option<OldVote>,
     on: &Callback<Msg>,
 ) -> Html {
-    let section = text::fault(trace, fault).section;
+    let section = text::finding(trace, test, event, fault).section;
     let numbers = comparisons(trace, fault);
     // The lesson for `NotElected` only applies if a vote from an earlier term was counted.
     let lesson = lesson(fault).filter(|_| stale_vote.is_some() || !matches!(fault, Fault::NotElected { .. }));

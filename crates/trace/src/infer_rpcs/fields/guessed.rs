@@ -3,7 +3,8 @@
 use super::roles::{Assignment, Role};
 use super::samples::{Cell, Table};
 use crate::infer_rpcs::rpc_and_field_names::{field_meaning, mentions, name_matches, names_other_value};
-use crate::model::{DependentStep, Fault, FieldMeaning, GuessedField, Test};
+use crate::model::{DependentStep, EventKind, Fault, FieldMeaning, GuessedField, Request, Test};
+use std::collections::BTreeSet;
 
 /// Returns the guesses in `columns`, which has the column of `table` for each of `roles`.
 pub(crate) fn guessed_fields(table: &Table, roles: &[Role], columns: &Assignment) -> Vec<GuessedField> {
@@ -68,6 +69,32 @@ pub(crate) fn guessed_entry_term(entries: &Table, term: usize) -> Option<Guessed
 }
 
 impl Test {
+    /// Records the field `name` as only a guess for the index of snapshots, unless most receivers go on to apply a
+    /// snapshot with that index, or get the entries after it. It may count chunks or bytes instead.
+    pub(crate) fn verify_snapshot_index(&mut self, name: &str) {
+        let mut later = BTreeSet::new();
+        let mut confirmed = Vec::new();
+        for event in self.events.iter().rev() {
+            let Some(server) = event.process() else { continue };
+            match &event.what {
+                EventKind::ApplySnapshot { index, .. } => _ = later.insert((server, *index)),
+                EventKind::Call(call) => match call.request {
+                    Request::Snapshot { last, .. } => {
+                        confirmed.push(last.index.0 > 0 && later.contains(&(server, last.index.0)))
+                    }
+                    _ => later.extend(call.prev_log().map(|prev| (server, prev.index.0))),
+                },
+                _ => {}
+            }
+        }
+        let guess =
+            GuessedField { name: name.into(), paper_name: "lastIncludedIndex", meaning: FieldMeaning::Index };
+        let has_majority = confirmed.iter().filter(|it| **it).count() * 2 > confirmed.len();
+        if !confirmed.is_empty() && !has_majority && !self.guessed.contains(&guess) {
+            self.guessed.push(guess);
+        }
+    }
+
     /// Returns the fields of [`Test::guessed`] on which `fault` depends. If there are any, the fault is only
     /// suspected ([`Judgement::doubt`](crate::Judgement::doubt)).
     pub fn guesses_behind(&self, fault: &Fault) -> impl Iterator<Item = &GuessedField> {
