@@ -64,7 +64,7 @@ impl Checker<'_> {
     fn check_bytes(&mut self, bytes: &[u8]) -> Outcome {
         match from_file(bytes) {
             Ok(FromFile::Script(script)) => {
-                self.warn_about_units(bytes);
+                self.print_warnings(bytes);
                 self.check_script(&script)
             }
             Ok(FromFile::Run(run)) => self.check_saved_run(*run),
@@ -84,14 +84,14 @@ impl Checker<'_> {
         }
     }
 
-    /// Warns about durations without a unit, which may be shorter than intended.
-    fn warn_about_units(&mut self, bytes: &[u8]) {
+    /// Warns about durations without a unit, and commands without an effect.
+    fn print_warnings(&mut self, bytes: &[u8]) {
         let Some(text) = typed::decode(bytes).ok().filter(|_| !self.only_failures) else { return };
-        for length in script::unitless(&text).iter().take(MAX_ERRORS) {
-            let location = format!("{}:{}:{}", self.name, length.line, length.error.column);
+        for warning in script::warnings(&text).iter().take(MAX_ERRORS) {
+            let location = format!("{}:{}:{}", self.name, warning.line, warning.error.column);
             self.host.print_error(&escape_control(&format!(
                 "{location}: note: {}",
-                text::panels::scripts::unitless(length)
+                text::panels::scripts::warning(warning)
             )));
         }
     }

@@ -14,5 +14,6 @@ mod harness;
 mod lab;
 mod picture;
 mod script_files;
+mod script_messages;
 mod skeletons;
 mod storyboard;

@@ -7,6 +7,8 @@ const SCRIPT_TAG = "script[type='text/raft']";
 const MAX_FILE_BYTES = 2_000_002;
 /** Matches text that was meant as a script, unlike a sentence for readers without JavaScript. */
 const SCRIPT_FRAGMENT = /text\/raft|\braftglass +[a-z-]+=|^\s*(wait until |(elect|propose|crash|disk|expect) S\d)/m;
+/** Matches a second command in a line, or anything but settings after `raftglass`. */
+const JOINED_LINES = /^raftglass( +[\w-]+=\S+)+ +[>?!/]|(?<!\bfor) (raftglass \S+=|wait (until|for|\d)|(elect|propose|crash|restart|timeout|partition|expect) S\d)/;
 
 /**
  * The script tag that each element had when it was connected. Client-side navigation in MkDocs Material replaces the
@@ -30,6 +32,17 @@ function textOf(element) {
 }
 
 /**
+ * Returns whether a site generator has replaced the line breaks in a script tag with spaces.
+ * @param {Element} tag
+ */
+function lostLineBreaks(tag) {
+  const source = tag.textContent ?? "";
+  // A single note may mention commands. Unlike joined lines, it has no leading space.
+  if (/\n|^[>?!@]/.test(source)) return false;
+  return /^\s*\/\//.test(source) || JOINED_LINES.test(source.trim().replace(/".*?"/g, ""));
+}
+
+/**
  * Returns the next block if Markdown has left the element alone in a paragraph, and moved its content there.
  * @param {Element} host
  */
@@ -45,6 +58,7 @@ export function inlineScript(host) {
   const candidates = [...host.children, nextBlock(host)];
   const tag = candidates.find((candidate) => candidate?.matches(SCRIPT_TAG));
   if (tag) {
+    if (lostLineBreaks(tag)) return "";
     originalTags.set(host, tag);
     return textOf(tag);
   }

@@ -124,6 +124,7 @@ mod step;
 mod subject;
 mod suggestions;
 mod trace_format;
+mod warnings;
 
 #[doc(hidden)]
 pub use action::Verb;
@@ -158,6 +159,8 @@ pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, parse_stored_setup, print_setup};
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};
 pub use subject::{Detail, Subject};
+#[doc(hidden)]
+pub use warnings::warnings;
 
 // Names from earlier releases.
 #[doc(hidden)]

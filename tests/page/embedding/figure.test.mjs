@@ -35,6 +35,8 @@ test("a script that cannot be read is an error, and fallback content is not", as
     [`src="page.html">`, /text\/html/],
     [`src="empty.raft">`, /0 bytes/],
     [`><script type="text/raft"></script>`, /cannot read the script/],
+    ...["// Quorums raftglass servers=3 ? How many? - One + Two", "raftglass servers=3 seed=7 elect S1", "> First. crash S1"]
+      .map((joined) => [`> <script type="text/raft"> ${joined} </script> `, /cannot read the script/]),
     [`><pre>elect S1</pre>`, /cannot read the script/],
   ];
   const elements = [...broken.map(([rest]) => rest), `paused>Raftglass needs JavaScript to elect S1.`];
@@ -50,6 +52,16 @@ test("a script that cannot be read is an error, and fallback content is not", as
   assert.equal((await figures.last().evaluate((figure) => figure.state())).servers.length, 5);
   files["gone.raft"] = LESSON;
   assert.equal((await figures.first().evaluate((figure) => figure.reset())).servers, 3);
+});
+
+test("an inline script may have a single line", async (t) => {
+  const lines = [" raftglass servers=3 seed=7 ", "elect S1", "> Now crash S1."];
+  const figures = lines.map((line) => `<raft-glass><script type="text/raft">${line}</script></raft-glass>`);
+  const { page, visit } = await openCourses(t, Object.fromEntries(figures.map((figure, index) => [`${index}.html`, figure])));
+  for (const index of lines.keys()) {
+    await visit(`${index}.html`);
+    assert.equal(await page.locator("raft-glass").getByRole("alert").count(), 0);
+  }
 });
 
 test("Page Down reveals the answer and performs the action, and Back in the browser returns to the step", async (t) => {

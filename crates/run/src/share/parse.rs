@@ -158,7 +158,11 @@ fn sniff(bytes: &[u8]) -> Beginning {
                 continue;
             }
             Ok(_) => known += 1,
-            Err(error) => known += usize::from(error.nearest().is_some()),
+            Err(error) => {
+                let has_valid_word =
+                    line.chars().take(error.column.saturating_sub(1)).any(char::is_alphabetic);
+                known += usize::from(has_valid_word || error.nearest().is_some());
+            }
         }
         total += 1;
     }

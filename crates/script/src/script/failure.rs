@@ -48,6 +48,13 @@ pub enum Cause {
         /// The leader that the server still follows.
         leader: ServerId,
     },
+    /// During an `elect` step, a server refused its vote because its log is more up-to-date (§5.4.1).
+    OutdatedLog {
+        /// The server to elect.
+        candidate: ServerId,
+        /// The server that refused.
+        voter: ServerId,
+    },
 }
 
 impl Failure {

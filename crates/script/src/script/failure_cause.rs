@@ -2,8 +2,10 @@
 
 use super::failure::{Cause, WhyFailed};
 use super::message::MessageName;
-use raftglass_raft::{Role, ServerId, Timer};
-use raftglass_sim::{Action, Armed, Notification, NotificationKind, Server, World};
+use super::step::Step;
+use raftglass_raft::{Decision, Ignored, Role, ServerId, Timer, VoteRefusal};
+use raftglass_sim::{Action, Armed, Micros, Notification, NotificationKind, Server, World};
+use std::collections::BTreeMap;
 
 /// Tracks possible failure causes while a script runs.
 #[derive(Clone, Debug, Default)]
@@ -12,6 +14,10 @@ pub(super) struct CauseTracker {
     timers: Vec<(usize, ServerId, Armed)>,
     /// The most recent cause that was detected during the run and cannot be derived from the current state.
     latest: Option<Cause>,
+    /// For each candidate, the last voter that refused it for its log, with the time.
+    refusals: BTreeMap<ServerId, (ServerId, Micros)>,
+    /// For each candidate, the last time that a server ignored its pre-vote in favour of a leader.
+    ignored_at: BTreeMap<ServerId, Micros>,
 }
 
 impl CauseTracker {
@@ -48,6 +54,15 @@ impl CauseTracker {
                     self.latest = Some(Cause::TimerRestarted { line, server, from: message.from });
                 }
             }
+            NotificationKind::Decided { server, decision } => match decision {
+                Decision::RefuseVote { candidate, because: VoteRefusal::NewerLog { .. } } => {
+                    self.refusals.insert(candidate, (server, notification.at));
+                }
+                Decision::Ignore { from, because: Ignored::HasLeader } => {
+                    self.ignored_at.insert(from, notification.at);
+                }
+                _ => {}
+            },
             NotificationKind::Fired { server, timer: Timer::Election }
             | NotificationKind::Crashed { server } => {
                 self.timers.retain(|(_, other, _)| *other != server);
@@ -58,6 +73,15 @@ impl CauseTracker {
 
     /// Returns the likely cause of a timed-out wait or an unmet expectation, if one is known.
     pub(super) fn explain(&self, why: &WhyFailed, world: &World) -> Option<Cause> {
+        if let WhyFailed::TooLate { step: Step::Elect { server, within }, .. } = why {
+            let is_in_step = |time: &Micros| world.now().since(*time) < *within;
+            return match self.refusals.get(server) {
+                Some((voter, time)) if is_in_step(time) => {
+                    Some(Cause::OutdatedLog { candidate: *server, voter: *voter })
+                }
+                _ => still_follows(world).filter(|_| self.ignored_at.get(server).is_some_and(is_in_step)),
+            };
+        }
         let is_condition_failure = matches!(why, WhyFailed::TooLate { .. } | WhyFailed::Unmet { .. });
         still_follows(world).or(self.latest).filter(|_| is_condition_failure)
     }

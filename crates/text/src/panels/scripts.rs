@@ -39,7 +39,8 @@ pub const RUN_BEFORE: Label = label!("Previous run");
 pub const RUN_BEFORE_EXPLAINED: Label =
     label!("Go back to the run that was open before this script. Both are kept.");
 pub const MISTAKES: Label = label!("Errors");
-pub const UNITS: Label = label!("Durations without a unit");
+/// Label of the editor's list of warnings, such as durations without a unit.
+pub const UNITS: Label = label!("Warnings");
 pub const LANGUAGE: Label = label!(
     "Each line does one thing. For example: elect S1, propose S1 \"set x 5\", crash S1, wait until leader, expect S2 leader."
 );
@@ -100,6 +101,17 @@ pub fn unitless(length: &ScriptError) -> String {
         FoundText::Text(text) => text,
     };
     t!("“{found}” has no unit, so it is in microseconds. For milliseconds write {found}ms.", found)
+}
+
+/// Describes one of the [`warnings`](raftglass_script::script::warnings) about a script.
+pub fn warning(warning: &ScriptError) -> String {
+    match &warning.error.found {
+        FoundText::Text(found) if warning.error.expected != Expected::Duration => t!(
+            "“{found}” has no effect on the store. Its commands are set x 5, get x, del x, incr x and cas x 5 6.",
+            found
+        ),
+        _ => unitless(warning),
+    }
 }
 
 /// Returns all words that are valid at a syntax error, or `None` if [`mistake`] already lists them.
@@ -170,12 +182,6 @@ pub fn failure(failure: &Failure) -> String {
     describe_failure(why) + &likely_cause(failure) + unit
 }
 
-/// Hint for an `elect` line that timed out: the server's log may be out of date.
-const ELECT_HINT: Label = label!(
-    " A server is elected only if its log is as up-to-date as those of a majority. Elect another server, or let the leader \
-     replicate its entries before it crashes."
-);
-
 fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
     if let Some(leader) = why.late_heartbeat() {
         return t!(
@@ -184,15 +190,13 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
             leader
         );
     }
-    let cause = match cause.as_deref() {
-        Some(Cause::StillFollows { server, leader }) => {
-            return t!(
-                " {server} ignores pre-votes, because it still follows {leader}. It does so until its own election timer runs out, and \
-                 a frozen timer never does.",
-                server,
-                leader
-            );
-        }
+    match cause.as_deref() {
+        Some(Cause::StillFollows { server, leader }) => t!(
+            " {server} ignores pre-votes, because it still follows {leader}. It does so until its own election timer runs out, and \
+             a frozen timer never does.",
+            server,
+            leader
+        ),
         Some(Cause::TimerRestarted { line, server, from }) => t!(
             " Line {line} set {server}'s timer, but then a message from {from} restarted it. Messages in flight still arrive after a \
              crash: wait for them before you set a timer.",
@@ -205,12 +209,11 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
             line,
             nth
         ),
+        Some(Cause::OutdatedLog { candidate, voter }) => {
+            t!(" {voter} refused to vote for {candidate}, whose log was less up-to-date.", voter, candidate)
+        }
         None => String::new(),
-    };
-    if matches!(why, WhyFailed::TooLate { step: Step::Elect { .. }, .. }) {
-        return ELECT_HINT.as_str().to_owned() + &cause;
     }
-    cause
 }
 
 fn describe_failure(why: &WhyFailed) -> String {

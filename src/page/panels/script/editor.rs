@@ -33,8 +33,8 @@ pub struct Editor {
     field: NodeRef,
     text: String,
     parsed: Result<Rc<Script>, Vec<ScriptError>>,
-    /// Warnings about durations without a unit.
-    unitless: Vec<ScriptError>,
+    /// Warnings about durations without a unit, and commands without an effect.
+    warnings: Vec<ScriptError>,
 }
 
 pub enum EditorMsg {
@@ -52,7 +52,7 @@ impl Component for Editor {
 
     fn create(_: &Context<Editor>) -> Editor {
         let text = draft::text();
-        Editor { field: NodeRef::default(), parsed: parse(&text), unitless: script::unitless(&text), text }
+        Editor { field: NodeRef::default(), parsed: parse(&text), warnings: script::warnings(&text), text }
     }
 
     fn update(&mut self, ctx: &Context<Editor>, msg: EditorMsg) -> bool {
@@ -104,7 +104,7 @@ impl Editor {
     fn set_text(&mut self, text: String) {
         let text = self.normalize_line_breaks(text);
         self.parsed = parse(&text);
-        self.unitless = script::unitless(&text);
+        self.warnings = script::warnings(&text);
         draft::set(text.clone());
         self.text = text;
     }
@@ -137,7 +137,7 @@ impl Editor {
     }
 
     fn select_error(&self, number: usize) {
-        if let Some(error) = self.errors().iter().chain(&self.unitless).nth(number) {
+        if let Some(error) = self.errors().iter().chain(&self.warnings).nth(number) {
             let (from, to) = editor_geometry::selection(&self.text, error);
             self.select(from, to - from);
         }
@@ -244,7 +244,7 @@ impl Editor {
             }
         };
         let warning_item = |(number, warning): (usize, &ScriptError)| {
-            html! { <li key={number}>{ location(errors.len() + number, warning) }{ text::unitless(warning) }</li> }
+            html! { <li key={number}>{ location(errors.len() + number, warning) }{ text::warning(warning) }</li> }
         };
         let item = |(number, error): (usize, &ScriptError)| {
             html! {
@@ -263,8 +263,8 @@ impl Editor {
                 if !errors.is_empty() {
                     <ol aria-label={text::MISTAKES}>{ for errors.iter().enumerate().map(item) }</ol>
                 }
-                if !self.unitless.is_empty() {
-                    <ul aria-label={text::UNITS}>{ for self.unitless.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(warning_item) }</ul>
+                if !self.warnings.is_empty() {
+                    <ul aria-label={text::UNITS}>{ for self.warnings.iter().take(Script::MAX_REPORTED_ERRORS).enumerate().map(warning_item) }</ul>
                 }
             </div>
         }

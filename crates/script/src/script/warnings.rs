@@ -1,0 +1,39 @@
+//! Finds valid lines that probably do not do what their author means.
+
+use super::{Expected, FoundText, Line, LineError, ScriptError, Step, strip_paste_artifacts, unitless};
+use raftglass_node::kv::Proposal;
+use raftglass_sim::Action;
+
+/// The store's verbs, and those of similar stores.
+const VERBS: Expected =
+    Expected::OneOf(&["set", "get", "del", "incr", "cas", "put", "write", "read", "delete"]);
+
+/// Returns the durations without a unit, and each line's first text that is nearly a command of the store.
+#[doc(hidden)]
+#[must_use]
+pub fn warnings(text: &str) -> Vec<ScriptError> {
+    let mut warnings = unitless(text);
+    for (line, number) in strip_paste_artifacts(text).lines().zip(1..) {
+        let Ok(Line::Step { step, .. }) = Line::parse(line) else { continue };
+        let commands = match step {
+            Step::Act(Action::Propose { command, .. }) => vec![command],
+            Step::Act(Action::Ask { command, .. } | Action::AskAny { command, .. }) => vec![command],
+            Step::Holds(_, disk) => disk.log.into_iter().filter_map(|entry| entry.command).collect(),
+            _ => continue,
+        };
+        if let Some(command) = commands.iter().find(|command| is_near_miss(command)) {
+            let column = line[..line.find(command).unwrap_or(0)].chars().count() + 1;
+            let error = LineError { column, found: FoundText::text(command), expected: VERBS };
+            warnings.push(ScriptError { line: number, error });
+        }
+    }
+    warnings
+}
+
+/// Returns whether the store rejects `text`, although it resembles a command or its short form, unlike a label.
+fn is_near_miss(text: &str) -> bool {
+    let is_verb =
+        |word| LineError { column: 1, found: FoundText::text(word), expected: VERBS }.nearest().is_some();
+    let has_verb = text.trim().split_once(char::is_whitespace).is_some_and(|(word, _)| is_verb(word));
+    (has_verb || text.contains(['=', '＝', '+', '?', '−', '→'])) && text.parse::<Proposal>().is_err()
+}
