@@ -171,7 +171,7 @@ fn check_replaceable(file: &str, text: &str, host: &mut dyn Host) -> Result<(), 
     if !file.ends_with(KEY_SUFFIX) {
         return Ok(());
     }
-    let old_seed = match host.read_up_to(file, MAX_KEY_BYTES) {
+    let old_seed = match host.read_output(file, MAX_KEY_BYTES) {
         Ok(bytes) => exam::seed_of_key(&String::from_utf8_lossy(&bytes)),
         Err(ReadError::Missing | ReadError::Folder) => None,
         Err(error) => {

@@ -33,6 +33,12 @@ pub trait Host {
         self.read_up_to(name, max_bytes)
     }
 
+    /// Reads an earlier output like [`read_up_to`](Host::read_up_to). Unlike an input, it may then be overwritten.
+    #[doc(hidden)]
+    fn read_output(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        self.read_up_to(name, max_bytes)
+    }
+
     /// Prints a line to standard output.
     fn print(&mut self, line: &str) {
         self.say(line);
@@ -63,7 +69,7 @@ pub trait Host {
         None
     }
 
-    /// Writes a file.
+    /// Writes a file. An implementation should refuse to overwrite a file that it has read.
     ///
     /// # Errors
     /// Returns the operating system's error message. The default implementation always fails.

@@ -5,6 +5,7 @@ use super::host::{Host, MAX_SCRIPT_BYTES, ReadError};
 use super::outcome::Outcome;
 use anstream::{AutoStream, ColorChoice};
 use raftglass_text::{self as text, Language};
+use same_file::Handle;
 use std::env;
 use std::ffi::OsString;
 use std::fs::{self, File};
@@ -18,7 +19,7 @@ pub fn main() -> ExitCode {
     let arguments: Vec<OsString> = env::args_os().skip(1).collect();
     let words: Vec<String> = arguments.iter().map(|word| word.to_string_lossy().into_owned()).collect();
     let has_colour = AutoStream::choice(&io::stdout()) != ColorChoice::Never;
-    let mut terminal = Terminal { arguments, has_colour, write_error: None };
+    let mut terminal = Terminal { arguments, inputs: Vec::new(), has_colour, write_error: None };
     let outcome = super::run(&words, &mut terminal);
     let Some(error) = terminal.write_error.take() else { return ExitCode::from(outcome.status()) };
     ExitCode::from(fail(&text::cli::output_lost(&error.to_string()), &mut terminal).status())
@@ -38,6 +39,8 @@ fn language() -> Option<Language> {
 struct Terminal {
     /// The original arguments, kept because a file name may not be valid Unicode.
     arguments: Vec<OsString>,
+    /// The names of the files that were read.
+    inputs: Vec<String>,
     has_colour: bool,
     /// The first error in writing to standard output, such as a full disk.
     write_error: Option<io::Error>,
@@ -48,6 +51,12 @@ impl Terminal {
         let mut candidates =
             self.arguments.iter().cloned().chain(self.arguments.iter().filter_map(attached_value));
         candidates.find(|word| word.to_string_lossy() == name).unwrap_or_else(|| name.into())
+    }
+
+    /// Identifies a regular file. Opening a pipe could block, and writing to a terminal destroys nothing.
+    fn identify(&self, name: &str) -> Option<Handle> {
+        fs::metadata(self.path(name)).ok().filter(fs::Metadata::is_file)?;
+        Handle::from_path(self.path(name)).ok()
     }
 
     fn open(&self, name: &str) -> Result<Box<dyn Read>, ReadError> {
@@ -76,7 +85,12 @@ impl Host for Terminal {
         let mut bytes = Vec::new();
         // Read one byte more than the limit, to detect an oversized file.
         self.open(name)?.take(max_bytes as u64 + 1).read_to_end(&mut bytes).map_err(to_read_error)?;
+        self.inputs.push(name.to_owned());
         Ok(bytes)
+    }
+
+    fn read_output(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        self.read_up_to(name, max_bytes).inspect(|_| _ = self.inputs.pop())
     }
 
     // Ignore a broken pipe, as when the output is piped to `head`.
@@ -116,6 +130,13 @@ impl Host for Terminal {
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
+        let input = |name: &String| if name == "-" { Handle::stdin().ok() } else { self.identify(name) };
+        if self
+            .identify(name)
+            .is_some_and(|output| self.inputs.iter().filter_map(input).any(|it| it == output))
+        {
+            return Err(text::cli::IS_INPUT.to_string());
+        }
         fs::write(self.path(name), bytes).map_err(|error| error.to_string())
     }
 

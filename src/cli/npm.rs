@@ -18,6 +18,10 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn read(this: &NodeHost, name: &str, longest: usize) -> JsValue;
 
+    /// Allows the file that was read last to be overwritten.
+    #[wasm_bindgen(method, structural)]
+    fn unprotect(this: &NodeHost);
+
     #[wasm_bindgen(method, structural)]
     fn say(this: &NodeHost, line: &str);
 
@@ -38,9 +42,9 @@ extern "C" {
     #[wasm_bindgen(method, structural)]
     fn site(this: &NodeHost) -> Option<Array>;
 
-    /// Writes a file, and returns an error code on failure.
+    /// Writes a file, and returns an error on failure: `if_input` for a file that was read.
     #[wasm_bindgen(method, structural)]
-    fn write(this: &NodeHost, name: &str, bytes: &[u8]) -> Option<String>;
+    fn write(this: &NodeHost, name: &str, bytes: &[u8], if_input: &str) -> Option<String>;
 
     /// Starts serving the page. Returns `false` if the package has no page.
     #[wasm_bindgen(method, structural)]
@@ -71,6 +75,12 @@ impl Host for &NodeHost {
             Some("EACCES" | "EPERM") => Err(ReadError::Forbidden),
             Some(code) => Err(ReadError::Refused(code.to_owned())),
         }
+    }
+
+    fn read_output(&mut self, name: &str, max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        let bytes = self.read_up_to(name, max_bytes);
+        NodeHost::unprotect(self);
+        bytes
     }
 
     fn random(&mut self) -> Option<u64> {
@@ -107,7 +117,7 @@ impl Host for &NodeHost {
     }
 
     fn write(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
-        NodeHost::write(self, name, bytes).map_or(Ok(()), Err)
+        NodeHost::write(self, name, bytes, text::cli::IS_INPUT.as_str()).map_or(Ok(()), Err)
     }
 
     fn serve(&mut self, port: Option<u16>) -> Option<Outcome> {

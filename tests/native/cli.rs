@@ -13,6 +13,7 @@ mod grading_lists;
 mod harness;
 mod lab;
 mod picture;
+mod protected_inputs;
 mod script_files;
 mod script_messages;
 mod skeletons;

@@ -4,7 +4,7 @@
 
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { closeSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
 import { STATUS_CODES, createServer } from "node:http";
 import { brotliDecompressSync } from "node:zlib";
 import {
@@ -30,8 +30,26 @@ async function standardInput() {
   return Buffer.concat(parts);
 }
 
+/** @type {(string | null)[]} The identities of the files that were read. */
+const inputs = [];
+const unprotect = () => void inputs.pop();
+
+/**
+ * Identifies a regular file, whatever its path. Returns null for anything else.
+ * @param {string | number} file A path or a file descriptor.
+ */
+function identify(file) {
+  try {
+    const stats = typeof file === "number" ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
+    return stats.isFile() ? `${stats.dev}:${stats.ino}` : null;
+  } catch {
+    return null;
+  }
+}
+
 /** Returns the bytes of a file, but at most `longest + 1`, or an error code. */
 function read(name, longest) {
+  inputs.push(identify(name === "-" ? 0 : name));
   try {
     return name === "-" ? input.subarray(0, longest + 1) : beginning(name, longest);
   } catch (error) {
@@ -80,7 +98,9 @@ function unpack() {
 }
 
 /** Writes a file; why it was not, if it was not. */
-function write(name, bytes) {
+function write(name, bytes, ifInput) {
+  const output = identify(name);
+  if (output && inputs.includes(output)) return ifInput;
   try {
     writeFileSync(name, bytes);
   } catch (error) {
@@ -163,4 +183,4 @@ const { CLICOLOR, CLICOLOR_FORCE, LANG, LC_ALL, LC_MESSAGES, NO_COLOR, TERM } = 
 const systemLocale = () => (["win32", "darwin"].includes(process.platform) ? new Intl.DateTimeFormat().resolvedOptions().locale : "");
 const locale = (LC_ALL || LC_MESSAGES || LANG || systemLocale()).split(".")[0].replace("_", "-");
 const hasColour = !NO_COLOR && Boolean(CLICOLOR_FORCE || (process.stdout.isTTY && TERM !== "dumb" && CLICOLOR !== "0"));
-process.exitCode = runCommand(words, locale, { read, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });
+process.exitCode = runCommand(words, locale, { read, unprotect, say, complain, progress, serve, show, write, site: listed, hasColour, hasSite });
