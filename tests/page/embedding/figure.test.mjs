@@ -83,6 +83,30 @@ test("Page Down reveals the answer and performs the action, and Back in the brow
   await showsStep(await frameOf("raft-glass"), /1 of 4/);
 });
 
+test("with hash routes, Back returns to each page's step, and a link starts again", async (t) => {
+  const site = `<a href="#/a">a</a> <a href="#/b">b</a><main></main><script>
+    onhashchange = () => { document.querySelector("main").innerHTML = '<h1>' + location.hash + '</h1>${FIGURE}'; };
+    onhashchange();
+  </script>`;
+  const { page, visit, frameOf } = await openCourses(t, { "page.html": site, "own.raft": LESSON });
+  const arrivesAt = async (route, step) => {
+    await page.getByRole("heading", { name: route }).waitFor();
+    await showsStep(await frameOf("raft-glass"), step);
+  };
+  const frame = await visit("page.html#/a");
+  await showsStep(frame, /1 of 4/);
+  await frame.getByRole("button", { name: "Next" }).click();
+  await showsStep(frame, /2 of 4/);
+  await page.locator("a[href='#/b']").click();
+  await arrivesAt("#/b", /1 of 4/);
+  await page.goBack();
+  await arrivesAt("#/a", /2 of 4/);
+  await page.goForward();
+  await arrivesAt("#/b", /1 of 4/);
+  await page.locator("a[href='#/a']").click();
+  await arrivesAt("#/a", /1 of 4/);
+});
+
 test("a script with only notes has the layout of a lesson", async (t) => {
   const { visit } = await openCourses(t, { "page.html": FIGURE, "own.raft": "raftglass servers=3\n> One.\nelect S1\n> Two.\nwait 5ms" });
   const frame = await visit("page.html");
