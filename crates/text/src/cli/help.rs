@@ -13,7 +13,8 @@ pub const HELP_OPTION: Label = label!("Print help");
 pub const VERSION: Label = label!("Print the version");
 pub const JSON: Label = label!("Print the results as JSON");
 pub const FIRST_SEED: Label = label!("Random seed of the first run (default: 1)");
-pub const NAME: Label = label!("Lesson, challenge, script file, or questions such as practice=elected*5");
+pub const NAME: Label =
+    label!("Lesson, challenge, script, saved page, or questions such as practice=elected*5");
 
 pub const SERVE: Label = label!("Serve the web app on this machine, until you press Ctrl-C");
 pub const SERVE_PORT: Label =
