@@ -31,13 +31,15 @@ pub struct Grade {
     pub summary: String,
     /// Text for the remark column of a graded table.
     pub remark: String,
+    /// Whether the code could belong to another lesson with as many questions.
+    pub lacks_lesson_name: bool,
     /// Reasons to check the grade, such as a code that could belong to another lesson.
     pub warnings: Vec<String>,
 }
 
 impl Grade {
     fn new(points: usize, total: usize, summary: String, remark: String) -> Grade {
-        Grade { points, total, summary, remark, warnings: Vec::new() }
+        Grade { points, total, summary, remark, lacks_lesson_name: false, warnings: Vec::new() }
     }
 
     pub fn is_full(&self) -> bool {
@@ -101,7 +103,8 @@ impl Assignment {
         };
         let mut grade =
             Grade::from(reached.reduce(Result::or).unwrap_or_else(|| Err(cli::NO_MARK.to_string()))?);
-        if codes::lacks_lesson_name(code) {
+        grade.lacks_lesson_name = codes::lacks_lesson_name(code);
+        if grade.lacks_lesson_name {
             grade.warnings.push(cli::LESSON_UNCHECKED.to_string());
         } else if let Assignment::Scripts(None, scripts) = self
             && let Some(lesson) = student_result::lesson_of_code(code)
