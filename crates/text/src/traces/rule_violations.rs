@@ -155,7 +155,8 @@ fn describe(numbering: Numbering, fault: &Fault) -> Sentence {
             let says = numbering.index(*says);
             let behaviour = t!("{server} tells its followers that entry {says} is committed.", server, says);
             match *why {
-                Some(Decision::WaitForOwnTerm { index, term, current, .. }) => {
+                // The entry of an earlier term is no reason once it is committed.
+                Some(Decision::WaitForOwnTerm { index, term, current, .. }) if index > *known => {
                     let Sentence { sentence, section } =
                         waits_for_own_term(numbering, *server, EntryId { index, term }, current);
                     Sentence::new(section, by_figure_2(&behaviour, &sentence))
