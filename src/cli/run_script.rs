@@ -13,7 +13,7 @@ use raftglass_raft::ServerId;
 use raftglass_run::share::{Agreement, FromFile, Reopening, ShareError, SharedRun, from_file, is_foreign};
 use raftglass_script::script::{
     self, Condition, Failure, Line, Review, Runner, Script, ScriptError, ServerSelector, Step, Wait,
-    WhyFailed,
+    WhyFailed, WriteState,
 };
 use raftglass_sim::{ActionError, Invariant, World};
 use raftglass_text::{self as text, cli};
@@ -120,7 +120,11 @@ impl Checker<'_> {
     }
 
     fn check_script(&mut self, script: &Script) -> Outcome {
-        if !script.lines.iter().any(|line| matches!(line, Line::Setup(_) | Line::Step { .. })) {
+        if !script
+            .lines
+            .iter()
+            .any(|line| matches!(line, Line::Setup(_) | Line::Step { .. } | Line::Button(_)))
+        {
             return self.report_file_error(&cli::EMPTY);
         }
         let mut world = match script.world() {
@@ -281,9 +285,13 @@ fn expects_violation(line: &Line) -> bool {
         }
         _ => return false,
     };
+    names_violation(condition)
+}
+
+fn names_violation(condition: &Condition) -> bool {
     match condition {
-        Condition::And(all) => all.iter().any(|one| matches!(one, Condition::Violated(..))),
-        one => matches!(one, Condition::Violated(..)),
+        Condition::And(all) | Condition::Then(all) => all.iter().any(names_violation),
+        one => matches!(one, Condition::Violated(..) | Condition::Write(WriteState::Erased, true)),
     }
 }
 

@@ -85,8 +85,12 @@
 
 mod action;
 mod answers;
+#[doc(hidden)]
+pub mod bar;
+mod button;
 mod challenge;
 mod client_results;
+mod cluster_conditions;
 mod comparison;
 mod complete;
 mod condition;
@@ -98,6 +102,7 @@ mod entries;
 mod execution_transcript;
 mod failure;
 mod failure_cause;
+mod figure;
 mod goal_blockers;
 mod goals;
 mod late_heartbeat;
@@ -117,6 +122,7 @@ mod quote;
 mod reader;
 mod record_format;
 mod review;
+mod roles;
 mod runner;
 mod setting_value;
 mod setup;
@@ -130,15 +136,23 @@ mod warnings;
 pub use action::Verb;
 pub use action::{parse_line, parse_stored_line, print_action, print_line};
 pub use answers::{JudgedAnswer, Obstacle};
+#[doc(hidden)]
+pub use button::BarAction;
+pub use button::Button;
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
 pub use client_results::{Asker, ClientOutcome};
+#[doc(hidden)]
+pub use cluster_conditions::is_vote_split;
 pub use comparison::{Comparison, Operator};
 pub use complete::{CompletionContext, Offer, OfferKind, complete};
-pub use condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
+pub use condition::{
+    Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus, WriteState,
+};
 pub use driven_cluster::Stage;
 pub use entries::{DiskState, LogEntry};
 pub use execution_transcript::trace;
 pub use failure::{Cause, Failure, WhyFailed};
+pub use figure::{Concept, FigureRule};
 pub use goal_blockers::Blocker;
 pub use lenient::unitless;
 pub use lenient_durations::time;
@@ -155,6 +169,7 @@ pub use reader::is_fence;
 pub use record_format::{ScriptError, parse, print};
 #[doc(hidden)]
 pub use review::{Doubt, Key, KeyedAnswer, Review};
+pub use roles::{ActionByRole, ServerRole};
 pub use runner::{NextStep, Runner, run};
 pub use setup::{parse_setup, parse_stored_setup, print_setup};
 pub use step::{DEFAULT_WAIT_TIMEOUT, Event, MessageVerb, Step, Wait};

@@ -1,8 +1,10 @@
 //! Tests of whole scripts: syntax, documented examples and execution.
 
+mod buttons;
 mod doc_examples;
 mod execution;
 mod keyword_case;
 mod lesson_lines;
 mod review;
+mod roles;
 mod syntax;

@@ -6,6 +6,7 @@ pub mod exam_solver;
 pub mod exams;
 pub mod introduction;
 pub mod lessons;
+pub mod playable;
 pub mod practice;
 pub mod practice_ui;
 pub(crate) mod wrong_answers;

@@ -222,7 +222,7 @@ fn parse_groups(reader: &mut Reader<'_>) -> Result<Vec<ServerSet>, LineError> {
         group.insert(reader.server()?);
         reader.note_expected(Expected::Server);
         reader.note_expected(Expected::Word("|"));
-        let ends = reader.at_end();
+        let ends = reader.at_end() || reader.peek().text.eq_ignore_ascii_case("and");
         if ends || reader.take("|") {
             groups.push(mem::take(&mut group));
         }

@@ -1,7 +1,9 @@
 //! Challenges (scripts with goals) and the evaluation of a user's run against them.
 
 use super::action::print_action;
+use super::button::Button;
 use super::failure::{Failure, WhyFailed};
+use super::figure::Concept;
 use super::goal_blockers::Blocker;
 use super::lines::{Line, Script};
 use super::quiz::MAX_EVENTS;
@@ -27,6 +29,10 @@ pub struct Challenge {
     pub hints: Vec<String>,
     /// The complete script. Running it plays the reference solution.
     pub script: Script,
+    /// The buttons, if the challenge is a playable figure.
+    pub buttons: Vec<Button>,
+    /// The concepts that a playable figure leaves out.
+    pub hidden: Vec<Concept>,
 }
 
 /// A condition that a run must reach to solve a challenge, with its description.
@@ -41,12 +47,20 @@ impl Challenge {
     /// Extracts the challenge from a script. Returns `None` if the script has no goal.
     #[must_use]
     pub fn of(script: &Script) -> Option<Challenge> {
+        Challenge::with_optional_goals(script).filter(|challenge| !challenge.goals.is_empty())
+    }
+
+    /// Like [`Challenge::of`], but also accepts a playable figure without goals, which is never solved.
+    #[must_use]
+    pub fn with_optional_goals(script: &Script) -> Option<Challenge> {
         let mut challenge = Challenge {
             task: String::new(),
             goals: Vec::new(),
             forbidden: Vec::new(),
             hints: Vec::new(),
             script: script.clone(),
+            buttons: Vec::new(),
+            hidden: Vec::new(),
         };
         let mut task = Vec::new();
         for line in &script.lines {
@@ -56,20 +70,30 @@ impl Challenge {
                     challenge.goals.push(Goal { text: text.clone(), line: line.clone() });
                 }
                 Line::Forbid(words) => challenge.forbidden.extend(words),
+                Line::Button(button) => challenge.buttons.push(button.clone()),
+                Line::Hide(concepts) => challenge.hidden.extend(concepts),
                 Line::Hint(text) => challenge.hints.push(text.clone()),
                 _ => {}
             }
         }
         challenge.task = task.join(" ");
-        (!challenge.goals.is_empty()).then_some(challenge)
+        script.lines.iter().any(Line::starts_attempt).then_some(challenge)
     }
 
-    /// Returns the script that sets up the starting state: the lines before the first goal, without notes
+    /// Returns whether the script has buttons.
+    #[must_use]
+    pub fn is_playable(&self) -> bool {
+        !self.buttons.is_empty()
+    }
+
+    /// Returns the script that sets up the starting state: the lines before the first goal or button, without notes
     /// (`>` narration lines).
     #[must_use]
     pub fn start(&self) -> Script {
-        let before = self.script.lines.iter().take_while(|line| !matches!(line, Line::Goal { .. }));
-        Script { lines: before.filter(|line| !matches!(line, Line::Prose(_))).cloned().collect() }
+        let before = self.script.lines.iter().take_while(|line| !line.starts_attempt());
+        Script {
+            lines: before.filter(|line| !matches!(line, Line::Prose(_) | Line::Hide(_))).cloned().collect(),
+        }
     }
 
     /// Returns whether the starting state and the reference solution need more than `max_events` events.
@@ -102,7 +126,9 @@ impl Challenge {
                 ));
             }
         }
-        runner.continue_with(&Script { lines: self.goals.iter().map(|goal| goal.line.clone()).collect() });
+        let buttons = self.buttons.iter().cloned().map(Line::Button);
+        let goals = self.goals.iter().map(|goal| goal.line.clone());
+        runner.continue_with(&Script { lines: buttons.chain(goals).collect() });
         // Registers the goals. The failure that reports them as unreached is expected.
         runner.next(&world).ok();
         let start_state = Checkpoint { world, runner };
@@ -270,7 +296,8 @@ impl Attempt {
         let before = self.start_state.world.record().actions().len();
         self.judgement.reached = self.current.runner.goals_reached(world);
         self.judgement.actions = world.record().actions().len() - before;
-        self.judgement.solved = (self.judgement.reached == self.goal_count).then(|| Place::of(world));
+        let is_solved = self.goal_count > 0 && self.judgement.reached == self.goal_count;
+        self.judgement.solved = is_solved.then(|| Place::of(world));
         let is_about_logs =
             |blocker: &Blocker| matches!(blocker, Blocker::EntryStays(_) | Blocker::EntryDisplaced(_));
         // Such a proof holds for good, although it cannot be repeated at every moment.

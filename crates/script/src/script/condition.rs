@@ -28,6 +28,30 @@ pub enum Condition {
     And(Vec<Condition>),
     /// `history linearizable`: the check of the answers to clients has this result.
     History(HistoryStatus),
+    /// `stopped >= 2`: compares the number of stopped servers.
+    Stopped(Comparison),
+    /// `leaders 2`: compares the number of leaders of any term.
+    Leaders(Comparison),
+    /// `split-vote` (`true`), `no split-vote` (`false`): whether the highest term has several candidates, none of
+    /// which can win although a majority runs.
+    SplitVote(bool),
+    /// `write commits` (`true`), `no write commits` (`false`): whether a proposal since the previous goal or `mark`
+    /// is in this state.
+    Write(WriteState, bool),
+    /// `no leader then leader`: the stages of a goal, which must hold one after another. Outside of a goal, only
+    /// the last one counts.
+    Then(Vec<Condition>),
+}
+
+/// The state of a proposed write.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum WriteState {
+    /// `commits`: its server confirms it at this very moment.
+    Commits,
+    /// `blocked`: it waits, and its server can bring it to no majority.
+    Blocked,
+    /// `erased`: it was confirmed, but no log has it any more.
+    Erased,
 }
 
 /// The result of [checking the answers to clients](raftglass_sim::World::check_client_history).

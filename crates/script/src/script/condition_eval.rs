@@ -1,6 +1,7 @@
 //! Evaluation of conditions against a simulated cluster, and reporting of the actual state.
 
 use super::client_results::{Asker, ClientOutcome};
+use super::cluster_conditions::is_vote_split;
 use super::comparison::Comparison;
 use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::LogEntry;
@@ -17,6 +18,8 @@ pub(super) struct RunStats {
     sent: BTreeMap<(Kind, ServerId, ServerId), MessageCount>,
     /// The outcome of each client's last command.
     clients: BTreeMap<ClientId, ClientOutcome>,
+    /// The ID of the last proposal that conditions on writes ignore.
+    pub(super) last_ignored_write: u64,
 }
 
 #[derive(Clone, Debug)]
@@ -42,9 +45,10 @@ impl RunStats {
         }
     }
 
-    /// Resets the message counts, as a `mark` or `goal` line does.
-    pub(super) fn mark(&mut self) {
+    /// Starts to count messages and writes again, as a `mark` or `goal` line does.
+    pub(super) fn mark(&mut self, world: &World) {
         self.sent.clear();
+        self.last_ignored_write = last_write(world);
     }
 
     fn outcome(&self, asker: Asker, world: &World) -> Option<ClientOutcome> {
@@ -68,6 +72,11 @@ impl Condition {
             Condition::Messages(pattern, comparison) => comparison.holds(stats.count(pattern)),
             Condition::Asked(asker, outcome) => stats.outcome(*asker, world).as_ref() == Some(outcome),
             Condition::History(status) => HistoryStatus::of(world) == *status,
+            Condition::Stopped(comparison) => comparison.holds(ServerStatus::Stopped.count(world)),
+            Condition::Leaders(comparison) => comparison.holds(ServerStatus::Leader.count(world)),
+            Condition::SplitVote(expected) => is_vote_split(world) == *expected,
+            Condition::Write(state, expected) => state.holds(world, stats.last_ignored_write) == *expected,
+            Condition::Then(stages) => stages.last().is_none_or(|last| last.holds(world, stats)),
             Condition::InvariantsHold => world.violations().is_empty(),
             Condition::Violated(invariant, server) => world.violations().iter().any(|violation| {
                 violation.invariant == *invariant && server.is_none_or(|server| server == violation.server)
@@ -110,6 +119,17 @@ impl Condition {
             }
             Condition::History(_) => vec![Condition::History(HistoryStatus::of(world))],
             Condition::Leader(expected) => vec![Condition::Leader(!expected)],
+            Condition::Stopped(_) => {
+                vec![Condition::Stopped(Comparison::exactly(ServerStatus::Stopped.count(world)))]
+            }
+            Condition::Leaders(_) => {
+                vec![Condition::Leaders(Comparison::exactly(ServerStatus::Leader.count(world)))]
+            }
+            Condition::SplitVote(expected) => vec![Condition::SplitVote(!expected)],
+            Condition::Write(state, expected) => vec![Condition::Write(*state, !expected)],
+            Condition::Then(stages) => {
+                stages.last().map(|last| last.observed(world, stats)).unwrap_or_default()
+            }
             Condition::Messages(pattern, _) => {
                 vec![Condition::Messages(*pattern, Comparison::exactly(stats.count(pattern)))]
             }
@@ -131,6 +151,11 @@ impl Condition {
             }
         }
     }
+}
+
+/// Returns the ID of the latest proposal, or 0 if there is none.
+pub(super) fn last_write(world: &World) -> u64 {
+    world.requests().last().map_or(0, |request| request.id.0)
 }
 
 /// Returns whether a running server is the leader in the highest term of any running server.
@@ -226,6 +251,10 @@ impl ServerStatus {
             Some(Role::Candidate(_)) => ServerStatus::Candidate,
             Some(Role::Leader(_)) => ServerStatus::Leader,
         }
+    }
+
+    fn count(self, world: &World) -> u64 {
+        world.servers().filter(|server| self.matches(server)).count() as u64
     }
 
     fn matches(self, server: &Server) -> bool {

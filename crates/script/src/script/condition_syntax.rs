@@ -2,7 +2,9 @@
 
 use super::client_results::{Asker, ClientOutcome};
 use super::comparison::Comparison;
-use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
+use super::condition::{
+    Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus, WriteState,
+};
 use super::entries::{Entries, read_entries, read_entry};
 use super::line_error::{Expected, LineError};
 use super::message::Pattern;
@@ -32,6 +34,19 @@ const CONDITION_WORDS: &[&str] = &[
     "invariants",
     "violated",
     "history",
+    "stopped",
+    "leaders",
+    "split-vote",
+    "write",
+];
+
+/// The words that can follow `write`.
+const WRITE_WORDS: [&str; 3] = ["commits", "blocked", "erased"];
+
+const WRITE_STATES: [(WriteState, &str); 3] = [
+    (WriteState::Commits, WRITE_WORDS[0]),
+    (WriteState::Blocked, WRITE_WORDS[1]),
+    (WriteState::Erased, WRITE_WORDS[2]),
 ];
 
 /// The words that can follow `history`.
@@ -110,9 +125,20 @@ impl Condition {
         Ok(if all.len() > 1 { Condition::And(all) } else { all.swap_remove(0) })
     }
 
+    /// Parses the further stages of a goal that begins with this condition.
+    pub(super) fn read_sequence(self, reader: &mut Reader<'_>) -> Result<Condition, LineError> {
+        let mut stages = vec![self];
+        while reader.take("then") {
+            stages.push(Condition::read(reader)?);
+        }
+        Ok(if stages.len() > 1 { Condition::Then(stages) } else { stages.swap_remove(0) })
+    }
+
     fn read_one(reader: &mut Reader<'_>) -> Result<Condition, LineError> {
         let word = reader.peek();
-        if word.text.starts_with('S') {
+        let is_keyword =
+            ["stopped", "split-vote"].iter().any(|keyword| keyword.eq_ignore_ascii_case(word.text));
+        if word.text.starts_with('S') && !is_keyword {
             return Ok(Condition::Servers(ServerSelector::One(reader.server()?), Fact::read(reader)?));
         }
         if word.text.starts_with('c') || ["read", "request"].contains(&word.text) {
@@ -124,7 +150,17 @@ impl Condition {
         }
         match word.text {
             "leader" => Ok(Condition::Leader(true)),
+            "stopped" => Comparison::read(reader).map(Condition::Stopped),
+            "leaders" => Comparison::read(reader).map(Condition::Leaders),
+            "split-vote" => Ok(Condition::SplitVote(true)),
+            "write" => Ok(Condition::Write(read_write_state(reader)?, true)),
             "no" => {
+                if reader.take("split-vote") {
+                    return Ok(Condition::SplitVote(false));
+                }
+                if reader.take("write") {
+                    return Ok(Condition::Write(read_write_state(reader)?, false));
+                }
                 reader.expect("leader")?;
                 Ok(Condition::Leader(false))
             }
@@ -144,6 +180,11 @@ impl Condition {
             _ => Err(reader.error(word, Expected::OneOf(CONDITION_WORDS))),
         }
     }
+}
+
+fn read_write_state(reader: &mut Reader<'_>) -> Result<WriteState, LineError> {
+    let word = reader.word();
+    lookup(&WRITE_STATES, word).ok_or_else(|| reader.error(word, Expected::OneOf(&WRITE_WORDS)))
 }
 
 fn read_invariant(reader: &mut Reader<'_>) -> Result<Invariant, LineError> {
@@ -199,14 +240,26 @@ impl fmt::Display for Condition {
             Condition::Violated(invariant, Some(server)) => {
                 write!(f, "violated {} {server}", invariant.name())
             }
-            Condition::And(all) => all.iter().enumerate().try_for_each(|(index, condition)| {
-                if index > 0 {
-                    write!(f, " {AND} ")?;
-                }
-                condition.fmt(f)
-            }),
+            Condition::Stopped(comparison) => write!(f, "stopped {comparison}"),
+            Condition::Leaders(comparison) => write!(f, "leaders {comparison}"),
+            Condition::SplitVote(true) => f.write_str("split-vote"),
+            Condition::SplitVote(false) => f.write_str("no split-vote"),
+            Condition::Write(state, true) => write!(f, "write {}", name_of(&WRITE_STATES, state)),
+            Condition::Write(state, false) => write!(f, "no write {}", name_of(&WRITE_STATES, state)),
+            Condition::And(all) => write_joined(f, all, AND),
+            Condition::Then(stages) => write_joined(f, stages, "then"),
         }
     }
+}
+
+fn write_joined(f: &mut fmt::Formatter<'_>, conditions: &[Condition], keyword: &str) -> fmt::Result {
+    for (index, condition) in conditions.iter().enumerate() {
+        if index > 0 {
+            write!(f, " {keyword} ")?;
+        }
+        write!(f, "{condition}")?;
+    }
+    Ok(())
 }
 
 impl fmt::Display for Fact {

@@ -2,6 +2,7 @@
 
 use super::condition::Condition;
 use super::message::MessageName;
+use super::roles::ServerRole;
 use super::step::{Step, Wait};
 use raftglass_raft::ServerId;
 use raftglass_sim::{ActionError, Micros, Place, SetupError};
@@ -102,6 +103,10 @@ pub enum WhyFailed {
     /// The script was stopped after this number of events, before all of its answers were evaluated or its
     /// challenge began.
     TooManyEvents(u64),
+    /// No server has the role that the action names.
+    NoServer(ServerRole),
+    /// No earlier line defines the button that `press` names.
+    NoButton(String),
 }
 
 impl WhyFailed {
@@ -130,6 +135,8 @@ impl fmt::Display for WhyFailed {
         match self {
             WhyFailed::Setup(error) => error.fmt(f),
             WhyFailed::Action(error) => error.fmt(f),
+            WhyFailed::NoServer(role) => write!(f, "no server has the role `{}`", role.name()),
+            WhyFailed::NoButton(name) => write!(f, "there is no button `{name}`"),
             WhyFailed::NoRoom => f.write_str("not enough storage for the disk's contents"),
             WhyFailed::NoSuchMessage { name, in_flight } => {
                 write!(f, "no message in flight matches {name}; found {}", List(in_flight))

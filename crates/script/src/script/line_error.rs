@@ -1,5 +1,6 @@
 //! Structured syntax errors for a single script line.
 
+use super::figure::FigureRule;
 use std::fmt;
 
 /// A syntax error in one script line.
@@ -98,6 +99,8 @@ pub enum Expected {
     PromptedStep,
     /// `\"` in place of a quotation mark inside a string.
     EscapedQuote,
+    /// A line that follows this rule of playable figures.
+    Figure(FigureRule),
 }
 
 impl fmt::Display for LineError {
@@ -141,6 +144,7 @@ impl fmt::Display for Expected {
             Expected::Setting => f.write_str("a setting like seed=7"),
             Expected::Once(name) => write!(f, "{name}=… once"),
             Expected::EscapedQuote => f.write_str(r#"\" inside a text, because this quotation mark ends it"#),
+            Expected::Figure(rule) => f.write_str(rule.expected()),
             Expected::Space => f.write_str("a space"),
             Expected::End => f.write_str("the end of the line"),
         }

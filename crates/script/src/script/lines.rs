@@ -2,7 +2,9 @@
 
 use super::action::ACTION_WORDS;
 use super::action::read_place;
+use super::button::Button;
 use super::condition::Condition;
+use super::figure::{Concept, FigureRule};
 use super::lenient;
 use super::line_error::{Expected, LineError};
 use super::pasted::strip_paste_artifacts;
@@ -81,6 +83,10 @@ pub enum Line {
     /// `show entry S1 2 votes`: the parts of the cluster that the following texts discuss, up to the next action
     /// or wait.
     Show(Vec<Subject>),
+    /// `button "Crash a follower" crash follower`: a button, which makes the script a playable figure.
+    Button(Button),
+    /// `hide terms votes`: the concepts that a playable figure leaves out.
+    Hide(Vec<Concept>),
 }
 
 /// The setup line of a script.
@@ -99,8 +105,18 @@ const ANSWER_KEYWORD: &str = "answer";
 const REASON_KEYWORD: &str = "because";
 
 /// The keywords that start a line other than a step.
-const OTHER_WORDS: [&str; 7] =
-    [SETUP_KEYWORD, ANSWER_KEYWORD, REASON_KEYWORD, "show", "goal", "hint", "forbid"];
+const OTHER_WORDS: [&str; 10] = [
+    SETUP_KEYWORD,
+    ANSWER_KEYWORD,
+    REASON_KEYWORD,
+    "show",
+    "goal",
+    "hint",
+    "forbid",
+    "button",
+    "press",
+    "hide",
+];
 
 /// All keywords that can start a line.
 const LINE_WORDS: [&str; STEP_WORDS.len() + OTHER_WORDS.len()] = concat_words(&STEP_WORDS, &OTHER_WORDS);
@@ -125,7 +141,8 @@ impl Script {
         let mut started = false;
         // The error to report if the previous line is a prompt, and no step follows.
         let mut missing_step = None;
-        for (number, text) in strip_paste_artifacts(text).lines().enumerate() {
+        let source = strip_paste_artifacts(text);
+        for (number, text) in source.lines().enumerate() {
             // Skip the costly corrections for errors that are only counted.
             let is_shown = errors.len() < Script::MAX_REPORTED_ERRORS;
             let line = if is_shown { Line::parse(text) } else { Line::read(&mut Reader::new(text)) };
@@ -148,6 +165,16 @@ impl Script {
             }
         }
         errors.extend(missing_step);
+        // An invalid `button` line would make the lines that depend on it invalid too.
+        if errors.is_empty() {
+            let texts: Vec<&str> = source.lines().collect();
+            for (index, rule) in FigureRule::violations(&lines) {
+                errors.push(ScriptError {
+                    line: index + 1,
+                    error: misplaced(texts[index], Expected::Figure(rule)),
+                });
+            }
+        }
         if errors.is_empty() { Ok(Script { lines }) } else { Err(errors) }
     }
 
@@ -213,8 +240,20 @@ impl Line {
             }
             "goal" => {
                 reader.word();
-                let (text, when) = read_text_and_condition(reader)?;
-                Line::Goal { text, when }
+                let (text, first) = read_text_and_condition(reader)?;
+                Line::Goal { text, when: first.read_sequence(reader)? }
+            }
+            "button" => {
+                reader.word();
+                Line::Button(Button::read(reader)?)
+            }
+            "press" => {
+                reader.word();
+                Line::Step { place: None, step: Step::Press(reader.text()?) }
+            }
+            "hide" => {
+                reader.word();
+                Line::Hide(Concept::read_all(reader)?)
             }
             "forbid" => {
                 reader.word();
@@ -266,6 +305,13 @@ impl Line {
     #[must_use]
     pub fn is_text(&self) -> bool {
         matches!(self, Line::Prose(_) | Line::Question(_) | Line::Prompt(_))
+    }
+
+    /// Returns whether the reader takes control at the first such line: a goal or a button.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn starts_attempt(&self) -> bool {
+        matches!(self, Line::Goal { .. } | Line::Button(_))
     }
 
     /// Returns whether the line is an action or a wait.
@@ -373,6 +419,11 @@ impl fmt::Display for Line {
             Line::Step { place: Some(place), step } => write!(f, "{place} {step}"),
             Line::Prompt(text) => write_prefixed(f, "!", text),
             Line::Reason(text) => write!(f, "{REASON_KEYWORD} {}", quoted(text)),
+            Line::Button(button) => button.fmt(f),
+            Line::Hide(concepts) => {
+                f.write_str("hide")?;
+                concepts.iter().try_for_each(|concept| write!(f, " {}", concept.name()))
+            }
             Line::Show(subjects) => {
                 f.write_str("show")?;
                 subjects.iter().try_for_each(|subject| write!(f, " {subject}"))

@@ -98,6 +98,12 @@ impl ScriptPlayer {
         (self.passed_expectations, self.expectations)
     }
 
+    /// Returns the number of goals that the script has reached.
+    #[must_use]
+    pub fn goals_reached(&self) -> usize {
+        self.runner.goals().reached()
+    }
+
     /// Returns the results for the answers of the most recently evaluated question.
     #[must_use]
     pub fn judged(&self) -> &[JudgedAnswer] {

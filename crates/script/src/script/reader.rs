@@ -17,7 +17,11 @@ pub(super) struct Reader<'a> {
     at: usize,
     /// Optional log of word positions and expected input, for completion and correction.
     log: Option<&'a ParseLog>,
+    server_hook: Option<ServerHook<'a>>,
 }
+
+/// Gets each word in the place of a server, with the server that it names, and returns the server to use.
+type ServerHook<'a> = &'a dyn Fn(Word<'_>, Option<ServerId>) -> Option<ServerId>;
 
 /// A whitespace-delimited token and its position.
 #[derive(Clone, Copy)]
@@ -29,12 +33,23 @@ pub(super) struct Word<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(line: &'a str) -> Reader<'a> {
-        Reader { line, at: 0, log: None }
+        Reader { line, at: 0, log: None, server_hook: None }
     }
 
     /// Creates a reader that records word positions and expected input in `log`.
     pub(super) fn with_log(line: &'a str, log: &'a ParseLog) -> Reader<'a> {
-        Reader { line, at: 0, log: Some(log) }
+        Reader { line, at: 0, log: Some(log), server_hook: None }
+    }
+
+    pub(super) fn with_server_hook(self, hook: ServerHook<'a>) -> Reader<'a> {
+        Reader { server_hook: Some(hook), ..self }
+    }
+
+    /// Consumes the line up to the byte offset `end`, and returns that part without surrounding spaces.
+    pub(super) fn take_until(&mut self, end: usize) -> &'a str {
+        let text = self.line.get(self.at..end).unwrap_or_default();
+        self.at = end;
+        text.trim_matches(is_space)
     }
 
     /// Records that `expected` would be accepted at the next word.
@@ -195,9 +210,9 @@ impl<'a> Reader<'a> {
     pub(super) fn server(&mut self) -> Result<ServerId, LineError> {
         let word = self.word();
         let number = word.text.strip_prefix('S').and_then(|digits| number_up_to(digits, u64::from(u8::MAX)));
-        number
-            .and_then(|number| ServerId::new(u8::try_from(number).ok()?))
-            .ok_or_else(|| self.error(word, Expected::Server))
+        let named = number.and_then(|number| ServerId::new(u8::try_from(number).ok()?));
+        let server = self.server_hook.map_or(named, |hook| hook(word, named));
+        server.ok_or_else(|| self.error(word, Expected::Server))
     }
 
     /// Parses a quoted string, which must be followed by whitespace or the end of the line.

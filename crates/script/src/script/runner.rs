@@ -1,16 +1,15 @@
 //! Step-by-step execution of a script against a simulated cluster.
 
 use super::answers::{AnswerTracker, JudgedAnswer};
+use super::button::Button;
 use super::condition::{Condition, Fact, ServerSelector, ServerStatus};
 use super::condition_eval::RunStats;
 use super::driven_cluster::Stage;
-use super::entries::set_disk_actions;
 use super::failure::{Failure, WhyFailed};
 use super::failure_cause::CauseTracker;
 use super::goal_blockers::Blocker;
 use super::goals::Goals;
 use super::lines::{Line, Script};
-use super::message::MessageName;
 use super::step::{Event, Step, Wait};
 use raftglass_sim::{Action, ActionError, Micros, NotificationKind, Place, World};
 use std::collections::VecDeque;
@@ -60,6 +59,8 @@ pub struct Runner {
     answers: AnswerTracker,
     /// Goals that must be reached before the script ends.
     goals: Goals,
+    /// The buttons of the lines so far.
+    buttons: Vec<Button>,
     /// Likely causes to attach to a failure.
     causes: CauseTracker,
 }
@@ -112,6 +113,7 @@ impl Runner {
             stats: RunStats::default(),
             answers: AnswerTracker::default(),
             goals: Goals::default(),
+            buttons: Vec::new(),
             causes: CauseTracker::default(),
         }
     }
@@ -231,8 +233,14 @@ impl Runner {
                     next.map_err(|why| self.failure(world, why))?
                 }
                 Some(Line::Goal { when, .. }) => {
-                    self.stats.mark();
-                    self.goals.add(self.line, when);
+                    self.stats.mark(world);
+                    self.goals.add(self.line, when, world);
+                    None
+                }
+                Some(Line::Button(button)) => {
+                    button.check(world).map_err(|error| self.refused(world, error))?;
+                    self.buttons.push(button.clone());
+                    self.goals.await_action(world);
                     None
                 }
                 Some(_) => None,
@@ -264,6 +272,10 @@ impl Runner {
         self.goals.reached()
     }
 
+    pub(super) fn goals(&self) -> &Goals {
+        &self.goals
+    }
+
     /// Returns the reason why waiting will not reach the next goal, if one is known. `forbidden` lists the
     /// action keywords that the challenge does not allow.
     pub(super) fn blocker(&self, start: &World, world: &World, forbidden: &[&str]) -> Option<Blocker> {
@@ -290,8 +302,10 @@ impl Runner {
     /// Replaces the remaining lines as [`continue_with`](Runner::continue_with) does, but keeps the goals.
     pub(super) fn pursue_goals_with(&mut self, script: &Script) {
         let goals = mem::take(&mut self.goals);
+        let buttons = mem::take(&mut self.buttons);
         self.continue_with(script);
         self.goals = goals;
+        self.buttons = buttons;
     }
 
     pub(super) fn holds(&self, condition: &Condition, world: &World) -> bool {
@@ -336,7 +350,7 @@ impl Runner {
             self.answers.observe(&notification.what);
             self.event_occurred |= awaited.is_some_and(|event| event.matches(&notification.what));
         }
-        self.goals.update(world, &self.stats);
+        self.goals.update(world, &mut self.stats);
     }
 
     /// Returns whether `action` is the action of the current line.
@@ -371,14 +385,16 @@ impl Runner {
         let started_at = *self.started_at.get_or_insert(Place::of(world));
         match step {
             Step::Act(action) if first => self.actions.push_back(action.clone()),
-            Step::OnMessage(verb, name) if first => {
+            Step::OnMessage(_, name) if first => {
                 self.causes.on_message_selected(self.line + 1, name, world);
-                self.actions.push_back(verb.action(find_message(name, world)?));
+                self.actions.extend(step.actions(world)?);
             }
-            Step::Holds(server, state) if first => {
-                self.actions.extend(set_disk_actions(*server, state, world))
+            Step::Holds(..) | Step::ByRole(_) if first => self.actions.extend(step.actions(world)?),
+            Step::Press(name) if first => {
+                let button = self.buttons.iter().find(|button| button.name() == name);
+                self.actions.extend(button.ok_or_else(|| WhyFailed::NoButton(name.clone()))?.actions(world)?);
             }
-            Step::Act(_) | Step::OnMessage(..) | Step::Holds(..) => {}
+            Step::Act(_) | Step::OnMessage(..) | Step::Holds(..) | Step::ByRole(_) | Step::Press(_) => {}
             Step::Elect { server, within } => {
                 let is_leader =
                     Condition::Servers(ServerSelector::One(*server), Fact::Is(ServerStatus::Leader));
@@ -401,7 +417,7 @@ impl Runner {
                 return advance_until(started_at.at.plus(*within), world).map(Some).ok_or_else(timed_out);
             }
             Step::Wait(Wait::For { .. }) => {}
-            Step::Mark(_) => self.stats.mark(),
+            Step::Mark(_) => self.stats.mark(world),
             Step::Expect(condition) if condition.holds(world, &self.stats) => {}
             Step::Expect(condition) => {
                 let observed = condition.observed(world, &self.stats);
@@ -449,11 +465,6 @@ const MAX_SETTLING_EVENTS: usize = 500;
 pub(super) fn is_settled(world: &World) -> bool {
     world.in_flight().all(|flight| flight.held.is_some())
         && world.servers().all(|server| server.disk().pending().len() == 0)
-}
-
-fn find_message(name: &MessageName, world: &World) -> Result<raftglass_sim::MessageId, WhyFailed> {
-    name.find(world)
-        .ok_or_else(|| WhyFailed::NoSuchMessage { name: *name, in_flight: MessageName::of_all(world) })
 }
 
 impl Event {

@@ -2,15 +2,17 @@
 
 use super::action::{ACTION_WORDS, parse_action, print_action};
 use super::condition::Condition;
-use super::entries::DiskState;
+use super::entries::{DiskState, set_disk_actions};
+use super::failure::WhyFailed;
 use super::line_error::{Expected, LineError};
 use super::message::{MessageName, Pattern};
 use super::quote;
 use super::reader::Reader;
+use super::roles::ActionByRole;
 use super::setting_value::Value;
 use super::setting_value::number_up_to;
 use raftglass_raft::ServerId;
-use raftglass_sim::{Action, MessageId, Micros};
+use raftglass_sim::{Action, MessageId, Micros, World};
 use std::fmt;
 
 /// An executable script line.
@@ -37,6 +39,10 @@ pub enum Step {
     Mark(String),
     /// `expect S1 leader`: fails the script unless the condition holds.
     Expect(Condition),
+    /// `crash leader`: an action that chooses its servers by role.
+    ByRole(ActionByRole),
+    /// `press "Crash a follower"`: performs the actions of the [`Button`](super::Button) with this name.
+    Press(String),
 }
 
 /// The end condition of a `wait` step.
@@ -151,18 +157,51 @@ impl Step {
         let start = *reader;
         let word = reader.word();
         match word.text {
-            "elect" => return Ok(Step::Elect { server: reader.server()?, within: read_timeout(reader)? }),
-            "wait" => return Wait::read(reader).map(Step::Wait),
-            "mark" => return reader.text().map(Step::Mark),
-            "expect" => return Condition::read(reader).map(Step::Expect),
+            "elect" => Ok(Step::Elect { server: reader.server()?, within: read_timeout(reader)? }),
+            "wait" => Wait::read(reader).map(Step::Wait),
+            "mark" => reader.text().map(Step::Mark),
+            "expect" => Condition::read(reader).map(Step::Expect),
+            verb if ACTION_WORDS.contains(&verb) => {
+                *reader = start;
+                ActionByRole::read_with(reader, Step::read_action)
+            }
+            _ => Err(reader.error(word, Expected::OneOf(&STEP_WORDS))),
+        }
+    }
+
+    /// Returns the actions of a step that takes no time, as they would apply to `world`. Other steps, and
+    /// [`Step::Press`], have none.
+    #[doc(hidden)]
+    pub fn actions(&self, world: &World) -> Result<Vec<Action>, WhyFailed> {
+        Ok(match self {
+            Step::Act(action) => vec![action.clone()],
+            Step::OnMessage(verb, name) => {
+                let missing =
+                    || WhyFailed::NoSuchMessage { name: *name, in_flight: MessageName::of_all(world) };
+                vec![verb.action(name.find(world).ok_or_else(missing)?)]
+            }
+            Step::Holds(server, state) => set_disk_actions(*server, state, world),
+            Step::ByRole(action) => {
+                let mut actions = Vec::new();
+                for step in action.resolve(world)? {
+                    actions.extend(step.actions(world)?);
+                }
+                actions
+            }
+            Step::Elect { .. } | Step::Wait(_) | Step::Mark(_) | Step::Expect(_) | Step::Press(_) => {
+                Vec::new()
+            }
+        })
+    }
+
+    fn read_action(reader: &mut Reader<'_>) -> Result<Step, LineError> {
+        let start = *reader;
+        match reader.word().text {
             "disk" => {
                 let server = reader.server()?;
                 if reader.take("holds") {
                     return Ok(Step::Holds(server, DiskState::read(reader)?));
                 }
-            }
-            verb if !ACTION_WORDS.contains(&verb) => {
-                return Err(reader.error(word, Expected::OneOf(&STEP_WORDS)));
             }
             verb => {
                 let on_message = MessageVerb::ALL.iter().find(|(_, name)| *name == verb);
@@ -232,6 +271,8 @@ impl fmt::Display for Step {
             Step::Wait(wait) => write!(f, "wait {wait}"),
             Step::Mark(name) => write!(f, "mark {}", quote::Text(name)),
             Step::Expect(condition) => write!(f, "expect {condition}"),
+            Step::ByRole(action) => action.fmt(f),
+            Step::Press(name) => write!(f, "press {}", quote::Text(name)),
         }
     }
 }

@@ -62,6 +62,7 @@ pub(crate) fn expected_text(expected: Expected) -> String {
         Expected::EscapedQuote => {
             return t!("{escape} inside a text, because this quotation mark ends it", escape = r#"\""#);
         }
+        Expected::Figure(rule) => return crate::learn::playable::expected(rule),
         Expected::Space => t!("a space"),
         Expected::End => t!("the end of the line"),
     };

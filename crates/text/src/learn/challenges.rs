@@ -182,6 +182,7 @@ pub fn solution_step(step: &Step) -> String {
     let action = match step {
         Step::Act(action) => action,
         Step::Elect { server, .. } => &Action::Timeout { server: *server },
+        Step::Press(name) => return t!("Press “{name}”", name),
         _ => return step.to_string(),
     };
     match *action {

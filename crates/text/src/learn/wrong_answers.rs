@@ -133,7 +133,12 @@ fn observation(condition: &Condition, answer: &JudgedAnswer) -> String {
         Condition::Violated(invariant, _) => {
             t!("This safety property is violated: {name}.", name = invariant_name(*invariant))
         }
-        Condition::And(all) => all.first().map_or_else(String::new, |first| observation(first, answer)),
+        Condition::Stopped(count) => t!("The number of stopped servers is {count}.", count = count.number),
+        Condition::Leaders(count) => t!("The number of leaders is {count}.", count = count.number),
+        Condition::SplitVote(_) | Condition::Write(..) => t!("The run shows: {condition}.", condition),
+        Condition::And(all) | Condition::Then(all) => {
+            all.first().map_or_else(String::new, |first| observation(first, answer))
+        }
     }
 }
 

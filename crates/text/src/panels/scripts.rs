@@ -216,7 +216,8 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
     }
 }
 
-fn describe_failure(why: &WhyFailed) -> String {
+/// Describes why a line or a button cannot act.
+pub fn describe_failure(why: &WhyFailed) -> String {
     match why {
         WhyFailed::Unmet { condition, observed } => {
             t!("Expected: {condition}. Found: {observed}.", condition, observed = join_conditions(observed))
@@ -245,6 +246,8 @@ fn describe_failure(why: &WhyFailed) -> String {
             )
         }
         WhyFailed::Action(error) => refused(error),
+        WhyFailed::NoServer(role) => crate::learn::playable::no_server(*role).to_owned(),
+        WhyFailed::NoButton(name) => t!("There is no button “{name}”.", name),
         WhyFailed::NoRoom => t!("The browser’s storage has no space for this disk.").to_owned(),
         WhyFailed::Misplaced(place) => {
             t!("The run never reaches {place}: something earlier was changed.", place)

@@ -38,6 +38,9 @@ impl PromptedAction {
         let action = match lines.get(prompt + 1)? {
             Line::Step { step: Step::Act(action), .. } => action.clone(),
             Line::Step { step: Step::OnMessage(verb, name), .. } => verb.action(name.find(world)?),
+            Line::Step { step: step @ Step::ByRole(_), .. } => {
+                step.actions(world).ok()?.into_iter().next()?
+            }
             Line::Step { step: Step::Elect { server, .. }, .. } => Action::Timeout { server: *server },
             _ => return None,
         };

@@ -1,0 +1,125 @@
+//! The structure of a playable figure, which is a script with buttons, and the concepts that it can hide.
+
+use super::line_error::{Expected, LineError};
+use super::lines::Line;
+use super::reader::Reader;
+use super::step::Step;
+
+/// An item of a `hide` line: something that the text around a figure has not introduced.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Concept {
+    /// `terms`: the terms of servers and entries.
+    Terms,
+    /// `votes`: each server's vote, and a candidate's count.
+    Votes,
+    /// `timers`: the arcs around the servers.
+    Timers,
+    /// `logs`: the table of the disks.
+    Logs,
+    /// `headings`: "In memory" and "On disk".
+    Headings,
+    /// `citations`: references to the paper.
+    Citations,
+}
+
+/// The keywords, in the order of [`Concept`].
+const CONCEPT_WORDS: &[&str] = &["terms", "votes", "timers", "logs", "headings", "citations"];
+
+impl Concept {
+    /// Returns the keyword in a script.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        CONCEPT_WORDS[self as usize]
+    }
+
+    /// Parses one or more items, up to the end of the line.
+    pub(super) fn read_all(reader: &mut Reader<'_>) -> Result<Vec<Concept>, LineError> {
+        let all = [Self::Terms, Self::Votes, Self::Timers, Self::Logs, Self::Headings, Self::Citations];
+        let mut concepts = Vec::new();
+        while concepts.is_empty() || !reader.at_end() {
+            let word = reader.word();
+            let concept = all.into_iter().find(|concept| concept.name() == word.text);
+            concepts.push(concept.ok_or_else(|| reader.error(word, Expected::OneOf(CONCEPT_WORDS)))?);
+        }
+        Ok(concepts)
+    }
+}
+
+/// A requirement on the lines of a playable figure.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum FigureRule {
+    /// A button has a label in quotes, unless it is one of the bar's actions.
+    Label,
+    /// No two buttons have the same name.
+    UniqueLabel,
+    /// There are at most [`FigureRule::MAX_BUTTONS`] buttons, with [`FigureRule::MAX_ACTIONS`] actions each.
+    Limit,
+    /// `press` names a button of an earlier line.
+    KnownButton,
+    /// The solution acts only by pressing buttons.
+    OnlyPresses,
+    /// Buttons and goals precede the solution.
+    SolutionLast,
+    /// A figure has no questions, prompts, `show` or `forbid` lines.
+    NoLesson,
+    /// Only a script with buttons has a `hide` line.
+    HasButton,
+}
+
+impl FigureRule {
+    /// Maximum number of buttons in a script.
+    pub const MAX_BUTTONS: usize = 8;
+    /// Maximum number of actions in a `button` line.
+    pub const MAX_ACTIONS: usize = 20;
+
+    /// Returns the index of each line that breaks a rule.
+    pub(super) fn violations(lines: &[Line]) -> Vec<(usize, FigureRule)> {
+        let is_figure = lines.iter().any(|line| matches!(line, Line::Button(_)));
+        let mut names = Vec::new();
+        let mut has_started = false;
+        let mut is_in_solution = false;
+        let mut violations = Vec::new();
+        for (index, line) in lines.iter().enumerate() {
+            has_started |= line.starts_attempt();
+            is_in_solution |=
+                has_started && matches!(line, Line::Step { step: Step::Press(_) | Step::Wait(_), .. });
+            let rule = match line {
+                Line::Step { step: Step::Press(name), .. } if !names.contains(&name.as_str()) => {
+                    Self::KnownButton
+                }
+                Line::Hide(_) if !is_figure => Self::HasButton,
+                _ if !is_figure => continue,
+                Line::Button(_) | Line::Goal { .. } if is_in_solution => Self::SolutionLast,
+                Line::Button(_) if names.len() == Self::MAX_BUTTONS => Self::Limit,
+                Line::Button(button) if names.contains(&button.name()) => Self::UniqueLabel,
+                Line::Button(button) => {
+                    names.push(button.name());
+                    continue;
+                }
+                Line::Question(_) | Line::Prompt(_) | Line::Show(_) | Line::Forbid(_) => Self::NoLesson,
+                Line::Step { step: Step::Press(_) | Step::Wait(_) | Step::Expect(_), .. } => continue,
+                Line::Step { .. } | Line::Prose(_) | Line::Setup(_) if has_started => Self::OnlyPresses,
+                _ => continue,
+            };
+            violations.push((index, rule));
+        }
+        violations
+    }
+
+    /// Describes the input that the rule expects.
+    pub(super) fn expected(self) -> &'static str {
+        match self {
+            Self::Label => {
+                "a label in double quotes, or one of write, read, crash, restart and partition alone"
+            }
+            Self::UniqueLabel => "a label that no other button has",
+            Self::Limit => "fewer buttons, or fewer actions in one button",
+            Self::KnownButton => "the label of a button above this line",
+            Self::OnlyPresses => "press, wait or expect: other lines belong above the buttons and goals",
+            Self::SolutionLast => "this line above the solution's first press or wait",
+            Self::NoLesson => "another line: this one has no effect in a script with buttons",
+            Self::HasButton => "a button line in this script",
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! Tests of the lines of a playable figure: `button`, `press`, `hide`, and goals in stages.
+
+use raftglass_script::script::{Challenge, Expected, FigureRule, Script, ScriptPlayer, WhyFailed, run};
+use raftglass_sim::ActionError;
+
+const FIGURE: &str = r#"raftglass noop=off
+elect S1
+hide terms votes timers logs headings citations
+button write
+button "Crash" crash follower
+button restart
+button "Split, and write" partition S1 S2 | S3 S4 S5 and write S1 and write leader
+goal "One" when write commits
+goal "Two" when stopped >= 2 and write commits
+goal "Three" when write blocked then write commits
+"#;
+
+fn parse(text: &str) -> Script {
+    Script::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
+}
+
+/// Returns the number of goals that some presses reach, for a script and for a reader alike. A dot lets time pass.
+fn reached(figure: &str, presses: &str) -> usize {
+    let line = |word| if word == "." { "wait 200ms\n".to_owned() } else { format!("press {word}\n") };
+    let script = parse(&(figure.to_owned() + &presses.split(' ').map(line).collect::<String>()));
+    let mut world = script.world().unwrap();
+    let mut player = ScriptPlayer::new(&script);
+    player.run(u64::MAX, &mut world);
+    let judged = Challenge::of(&script).unwrap().judge(world.record(), world.events()).unwrap();
+    assert_eq!(judged.reached, player.goals_reached());
+    judged.reached
+}
+
+#[test]
+fn lines_round_trip_and_are_corrected() {
+    assert_eq!(parse(FIGURE).to_string(), FIGURE);
+    assert_eq!(
+        parse("Button Write\nBUTTON “崩溃” Crash s1 AND Write\nHide Terms, votes\nPress “崩溃”").to_string(),
+        "button write\nbutton \"崩溃\" crash S1 and write\nhide terms votes\npress 崩溃\n"
+    );
+}
+
+#[test]
+fn a_goal_is_reached_only_by_doing_what_it_says() {
+    for (presses, goals) in [
+        (". . .", 0),
+        ("write", 0),
+        ("write .", 1),
+        ("Crash Crash write write .", 1),
+        ("write . write . Crash Crash .", 1),
+        ("write . Crash Crash write .", 2),
+        ("write . Crash Crash write . write . Crash . restart .", 2),
+        ("write . Crash Crash write . Crash write .", 2),
+        ("write . Crash Crash write . Crash write . restart .", 3),
+    ] {
+        assert_eq!(reached(FIGURE, presses), goals, "{presses}");
+    }
+    assert_eq!(reached("button crash\ngoal \"A leader\" when leader\n", ". . . ."), 0);
+}
+
+#[test]
+fn a_button_does_all_of_its_actions_or_none() {
+    let script = parse("button \"Two\" crash S1 and crash leader\npress Two");
+    let mut world = script.world().unwrap();
+    assert!(!ScriptPlayer::new(&script).run(100, &mut world));
+    assert_eq!(world.record().actions().len(), 0);
+}
+
+#[test]
+fn mistakes_have_their_line() {
+    let nine_buttons: String = (1..=9).map(|number| format!("button \"{number}\" crash\n")).collect();
+    let long_button = format!("button \"Many\" write{}", " and write".repeat(20));
+    for (text, line, rule) in [
+        ("elect S1\nbutton crash follower", 2, FigureRule::Label),
+        ("button \" \" crash", 1, FigureRule::Label),
+        ("button \"A\" crash\nbutton \"A\" write", 2, FigureRule::UniqueLabel),
+        (&nine_buttons, 9, FigureRule::Limit),
+        (&long_button, 1, FigureRule::Limit),
+        ("button \"A\" crash\npress B", 2, FigureRule::KnownButton),
+        ("button write\nelect S1", 2, FigureRule::OnlyPresses),
+        ("button write\npress write\ngoal \"A\" when leader", 3, FigureRule::SolutionLast),
+        ("? Why?\nbutton write", 1, FigureRule::NoLesson),
+        ("elect S1\nhide terms", 2, FigureRule::HasButton),
+    ] {
+        let errors = Script::parse(text).unwrap_err();
+        let found: Vec<_> = errors.iter().map(|error| (error.line, error.error.expected)).collect();
+        assert_eq!(found, [(line, Expected::Figure(rule))], "{text}");
+    }
+    assert_eq!(Script::parse("button \"A\" crash leder").unwrap_err()[0].error.nearest(), Some("leader"));
+    for action in ["crash S9", "write S9", "cut stopped S9"] {
+        let failure = run(&parse(&format!("elect S1\nbutton \"Never pressed\" {action}"))).unwrap_err();
+        assert!(matches!(
+            (failure.line, failure.why),
+            (2, WhyFailed::Action(ActionError::NoSuchServer { .. }))
+        ));
+    }
+}

@@ -1,0 +1,173 @@
+//! The texts of a playable figure. A sentence mentions terms, votes or logs only if the figure shows them.
+
+use crate::common::servers::server_list;
+use crate::stage::actions;
+use crate::{Label, Sentence};
+use raftglass_raft::{ServerId, ServerSet, Term};
+use raftglass_script::script::{Concept, FigureRule, ServerRole};
+
+pub const SHOW_ME: Label = label!("Show me");
+pub const TRY_IT: Label = label!("Try it yourself");
+/// Follows a goal that the solution has reached, for screen readers.
+pub const SHOWN: Label = label!("shown by the solution");
+pub const SOLUTION_PLAYS: Label = label!("The solution is playing. Wait for its end, or try it yourself.");
+pub const DEAD_END: Label = label!("This goal can no longer be reached. Start again.");
+pub const READ: Label = label!("Read x");
+pub const RESTART: Label = label!("Restart one");
+pub const SPLIT: Label = label!("Split the network");
+pub const HEAL: Label = label!("Heal the network");
+
+/// Returns the label of the button that writes `value`.
+pub fn write(value: &str) -> String {
+    t!("Write x = {value}", value)
+}
+
+/// Lists a figure's buttons, for its storyboard.
+pub fn buttons(labels: &[String]) -> String {
+    t!("Buttons: {labels}", labels = labels.join(" · "))
+}
+
+/// Says why no server can be chosen for a role.
+pub fn no_server(role: ServerRole) -> &'static str {
+    match role {
+        ServerRole::Leader => t!("There is no leader now."),
+        ServerRole::Outdated => t!("There is no second, outdated leader now."),
+        ServerRole::Stopped => actions::ALL_RUNNING.as_str(),
+        _ => t!("No follower is left."),
+    }
+}
+
+pub(crate) fn expected(rule: FigureRule) -> String {
+    let fixed = match rule {
+        FigureRule::Label => {
+            t!("a label in double quotes, or one of write, read, crash, restart and partition alone")
+        }
+        FigureRule::UniqueLabel => t!("a label that no other button has"),
+        FigureRule::Limit => {
+            return t!(
+                "at most {buttons} buttons, with {actions} actions each",
+                buttons = FigureRule::MAX_BUTTONS,
+                actions = FigureRule::MAX_ACTIONS
+            );
+        }
+        FigureRule::KnownButton => t!("the label of a button above this line"),
+        FigureRule::OnlyPresses => {
+            t!("press, wait or expect: other lines belong above the buttons and goals")
+        }
+        FigureRule::SolutionLast => t!("this line above the solution's first press or wait"),
+        FigureRule::NoLesson => t!("another line: this one has no effect in a script with buttons"),
+        FigureRule::HasButton => t!("a button line in this script"),
+    };
+    fixed.to_owned()
+}
+
+/// The outcome of a press so far.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Outcome {
+    Leads(ServerId),
+    NeedsLeader,
+    NoMajority { running: usize, all: usize },
+    Sends { server: ServerId, command: String },
+    Committed { command: String },
+    Discarded { command: String },
+    Unanswered { server: ServerId, command: String },
+    ClientWaits,
+    ClientAnswered(String),
+    ClientUnanswered,
+    FollowersCrashed { servers: ServerSet, running: usize, all: usize },
+    LeaderCrashed(ServerId),
+    Restarted(ServerSet),
+    CaughtUp(ServerSet),
+    PowerCut,
+    FakeFsync(ServerSet),
+    Campaigns(ServerSet),
+    SplitVote,
+    Refused { voter: ServerId, candidate: ServerId },
+    Elected { server: ServerId, term: Term },
+    Reunited(ServerId),
+    Disconnected(ServerId),
+    Paused(ServerId),
+    Unsafe,
+}
+
+impl Outcome {
+    /// Returns the sentence for a figure that leaves out the `hidden` concepts.
+    pub fn sentence(&self, hidden: &[Concept]) -> Sentence {
+        let shows = |concept| !hidden.contains(&concept);
+        let sentence = match self {
+            Outcome::Leads(server) => t!("{server} is the leader.", server),
+            Outcome::NeedsLeader => t!("The cluster needs a new leader.").to_owned(),
+            Outcome::NoMajority { running: 0, .. } => {
+                t!("No server is running, so no client gets an answer.").to_owned()
+            }
+            Outcome::NoMajority { running, all } => {
+                t!("With {running} of {all} servers, there is no majority.", running, all)
+            }
+            Outcome::Sends { server, command } => {
+                t!("{server} sends {command} to the others.", server, command)
+            }
+            Outcome::Committed { command } => {
+                t!("A majority has saved {command}, so it is committed.", command)
+            }
+            Outcome::Discarded { command } => {
+                t!("{command} was never committed, and is now discarded.", command)
+            }
+            Outcome::Unanswered { server, command } => {
+                t!(
+                    "{server} stopped before it answered, so {command} may or may not survive.",
+                    server,
+                    command
+                )
+            }
+            Outcome::ClientWaits => t!("The client waits for an answer.").to_owned(),
+            Outcome::ClientAnswered(answer) => t!("The client has its answer: {answer}.", answer),
+            Outcome::ClientUnanswered => t!("The client gets no answer.").to_owned(),
+            Outcome::FollowersCrashed { servers, running, all } => t!(
+                "{servers} crashed, but {running} of {all} servers are still a majority.",
+                servers = server_list(*servers),
+                running,
+                all
+            ),
+            Outcome::LeaderCrashed(server) => {
+                t!("{server} crashed, and the others need a new leader.", server)
+            }
+            Outcome::Restarted(servers) => t!("{servers} restarted.", servers = server_list(*servers)),
+            Outcome::CaughtUp(servers) => {
+                t!("{servers} restarted, and caught up with the leader.", servers = server_list(*servers))
+            }
+            Outcome::PowerCut => t!("The power failed, and the servers start again.").to_owned(),
+            Outcome::FakeFsync(servers) => t!(
+                "On {servers}, new writes now stay in a cache that a crash erases.",
+                servers = server_list(*servers)
+            ),
+            Outcome::Campaigns(servers) => {
+                t!("{servers} started an election.", servers = server_list(*servers))
+            }
+            Outcome::SplitVote if shows(Concept::Votes) => {
+                t!("The vote is split: no candidate gets a majority, so they must try again.").to_owned()
+            }
+            Outcome::SplitVote => t!("No candidate gets a majority, so they must try again.").to_owned(),
+            Outcome::Refused { voter, candidate } if shows(Concept::Votes) && shows(Concept::Logs) => {
+                t!("{voter} refuses to vote for {candidate}, whose log is behind its own.", voter, candidate)
+            }
+            Outcome::Refused { voter, candidate } => {
+                t!("{voter} rejects {candidate}, which is behind it.", voter, candidate)
+            }
+            Outcome::Elected { server, term } if shows(Concept::Terms) => {
+                t!("{server} wins the election, and leads term {term}.", server, term)
+            }
+            Outcome::Elected { server, .. } => t!("{server} is the new leader.", server),
+            Outcome::Reunited(leader) => t!("All running servers follow {leader}, and agree again.", leader),
+            Outcome::Disconnected(server) => t!("{server} is cut off from the others.", server),
+            Outcome::Paused(server) => t!("{server} is suspended.", server),
+            Outcome::Unsafe => t!("One of Raft's safety properties is violated.").to_owned(),
+        };
+        let section = match self {
+            Outcome::Campaigns(_) | Outcome::SplitVote | Outcome::Elected { .. } => "§5.2",
+            Outcome::Sends { .. } | Outcome::Committed { .. } | Outcome::Discarded { .. } => "§5.3",
+            Outcome::Refused { .. } => "§5.4.1",
+            _ => "",
+        };
+        Sentence::new(section, sentence)
+    }
+}
