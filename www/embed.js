@@ -21,6 +21,8 @@ const VALUES = ["servers", "seed", "speed", "panels", "theme", "lang", "script-u
 const LIVE = ["speed", "paused", "panels", "theme", "lang"];
 /** With one of these attributes, the element's content is only a fallback. */
 const SOURCES = "[src], [script], [script-url], [lesson], [challenge], [practice], [rules], [write], [run]";
+/** A line that makes a script a playable figure, which needs less height. */
+const BUTTON_LINE = /^[ \t]*button\s/im;
 /** Maximum length of a link with a script, which web servers accept. */
 const MAX_LINK_LENGTH = 8_000;
 const EVENTS = ["ready", "leader", "commit", "crash", "violation", "expectation", "answer", "result", "error", "resize"];
@@ -311,13 +313,14 @@ class RaftGlass extends HTMLElement {
     const box = this.#box;
     const wanted = this.getAttribute("height");
     const room = wanted === null ? availableHeight(box) : null;
-    const height = wanted ?? room ?? (this.#requestedHeight || columnHeight(box.clientWidth));
+    const isPlayable = (this.#source?.hasButtons ?? BUTTON_LINE.test(this.#script())) && !this.hasAttribute("panels");
+    const height = wanted ?? room ?? (this.#requestedHeight || columnHeight(box.clientWidth, isPlayable));
     setHeight(box, /^\d+$/.test(height) ? `${height}px` : height);
     const isInColumn = wanted === null && room === null;
     box.classList.toggle("in-column", isInColumn && !this.hasAttribute("panels"));
     // Panels and exercises scroll instead.
     const scales = !isInColumn && !this.matches("[panels], [write], [practice], [rules]");
-    box.style.setProperty("--scale", scales ? scaleToFit(box.clientWidth, box.clientHeight) : 1);
+    box.style.setProperty("--scale", scales ? scaleToFit(box.clientWidth, box.clientHeight, isPlayable) : 1);
   }
 
   /** The picture that stands here until there is a frame. */
@@ -356,6 +359,8 @@ class RaftGlass extends HTMLElement {
     fetchFile(src).then((bytes) => {
       if (!decode(bytes).trim()) throw new Error("0 bytes");
       source.bytes = bytes;
+      source.hasButtons = BUTTON_LINE.test(decode(bytes));
+      if (source.hasButtons) this.#update();
       if (this.#source === source) this.#createFrame();
     }).catch(({ message }) => {
       const { missing, local } = this.#words();

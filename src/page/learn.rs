@@ -15,6 +15,7 @@ mod lesson_card;
 pub mod next_task;
 mod page_overflow;
 pub mod platform;
+pub mod playable;
 pub mod practice;
 pub mod progress_storage;
 pub mod reload_position;

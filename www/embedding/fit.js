@@ -9,22 +9,26 @@ const PROBE_HEIGHT = 20_000;
 const MIN_ROOM = 120;
 /** The smallest width and height of each layout of the web app, in pixels. */
 const LAYOUTS = [[600, 480], [860, 400], [320, 600]];
+const PLAYABLE_LAYOUTS = [[280, 320]];
 
 /**
  * Returns the height of a figure in a column, in pixels. Must match src/page/embedding/host/height.rs.
  * @param {number} width
+ * @param {boolean} isPlayable
  */
-export function columnHeight(width) {
-  return width > 0 && width < 590 ? 700 : Math.round(Math.min(Math.max(width * 0.46, 580), 1200));
+export function columnHeight(width, isPlayable) {
+  return width > 0 && width < 590 && !isPlayable ? 700 : Math.round(Math.min(Math.max(width * 0.46, 580), 1200));
 }
 
 /**
  * Returns the factor by which a figure has to shrink to fit.
  * @param {number} width
  * @param {number} height
+ * @param {boolean} isPlayable
  */
-export function scaleToFit(width, height) {
-  return Math.min(1, Math.max(...LAYOUTS.map(([minWidth, minHeight]) => Math.min(width / minWidth, height / minHeight)))) || 1;
+export function scaleToFit(width, height, isPlayable) {
+  const layouts = isPlayable ? PLAYABLE_LAYOUTS : LAYOUTS;
+  return Math.min(1, Math.max(...layouts.map(([minWidth, minHeight]) => Math.min(width / minWidth, height / minHeight)))) || 1;
 }
 
 /** @param {Element} element @returns {element is HTMLElement} */

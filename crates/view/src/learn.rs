@@ -13,6 +13,7 @@ pub mod lesson_bookmark;
 pub mod message;
 pub mod mode;
 pub mod platform;
+pub mod playable;
 pub mod player;
 pub mod progress;
 pub mod prompt;

@@ -4,6 +4,7 @@ mod cases;
 mod checks;
 mod detours;
 mod moves;
+mod playable;
 mod storage;
 mod tab;
 
@@ -18,6 +19,8 @@ use rand_pcg::rand_core::{Rng as _, SeedableRng as _};
 const SEEDS: u64 = 1_000;
 /// The default number of readers who experiment with the storage.
 const STORAGE_SEEDS: u64 = 300;
+/// The default number of readers of playable figures.
+const FIGURE_SEEDS: u64 = 150;
 const MAX_MOVES: usize = 40;
 
 fn read(case: &Case, moves: &[Move]) -> Verdict {
@@ -56,6 +59,21 @@ fn generate(seed: u64) -> (Case, Vec<Move>) {
 fn no_reader_breaks_a_task() {
     seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(SEEDS), |seed| {
         let (case, moves) = generate(seed);
+        if let Err(failure) = read(&case, &moves) {
+            panic!("{failure}\n  {case:?}\n  {:?}", shrink(read, &case, moves, failure));
+        }
+    });
+}
+
+#[test]
+fn no_reader_breaks_a_playable_figure() {
+    seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(FIGURE_SEEDS), |seed| {
+        let mut rng = Pcg64::seed_from_u64(seed);
+        let mut below = |end: usize| rng.next_u32() as usize % end;
+        let case = Case::playable(&mut below);
+        let has_panels = case.query.contains("panels");
+        let moves: Vec<Move> =
+            (0..=below(MAX_MOVES)).map(|_| Move::in_figure(&mut below, has_panels)).collect();
         if let Err(failure) = read(&case, &moves) {
             panic!("{failure}\n  {case:?}\n  {:?}", shrink(read, &case, moves, failure));
         }

@@ -8,9 +8,11 @@ use crate::page::common::browser::{self, task_runs::Browser};
 use crate::page::common::dom::url;
 use crate::page::common::message::{Dialog, Msg, Selection, ToolMsg};
 use crate::page::common::message::{exits, learn::TaskMsg};
+use crate::page::common::widgets::memoized_component::part;
 use crate::page::embedding::host::{Host, Hosted};
 use crate::page::learn::learn_dialog::LearnDialog;
 use crate::page::learn::platform::with_task_run;
+use crate::page::learn::playable::{self, FigureBar, InertPicture};
 use crate::page::learn::task_card::CardState;
 use crate::page::learn::{card_keys, reload_position};
 use crate::page::panels::panel::PanelContext;
@@ -18,7 +20,9 @@ use crate::page::stage::ring::Overlay;
 use raftglass_embed::Panel;
 use raftglass_script::script::Script;
 use raftglass_text::Sentence;
+use raftglass_view::common::keys::Command;
 use raftglass_view::learn::learning::Learning;
+use raftglass_view::learn::playable::pace;
 use raftglass_view::learn::player::Player;
 use raftglass_view::learn::scene::Scene;
 use raftglass_view::learn::script_start::{ScriptStart, Task};
@@ -32,6 +36,7 @@ pub struct LessonTools {
     pub learning: Learning,
     pub learn_dialog: LearnDialog,
     card: CardState,
+    picture: InertPicture,
     host: Host,
 }
 
@@ -47,6 +52,7 @@ pub fn extend(
         stage: downcast(stage)?,
         learning: with_task_run(run, timeline, |run| Learning::new(run, source_script, script_start)),
         card: CardState::default(),
+        picture: InertPicture::default(),
         learn_dialog: LearnDialog::default(),
         // Must be created after `Learning`, whose script may have started playing.
         host: Host::new(run),
@@ -56,7 +62,11 @@ pub fn extend(
 impl Tools for LessonTools {
     fn handle(&mut self, context: &mut PanelContext, event: RunEvent) -> bool {
         let PanelContext { run, timeline, .. } = context;
+        let has_only_buttons = self.learning.playable().is_some() && !*run.panels_open;
         match event {
+            RunEvent::Key(command) if has_only_buttons && command != Command::PlayPause => return true,
+            // The figure's sentence is a live region.
+            RunEvent::Narrated(_) if has_only_buttons => return false,
             RunEvent::BeforeFrame(elapsed_ms) => {
                 let moved = self.stage.handle(context, event);
                 return self.drive(context, elapsed_ms, moved);
@@ -90,6 +100,7 @@ impl Tools for LessonTools {
             }
             RunEvent::Paint => {
                 self.host.watch_height();
+                self.picture.set(has_only_buttons);
                 self.card.after_render(&self.learning, run.playback.playing);
                 card_keys::after_render();
             }
@@ -110,6 +121,10 @@ impl Tools for LessonTools {
         match slot {
             Slot::Dialog(Dialog::Learn) => self.learn_dialog.view(on),
             Slot::TaskCard => self.card.view(&self.learning, on),
+            Slot::FigureBar => match self.learning.playable() {
+                Some(view) => part(FigureBar { view: view.clone(), on: on.clone() }),
+                None => Html::default(),
+            },
             _ => self.stage.view_with_scene(slot, self.scene(), self.learning.prompted(), on),
         }
     }
@@ -187,6 +202,9 @@ impl LessonTools {
     /// `moved` it. Returns `false` if no tool controls playback.
     pub fn drive(&mut self, context: &mut PanelContext, elapsed_ms: f64, moved: bool) -> bool {
         let PanelContext { run, timeline, .. } = context;
+        if self.learning.playable().is_some() && run.playback.automatic {
+            run.playback.frame_speed = Some(pace::speed(run.session.world(), elapsed_ms));
+        }
         // Lessons and random faults drive only the latest state. The past is replayed as recorded.
         let moved = moved
             || self.host.advance(run, timeline, elapsed_ms)
@@ -207,6 +225,9 @@ impl LessonTools {
 
     pub fn handle_message(&mut self, context: &mut PanelContext, msg: &ToolMsg) -> bool {
         self.notify_host(context);
+        if matches!(msg, ToolMsg::Task(_)) {
+            playable::remember_focus();
+        }
         match msg {
             ToolMsg::Invariants(_) => {
                 self.stage.handle_message(context, msg);

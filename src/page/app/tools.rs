@@ -144,6 +144,8 @@ pub enum Slot<'a> {
     SharedRun,
     /// The card of a lesson, challenge or exam question.
     TaskCard,
+    /// The buttons and goals of a playable figure.
+    FigureBar,
     /// The card of *Write the rules*.
     RulesCard,
     /// The card of the selected server, message, link or entry.

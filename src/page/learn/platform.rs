@@ -45,6 +45,12 @@ impl Platform for Browser {
         url::options()
     }
 
+    fn prefers_reduced_motion(&self) -> bool {
+        let query = web_sys::window()
+            .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
+        query.is_some_and(|query| query.matches())
+    }
+
     fn visit(&self) -> Rc<Visit> {
         VISIT.with(Rc::clone)
     }

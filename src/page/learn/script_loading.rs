@@ -117,6 +117,17 @@ pub fn check_length(challenge: &Challenge) -> Result<(), Problems> {
     Ok(())
 }
 
+/// Fails if a line of a playable figure does, including those of its solution.
+pub fn check_figure(challenge: &Challenge) -> Result<(), Problems> {
+    if challenge.is_playable()
+        && let Err(failure) = raftglass_script::script::run(&challenge.script)
+    {
+        let message = format!("{}: {}", scripts::failed_at(&failure), scripts::failure(&failure));
+        return Err(vec![ScriptProblem { position: Some((failure.line, 1)), message }]);
+    }
+    Ok(())
+}
+
 fn too_large() -> Problems {
     vec![problem(scripts::script_too_long(MAX_SCRIPT_BYTES))]
 }

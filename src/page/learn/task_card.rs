@@ -5,7 +5,7 @@ use super::page_overflow::PageOverflow;
 use super::practice::question::{QuestionTask, QuestionView};
 use super::practice::question_code::QuestionCode;
 use super::step_scrolling::StepScrolling;
-use super::{card, challenge_card, lesson_card};
+use super::{card, challenge_card, lesson_card, playable};
 use crate::page::common::dom::url::shows_exits;
 use crate::page::common::message::Msg;
 use crate::page::common::message::learn::TaskMsg;
@@ -31,7 +31,7 @@ impl CardState {
     /// Updates the page's length, its scroll position and the focus for the rendered card.
     pub fn after_render(&mut self, learning: &Learning, is_playing: bool) {
         self.overflow.watch();
-        if learning.has_card() {
+        if learning.has_card() && learning.playable().is_none() {
             self.focus.apply();
             self.scrolling.apply(learning, is_playing);
         }
@@ -70,6 +70,9 @@ impl CardState {
     }
 
     pub fn view(&self, learning: &Learning, on: &Callback<Msg>) -> Html {
+        if let Some(figure) = learning.playable() {
+            return playable::sentence(figure);
+        }
         let view = match (learning.challenge(), &self.question) {
             (Some(challenge), _) => TaskView::Challenge(challenge.clone()),
             // Only a demonstration waits for its cluster.

@@ -131,8 +131,9 @@ pub(super) fn start(
     stored: Option<&StoredTask>,
     position: Option<TaskNote>,
 ) -> Result<Launch, Problems> {
-    if let Some(challenge) = Challenge::of(&script) {
+    if let Some(challenge) = Challenge::with_optional_goals(&script) {
         script_loading::check_length(&challenge)?;
+        script_loading::check_figure(&challenge)?;
     }
     let is_dropped = url.starts_with(DROPPED_PREFIX) || single_file::is_packed_script(url);
     let launch = UrlScript { script, url, is_dropped }.launch(&Browser, options, stored, position);

@@ -53,6 +53,8 @@ pub struct Props {
     /// Whether an unsaved term or vote is marked even on a healthy disk. During playback, that mark would only blink.
     #[prop_or_default]
     pub marks_unsaved: bool,
+    #[prop_or_default]
+    pub hides_terms: bool,
     /// The cells to highlight. They may be empty.
     #[prop_or_default]
     pub marked: Rc<[(ServerId, Index)]>,
@@ -96,6 +98,7 @@ pub struct Logs {
     row_height: i32,
     /// Width of one character of a command, in pixels.
     char_width: f64,
+    hides_terms: bool,
     column_keys: ColumnKeys,
     /// For each row, the indexes of the entries that a crash has dropped.
     dropped: Vec<Range<u64>>,
@@ -133,6 +136,7 @@ impl Component for Logs {
             extent: Extent::default(),
             row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
+            hides_terms: ctx.props().hides_terms,
             column_keys: ColumnKeys::default(),
             dropped: Vec::new(),
             scroll_left: 0.0,
@@ -185,6 +189,10 @@ impl Component for Logs {
 
     fn changed(&mut self, ctx: &Context<Logs>, old: &Props) -> bool {
         self.follows |= ctx.props().at != old.at;
+        if ctx.props().hides_terms != old.hides_terms {
+            self.hides_terms = ctx.props().hides_terms;
+            self.set_variable("--band", &format!("{}px", self.cell().band()));
+        }
         if ctx.props().logs.len() != old.logs.len() {
             self.set_variable("--rows", &ctx.props().logs.len().to_string());
         }
@@ -343,6 +351,7 @@ impl Logs {
             column: self.extent.column,
             height: self.row_height - (self.row_height / 7).min(8),
             letter: self.char_width,
+            has_term: !self.hides_terms,
         }
     }
 

@@ -268,6 +268,7 @@ impl Narration {
         match input.scene {
             _ if input.introduction.is_some() => Reason::of_latest_proposal(world),
             _ if input.is_replaced || playback.playing && playback.speed.millionths() > MAX_SPEED => None,
+            Some(scene) if scene.is_playable => scene.reason.clone(),
             // A lesson chooses its marks, since they could give an answer away.
             Some(scene) if scene.forbidden.is_none() => {
                 scene.details.contains(&Detail::Reason).then(|| Story::latest_reason(world))?

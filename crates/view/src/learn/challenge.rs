@@ -98,7 +98,7 @@ fn reaches_majority(leader: ServerId, world: &World) -> bool {
 }
 
 /// Returns the latest violation of a property of Figure 3. The others are means, or consequences.
-fn latest_damage(world: &World) -> Option<Violation> {
+pub(super) fn latest_damage(world: &World) -> Option<Violation> {
     world.violations().iter().rfind(|violation| violation.invariant <= Invariant::StateMachineSafety).copied()
 }
 

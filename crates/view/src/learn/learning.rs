@@ -1,6 +1,7 @@
 //! The learning state of the open run: the script that plays, its task (a lesson, challenge or exam
 //! question), and the view model of the task's card.
 
+mod figure;
 mod host;
 mod messages;
 mod page_content;
@@ -10,6 +11,7 @@ mod start;
 mod steps;
 mod task_script;
 
+pub(super) use figure::SuspendedAttempt;
 pub use task_script::TaskScript;
 
 use super::challenge::{ChallengeTask, ChallengeView};
@@ -24,6 +26,7 @@ use super::step::StepView;
 use super::task::TaskKind;
 use super::task_run::{Effect, TaskRun};
 use super::visit::Visit;
+use figure::FigureState;
 use raftglass_embed::{Options, PRACTICE, Part, RULES, ScriptSource};
 use raftglass_node::store::Storage;
 use raftglass_practice::QuestionFilter;
@@ -49,6 +52,7 @@ pub struct Learning {
     saved_line: Option<usize>,
     step: Option<StepView>,
     scene: Option<Scene>,
+    figure: FigureState,
     /// Whether the reader has tried another action than the step asks for.
     tried_other_action: bool,
     /// The lesson's last stored position: the step, and whether the lesson has ended.
@@ -221,6 +225,7 @@ impl Learning {
             })
         });
         self.step = match step {
+            _ if self.loaded_figure().is_some() => None,
             None if !self.offers_replay => None,
             step => Some(StepView {
                 offers_replay: self.offers_replay,
@@ -233,7 +238,8 @@ impl Learning {
         {
             challenge.refresh(run);
         }
-        self.scene = self.build_scene(run.session.world());
+        let world = run.session.world();
+        self.scene = self.refresh_figure(world, run.playing).or_else(|| self.build_scene(world));
     }
 
     pub fn has_card(&self) -> bool {

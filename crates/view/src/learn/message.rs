@@ -22,6 +22,8 @@ pub enum TaskMsg {
     /// Shows or hides the right answer to an exam question, without counting an answer.
     Reveal(bool),
     Hint,
+    /// Presses the button of a playable figure with this index.
+    Press(usize),
     /// Plays the solution of a challenge, the demonstration of the right answer, or a lesson's mistake.
     Solution,
     /// Replays the attempt at a challenge with its wrong rule restored.

@@ -21,6 +21,8 @@ pub enum Origin {
     CustomReplay,
     /// The lines that set up a challenge or an exam question.
     Exercise,
+    /// The lines that set up a playable figure, or its solution.
+    Playable,
     /// *Write the rules*, or a run that is watched from there.
     Rules,
     /// A file that was dropped on the page, or is packed into a saved page.
@@ -139,13 +141,16 @@ impl Mode {
         };
         let resume = if !is_task {
             Resume::Cluster
-        } else if end != End::Unchanged || origin == Origin::Rules || options.hide.has(Part::Exits) {
+        } else if end != End::Unchanged
+            || matches!(origin, Origin::Rules | Origin::Playable)
+            || options.hide.has(Part::Exits)
+        {
             Resume::Always
         } else {
             Resume::UntilEnd
         };
         let reader_actions = match origin {
-            Origin::Exercise | Origin::Rules => ReaderActions::Kept,
+            Origin::Exercise | Origin::Rules | Origin::Playable => ReaderActions::Kept,
             Origin::Dropped | Origin::Linked | Origin::Inline | Origin::Direct => ReaderActions::Tried,
             _ => ReaderActions::Discarded,
         };
@@ -155,7 +160,9 @@ impl Mode {
             end,
             reader_actions,
             is_pinned: is_task || has_questions(script) || options.panels.is_none() && shows_every_text,
-            explains_violations: is_built_in || lines.iter().any(shows_consequences),
+            explains_violations: is_built_in
+                || origin == Origin::Playable
+                || lines.iter().any(shows_consequences),
             has_text,
         }
     }

@@ -78,5 +78,7 @@ pub trait Platform: RunNotes {
 
     fn options(&self) -> Options;
 
+    fn prefers_reduced_motion(&self) -> bool;
+
     fn visit(&self) -> Rc<Visit>;
 }

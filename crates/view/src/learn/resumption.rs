@@ -150,6 +150,14 @@ impl StoredTask {
                 let start = ScriptStart { continues_attempt: true, ..start };
                 Some(Launch { start, run: Placement::Continue(self.run.clone()) })
             }
+            // A playable figure returns to the reader's attempt, unless *Show me* has replaced that run.
+            TaskNote::Solution(..) if loaded.challenge.is_playable() => {
+                let start = ScriptStart::of_challenge(loaded.clone(), None);
+                Some(match self.previous_run.clone().filter(|attempt| *attempt != self.run) {
+                    Some(attempt) => Launch { start, run: Placement::Continue(attempt) },
+                    None => self.replay(start),
+                })
+            }
             TaskNote::Solution(card, solution_step) if card == loaded.card => {
                 let (script, solution_step) = match self.script() {
                     // A replay has only one step, its end.

@@ -1,9 +1,10 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
 use crate::common::views::{LogView, ServerView};
+use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
 use raftglass_raft::{Decision, Index, ServerId, ServerSet};
-use raftglass_script::script::{Challenge, Condition, Detail, Fact, Line, Step, Subject};
+use raftglass_script::script::{Challenge, Concept, Condition, Detail, Fact, Line, Step, Subject};
 use raftglass_sim::{Action, MessageId, Notification, NotificationKind, Violation, World};
 use std::slice;
 
@@ -28,6 +29,12 @@ pub struct Scene {
     /// The first words of the actions that a challenge forbids; `None` in a lesson.
     pub forbidden: Option<Vec<&'static str>>,
     pub phase: Phase,
+    /// Whether the challenge has its own buttons in place of the bar.
+    pub is_playable: bool,
+    /// The concepts that a playable figure leaves out.
+    pub hidden: Vec<Concept>,
+    /// The marks that go with a playable figure's sentence.
+    pub reason: Option<Reason>,
 }
 
 /// The part that a lesson plays at the displayed moment.
@@ -49,10 +56,22 @@ impl Scene {
     #[must_use]
     pub fn of_challenge(challenge: &Challenge, goals_reached: usize) -> Scene {
         let goal = challenge.goals.get(goals_reached);
+        let hides = |concept| challenge.hidden.contains(&concept);
+        let is_playable = challenge.is_playable();
         Scene {
             has_logs: true,
-            details: vec![Detail::Votes, Detail::Values],
-            service: Parts::USED,
+            details: if hides(Concept::Votes) {
+                vec![Detail::Values]
+            } else {
+                vec![Detail::Votes, Detail::Values]
+            },
+            service: if is_playable {
+                Parts { explains_restarts: false, clients: Clients::Waiting, ..Parts::USED }
+            } else {
+                Parts::USED
+            },
+            is_playable,
+            hidden: challenge.hidden.clone(),
             servers: goal.iter().flat_map(|goal| named_servers(&goal.text)).collect(),
             forbidden: Some(challenge.forbidden.clone()),
             ..Scene::default()
@@ -138,6 +157,13 @@ impl Scene {
     pub fn class(&self) -> String {
         let mut class = String::from(if self.forbidden.is_some() { "guided challenge" } else { "guided" });
         class.extend(self.details.iter().flat_map(|detail| [" with-", detail.name()]));
+        if self.is_playable {
+            class.push_str(" playable");
+        }
+        for concept in &self.hidden {
+            class.push_str(" without-");
+            class.push_str(concept.name());
+        }
         if self.has_vote_column {
             class.push_str(" has-vote-column");
         }
@@ -151,6 +177,11 @@ impl Scene {
             Phase::Detour => " narrated",
         });
         class
+    }
+
+    #[must_use]
+    pub fn hides(&self, concept: Concept) -> bool {
+        self.hidden.contains(&concept)
     }
 
     /// Returns whether the narration is shown together with the task's text.
@@ -175,7 +206,11 @@ impl Scene {
     /// Returns a server as the picture shows it.
     #[must_use]
     pub fn server(&self, view: &ServerView) -> ServerView {
-        ServerView { outdated: view.outdated && !self.service.hides_conclusions, ..*view }
+        ServerView {
+            outdated: view.outdated && !self.service.hides_conclusions,
+            frozen: view.frozen && !self.hides(Concept::Timers),
+            ..*view
+        }
     }
 }
 
@@ -256,6 +291,7 @@ fn needs_disks(lines: &[Line]) -> bool {
                     ),
                 ..
             } => true,
+            Line::Step { step: Step::ByRole(_), .. } => true,
             Line::Step { step: Step::Holds(_, disk), .. } => !disk.log.is_empty(),
             _ => false,
         })

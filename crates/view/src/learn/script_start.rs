@@ -69,8 +69,12 @@ impl ScriptStart {
 
     /// Returns whether the script replays an attempt at a challenge on a correct cluster.
     pub fn is_replay(&self) -> bool {
-        let is_goal = |line: &Line| matches!(line, Line::Goal { .. });
-        matches!(self.task, Some(Task::Solution(_))) && !self.script.lines.iter().any(is_goal)
+        matches!(self.task, Some(Task::Solution(_))) && !self.script.lines.iter().any(Line::starts_attempt)
+    }
+
+    /// Returns whether the script sets up a playable figure, or is its solution.
+    pub fn is_playable(&self) -> bool {
+        matches!(&self.task, Some(Task::Challenge(loaded) | Task::Solution(loaded)) if loaded.challenge.is_playable())
     }
 
     /// Creates the options for a script from a file, a URL or a shared run. It is a task if its [`Mode`] resumes.
@@ -113,6 +117,7 @@ impl ScriptStart {
     /// Returns how the script is shown, resumed and ended on a page with these options.
     pub fn mode(&self, options: &Options) -> Mode {
         let origin = match &self.task {
+            _ if self.is_playable() => Origin::Playable,
             None => Origin::Direct,
             Some(Task::Lesson(_)) => Origin::BuiltIn,
             Some(Task::Mistake(_)) => Origin::BuiltInDemo,

@@ -3,6 +3,7 @@
 //! A task resumes at its position. Any other stored run is reopened, unless its script has changed. In that case
 //! the new run takes its place, and it is kept only if the user has acted in it.
 
+use super::learning::SuspendedAttempt;
 use super::lesson_bookmark::Bookmark;
 use super::mode::{Origin, Resume, has_single_run};
 use super::platform::Platform;
@@ -41,6 +42,7 @@ pub struct Visit {
     pub(super) url_start: RefCell<Option<ScriptStart>>,
     /// The last score of the open attempt that was sent to the host page.
     pub(super) reported_score: RefCell<Option<Score>>,
+    pub(super) suspended_attempt: RefCell<Option<SuspendedAttempt>>,
 }
 
 impl Visit {
@@ -89,7 +91,7 @@ impl UrlScript<'_> {
 
     fn start(self, options: &Options) -> ScriptStart {
         let UrlScript { script, url, is_dropped } = self;
-        if let Some(challenge) = Challenge::of(&script) {
+        if let Some(challenge) = Challenge::with_optional_goals(&script) {
             return ScriptStart::of_challenge(
                 Rc::new(LoadedChallenge { challenge, card: ChallengeCard::at(url) }),
                 None,

@@ -67,10 +67,10 @@ impl Storyboard {
     }
 }
 
-/// Returns whether a script is a lesson or a challenge, that is, whether it has texts for a reader or goals.
+/// Returns whether a script is a lesson or a challenge, that is, whether it has texts for a reader, goals or buttons.
 #[must_use]
 pub fn is_lesson_or_challenge(script: &Script) -> bool {
-    has_narration(script) || script.lines.iter().any(|line| matches!(line, Line::Goal { .. }))
+    has_narration(script) || script.lines.iter().any(Line::starts_attempt)
 }
 
 /// Runs a lesson or challenge for at most `max_events` events, and renders its storyboard.
@@ -81,7 +81,7 @@ pub fn storyboard(script: &Script, title: &str, form: Form, max_events: u64) -> 
     if !is_lesson_or_challenge(script) {
         return Err(labels::NO_STEPS.to_string());
     }
-    let challenge = Challenge::of(script);
+    let challenge = Challenge::with_optional_goals(script);
     if challenge.is_none() && steps::count_without_prompts(script) > MAX_STEPS {
         return Err(labels::too_many_steps(MAX_STEPS));
     }

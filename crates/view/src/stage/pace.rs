@@ -168,7 +168,7 @@ fn has_working_leader(servers: &[ServerView]) -> bool {
 }
 
 /// Returns whether a message will tell its receiver something new, unlike a heartbeat and its reply.
-fn is_decisive(world: &World, flight: &InFlight) -> bool {
+pub(crate) fn is_decisive(world: &World, flight: &InFlight) -> bool {
     let message = &flight.message;
     let receiver = world.server(message.to).and_then(|server| server.raft());
     let Some(receiver) = receiver.filter(|_| flight.doomed.is_none()) else { return false };

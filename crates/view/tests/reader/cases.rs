@@ -22,6 +22,7 @@ pub enum Route {
     Free,
 }
 
+pub const PLAYABLE_FIGURES: &str = "www/learn/raft/play";
 pub const SAVED_FIGURE: &str = "embed&persist=named&id=figure";
 
 #[derive(Clone, Debug)]
@@ -37,6 +38,13 @@ impl Case {
     /// Returns free play. Its script only sets the cluster up.
     pub fn free() -> Case {
         Case { file: "www/learn/raft/disk.raft".into(), route: Route::Free, query: "" }
+    }
+
+    pub fn playable(below: &mut impl FnMut(usize) -> usize) -> Case {
+        let files = scripts_in(PLAYABLE_FIGURES);
+        let queries = ["", "embed", "embed", SAVED_FIGURE, "panels=script"];
+        let route = [Route::Linked, Route::Inline][below(2)];
+        Case { file: files[below(files.len())].clone(), route, query: queries[below(queries.len())] }
     }
 
     pub fn random(below: &mut impl FnMut(usize) -> usize) -> Case {
@@ -76,7 +84,7 @@ fn in_repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
-fn scripts_in(folder: &str) -> Vec<String> {
+pub fn scripts_in(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(in_repository(folder)).unwrap();
     let mut files: Vec<_> =
         entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display())).collect();

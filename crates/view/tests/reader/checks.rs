@@ -2,6 +2,7 @@
 
 use super::cases::{Case, Route, load};
 use super::moves::Move;
+use super::playable;
 use super::tab::Tab;
 use raftglass_run::student_result::{Reached, check_named};
 use raftglass_script::script::{self, Line, PlayerState};
@@ -56,6 +57,7 @@ impl Reader {
         self.apply(next)?;
         self.check_script()?;
         self.check_card()?;
+        playable::check_figure(&self.tab)?;
         self.check_answers()
     }
 
@@ -98,6 +100,7 @@ impl Reader {
                     )?;
                 }
             }
+            Move::Press(number) => playable::press(&mut self.tab, number)?,
             Move::Frames(count) => self.tab.play(count),
             Move::PlayPause => {
                 self.tab.playing = !self.tab.playing;

@@ -17,6 +17,8 @@ pub enum Move {
     /// The action that a `!` line asks for.
     Obey,
     Act(Verb, usize),
+    /// A button of a playable figure, even a disabled one.
+    Press(usize),
     Frames(usize),
     PlayPause,
     Step,
@@ -106,6 +108,17 @@ impl Move {
 }
 
 impl Move {
+    /// Returns a move in a playable figure. With the panels, it also has the controls of any challenge.
+    pub fn in_figure(below: &mut impl FnMut(usize) -> usize, has_panels: bool) -> Move {
+        match below(if has_panels { 24 } else { 16 }) {
+            0..=6 => Move::Press(below(3)),
+            7..=11 => Move::Frames(1 + below(20)),
+            12 | 13 => Move::Demonstration,
+            14 | 15 => [Move::PlayPause, Move::Language, Move::Reload, Move::Reset][below(4)],
+            _ => Move::random(below),
+        }
+    }
+
     /// Like [`Move::random`], for a reader who also experiments with the storage.
     pub fn random_with_storage(below: &mut impl FnMut(usize) -> usize) -> Move {
         let edit = [Edit::Delete, Edit::Delete, Edit::DeleteFolder, Edit::Damage, Edit::Clear][below(5)];

@@ -56,6 +56,7 @@ pub struct Browser {
     visit: Rc<Visit>,
     progress: RefCell<progress::Progress>,
     clock_ms: Cell<f64>,
+    pub reduces_motion: bool,
 }
 
 impl RunNotes for Browser {
@@ -94,6 +95,10 @@ impl Platform for Browser {
 
     fn options(&self) -> Options {
         self.options.clone()
+    }
+
+    fn prefers_reduced_motion(&self) -> bool {
+        self.reduces_motion
     }
 
     fn visit(&self) -> Rc<Visit> {

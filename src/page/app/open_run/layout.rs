@@ -20,7 +20,7 @@ use crate::page::stage::ring::Stage;
 use raftglass_embed::{self as embed, Dock, Options, Panel};
 use raftglass_raft::Index;
 use raftglass_run::Persistence;
-use raftglass_script::script::Detail;
+use raftglass_script::script::{Concept, Detail};
 use raftglass_sim::Action;
 use raftglass_text as text;
 use raftglass_view::common::quorum::Quorum;
@@ -42,6 +42,8 @@ impl OpenRun {
     ) -> Html {
         let shows = |part| !options.hide.has(part);
         let has_bar = !self.is_introducing();
+        let is_playable = self.is_playable();
+        let has_transport = !is_playable || self.panels_open;
         let marks = self
             .narration
             .as_ref()
@@ -49,7 +51,7 @@ impl OpenRun {
             .map(|narration| narration.marks());
         html! {
             <>
-                if shows(embed::Part::Head) {
+                if shows(embed::Part::Head) && (has_transport || !options.embed) {
                     { part(self.header(dark, offers_course, options)) }
                 }
                 <div class="notices">
@@ -75,15 +77,17 @@ impl OpenRun {
                     { self.dock(Dock::Bottom, loading) }
                     { self.dock(Dock::Side, loading) }
                 }
-                if has_bar && shows(embed::Part::Command) {
+                if is_playable {
+                    { self.slot(Slot::FigureBar) }
+                } else if has_bar && shows(embed::Part::Command) {
                     { part(self.action_bar(shows(embed::Part::Controls))) }
                 }
-                if shows(embed::Part::Controls) {
+                if has_transport && shows(embed::Part::Controls) {
                     <section class="deck" aria-label={text::CONTROLS}>
                         { part(Controls { playback: self.playback, can_be_automatic: !self.is_guided(), on: self.on.clone() }) }
                     </section>
                 }
-                if has_bar && shows(embed::Part::Timeline) {
+                if has_bar && has_transport && shows(embed::Part::Timeline) {
                     <section class="strip" aria-label={text::TIMELINE}>
                         { self.slot(Slot::Timeline(&self.timeline)) }
                     </section>
@@ -93,6 +97,10 @@ impl OpenRun {
                 }
             </>
         }
+    }
+
+    fn is_playable(&self) -> bool {
+        self.scene().is_some_and(|scene| scene.is_playable)
     }
 
     fn header(&self, dark: bool, offers_course: bool, options: &Options) -> Header {
@@ -155,7 +163,7 @@ impl OpenRun {
                     { self.slot(Slot::Violation(&self.safety)) }
                 }
                 { for [Slot::TaskCard, Slot::RulesCard].map(|slot| self.slot(slot)) }
-                if shows_narration && (self.scene().is_none_or(|scene| scene.is_narrated()) || self.panels_open) {
+                if shows_narration && (self.scene().is_none_or(|scene| scene.is_narrated()) || self.panels_open && !self.is_playable()) {
                     { self.narration() }
                 }
             </>
@@ -263,6 +271,7 @@ impl OpenRun {
     fn logs(&self, marks: Option<&Marks>) -> Html {
         let snapshot = &self.snapshot;
         let has_entries = || snapshot.logs.iter().any(|view| view.last().index > Index::ZERO);
+        let hides = |concept| self.scene().is_some_and(|scene| scene.hides(concept));
         let is_shown = match self.shows_panels() {
             true => self.layout.place(Panel::Logs).is_some(),
             false => self.scene().is_none_or(|scene| scene.has_logs || has_entries()),
@@ -275,11 +284,11 @@ impl OpenRun {
         let is_paused = !self.playback.playing;
         let marks_unsaved = is_paused || self.scene().is_some() || self.world().setup().rules.modified();
         html! {
-            if is_shown {
+            if is_shown && !hides(Concept::Logs) {
                 <Logs logs={snapshot.logs.clone()} has_legend=true {survives_reload}
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                     {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()}
-                    {numbers_next_index} {is_paused} {marks_unsaved}
+                    {numbers_next_index} {is_paused} {marks_unsaved} hides_terms={hides(Concept::Terms)}
                     language={text::language()} on={self.on.clone()} />
             }
         }

@@ -26,8 +26,8 @@ const NARROW_PANELS_MIN_HEIGHT: f64 = 800.0;
 const DOCK_HEIGHT: f64 = 240.0;
 
 /// Returns the height of a figure of this width, in CSS pixels. Must match `www/embedding/fit.js`.
-fn figure_height(width: f64) -> f64 {
-    if width < 590.0 { 700.0 } else { (width * 0.46).clamp(580.0, 1_200.0).round() }
+fn figure_height(width: f64, is_playable: bool) -> f64 {
+    if width < 590.0 && !is_playable { 700.0 } else { (width * 0.46).clamp(580.0, 1_200.0).round() }
 }
 
 #[derive(Default)]
@@ -54,7 +54,7 @@ impl AutoHeight {
         let channel = channel.clone();
         let update = Callback::from(move |()| request_height(&channel, &window));
         let observe = |selector| SizeObserver::new(&find(selector)?, update.reform(|_| ()));
-        self.0 = [SCENE, SCENE_FRAME].into_iter().filter_map(observe).collect();
+        self.0 = [SCENE, SCENE_FRAME, ".figure-bar"].into_iter().filter_map(observe).collect();
         attention::on_change(update);
     }
 }
@@ -65,7 +65,8 @@ fn request_height(channel: &Channel, window: &Window) {
     let is_narrow = width < WIDE_LAYOUT_MIN_WIDTH;
     let docks = [(".page .bottom:not(.shows-logs)", true), (".page .side", is_narrow)];
     let below = docks.iter().filter(|(dock, is_below)| *is_below && find(dock).is_some()).count();
-    let mut requested = figure_height(width) + DOCK_HEIGHT * below as f64;
+    let figure_bar = find(".playable:not(.with-panels) > .figure-bar");
+    let mut requested = figure_height(width, figure_bar.is_some()) + DOCK_HEIGHT * below as f64;
     if is_narrow && find(".page .dock").is_some() {
         requested = requested.max(NARROW_PANELS_MIN_HEIGHT);
     }
@@ -82,7 +83,10 @@ fn request_height(channel: &Channel, window: &Window) {
         // A host with a fixed height has ignored the last request.
         let height = window.inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default();
         let is_resizable = (height - f64::from(requested)).abs() <= 1.0;
-        let needed = base + scene_overflow();
+        let needed = match figure_bar {
+            Some(_) => page.scroll_height().unsigned_abs(),
+            None => base + scene_overflow(),
+        };
         let must_grow = needed > requested + 1 && is_resizable;
         page.toggle_attribute_with_force("data-will-grow", must_grow && !attention::may_grow()).ok();
         if must_grow && attention::may_grow() {

@@ -42,6 +42,9 @@ impl Learning {
 
     /// Returns the script that the host's `reset()` starts, or `None` for an empty cluster.
     pub fn reset_start(&self) -> Option<ScriptStart> {
+        if let Some(loaded) = self.loaded_figure() {
+            return Some(ScriptStart::of_challenge(loaded, None));
+        }
         match &self.player {
             Some(player) => Some(player.start.restarted()),
             // The run was reopened without its script.

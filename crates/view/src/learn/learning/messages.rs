@@ -18,6 +18,9 @@ impl Learning {
         if matches!(msg, TaskMsg::Choose(_) | TaskMsg::Submit | TaskMsg::Hint) {
             run.remember_attempt();
         }
+        if self.handle_figure_message(run, msg) {
+            return;
+        }
         match (msg, &mut self.task) {
             (TaskMsg::Stop, _) => self.stop(run),
             (TaskMsg::Close, _) if self.is_task_run && !has_single_run(&self.options) => {
@@ -140,7 +143,8 @@ impl Learning {
     ) {
         self.show_challenge(loaded, run);
         self.undoes_restart = run.has_restarted();
-        (self.is_task_run, run.playing) = (true, false);
+        self.is_task_run = true;
+        run.playing = loaded.challenge.is_playable() && self.figure_autoplays(run.platform);
     }
 
     fn show_challenge(&mut self, loaded: &Rc<LoadedChallenge>, run: &mut TaskRun<impl Platform>) {

@@ -57,6 +57,10 @@ impl Learning {
     /// Prepares for the reader's actions. Returns `true` if the lesson has handled them, so that they must not be
     /// applied.
     pub fn intercept(&mut self, run: &mut TaskRun<impl Platform>, actions: &[Action]) -> bool {
+        if self.playable().is_some() && self.running_player().is_some() {
+            run.emit(Effect::BriefNotice(raftglass_text::learn::playable::SOLUTION_PLAYS));
+            return true;
+        }
         if self.answer_prompt(run, actions) {
             return true;
         }

@@ -87,6 +87,11 @@ impl Learning {
                 self.task = Some(OpenTask::Rules);
                 run.emit(Effect::ShowRules);
             }
+            Some(Task::Challenge(loaded)) if loaded.challenge.is_playable() => {
+                let start = ScriptStart { autoplay: self.figure_autoplays(run.platform), ..start.clone() };
+                run.playing = true;
+                self.start(Player::begin(run.session, &start, &self.options), run);
+            }
             _ => {
                 if start.is_resumed && resume_point(start).is_some_and(|(step, _)| step > 1) {
                     run.emit(Effect::BriefNotice(raftglass_text::stage::disk::LESSON_RESUMED));

@@ -8,6 +8,7 @@ impl Learning {
     /// Returns whether a lesson, or another script with text, is open.
     pub fn has_steps(&self) -> bool {
         self.task.is_none()
+            && self.playable().is_none()
             && self.player.as_ref().is_some_and(|player| player.mode.has_text)
             && self.has_text()
     }

@@ -18,6 +18,10 @@ const HIGHLIGHT_MS: f64 = 350.0;
 /// Real time for which a fault is shown before its consequences, in milliseconds.
 const FAULT_BEAT_MS: f64 = 350.0;
 
+/// Real time before a solution presses a button, in milliseconds. The reader gets the first half for the previous
+/// outcome, and sees the button in the second.
+const PRESS_DELAY_MS: f64 = 1_600.0;
+
 /// The time budget of fast-forwarding per frame, in milliseconds, so that the page stays responsive.
 const SLICE_MS: f64 = 12.0;
 
@@ -59,7 +63,8 @@ impl Player {
         if self.is_paused() && !self.is_fast_forwarding() {
             // A run that starts at the script's end keeps playing, unless it was to start paused.
             let at_end = self.is_done() && self.start.at == SCRIPT_END;
-            run.playing = at_end && self.start.until.is_none() && self.start.autoplay;
+            let plays_on = self.start.until.is_none() || self.start.is_playable();
+            run.playing = at_end && plays_on && self.start.autoplay;
         }
     }
 
@@ -92,6 +97,9 @@ impl Player {
             }
             self.lesson_state = LessonState::starting_at(&self.script_player);
             run.playing = autoplay;
+            if self.is_at_press() {
+                self.delay_ms = PRESS_DELAY_MS / 2.0;
+            }
         }
     }
 
@@ -147,7 +155,9 @@ impl Player {
                 break;
             }
             let mut applied = run.session.world().record().actions().iter_from(before);
-            if run.shows_script {
+            if self.is_at_press() {
+                self.delay_ms = PRESS_DELAY_MS;
+            } else if run.shows_script {
                 self.delay_ms = HIGHLIGHT_MS;
             } else if applied.any(|placed| is_visible_fault(&placed.action)) {
                 self.delay_ms = FAULT_BEAT_MS;
@@ -160,6 +170,18 @@ impl Player {
                 break;
             }
         }
+    }
+
+    fn is_at_press(&self) -> bool {
+        self.script_player.lines().get(self.script_player.line()).and_then(button_name).is_some()
+    }
+
+    /// Returns the name of the button that the script is about to press, or whose effect it awaits.
+    pub fn pressed_button(&self) -> Option<&str> {
+        if self.delay_ms > PRESS_DELAY_MS / 2.0 {
+            return None;
+        }
+        self.script_player.lines().iter().take(self.script_player.line() + 1).rev().find_map(button_name)
     }
 
     /// Plays as fast as possible, within the frame's time budget.
@@ -207,6 +229,13 @@ impl Player {
             self.script_player.resume();
             while self.script_player.watch(session.now(), session) {}
         }
+    }
+}
+
+fn button_name(line: &Line) -> Option<&str> {
+    match line {
+        Line::Step { step: Step::Press(name), .. } => Some(name),
+        _ => None,
     }
 }
 

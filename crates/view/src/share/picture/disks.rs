@@ -21,7 +21,7 @@ const COLUMNS: [i32; 2] = [42, 80];
 fn heading(x: i32, y: i32, title: Label, detail: Option<Label>) -> String {
     let detail =
         detail.map(|detail| format!("<tspan class=\"cited\"> · {detail}</tspan>")).unwrap_or_default();
-    format!("<text class=\"log-owner\" x=\"{x}\" y=\"{y}\">{title}{detail}</text>")
+    format!("<text class=\"log-owner heading\" x=\"{x}\" y=\"{y}\">{title}{detail}</text>")
 }
 
 /// Renders the heading of the ring. Unless it `explains`, it does not say what a crash does.
@@ -39,7 +39,10 @@ pub fn panel(width: i32, height: i32, has_votes: bool, explains: bool) -> String
         height + HEADING_HEIGHT + 4,
         icon("disk", CYLINDER, (6, -12), "0.65"),
         heading(18, -7, text::ON_DISK, explains.then_some(text::SURVIVES)),
-        titles.map(|(x, title)| Shape::words("", x, 16, title.to_string()).to_string()).collect::<String>(),
+        titles
+            .zip(["term-title", ""])
+            .map(|((x, title), class)| Shape::words(class, x, 16, title.to_string()).to_string())
+            .collect::<String>(),
     )
 }
 

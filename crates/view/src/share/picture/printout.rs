@@ -1,7 +1,8 @@
 //! Chooses the title and the moment with which an embedded figure is printed.
 
-use super::{play, seek, still};
+use super::{play, seek, still, still_of_scene};
 use crate::common::views;
+use crate::learn::scene::Scene;
 use raftglass_embed::{Options, PRACTICE, RULES, SCRIPT_END, ScriptSource};
 use raftglass_script::script::{Challenge, Script};
 use raftglass_sim::{Micros, Setup, World};
@@ -64,10 +65,15 @@ fn draw_script(source: &[u8], at: Option<Micros>, title: Option<&str>) -> Option
     }
     let script = Script::parse(&raftglass_input::decode(source).ok()?).ok()?;
     // A challenge ignores `at`, as in the web app. Its later lines are the solution.
-    let start = Challenge::of(&script).map(|challenge| challenge.start());
+    let challenge = Challenge::with_optional_goals(&script);
+    let start = challenge.as_ref().map(Challenge::start);
     let at = at.filter(|_| start.is_none());
     let world = play(start.as_ref().unwrap_or(&script), at, MAX_EVENTS).ok()?;
-    Some(draw(seek(world, at, MAX_EVENTS), title.or(script.title())))
+    let world = seek(world, at, MAX_EVENTS);
+    let title = title.or(script.title());
+    let Some(figure) = challenge.filter(Challenge::is_playable) else { return Some(draw(world, title)) };
+    let svg = world.map(|world| still_of_scene(&world, &Scene::of_challenge(&figure, 0)).svg);
+    Some(Printout { title: title.unwrap_or_default().to_owned(), svg })
 }
 
 /// Simulates a figure without a script. The default seed is fixed, so that all printouts are the same.

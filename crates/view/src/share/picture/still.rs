@@ -18,7 +18,7 @@ use crate::stage::reason::Reason;
 use crate::stage::server_shape::ServerShape;
 use crate::stage::service::{LostWrite, ServiceView};
 use raftglass_raft::{Index, ServerSet};
-use raftglass_script::script::Detail;
+use raftglass_script::script::{Concept, Detail};
 use raftglass_sim::World;
 use raftglass_text::share::picture as text;
 use std::fmt::Write as _;
@@ -27,7 +27,7 @@ const STYLE: &str = include_str!("still.css");
 
 /// Height of a log, including the gap below it. This and the following lengths are in CSS pixels.
 const ROW_HEIGHT: i32 = 46;
-const CELL: Cell = Cell { column: 0.0, height: 39, letter: cell::LETTER };
+const CELL: Cell = Cell { column: 0.0, height: 39, letter: cell::LETTER, has_term: true };
 const MIN_LOGS_WIDTH: i32 = 220;
 const MAX_LOGS_WIDTH: i32 = 420;
 const MIN_COLUMN: i32 = 32;
@@ -89,6 +89,8 @@ pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
     let Drawn { markup, width, height } = Drawn::cluster(world, &frame, reason.as_ref(), scene);
     let title = text::still_title(frame.servers.len(), world.now());
     let header = svg::header(width, height, &title, &frame.service.description().join(" "));
+    let markup =
+        if scene.hidden.is_empty() { markup } else { format!("<g class=\"{}\">{markup}</g>", scene.class()) };
     finish(&format!("{header}{markup}</svg>\n"), title)
 }
 
@@ -116,7 +118,11 @@ impl Drawn {
         let ring = Ring::round(count, f64::from(ring_width), f64::from(height));
         let has_logs =
             scene.has_logs || reason.is_some() || frame.logs.iter().any(|log| log.last().index > Index::ZERO);
-        let logs = if has_logs { logs(frame, reason, scene) } else { Drawn::default() };
+        let logs = if has_logs && !scene.hides(Concept::Logs) {
+            logs(frame, reason, scene)
+        } else {
+            Drawn::default()
+        };
         let height = height.max(HEADING_HEIGHT + logs.height + 8);
         let logs_left = ring_width + SIDE_MARGIN;
         let flights = world.in_flight().take(MAX_MESSAGES).filter_map(|flight| {
@@ -178,6 +184,7 @@ fn message(ring: &Ring, flight: &Flight, is_highlighted: bool) -> Option<String>
 /// marks.
 fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let logs = &frame.logs;
+    let size = Cell { has_term: !scene.hides(Concept::Terms), ..CELL };
     let last = logs
         .iter()
         .map(|log| log.last().index.0)
@@ -198,15 +205,15 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     // As on the stage, a column is too narrow for "term 1" only if that shows more entries.
     let roomy = (MAX_LOGS_WIDTH as u64 / last.max(1)).min(COLUMN as u64) as i32;
     let column = entries
-        .map(|entry| CELL.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
+        .map(|entry| size.column_for(cell::letters(&entry.payload).min(MAX_LETTERS), entry.term) as i32)
         .fold(MIN_COLUMN.max(index_width).max(roomy), i32::max);
     // nextIndex and the marks of a reason may be beyond the last entry.
     let spare = i32::from(scene.details.contains(&Detail::NextIndex) || reason.is_some());
     let columns = (newest(column).count() as i32 + spare).max((MIN_LOGS_WIDTH + column / 2) / column);
-    let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..CELL });
+    let (width, cell) = (columns * column - cell::GAP, Cell { column: f64::from(column), ..size });
     let rows = || (0..).map(|row| HEADER_HEIGHT + row * ROW_HEIGHT).zip(logs);
 
-    let (band, cell_height) = (CELL.band(), CELL.height - CELL.band() - 1);
+    let (band, cell_height) = (size.band(), size.height - size.band() - 1);
     let has_votes = scene.details.contains(&Detail::Votes);
     let mut height = HEADER_HEIGHT + ROW_HEIGHT * logs.len() as i32;
     let mut svg = disks::panel(NAMES_WIDTH + width, height, has_votes, !scene.service.hides_conclusions);
@@ -233,7 +240,7 @@ fn logs(frame: &Frame, reason: Option<&Reason>, scene: &Scene) -> Drawn {
     let words = reason.map(|reason| reason.words(logs.iter().map(|log| log.id).collect()));
     if let Some(words) = words.or_else(|| frame.lost_writes.last().map(LostWrite::words)) {
         let (words, words_height) = disks::reason(&words, NAMES_WIDTH + width, height + 16);
-        let grid = svg::grid(window, f64::from(width), ROW_HEIGHT, CELL);
+        let grid = svg::grid(window, f64::from(width), ROW_HEIGHT, size);
         let mut marks = reason.map(|reason| reason.log_marks(&grid, logs).shapes).unwrap_or_default();
         marks.extend(frame.lost_writes.iter().filter_map(|write| write.outline(&grid, logs)));
         let _ = write!(svg, "<g transform=\"translate({NAMES_WIDTH} 0)\">{}</g>{words}", markup(&marks));

@@ -3,6 +3,7 @@
 use super::Form;
 use super::steps::{self, Step};
 use crate::common::shape::escaped;
+use crate::learn::playable::ButtonView;
 use crate::learn::scene::Scene;
 use crate::share::picture::{play, still_of_scene};
 use raftglass_script::script::{self, Challenge, Key, KeyedAnswer, Line, Review, Script};
@@ -97,11 +98,18 @@ pub fn challenge(challenge: &Challenge, form: Form, max_events: u64) -> String {
     };
     let mut texts = paragraph("note", &challenge.task);
     texts += &list("ol", challenge.goals.iter().map(|goal| goal.text.clone()));
+    if challenge.is_playable()
+        && let Ok(world) = play(&challenge.start(), None, max_events)
+    {
+        let labels: Vec<String> =
+            challenge.buttons.iter().map(|button| ButtonView::of(button, &world).label).collect();
+        texts += &paragraph("detail", &raftglass_text::learn::playable::buttons(&labels));
+    }
     if !challenge.forbidden.is_empty() {
         texts += &paragraph("detail", &text::forbidden(&challenge.forbidden));
     }
     let mut html = section(challenges::GOALS.as_str(), &texts, &draw(&challenge.start(), 0));
-    if form == Form::Handout {
+    if form == Form::Handout || challenge.goals.is_empty() {
         return html;
     }
     if !challenge.hints.is_empty() {

@@ -24,13 +24,15 @@ pub struct Cell {
     pub height: i32,
     /// Width of a character in CSS pixels, which depends on the browser's minimum font size.
     pub letter: f64,
+    /// Whether the cell names its term.
+    pub has_term: bool,
 }
 
 impl Cell {
     /// Returns the height of the band above the box. A low row has none, and names a term in its first box.
     #[must_use]
     pub fn band(&self) -> i32 {
-        if f64::from(self.height) >= 3.6 * self.letter {
+        if self.has_term && f64::from(self.height) >= 3.6 * self.letter {
             (self.letter * 1.7).max(0.37 * f64::from(self.height)) as i32
         } else {
             0
@@ -47,6 +49,9 @@ impl Cell {
 
     /// Returns the width of a term's short label.
     fn head_width(&self, term: Term) -> f64 {
+        if !self.has_term {
+            return 0.0;
+        }
         text::term_in_short(term).len() as f64 * self.letter + PADDING / 2.0
     }
 
@@ -153,7 +158,7 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
                 cell.term_label(entry.term, width),
             ));
         }
-    } else if is_first {
+    } else if is_first && cell.has_term {
         head = cell.head_width(entry.term) as i32;
         if f64::from(width - head) < cell.letter + PADDING {
             head = width;
@@ -206,7 +211,7 @@ mod tests {
         for height in [14, 18, 22, 30, 34] {
             for column in [22.0, 38.0, 49.0, 56.0, 65.0, 72.0, 120.0] {
                 for letter in [LETTER, 9.2, 12.1] {
-                    let cell = Cell { column, height, letter };
+                    let cell = Cell { column, height, letter, has_term: true };
                     for (term, command) in
                         [1, 12, 345].into_iter().flat_map(|term| commands.map(|command| (term, command)))
                     {
@@ -225,7 +230,7 @@ mod tests {
     #[test]
     fn the_term_is_labelled_as_far_as_there_is_room() {
         let label = |column, height| {
-            words(&entry(2, "set x 1"), Cell { column, height, letter: LETTER })[0].0.clone()
+            words(&entry(2, "set x 1"), Cell { column, height, letter: LETTER, has_term: true })[0].0.clone()
         };
         assert_eq!(
             [label(56.0, 34), label(56.0, 22), label(30.0, 34), label(18.0, 34)],
@@ -239,7 +244,7 @@ mod tests {
             [(22, "set k1 11"), (30, "set k1 11"), (22, "set counter 100"), (30, "set 名字 张三")]
         {
             let one = entry(7, command);
-            let cell = Cell { column: 0.0, height, letter: LETTER };
+            let cell = Cell { column: 0.0, height, letter: LETTER, has_term: true };
             let column = cell.column_for(letters(&one.payload), one.term);
             let shown = words(&one, Cell { column, ..cell });
             assert_eq!(shown[1].0, text::command_in_short(&one.payload, usize::MAX), "{height}");

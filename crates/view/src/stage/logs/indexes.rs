@@ -40,7 +40,7 @@ mod tests {
 
     fn labels(first: u64, cut: f64, column: f64, last: u64) -> Vec<String> {
         let window = Window { first, columns: 4, cut, column };
-        let cell = Cell { column, height: 30, letter: LETTER };
+        let cell = Cell { column, height: 30, letter: LETTER, has_term: true };
         let label = |shape| match shape {
             Shape::Words { words, .. } => words,
             other => panic!("{other:?}"),

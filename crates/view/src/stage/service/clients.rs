@@ -34,6 +34,8 @@ pub enum Clients {
     Recent,
     /// Those that wait, and the one that has sent last, however long ago that was.
     Latest,
+    /// Only those that wait.
+    Waiting,
 }
 
 /// A client with its request.
@@ -99,6 +101,7 @@ pub(super) fn of(world: &World, clients: Clients, marks_wrong: bool) -> (Vec<Cli
     let rank = |source: Source| match source.ended() {
         _ if involved.contains(&source.origin()) => (!is_replaced(source)).then_some((0, 0)),
         None => Some((1, source.sent().0)),
+        Some(_) if clients == Clients::Waiting => None,
         Some(_) if clients == Clients::Latest => (Some(source.origin()) == latest).then_some((0, 0)),
         Some(at) => {
             let stays_for = if reloaded_at == Some(at) { STAYS_AFTER_RELOAD } else { STAYS_FOR };

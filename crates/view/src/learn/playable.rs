@@ -1,0 +1,108 @@
+//! A playable figure: a challenge that runs by itself, and whose script names the buttons of its bar.
+
+mod outcome;
+pub mod pace;
+
+pub(super) use outcome::Commentary;
+
+use super::scene::Scene;
+use super::score::Score;
+use crate::common::views;
+use crate::stage::quick_actions::next_command;
+use crate::stage::service::ServiceView;
+use raftglass_script::script::{BarAction, Button, Challenge, Concept, Line, ScriptPlayer, Step};
+use raftglass_sim::{Action, World};
+use raftglass_text::learn::playable as text;
+use raftglass_text::panels::scripts::describe_failure;
+use raftglass_text::stage::{actions, disk, service};
+use raftglass_text::{Sentence, term_badge};
+
+/// The view model of everything but the figure's picture.
+#[derive(Clone, PartialEq, Debug)]
+pub struct PlayableView {
+    pub sentence: Sentence,
+    pub buttons: Vec<ButtonView>,
+    pub goals: Vec<String>,
+    /// The number of goals that the reader has reached.
+    pub reached: usize,
+    /// The number of goals that the solution has reached, while *Show me* has replaced the reader's cluster.
+    pub shown: Option<usize>,
+    pub hints: Vec<String>,
+    pub hint_count: usize,
+    pub is_dead_end: bool,
+    pub score: Option<Score>,
+    /// The picture in words, for screen readers.
+    pub description: Vec<String>,
+    pub is_playing: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ButtonView {
+    pub label: String,
+    /// The reason why the button cannot act now.
+    pub refusal: Option<String>,
+    /// Whether the solution is pressing the button.
+    pub is_acting: bool,
+}
+
+impl ButtonView {
+    #[must_use]
+    pub fn of(button: &Button, world: &World) -> ButtonView {
+        let actions = button.actions(world);
+        let label = match button.unlabelled() {
+            None => button.name().to_owned(),
+            Some(BarAction::Write) => text::write(next_command(world).trim_start_matches("set x ")),
+            Some(BarAction::Read) => text::READ.to_string(),
+            Some(BarAction::Crash) => actions::CRASH_LEADER.label.to_string(),
+            Some(BarAction::Restart) => text::RESTART.to_string(),
+            Some(BarAction::Partition) if matches!(actions.as_deref(), Ok([Action::HealAll])) => {
+                text::HEAL.to_string()
+            }
+            Some(BarAction::Partition) => text::SPLIT.to_string(),
+        };
+        ButtonView { label, refusal: actions.err().map(|why| describe_failure(&why)), is_acting: false }
+    }
+}
+
+/// Returns the index of the line at which the solution sets out for the next goal after the first `reached` ones: its
+/// first press after those, or else its last press.
+pub(super) fn solution_start(challenge: &Challenge, reached: usize) -> Option<usize> {
+    let mut world = challenge.script.world().ok()?;
+    let mut player = ScriptPlayer::new(&challenge.script);
+    let mut start = None;
+    while player.run(1, &mut world) && player.goals_reached() <= reached {
+        let line = player.line();
+        if matches!(challenge.script.lines[line], Line::Step { step: Step::Press(_), .. })
+            && start != Some(line)
+        {
+            start = Some(line);
+            if player.goals_reached() == reached {
+                break;
+            }
+        }
+    }
+    start
+}
+
+/// Describes each server and client of the picture.
+pub(super) fn description(world: &World, scene: &Scene) -> Vec<String> {
+    let service = ServiceView::of(world, scene.service.clone());
+    let mut lines = Vec::new();
+    for view in views::on_the_ring(world) {
+        let term = term_badge(view.term);
+        let mut facts = vec![view.role().as_str()];
+        if !scene.hides(Concept::Terms) {
+            facts.push(&term);
+        }
+        let value = service.values.iter().find(|value| value.server == view.id);
+        facts.extend(value.map(|value| value.label.as_str()).filter(|label| !label.is_empty()));
+        lines.push(service::with_colon(&view.id.to_string(), &disk::list(&facts)));
+    }
+    let clients = service.clients.iter();
+    lines.extend(
+        clients.map(|client| service::client_description(&client.request(), client.server, &client.outcome)),
+    );
+    let sides = service.sides.iter();
+    lines.extend(sides.map(|side| service::side_description(side.servers, &side.count, side.is_majority)));
+    lines
+}

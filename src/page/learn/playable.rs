@@ -1,0 +1,165 @@
+//! The sentence, the buttons and the goals of a playable figure.
+
+use super::score;
+use crate::page::common::dom::query::{find, focus, focused};
+use crate::page::common::dom::url::options;
+use crate::page::common::message::learn::TaskMsg;
+use crate::page::common::message::{Msg, exits};
+use crate::page::common::widgets::buttons::icon_button;
+use crate::page::common::widgets::citation::citation;
+use crate::page::common::widgets::icons;
+use crate::page::common::widgets::memoized_component::{Part, on_click};
+use crate::page::stage::controls::play_pause_button;
+use raftglass_text::learn::{challenges, lessons, playable as text};
+use raftglass_text::stage;
+use raftglass_view::learn::playable::{ButtonView, PlayableView};
+use std::cell::Cell;
+use yew::{Callback, Html, classes, html};
+
+thread_local! {
+    /// The control that has opened another run, and gets the focus back in it.
+    static RETURNING_FOCUS: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// Renders the sentence, and the picture's description for screen readers.
+pub fn sentence(view: &PlayableView) -> Html {
+    html! {
+        <>
+            <ul class="unseen" aria-label={stage::service::SERVICE}>
+                { for view.description.iter().map(|line| html! { <li>{ line }</li> }) }
+            </ul>
+            <p class="outcome" role="status" hidden={options().hide.has(raftglass_embed::Part::Narration)}>
+                { &view.sentence.sentence }{" "}{ citation(view.sentence.section) }
+            </p>
+        </>
+    }
+}
+
+#[derive(PartialEq)]
+pub struct FigureBar {
+    pub view: PlayableView,
+    pub on: Callback<Msg>,
+}
+
+impl Part for FigureBar {
+    fn view(&self) -> Html {
+        let FigureBar { view, on } = self;
+        let start_again = if exits::can_start_again() { TaskMsg::StartAgain } else { TaskMsg::Restart };
+        html! {
+            <section class="figure-bar" aria-label={stage::ACTIONS}>
+                <div class="verbs">
+                    { for view.buttons.iter().enumerate().map(|(index, button)| self.button(index, button)) }
+                </div>
+                <div class="figure-controls">
+                    { play_pause_button("quiet bare pause", view.is_playing, on) }
+                    { icon_button("quiet bare start-again", challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again.into()) }
+                    { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, TaskMsg::Close.into()) }
+                </div>
+                if !view.goals.is_empty() {
+                    { self.goals() }
+                }
+            </section>
+        }
+    }
+}
+
+impl FigureBar {
+    /// Renders a button. A disabled one keeps the focus, and gives its reason when it is pressed.
+    fn button(&self, index: usize, button: &ButtonView) -> Html {
+        let is_primary = index == 0 && button.refusal.is_none();
+        html! {
+            <button type="button" class={classes!(is_primary.then_some("main"), button.is_acting.then_some("acting"))}
+                aria-disabled={button.refusal.as_ref().map(|_| "true")} title={button.refusal.clone()}
+                aria-current={button.is_acting.then_some("step")} onclick={on_click(&self.on, TaskMsg::Press(index).into())}>
+                { &button.label }
+            </button>
+        }
+    }
+
+    fn goals(&self) -> Html {
+        let FigureBar { view, on } = self;
+        let is_solved = view.reached == view.goals.len();
+        let link = |class, label: String, msg: TaskMsg| html! { <button type="button" {class} onclick={on_click(on, msg.into())}>{ label }</button> };
+        let (label, msg) = match view.shown {
+            Some(_) => (text::TRY_IT, TaskMsg::OpenPreviousRun),
+            None => (text::SHOW_ME, TaskMsg::Solution),
+        };
+        html! {
+            <div class="figure-goals">
+                <ol aria-label={challenges::GOALS} aria-live="polite">
+                    { for view.goals.iter().enumerate().map(|(index, goal)| self.goal(index, goal)) }
+                </ol>
+                <div class="figure-links">
+                    if view.shown.is_none() && !is_solved && view.hints.len() < view.hint_count {
+                        { link("", challenges::hint(view.hints.len() + 1, view.hint_count), TaskMsg::Hint) }
+                    }
+                    if !is_solved {
+                        { link("show-me", label.to_string(), msg) }
+                    }
+                </div>
+                <div class="figure-notes" aria-live="polite">
+                    if let Some(score) = &view.score {
+                        // A host page gets the result as an event.
+                        { (!options().embed).then(|| score::view(score)) }
+                    } else if view.is_dead_end {
+                        <p class="bad">{ text::DEAD_END }</p>
+                    } else {
+                        { for view.hints.iter().map(|hint| html! { <p>{ hint }</p> }) }
+                    }
+                </div>
+            </div>
+        }
+    }
+
+    fn goal(&self, index: usize, goal: &str) -> Html {
+        let PlayableView { reached, shown, goals, .. } = &self.view;
+        let passed = shown.unwrap_or(0).max(*reached);
+        let (class, state) = if index < *reached {
+            ("reached", Some(raftglass_text::DONE))
+        } else if index < passed {
+            ("shown", Some(text::SHOWN))
+        } else {
+            ("", None)
+        };
+        let is_current = index == passed.min(goals.len() - 1);
+        html! {
+            <li {class} aria-current={is_current.then_some("step")} aria-atomic="true">
+                { goal }<span class="unseen">{" "}{ state }</span>
+            </li>
+        }
+    }
+}
+
+/// Notes which control has the focus, before a message opens another run.
+pub fn remember_focus() {
+    let has_focus = |selector: &&str| focused().is_some_and(|element| element.matches(selector) == Ok(true));
+    RETURNING_FOCUS.set([".show-me", ".start-again"].into_iter().find(has_focus));
+}
+
+/// Makes the picture of a playable figure ignore the pointer and the keyboard, so that only its buttons act.
+#[derive(Default)]
+pub struct InertPicture {
+    is_inert: bool,
+}
+
+impl InertPicture {
+    /// Updates the rendered page. In a new run, also returns the focus to the control that has opened it.
+    pub fn set(&mut self, is_inert: bool) {
+        if is_inert == self.is_inert || is_inert && find(".figure-bar").is_none() {
+            return;
+        }
+        self.is_inert = is_inert;
+        for element in [".page > main .stage", ".page > main .logs"].into_iter().filter_map(find) {
+            element.toggle_attribute_with_force("inert", is_inert).ok();
+        }
+        if is_inert {
+            RETURNING_FOCUS.take().and_then(find).inspect(focus);
+        }
+    }
+}
+
+impl Drop for InertPicture {
+    fn drop(&mut self) {
+        self.set(false);
+    }
+}
