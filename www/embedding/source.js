@@ -37,8 +37,8 @@ function textOf(element) {
  */
 function lostLineBreaks(tag) {
   const source = tag.textContent ?? "";
-  // A single note may mention commands. Unlike joined lines, it has no leading space.
-  if (/\n|^[>?!@]/.test(source)) return false;
+  // A single note or button may mention commands. Unlike joined lines, it has no leading space.
+  if (/\n|^([>?!@]|button )/.test(source)) return false;
   return /^\s*\/\//.test(source) || JOINED_LINES.test(source.trim().replace(/".*?"/g, ""));
 }
 

@@ -83,6 +83,14 @@ impl Button {
         Ok(actions)
     }
 
+    /// Returns the button's actions that are not those of the bar.
+    pub(super) fn steps(&self) -> impl Iterator<Item = &Step> {
+        self.operations.iter().filter_map(|operation| match operation {
+            Operation::Step(step) => Some(step),
+            _ => None,
+        })
+    }
+
     /// Fails if the button has an action that no state of the cluster allows.
     pub(super) fn check(&self, world: &World) -> Result<(), ActionError> {
         for operation in &self.operations {

@@ -68,6 +68,8 @@ pub struct ActionByRole {
     roles: Vec<(usize, ServerRole)>,
     /// The servers that the action names itself. No role chooses one of them.
     named: ServerSet,
+    /// The action with S1 in place of each role.
+    pub(super) example: Box<Step>,
 }
 
 impl ActionByRole {
@@ -98,7 +100,7 @@ impl ActionByRole {
             source.replace_range(*at..at + role.name().len(), role.name());
         }
         let named = servers.iter().filter_map(|(_, _, named)| *named).collect();
-        Ok(Step::ByRole(ActionByRole { source, roles, named }))
+        Ok(Step::ByRole(ActionByRole { source, roles, named, example: Box::new(step) }))
     }
 
     /// Returns the action with servers in place of its roles. `followers` repeats it, except in a partition.

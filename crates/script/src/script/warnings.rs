@@ -14,11 +14,9 @@ const VERBS: Expected =
 pub fn warnings(text: &str) -> Vec<ScriptError> {
     let mut warnings = unitless(text);
     for (line, number) in strip_paste_artifacts(text).lines().zip(1..) {
-        let Ok(Line::Step { step, .. }) = Line::parse(line) else { continue };
-        let commands = match step {
-            Step::Act(Action::Propose { command, .. }) => vec![command],
-            Step::Act(Action::Ask { command, .. } | Action::AskAny { command, .. }) => vec![command],
-            Step::Holds(_, disk) => disk.log.into_iter().filter_map(|entry| entry.command).collect(),
+        let commands = match Line::parse(line) {
+            Ok(Line::Step { step, .. }) => commands_of(step),
+            Ok(Line::Button(button)) => button.steps().cloned().flat_map(commands_of).collect(),
             _ => continue,
         };
         if let Some(command) = commands.iter().find(|command| is_near_miss(command)) {
@@ -28,6 +26,16 @@ pub fn warnings(text: &str) -> Vec<ScriptError> {
         }
     }
     warnings
+}
+
+fn commands_of(step: Step) -> Vec<String> {
+    match step {
+        Step::Act(Action::Propose { command, .. }) => vec![command],
+        Step::Act(Action::Ask { command, .. } | Action::AskAny { command, .. }) => vec![command],
+        Step::Holds(_, disk) => disk.log.into_iter().filter_map(|entry| entry.command).collect(),
+        Step::ByRole(action) => commands_of(*action.example),
+        _ => Vec::new(),
+    }
 }
 
 /// Returns whether the store rejects `text`, although it resembles a command or its short form, unlike a label.

@@ -95,3 +95,10 @@ fn mistakes_have_their_line() {
         ));
     }
 }
+
+#[test]
+fn a_command_without_effect_gets_its_note_with_a_role_and_in_a_button() {
+    let script = "propose leader \"x=7\"\nbutton \"x=8\" write\nbutton \"A\" crash and ask c1 \"put x 9\"";
+    let warnings = raftglass_script::script::warnings(script);
+    assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [1, 3]);
+}
