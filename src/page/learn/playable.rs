@@ -45,6 +45,8 @@ impl Part for FigureBar {
     fn view(&self) -> Html {
         let FigureBar { view, on } = self;
         let start_again = if exits::can_start_again() { TaskMsg::StartAgain } else { TaskMsg::Restart };
+        let is_way_out = view.is_down || view.is_dead_end;
+        let start_class = if is_way_out { "main bare start-again" } else { "quiet bare start-again" };
         html! {
             <section class="figure-bar" aria-label={stage::ACTIONS}>
                 <div class="verbs">
@@ -52,7 +54,7 @@ impl Part for FigureBar {
                 </div>
                 <div class="figure-controls">
                     { play_pause_button("quiet bare pause", view.is_playing, on) }
-                    { icon_button("quiet bare start-again", challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again.into()) }
+                    { icon_button(start_class, challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again.into()) }
                     { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, TaskMsg::Close.into()) }
                 </div>
                 if !view.goals.is_empty() {

@@ -141,7 +141,8 @@ impl Condition {
         if word.text.starts_with('S') && !is_keyword {
             return Ok(Condition::Servers(ServerSelector::One(reader.server()?), Fact::read(reader)?));
         }
-        if word.text.starts_with('c') || ["read", "request"].contains(&word.text) {
+        let is_other_word = word.text.len() > 1 && word.text.chars().all(char::is_alphabetic);
+        if word.text.starts_with('c') && !is_other_word || ["read", "request"].contains(&word.text) {
             return Ok(Condition::Asked(Asker::read(reader)?, ClientOutcome::read(reader)?));
         }
         reader.word();

@@ -115,7 +115,9 @@ impl FigureRule {
             }
             Self::UniqueLabel => "a label that no other button has",
             Self::Limit => "fewer buttons, or fewer actions in one button",
-            Self::KnownButton => "the label of a button above this line",
+            Self::KnownButton => {
+                "the label of a button line above, or its action if it has none, as in `press crash`"
+            }
             Self::OnlyPresses => "press, wait or expect: other lines belong above the buttons and goals",
             Self::SolutionLast => "this line above the solution's first press or wait",
             Self::NoLesson => "another line: this one has no effect in a script with buttons",

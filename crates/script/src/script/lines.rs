@@ -9,7 +9,7 @@ use super::lenient;
 use super::line_error::{Expected, LineError};
 use super::pasted::strip_paste_artifacts;
 use super::quote;
-use super::reader::{Reader, is_fence};
+use super::reader::{Reader, Word, is_fence};
 use super::record_format::ScriptError;
 use super::setup::{SETUP_KEYWORD, parse_settings, print_settings};
 use super::step::{STEP_WORDS, Step, concat_words};
@@ -347,9 +347,15 @@ impl Line {
     }
 }
 
-/// Returns an error at the first word of a valid line that does not fit between its neighbours.
+/// Returns the error for a valid line that does not fit between its neighbours.
 fn misplaced(line: &str, expected: Expected) -> LineError {
-    let reader = Reader::new(line);
+    let mut reader = Reader::new(line);
+    if expected == Expected::Figure(FigureRule::KnownButton) {
+        reader.word();
+        let at = reader.peek().at;
+        let name = reader.text().unwrap_or_default();
+        return reader.error(Word { text: &name, at }, expected);
+    }
     reader.error(reader.peek(), expected)
 }
 

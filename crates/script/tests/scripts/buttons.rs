@@ -87,6 +87,9 @@ fn mistakes_have_their_line() {
         assert_eq!(found, [(line, Expected::Figure(rule))], "{text}");
     }
     assert_eq!(Script::parse("button \"A\" crash leder").unwrap_err()[0].error.nearest(), Some("leader"));
+    let message = |text| Script::parse(text).unwrap_err()[0].error.to_string();
+    assert!(message("button crash\npress \"Crash it\"").starts_with("column 7: found `Crash it`"));
+    assert!(message("expect candidates >= 2").contains("split-vote"));
     for action in ["crash S9", "write S9", "cut stopped S9"] {
         let failure = run(&parse(&format!("elect S1\nbutton \"Never pressed\" {action}"))).unwrap_err();
         assert!(matches!(

@@ -50,7 +50,9 @@ pub(crate) fn expected(rule: FigureRule) -> String {
                 actions = FigureRule::MAX_ACTIONS
             );
         }
-        FigureRule::KnownButton => t!("the label of a button above this line"),
+        FigureRule::KnownButton => {
+            t!("the label of a button line above, or its action if it has none, as in “press crash”")
+        }
         FigureRule::OnlyPresses => {
             t!("press, wait or expect: other lines belong above the buttons and goals")
         }

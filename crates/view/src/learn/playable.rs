@@ -30,6 +30,8 @@ pub struct PlayableView {
     pub hints: Vec<String>,
     pub hint_count: usize,
     pub is_dead_end: bool,
+    /// Whether no majority runs, and no button can restart a server now.
+    pub is_down: bool,
     pub score: Option<Score>,
     /// The picture in words, for screen readers.
     pub description: Vec<String>,
@@ -82,6 +84,12 @@ pub(super) fn solution_start(challenge: &Challenge, reached: usize) -> Option<us
         }
     }
     start
+}
+
+pub(super) fn is_down(challenge: &Challenge, world: &World) -> bool {
+    let running = world.servers().filter(|server| server.running().is_some()).count();
+    let mut actions = challenge.buttons.iter().flat_map(|button| button.actions(world).unwrap_or_default());
+    running < world.members().majority() && !actions.any(|action| matches!(action, Action::Restart { .. }))
 }
 
 /// Describes each server and client of the picture.

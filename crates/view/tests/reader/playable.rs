@@ -155,6 +155,19 @@ fn the_other_figures_tell_their_outcomes() {
 }
 
 #[test]
+fn a_setting_is_told_even_during_a_split_vote_but_not_without_a_majority() {
+    let script = "elect S1\nwait 50ms\nbutton \"Tie\" timeout followers\n\
+        button \"Equal\" dial election-timeout 200..200ms and dial disk 1..1ms\nbutton \"Three\" crash S1 and crash S2 and crash S3";
+    let case = Case { file: String::new(), route: Route::Inline, query: "embed" };
+    let tab = &mut Tab::new(&case, Script::parse(script).unwrap());
+    for (button, words) in [(0, "split"), (1, "Election timeout"), (2, "no majority"), (1, "no majority")] {
+        tab.send(TaskMsg::Press(button));
+        assert!(sentence(tab).contains(words), "{}", sentence(tab));
+        assert_eq!(view(tab).is_down, words == "no majority");
+    }
+}
+
+#[test]
 fn a_figure_answers_briskly() {
     let mut times = [const { Vec::new() }; 3];
     for seed in 1..=11 {

@@ -130,6 +130,7 @@ impl Learning {
             is_dead_end: attempt
                 .and_then(|view| view.blocker.as_ref())
                 .is_some_and(|(blocker, _)| blocker.is_final()),
+            is_down: playable::is_down(challenge, world),
             score: attempt.and_then(|view| view.score.clone()),
             description: playable::description(world, &scene),
             is_playing,

@@ -34,6 +34,8 @@ pub struct Commentary {
     lost: Vec<LostWrite>,
     /// Whether a vote was split, and nobody has been elected since.
     is_split: bool,
+    /// Whether the vote that was split before the press still is. That is no outcome of the press.
+    has_old_split: bool,
     /// The refusal of a vote for a candidate that the press has chosen.
     refusal: Option<Notification>,
     hidden: Vec<Concept>,
@@ -52,13 +54,16 @@ impl Commentary {
                 actions: pressed.map(|placed| placed.action.clone()).collect(),
                 pressed_at,
                 leader: views::leader(world),
+                has_old_split: self.is_split || self.has_old_split,
                 lost_before: self.lost.len(),
                 hidden: hidden.to_vec(),
                 ..Commentary::default()
             };
         }
         self.lost = LostWrite::all(world);
-        self.is_split = is_vote_split(world) || self.is_split && Availability::of(world).leader().is_none();
+        self.has_old_split &= is_vote_split(world);
+        let is_new_split = is_vote_split(world) && !self.has_old_split;
+        self.is_split = is_new_split || self.is_split && Availability::of(world).leader().is_none();
         if self.refusal.is_none() {
             let mut since_press =
                 world.recent().iter().rev().take_while(|recent| recent.at > self.pressed_at);
@@ -221,7 +226,7 @@ impl Commentary {
         let have_caught_up =
             |servers: ServerSet| servers.iter().all(|server| has_caught_up(server, leader, world));
         self.tell(match (self.actions.last(), leader) {
-            (None | Some(Action::Crash { .. } | Action::Restart { .. }), _)
+            (None | Some(Action::Crash { .. } | Action::Restart { .. } | Action::Turn { .. }), _)
                 if running.len() < world.members().majority() =>
             {
                 Outcome::NoMajority { running: running.len(), all }
@@ -254,7 +259,11 @@ impl Commentary {
             }
             (Some(Action::Disconnect { server }), _) => Outcome::Disconnected(*server),
             (Some(Action::Pause { server }), _) => Outcome::Paused(*server),
-            (Some(action), _) => return Sentence { sentence: actions::done(action), section: "" },
+            // Of several settings, the first is usually the one that the label names.
+            (Some(last), _) => {
+                let setting = self.actions.iter().find(|action| matches!(action, Action::Turn { .. }));
+                return Sentence { sentence: actions::done(setting.unwrap_or(last)), section: "" };
+            }
         })
     }
 
