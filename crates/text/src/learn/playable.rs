@@ -109,7 +109,7 @@ impl Outcome {
                 t!("{server} sends {command} to the others.", server, command)
             }
             Outcome::Committed { command } => {
-                t!("A majority has saved {command}, so it is committed.", command)
+                t!("A majority has confirmed {command}, so it is committed.", command)
             }
             Outcome::Discarded { command } => {
                 t!("{command} was never committed, and is now discarded.", command)

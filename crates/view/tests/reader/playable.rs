@@ -115,7 +115,7 @@ fn a_press_has_one_outcome_and_a_blocked_write_is_rescued_much_later() {
     assert_eq!(story(tab, RESTART), ["All servers are running."]);
     assert_eq!(
         story(tab, WRITE),
-        ["S1 sends x=2 to the others.", "A majority has saved x=2, so it is committed."]
+        ["S1 sends x=2 to the others.", "A majority has confirmed x=2, so it is committed."]
     );
     assert_eq!(story(tab, CRASH), ["S5 crashed, but 4 of 5 servers are still a majority."]);
     story(tab, CRASH);
@@ -126,7 +126,7 @@ fn a_press_has_one_outcome_and_a_blocked_write_is_rescued_much_later() {
     tab.navigate(|travel, session| travel.pass(session, Micros::from_millis(100_000)));
     assert_eq!(tab.world().servers().map(|server| server.log().last_index().0).max(), Some(4));
     assert_eq!(view(tab).reached, 2);
-    assert_eq!(story(tab, RESTART), ["S3 restarted.", "A majority has saved x=4, so it is committed."]);
+    assert_eq!(story(tab, RESTART), ["S3 restarted.", "A majority has confirmed x=4, so it is committed."]);
 
     // Finishing heals nothing.
     assert!(matches!(&tab.events[..], [HostEvent::Result(result)] if result.marks.points == 3));
@@ -165,6 +165,21 @@ fn a_setting_is_told_even_during_a_split_vote_but_not_without_a_majority() {
         assert!(sentence(tab).contains(words), "{}", sentence(tab));
         assert_eq!(view(tab).is_down, words == "no majority");
     }
+}
+
+#[test]
+fn electing_the_stale_server_after_it_has_caught_up_is_a_dead_end() {
+    let tab = &mut open("who-may-win");
+    story(tab, 1);
+    story(tab, 0);
+    assert_eq!((view(tab).reached, view(tab).is_dead_end), (0, true));
+}
+
+#[test]
+fn a_blocked_write_does_not_hide_the_second_leader() {
+    let tab = &mut open("partition");
+    tab.send(TaskMsg::Press(0));
+    assert!(story(tab, 2).last().unwrap().contains("now leads the majority"));
 }
 
 #[test]

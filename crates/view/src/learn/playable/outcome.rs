@@ -174,7 +174,11 @@ impl Commentary {
             }
             RequestOutcome::Answered { .. } => Outcome::Committed { command },
             RequestOutcome::Lost { .. } => Outcome::Discarded { command },
-            RequestOutcome::Maybe { .. } if self.new_leader(availability).is_some() => return None,
+            RequestOutcome::Maybe { .. } | RequestOutcome::Pending
+                if self.new_leader(availability).is_some() =>
+            {
+                return None;
+            }
             RequestOutcome::Maybe { .. } => Outcome::Unanswered { server, command },
             RequestOutcome::Pending if !availability.reaches_majority(server) => {
                 let reached =
