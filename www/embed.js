@@ -92,6 +92,8 @@ class RaftGlass extends HTMLElement {
   /** Inherits the colour of the page's text. */
   #probe = element("span", { className: "probe" });
   #poster = element("div", { className: "poster" });
+  /** Holds the page's own picture, which replaces `#poster`. */
+  #pagePoster = element("slot", { name: "poster" });
   #frame = null;
   /** Whether the frame answers calls. */
   #answers = false;
@@ -129,7 +131,8 @@ class RaftGlass extends HTMLElement {
     const shadow = this.attachShadow({ mode: "open" });
     shadow.adoptedStyleSheets = styles();
     this.#box.append(this.#poster, this.#caption, this.#probe);
-    shadow.append(this.#box);
+    this.#pagePoster.addEventListener("slotchange", () => this.#showPagePoster());
+    shadow.append(this.#pagePoster, this.#box);
   }
 
   connectedCallback() {
@@ -277,6 +280,7 @@ class RaftGlass extends HTMLElement {
 
   /** Writes the caption, and draws a still picture in place of a frame that has drawn nothing. */
   #prepareForPrint() {
+    if (this.#pagePoster.className) return;
     const url = new URL(this.id ? `#${this.id}` : "", location.href);
     const link = element("a", { href: url, textContent: url });
     const still = this.#source?.failed ? null : this.#still();
@@ -321,6 +325,15 @@ class RaftGlass extends HTMLElement {
     // Panels and exercises scroll instead.
     const scales = !isInColumn && !this.matches("[panels], [write], [practice], [rules]");
     box.style.setProperty("--scale", scales ? scaleToFit(box.clientWidth, box.clientHeight, isPlayable) : 1);
+  }
+
+  /** Shows the page's picture until the frame has something to show, and for good if the figure cannot load. */
+  #showPagePoster() {
+    const [picture] = this.#pagePoster.assignedElements();
+    const hasFailed = Boolean(this.#trouble) && !this.#answers;
+    const state = hasFailed ? "instead" : this.#answers || this.matches("[loading=click]") ? "replaced" : "waiting";
+    this.#pagePoster.className = picture ? `filled ${state}` : "";
+    picture?.toggleAttribute("data-failed", hasFailed);
   }
 
   /** The picture that stands here until there is a frame. */
@@ -407,6 +420,7 @@ class RaftGlass extends HTMLElement {
     this.#box.classList.remove("failed");
     this.#trouble = null;
     this.#answers = this.#open = this.#anew = this.#wasSeen = false;
+    this.#showPagePoster();
     for (const [number, call] of this.#calls) {
       if (call.method === "set") this.#settle(number);
       else if (call.sent && call.method === "run") this.#settle(number, null, { message: "its run has ended, and another one has started" });
@@ -512,6 +526,7 @@ class RaftGlass extends HTMLElement {
   }
 
   #dispatch(name, detail) {
+    this.#showPagePoster();
     this.dispatchEvent(new CustomEvent(`raft-${name}`, { detail, bubbles: true }));
   }
 

@@ -1,4 +1,4 @@
-// Completes the article "Raft in ten minutes" for a built site: still pictures for print and for readers without JavaScript.
+// Completes the article "Raft in ten minutes" for a built site: still pictures, and links to the pages of short answers.
 
 import { readFileSync } from "node:fs";
 import { escaped } from "./learn-course.mjs";
@@ -14,19 +14,19 @@ import { previewTags } from "./learn-html.mjs";
  * @returns {Page[]}
  */
 export function articlePages({ stills = {} }, url, picture) {
-  /** @param {string} figure the HTML of a figure, without its end tag */
-  const withStills = (figure) => figure + [...figure.matchAll(/src="([^"]+\.raft)"/g)].map(([, script]) => {
-    const title = readFileSync(`www/learn/raft/${script}`, "utf8").match(/^\/\/ (.*)/)?.[1];
-    const steps = (stills[script] ?? []).map(({ svg, text }, index, all) => {
-      const heading = title ? `<b>${escaped(title)} (${index + 1}/${all.length})</b><br>` : "";
-      return `<li>${svg}${heading}${escaped(text)}</li>`;
-    });
-    return `<ol class="stills">${steps.join("")}</ol>\n`;
-  }).join("");
+  /** @param {string} startTag of a figure @param {string} script */
+  const withStills = (startTag, script) => {
+    const items = (stills[script] ?? []).map(({ svg, text }) => `<li>${svg}${escaped(text)}</li>`);
+    return `${startTag}<ol class="stills" slot="poster">${items.join("")}</ol>`;
+  };
   return ["learn/raft/index.html", "learn/raft/zh.html"].map((path) => {
     const source = readFileSync(`www/${path}`, "utf8");
     const [title, about] = [/<title>(.*)</, /name="description" content="(.*)"/].map((pattern) => source.split(pattern)[1]);
-    const html = source.replace(/<figure>.*?(?=<\/figure>)/gs, withStills).replace("</head>", () => `${previewTags({ title, about, path, url })}\n</head>`);
+    const html = source
+      .replace(/<raft-glass [^>]*?src="([^"]+)"[^>]*>/g, withStills)
+      // Without those pages, as under `trunk serve`, a question links to its lesson.
+      .replace(/href="[^"]*" data-answer="([^"]*)"/g, 'href="../answers/$1.html" hreflang="en"')
+      .replace("</head>", () => `${previewTags({ title, about, path, url })}\n</head>`);
     // The font of the previews has no Chinese.
     return { path, html, title: "Raft in ten minutes", kind: "An article with live figures", picture };
   });

@@ -4,7 +4,7 @@
 //! `learn_pages FOLDER` writes their texts to `pages.json` in that folder, together with the animated
 //! pictures.
 
-use raftglass::script::{Challenge, Line, Script, run};
+use raftglass::script::{self, Challenge, Line, Script, ScriptPlayer, run};
 use raftglass::sim::Micros;
 use raftglass::text::challenges::{self, CHALLENGES, ChallengeCard};
 use raftglass::text::faq::{QUESTIONS, Question, SHORT_ANSWERS};
@@ -14,8 +14,8 @@ use raftglass::text::{chinese, scripts, set_language, write_raft};
 use raftglass::ui::kit::paper::references;
 use raftglass::ui::learn::course::{CHAPTERS, FINAL_STEPS, Step};
 use raftglass::ui::picture::{Clip, picture};
-use raftglass_view::share::picture::still;
-use raftglass_view::share::storyboard::steps;
+use raftglass_view::learn::scene::Scene;
+use raftglass_view::share::picture::still_of_scene;
 use serde_json::{Value, json};
 use std::error::Error;
 use std::ops::Range;
@@ -69,10 +69,12 @@ fn main() -> Fallible<()> {
     Ok(())
 }
 
-/// Returns the text and the picture of each step of the article's figures, by the script's relative path.
+/// Returns the pictures of the article's figures with their captions, by the script's relative path.
 fn article_stills() -> Fallible<Value> {
-    let mut stills = json!({});
-    for (folder, catalogue) in [("zh/", Some(chinese::catalogue())), ("", None)] {
+    let disk = run(&read_script(&format!("{ARTICLE}disk.raft"))?)?;
+    let scene = Scene::after(&[], 0);
+    let mut stills = json!({ "disk.raft": [{ "text": "", "svg": still_of_scene(&disk, &scene).svg }] });
+    for (folder, catalogue) in [("play/zh/", Some(chinese::catalogue())), ("play/", None)] {
         set_language(catalogue);
         for file in fs::read_dir(format!("{ARTICLE}{folder}"))? {
             let file = file?.path();
@@ -80,17 +82,30 @@ fn article_stills() -> Fallible<Value> {
                 continue;
             }
             let path = file.to_string_lossy();
-            let script = read_script(&path)?;
-            let end = run(&script).map_err(|failure| scripts::failure(&failure))?;
-            let steps = steps::of(&script, usize::MAX).ok_or("too many steps")?;
-            stills[path.trim_start_matches(ARTICLE)] = if steps.is_empty() {
-                json!([{ "text": "", "svg": still(&end, None).svg }])
-            } else {
-                steps
-                    .into_iter()
-                    .map(|step| json!({ "text": steps::text(&script, step.lines), "svg": step.svg }))
-                    .collect()
-            };
+            let figure =
+                Challenge::with_optional_goals(&read_script(&path)?).ok_or("a figure has buttons")?;
+            stills[path.trim_start_matches(ARTICLE)] = figure_stills(&figure)?.into();
+        }
+    }
+    Ok(stills)
+}
+
+/// Returns a picture of a playable figure's start, and one of each goal just before the solution goes on.
+fn figure_stills(figure: &Challenge) -> Fallible<Vec<Value>> {
+    let mut world = figure.script.world()?;
+    let mut player = ScriptPlayer::new(&figure.script);
+    let mut stills = Vec::new();
+    while !player.is_over() {
+        let line = player.line();
+        player.run(1, &mut world);
+        let is_at_press =
+            matches!(figure.script.lines[player.line()], Line::Step { step: script::Step::Press(_), .. });
+        let is_due = player.is_over() || is_at_press && player.line() != line;
+        if is_due && player.goals_reached() >= stills.len() {
+            let goal = stills.len().checked_sub(1);
+            let text = goal.map_or(&figure.task, |goal| &figure.goals[goal].text);
+            let scene = Scene::of_challenge(figure, goal.unwrap_or(0));
+            stills.push(json!({ "text": text, "svg": still_of_scene(&world, &scene).svg }));
         }
     }
     Ok(stills)

@@ -17,7 +17,10 @@ button { padding: 10px 22px; border: 0; border-radius: 999px; background: #3346c
 button:focus-visible, a:focus-visible { outline: 3px solid Highlight; outline-offset: 3px; }
 p { max-width: 36em; margin: 0 16px; overflow-wrap: anywhere; }
 a { color: inherit; }
-iframe:has(~ .poster:not([hidden])) { opacity: 0; }
+iframe:has(~ .poster:not([hidden])), .waiting + .box { opacity: 0; }
+slot, .instead + .box { display: none; }
+.waiting { display: block; float: left; width: 100%; height: 100%; margin-right: -100%; }
+.instead { display: block; }
 `;
 
 // Outside of its box, the frame is off screen, where the web app does not run.
@@ -25,6 +28,8 @@ const SLIDES = "@media screen { .on-hidden-slide iframe { translate: 200%; } }";
 
 const PRINT = `@media print {
 :host, .box { break-inside: avoid; }
+.filled { display: block; float: none; height: auto; margin: 0; }
+.filled + .box { display: none; }
 .box { padding-bottom: 40px; background: #fff; color: #000; -webkit-print-color-adjust: exact; print-color-adjust: exact; }
 .in-column { max-height: 580px; }
 .in-column.unseen { max-height: 440px; }

@@ -1,7 +1,7 @@
 //! Tests the scripts of the article in `www/learn/raft`.
 
 use super::golden::parse;
-use raftglass::script::{Line, Script, Step, run};
+use raftglass::script::{Challenge, Line, Script, run};
 use std::fs;
 use std::path::Path;
 
@@ -13,20 +13,36 @@ fn scripts(page: &str) -> Vec<Script> {
 }
 
 #[test]
-fn every_figure_meets_its_expectations_in_both_languages() {
-    let (english, chinese) = (scripts("index.html"), scripts("zh.html"));
-    assert_eq!((english.len(), chinese.len()), (11, 11));
-    let without_texts = |script: &Script| {
-        Vec::from_iter(script.lines.iter().map(|line| match line {
-            Line::Prose(_) | Line::Comment(_) => Line::Empty,
-            line => line.clone(),
+fn every_goal_is_reached_with_the_buttons_in_both_languages() {
+    let english = scripts("index.html");
+    let chinese = scripts("zh.html");
+    assert_eq!((english.len(), chinese.len()), (9, 9));
+    let conditions = |script: &Script| {
+        Vec::from_iter(script.lines.iter().filter_map(|line| match line {
+            Line::Goal { when, .. } => Some(when.to_string()),
+            Line::Hide(_) => Some(line.to_string()),
+            _ => None,
         }))
     };
     for (script, translation) in english.iter().zip(&chinese) {
-        assert!(script.lines.iter().any(|line| matches!(line, Line::Step { step: Step::Expect(_), .. })));
+        // A solution can only press buttons and wait, and fails unless it reaches every goal.
         let world = run(script).unwrap_or_else(|failure| panic!("{failure}\n{script}"));
         assert_eq!(world.violations().is_empty(), !script.to_string().contains("fake-fsync"), "{script}");
-        assert_eq!(without_texts(script), without_texts(translation));
+        assert_eq!(run(translation).unwrap().digest(), world.digest());
+        assert_eq!(conditions(script), conditions(translation));
+    }
+    let figures: Vec<_> = english.iter().filter_map(Challenge::with_optional_goals).collect();
+    assert_eq!(figures.len(), 8);
+    assert!(figures.iter().all(|figure| (1..=3).contains(&figure.buttons.len()) && figure.goals.len() <= 3));
+}
+
+#[test]
+fn the_released_scripts_still_pass() {
+    let paths =
+        include_str!("../../released/article_scripts.json").split('"').filter(|part| part.ends_with(".raft"));
+    for path in paths {
+        let (_, script) = parse(&Path::new(env!("CARGO_MANIFEST_DIR")).join("www").join(path));
+        run(&script).unwrap_or_else(|failure| panic!("{path}: {failure}"));
     }
 }
 
@@ -45,14 +61,27 @@ fn the_power_cut_and_the_rules_of_voting_are_as_described() {
         wait 100ms
         expect S2 vote none
         elect S2";
-    let split_vote = "raftglass servers=2
-        timeout S1
-        timeout S2
-        wait 100ms
-        expect no leader and S1 vote S1 and S2 vote S2
-        wait until leader
-        expect all term > 1";
-    for text in [&power_cut, later_term_wins, split_vote] {
+    let older_term_is_refused = r#"raftglass noop=off
+        elect S1
+        partition S1 S2
+        propose S1 "set x 2"
+        elect S3
+        propose S3 "set x 3"
+        wait until S4 key x 3
+        heal S1 S4
+        wait for delivered AppendEntries S1 S4
+        expect S4 log 2:"set x 3" and S1 leader
+        heal S4 S1
+        wait until S1 follower"#;
+    let blocked_write_survives = r#"elect S1
+        wait 50ms
+        partition S1 S2
+        propose S1 "set x 2"
+        wait 30ms
+        expect write blocked
+        heal-all
+        wait until all key x 2"#;
+    for text in [&power_cut, later_term_wins, older_term_is_refused, blocked_write_survives] {
         run(&Script::parse(text).unwrap()).unwrap_or_else(|failure| panic!("{failure}\n{text}"));
     }
 }

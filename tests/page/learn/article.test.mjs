@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 import { withoutCustomSections } from "../../../tools/site/wasm-opt.mjs";
 import { violations } from "../harness/axe.mjs";
+import { openCourses } from "../harness/course-pages.mjs";
 import { advance, advanceUntil, passing } from "../harness/frames.mjs";
 import { openPage } from "../harness/open.mjs";
 import { DIST } from "../harness/server.mjs";
@@ -14,12 +15,13 @@ import { clearedBanner, fillStorage } from "../harness/storage.mjs";
 import { card, shows } from "../harness/tasks.mjs";
 
 const FOLDER = "learn/raft/";
-const PHONE = { viewport: { width: 390, height: 844 } };
+const PHONE = { viewport: { width: 390, height: 664 } };
 const MAX_BYTES = 1_000_000;
-const MAX_WORDS = 1_800;
+const MAX_WORDS = 1_900;
 
 const open = (t, file, options) => openPage(t, { query: FOLDER + file, ready: null, policy: { "frame-src": "'self'" }, ...options });
-const notesOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^> ).*/gm) ?? [];
+const goalsOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^goal ").*(?=" when)/gm) ?? [];
+const STORED = "Stored. Near the end, it must survive a power cut.";
 
 const sizes = new Map();
 
@@ -43,15 +45,16 @@ async function visit(figure) {
   return (await figure.locator("iframe").elementHandle()).contentFrame();
 }
 
-/** Steps through a figure by keyboard. */
+/** Presses a playable figure's first button by keyboard. */
 async function read(figure) {
   const frame = await visit(figure);
-  const notes = notesOf(await figure.locator("raft-glass").getAttribute("src"));
-  for (const note of notes) {
-    await shows(frame, note);
-    const controls = await frame.locator("button:visible:not(.logs *)").count() + await figure.locator("input").count();
-    assert.ok(controls <= 3, `${controls} controls at “${note}”`);
-    if (note !== notes.at(-1)) await card(frame).locator(".main").press("Enter");
+  if (await figure.locator("[src^='play/']").count() > 0) {
+    const sentence = frame.locator(".outcome");
+    await advanceUntil(sentence.filter({ hasText: /\S/ }));
+    const before = await sentence.innerText();
+    await frame.locator(".verbs > .main").press("Enter");
+    await sentence.filter({ hasNotText: before.trim() }).waitFor();
+    assert.equal(await frame.evaluate(() => document.documentElement.scrollHeight - innerHeight), 0, before);
   }
   // The rules for a whole page, such as having a heading, apply to the article.
   assert.deepEqual(await violations(frame, "body"), []);
@@ -60,7 +63,7 @@ async function read(figure) {
 async function store(page, word) {
   await page.getByRole("textbox").fill(word);
   await page.keyboard.press("Enter");
-  await advanceUntil(page.locator("output").getByText(/three disks|Not stored/));
+  await advanceUntil(page.locator("output").getByText(/Stored\.|Not stored/));
   return page.locator("output").textContent();
 }
 
@@ -70,19 +73,16 @@ for (const [file, context] of [["index.html", {}], ["zh.html", { ...PHONE, color
     const respondInstead = (name) => void requests.push(name);
     const { page } = await open(t, file, { context, respondInstead, headers: { "cache-control": "max-age=600" } });
     assert.deepEqual(await violations(page), []);
-    for (const figure of await page.locator("section > figure").all()) {
-      await read(figure);
-      if (await figure.locator("[data-src]").count() === 0) continue;
-      await figure.locator("[data-src]").press("Space");
-      await read(figure);
-    }
+    for (const figure of await page.locator(":is(main, section) > figure").all()) await read(figure);
     const { shifts, overflow } = await page.evaluate(() => {
       const observer = new PerformanceObserver(() => {});
       observer.observe({ type: "layout-shift", buffered: true });
       return { shifts: observer.takeRecords().length, overflow: document.documentElement.scrollWidth - innerWidth };
     });
     assert.deepEqual({ shifts, overflow }, { shifts: 0, overflow: 0 });
-    await page.evaluate(() => scrollTo(0, 0));
+    // No figure runs while only text is in sight.
+    await page.setViewportSize({ ...page.viewportSize(), height: 200 });
+    await page.evaluate(() => document.getElementById("questions").scrollIntoView());
     await soon(() => advance(page), false);
 
     const modules = requests.filter((name) => name.endsWith(".wasm"));
@@ -93,28 +93,74 @@ for (const [file, context] of [["index.html", {}], ["zh.html", { ...PHONE, color
   });
 }
 
+test("the first screen of a phone has a still, and then a cluster that takes the word", async (t) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const before = (page) => page.route("**/word.raft", (route) => released.then(() => route.continue()));
+  const { page } = await open(t, "index.html", { context: PHONE, before });
+  const figure = page.locator("main > figure");
+  await figure.locator(".stills svg").waitFor();
+  release();
+  await figure.locator(".stills").waitFor({ state: "hidden" });
+  assert.ok(await page.locator("#word").evaluate((form) => form.getBoundingClientRect().bottom <= innerHeight));
+
+  const frame = figure.frameLocator("iframe");
+  const isShownBy = (word, servers) => soon(() => frame.locator(".stored", { hasText: word }).count(), servers, passing(page));
+  assert.equal(await store(page, "zebra"), STORED);
+  await isShownBy("zebra", 3);
+  assert.ok((await frame.locator(".flights text").allTextContents()).includes("zebra"));
+  await frame.getByRole("button", { name: "Crash the leader" }).click();
+  assert.equal(await store(page, "plum"), STORED);
+  await isShownBy("plum", 2);
+  await frame.getByRole("button", { name: "Crash the leader" }).click();
+  assert.match(await store(page, "pear"), /too few servers/);
+  await page.getByRole("textbox").fill("   ");
+  assert.equal(await page.locator("#typed:invalid").count(), 1);
+});
+
+test("a copied section works with its script alone", async (t) => {
+  const [section] = readFileSync(`www/${FOLDER}index.html`, "utf8").match(/<section id="fsync">.*?<\/section>/s);
+  const script = readFileSync(`www/${FOLDER}play/lying-disk.raft`);
+  const courses = await openCourses(t, { "notes/page.html": section, "notes/play/lying-disk.raft": script });
+  const frame = await courses.visit("notes/page.html");
+  for (const [sentence, name] of [["So far", "Turn fsync off"], ["cache", "Write x = 2"], ["committed", "Cut the power"]]) {
+    await advanceUntil(frame.locator(".outcome", { hasText: sentence }));
+    await frame.getByRole("button", { name }).click();
+  }
+  await advanceUntil(frame.locator(".reached", { hasText: "Lose a write" }));
+});
+
+test("a figure that cannot load leaves its stills", async (t) => {
+  const before = (page) => page.route("**/*.wasm", (route) => route.abort());
+  const { page } = await open(t, "index.html#majority", { before, troublesExpected: true });
+  await soon(() => page.locator("#majority .stills svg:visible").count(), 4);
+  assert.equal(await page.locator("#majority iframe:visible").count(), 0);
+});
+
 test("the word returns after a reload, at the reader's place, and only from the disks", async (t) => {
   const { page } = await open(t, "index.html#word");
   const figure = page.locator("#disk > figure");
   const showsWord = (frame, word) => soon(() => frame.locator(".stored", { hasText: word }).count(), 3, passing(page));
   await showsWord(await visit(figure), "hello");
   await page.getByLabel("Pause").check();
-  for (const word of ['"\\ <b>', "Zebra"]) assert.equal(await store(page, word), "It is on three disks.");
+  for (const word of ['"\\ <b>', "Zebra"]) assert.equal(await store(page, word), STORED);
   await showsWord(await visit(figure), "Zebra");
   const place = await page.evaluate(() => scrollY);
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload this page" }).click()]);
   await soon(() => page.evaluate(() => scrollY), place);
   assert.equal(await page.getByRole("textbox").inputValue(), "");
   await showsWord(await visit(figure), "Zebra");
-  // The second visit works like the first.
-  assert.equal(await store(page, "Zebras"), "It is on three disks.");
+  // The second visit works like the first, and the later of two quick words wins.
+  await page.getByRole("textbox").fill("first");
+  await page.keyboard.press("Enter");
+  assert.equal(await store(page, "Zebras"), STORED);
   await showsWord(await visit(figure), "Zebras");
 
   await page.evaluate(() => localStorage.clear());
   await advanceUntil(clearedBanner(await visit(figure)));
   await page.reload();
   await showsWord(await visit(figure), "hello");
-  assert.equal(await store(page, "Zebras"), "It is on three disks.");
+  assert.equal(await store(page, "Zebras"), STORED);
 
   const other = await page.context().newPage();
   await other.goto(page.url());
@@ -139,23 +185,29 @@ test("the word is not called stored if the storage is blocked or full", async (t
   assert.match(await store(full, "Zebra"), /^Not stored.*blocked or full/);
 });
 
-test("without JavaScript and in print, every step has its picture and text", async (t) => {
+test("without JavaScript and in print, every goal has its picture and text", async (t) => {
   const { page } = await open(t, "index.html", { context: { javaScriptEnabled: false } });
-  const notes = (await page.content()).match(/[\w-]+\.raft/g).flatMap(notesOf);
-  assert.equal(await page.locator(".stills > li > svg:visible").count(), notes.length + 1);
+  const scripts = (await page.content()).match(/[\w/-]+\.raft/g);
+  const goals = scripts.flatMap(goalsOf);
+  assert.equal(await page.locator(".stills > li > svg:visible").count(), scripts.length + goals.length);
   const text = await page.evaluate(() => {
     document.querySelectorAll("svg").forEach((picture) => picture.remove());
-    return document.body.innerText;
+    return `${document.body.innerText} ${document.getElementById("playground").textContent}`;
   });
-  assert.deepEqual(notes.filter((note) => !text.includes(note)), []);
+  assert.deepEqual(goals.filter((goal) => !text.includes(goal)), []);
   const words = text.split(/\s+/).length;
   t.diagnostic(`${words} words`);
   assert.ok(words <= MAX_WORDS, `${words} words`);
 
   const { page: printed } = await open(t, "zh.html", { troublesExpected: true });
+  // The width of A4 with the default margins.
+  await printed.setViewportSize({ width: 718, height: 1_000 });
   await printed.emulateMedia({ media: "print" });
-  assert.equal(await printed.locator(".stills > li > svg:visible").count(), notes.length + 1);
-  assert.equal(await printed.locator(":is(raft-glass, button, input):visible").count(), 0);
+  assert.equal(await printed.locator(".stills > li > svg:visible").count(), scripts.length + goals.length);
+  assert.equal(await printed.locator(":is(iframe, button, input):visible").count(), 0);
+  const points = await printed.locator(".stills text").evaluateAll((labels) =>
+    labels.map((label) => 0.75 * Number.parseFloat(getComputedStyle(label).fontSize) * label.getScreenCTM().a));
+  assert.ok(Math.min(...points) >= 6.5, `${Math.min(...points)} pt`);
 });
 
 test("without `show consequences`, a violation stops a figure", async (t) => {
@@ -164,7 +216,7 @@ test("without `show consequences`, a violation stops a figure", async (t) => {
   const frame = await visit(figure);
   const script = readFileSync(`${DIST}${FOLDER}fake-fsync.raft`, "utf8").replace(" consequences", "");
   await figure.locator("raft-glass").evaluate((element, script) => element.reset(script), script);
-  await shows(frame, notesOf("fake-fsync.raft")[0]);
+  await shows(frame, "The client was told that x is 2.");
   await card(frame).locator(".main").click();
   await advanceUntil(frame.getByText("Stopped at event"));
 });

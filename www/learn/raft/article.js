@@ -1,26 +1,45 @@
-// The article's own controls. They use only the public interface of <raft-glass>, and each works without the others.
+// The reader's word and the reload. Every other figure works without this file.
 
 /** @import { RaftGlassElement } from "../../embed.js" */
 
 const cluster = /** @type {RaftGlassElement | null} */ (document.getElementById("your-word"));
+const firstCluster = /** @type {RaftGlassElement | null} */ (document.getElementById("first-cluster"));
+
+/**
+ * Lets the reader watch a command reach the servers of the first figure. Returns false if they have no majority.
+ * @param {RaftGlassElement} figure
+ * @param {string} command in quotes
+ */
+async function showWrite(figure, command) {
+  const { servers } = await figure.state();
+  if (servers.filter(({ state }) => state === "running").length < 2) return false;
+  await figure.play();
+  // The reader may scroll on, or crash a server meanwhile. The figure's sentence tells what becomes of this write.
+  figure.run(`wait until leader\npropose leader ${command}`).catch(() => {});
+  return true;
+}
 
 /**
  * Writes the form's word to the cluster. The page itself does not keep it.
  * @param {HTMLFormElement} form
+ * @param {string} typed
  * @param {RaftGlassElement} figure
  */
-async function storeWord(form, figure) {
+async function storeWord(form, typed, figure) {
   const output = /** @type {HTMLOutputElement} */ (form.querySelector("output"));
-  const typed = String(new FormData(form).get("word")).trim();
   const word = /^[\p{L}\p{N}]+$/u.test(typed) ? typed : JSON.stringify(typed);
+  const command = JSON.stringify(`set x ${word}`);
   const isSaved = async () => (await figure.state()).saved;
-  if (output.value === output.dataset.pending) return;
   output.value = output.dataset.pending ?? "";
   try {
+    if (firstCluster && !await showWrite(firstCluster, command)) {
+      output.value = output.dataset.stopped ?? "";
+      return;
+    }
     // The reader may have paused the cluster, or crashed its servers.
     await figure.reset();
     // A full storage pauses the cluster, so `run` would not finish.
-    if (await isSaved()) await figure.run(`propose S1 ${JSON.stringify(`set x ${word}`)}\nwait until all durable 3 and all applied 3`);
+    if (await isSaved()) await figure.run(`propose S1 ${command}\nwait until all durable 3 and all applied 3`);
     output.value = output.dataset[await isSaved() ? "done" : "unsaved"] ?? "";
   } catch {
     output.value = output.dataset.failed ?? "";
@@ -31,15 +50,12 @@ const pause = /** @type {HTMLInputElement | null} */ (document.getElementById("p
 pause?.addEventListener("change", () => cluster?.toggleAttribute("paused", pause.checked));
 document.getElementById("reload")?.addEventListener("click", () => location.reload());
 
+/** A word that is entered while another is being stored waits for its turn. */
+let storing = Promise.resolve();
 document.getElementById("word")?.addEventListener("submit", (event) => {
   event.preventDefault();
   if (pause?.checked) pause.click();
-  if (cluster) storeWord(/** @type {HTMLFormElement} */ (event.target), cluster);
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  const typed = String(new FormData(form).get("word")).trim();
+  if (cluster) storing = storing.then(() => storeWord(form, typed, cluster));
 });
-
-// A checkbox switches its figure to the script with the remedy.
-for (const checkbox of document.querySelectorAll("input")) {
-  const figure = checkbox.closest("figure")?.querySelector("raft-glass");
-  const [original, remedy] = [figure?.getAttribute("src"), checkbox.dataset.src];
-  if (original && remedy) checkbox.addEventListener("change", () => figure?.setAttribute("src", checkbox.checked ? remedy : original));
-}

@@ -30,7 +30,7 @@ pub use clip::{Clip, MAX_SECONDS, Refusal};
 pub use moment::{play, seek};
 pub use printout::{PrintError, Printout, printout};
 pub use still::still;
-pub(super) use still::still_of_scene;
+pub use still::still_of_scene;
 
 use raftglass_sim::{Record, World};
 use recording::Recording;

@@ -53,8 +53,17 @@ pub fn cargo(message: &Message) -> Option<Cargo> {
     Some(Cargo {
         first_term: entries.iter().next().filter(|_| entries.len() > 1).map(|first| first.term),
         term: last.term,
-        command: fitted_command(&last.payload, CARGO_WIDTH),
+        command: carried_command(&last.payload),
     })
+}
+
+/// Abbreviates a command. A short word says more than its key does, so it stands alone if both do not fit.
+fn carried_command(payload: &raftglass_raft::Payload) -> String {
+    let command = fitted_command(payload, CARGO_WIDTH);
+    match fitted_command(payload, "x=".len() + CARGO_WIDTH + 1).strip_prefix("x=") {
+        Some(word) if command.ends_with('…') => word.to_owned(),
+        _ => command,
+    }
 }
 
 /// Returns the remaining time of a server's timer, as an arc length from 0 to [`WHOLE`]. All election timers

@@ -1,0 +1,23 @@
+// The scripts and anchors of the article in 0.6.0, which other pages may embed or link to.
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { DIST } from "../page/harness/server.mjs";
+import { text } from "./harness/outcome.mjs";
+
+const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ");
+
+test("the article's released scripts keep their URLs and contents", async () => {
+  for (const [path, hash] of Object.entries(JSON.parse(await text("article_scripts.json")))) {
+    assert.equal(createHash("sha256").update(readFileSync(DIST + path)).digest("hex"), hash, path);
+  }
+});
+
+test("the article keeps its anchors", () => {
+  for (const file of ["index.html", "zh.html"]) {
+    const html = readFileSync(`${DIST}learn/raft/${file}`, "utf8");
+    assert.deepEqual(ANCHORS.filter((id) => !html.includes(` id="${id}"`)), []);
+  }
+});
