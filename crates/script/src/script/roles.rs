@@ -69,7 +69,7 @@ pub struct ActionByRole {
     /// The servers that the action names itself. No role chooses one of them.
     named: ServerSet,
     /// The action with S1 in place of each role.
-    pub(super) example: Box<Step>,
+    pub(super) example: Step,
 }
 
 impl ActionByRole {
@@ -100,7 +100,7 @@ impl ActionByRole {
             source.replace_range(*at..at + role.name().len(), role.name());
         }
         let named = servers.iter().filter_map(|(_, _, named)| *named).collect();
-        Ok(Step::ByRole(ActionByRole { source, roles, named, example: Box::new(step) }))
+        Ok(Step::ByRole(Box::new(ActionByRole { source, roles, named, example: step })))
     }
 
     /// Returns the action with servers in place of its roles. `followers` repeats it, except in a partition.

@@ -40,7 +40,7 @@ pub enum Step {
     /// `expect S1 leader`: fails the script unless the condition holds.
     Expect(Condition),
     /// `crash leader`: an action that chooses its servers by role.
-    ByRole(ActionByRole),
+    ByRole(Box<ActionByRole>),
     /// `press "Crash a follower"`: performs the actions of the [`Button`](super::Button) with this name.
     Press(String),
 }

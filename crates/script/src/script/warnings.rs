@@ -33,7 +33,7 @@ fn commands_of(step: Step) -> Vec<String> {
         Step::Act(Action::Propose { command, .. }) => vec![command],
         Step::Act(Action::Ask { command, .. } | Action::AskAny { command, .. }) => vec![command],
         Step::Holds(_, disk) => disk.log.into_iter().filter_map(|entry| entry.command).collect(),
-        Step::ByRole(action) => commands_of(*action.example),
+        Step::ByRole(action) => commands_of(action.example),
         _ => Vec::new(),
     }
 }
