@@ -4,6 +4,7 @@ import { frameCost, idleFrames } from "./bench-compare-frames.mjs";
 import { startHost } from "./bench-compare-host.mjs";
 import { lessonBytes, screenBytes, startTime } from "./bench-compare-loading.mjs";
 import { launchChromium } from "../dev/chromium.mjs";
+import { BUDGETS } from "../site/budgets.mjs";
 import { median } from "./measure-load.mjs";
 
 /** @import { Browser, Page } from "playwright-core" */
@@ -36,30 +37,34 @@ const COUNTS = [
 
 /** With `ofFirstRow`, the ratio compares with this build's first row instead of with the other build. */
 const ROWS = [
-  { key: "main", title: "main thread per frame, 5 servers, ms", digits: 2, goal: "≤ 0.5" },
-  { key: "all", title: "all processes per frame, 5 servers, ms", digits: 2, goal: "≤ 0.7" },
+  { key: "main", title: "main thread per frame, 5 servers, ms", digits: 2, maxRatio: BUDGETS.frameRatio },
+  { key: "all", title: "all processes per frame, 5 servers, ms", digits: 2, maxRatio: BUDGETS.frameRatio },
   { key: "layouts", title: "layouts per frame, 5 servers", digits: 2 },
-  { key: "entries", title: "main thread per frame, 200 entries, ms", digits: 2, goal: "≤ 1.3", ofFirstRow: true },
-  { key: "nine", title: "main thread per frame, 9 servers, ms", digits: 2, goal: "≤ 1.3", ofFirstRow: true },
-  { key: "screen", title: "default screen, ten seconds of use, kB", goal: "≤ 0.5" },
+  { key: "entries", title: "main thread per frame, 200 entries, ms", digits: 2, maxRatio: BUDGETS.largeFrameRatio, ofFirstRow: true },
+  { key: "nine", title: "main thread per frame, 9 servers, ms", digits: 2, maxRatio: BUDGETS.largeFrameRatio, ofFirstRow: true },
+  { key: "screen", title: "default screen, ten seconds of use, kB", max: BUDGETS.tenSecondsKb },
   { key: "offline", title: "default screen with the offline copy, kB" },
-  { key: "lesson", title: "lesson in a figure, kB", goal: "≤ 0.7" },
-  { key: "moves", title: "until the cluster moves, s", digits: 2, goal: "≤ 0.75" },
-  { key: "step", title: "until a lesson's first step, s", digits: 2, goal: "≤ 0.75" },
-  { key: "paused", title: "frames per second, paused", goal: "no frames" },
-  { key: "hidden", title: "frames per second, hidden (simulated)", goal: "no frames" },
-  { key: "scrolled", title: "frames per second, scrolled away", goal: "no frames" },
+  { key: "lesson", title: "lesson in a figure, kB" },
+  { key: "moves", title: "until the cluster moves, s", digits: 2 },
+  { key: "step", title: "until a lesson's first step, s", digits: 2 },
+  { key: "paused", title: "frames per second, paused", max: BUDGETS.idleFrames },
+  { key: "hidden", title: "frames per second, hidden (simulated)", max: BUDGETS.idleFrames },
+  { key: "scrolled", title: "frames per second, scrolled away", max: BUDGETS.idleFrames },
 ];
 
 /** @param {Site[]} sites the other build, then this one */
 function printTable(sites) {
-  console.log("| measurement | other | this | ratio | goal |\n|---|---:|---:|---:|---:|");
-  for (const { key, title, digits = 0, goal = "", ofFirstRow } of ROWS) {
+  console.log("| measurement | other | this | ratio |\n|---|---:|---:|---:|");
+  /** @type {string[]} */
+  const overBudget = [];
+  for (const { key, title, digits = 0, max = Infinity, maxRatio = Infinity, ofFirstRow } of ROWS) {
     const [other, own] = sites.map(({ samples }) => median(samples[key]));
     const base = ofFirstRow ? median(sites[1].samples.main) : other;
     const ratio = base > 0 ? `${(own / base).toFixed(2)}${ofFirstRow ? " of row 1" : ""}` : "";
-    console.log(`| ${title} | ${other.toFixed(digits)} | ${own.toFixed(digits)} | ${ratio} | ${goal} |`);
+    console.log(`| ${title} | ${other.toFixed(digits)} | ${own.toFixed(digits)} | ${ratio} |`);
+    if (own > max || own / base > maxRatio) overBudget.push(title);
   }
+  console.log(overBudget.length === 0 ? "\nNo row is over its budget." : `\nOver budget: ${overBudget.join("; ")}.`);
 }
 
 /**

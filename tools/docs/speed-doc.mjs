@@ -1,18 +1,14 @@
-// Prints the introduction of docs/reference/speed.md or, with arguments, the heading of a section with its command and machine.
+// Prints the introduction of docs/reference/speed.md.
 //
-// speed-doc.mjs [RUSTC_VERSION PART TITLE]
+// speed-doc.mjs RUSTC_VERSION
 
 import os from "node:os";
 
-const [rust, part, title] = process.argv.slice(2);
+const [rust] = process.argv.slice(2);
 const [cpu] = os.cpus();
+const machine = `${os.cpus().length} cores (${cpu.model.trim()}), ${os.type()}, ${rust.split(" (")[0]}, Node ${process.version}`;
 
-if (part) {
-  const machine = `${os.cpus().length} cores (${cpu.model.trim()}), ${os.type()}, ${rust.split(" (")[0]}, Node ${process.version}`;
-  console.log(`\n## ${title}\n\nCommand: \`./dev bench ${part}\`. Machine: ${machine}.\n`);
-} else {
-  console.log(`# Speed
+console.log(`# Speed
 
-Each section names the command that prints its tables, and the machine on which they were measured. \`./dev bench doc\`
-repeats the measurements and regenerates this page, except for the section on the web app.`);
-}
+\`./dev bench doc\` repeats these measurements and regenerates this page, up to the section on the web app.
+Machine: ${machine}.`);

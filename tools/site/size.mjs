@@ -5,13 +5,14 @@
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
+import { BUDGETS } from "./budgets.mjs";
 import { pathsOf } from "./manifest.mjs";
 import { withoutCustomSections } from "./wasm-opt.mjs";
 
 /** What a first visit may fetch, in bytes; 1 kB is 1,000 of them. */
-const BUDGET = 350_000;
+const BUDGET = BUDGETS.firstPictureKb * 1_000;
 /** The largest size of raftglass.html, in bytes. */
-const SINGLE_FILE_BUDGET = 3_500_000;
+const SINGLE_FILE_BUDGET = BUDGETS.singleFileKb * 1_000;
 /** Brotli's quality for an estimate. At the highest quality, the size varies by 1% between similar builds. */
 const ESTIMATE_QUALITY = 9;
 /** The program's final size, relative to its size at that quality before wasm-opt. To renew it, run both modes on one commit. */

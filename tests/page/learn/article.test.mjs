@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
+import { BUDGETS } from "../../../tools/site/budgets.mjs";
 import { withoutCustomSections } from "../../../tools/site/wasm-opt.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCourses } from "../harness/course-pages.mjs";
@@ -16,7 +17,7 @@ import { card, shows } from "../harness/tasks.mjs";
 
 const FOLDER = "learn/raft/";
 const PHONE = { viewport: { width: 390, height: 664 } };
-const MAX_BYTES = 1_000_000;
+const MAX_BYTES = BUDGETS.articleKb * 1_000;
 const MAX_WORDS = 1_900;
 
 const open = (t, file, options) => openPage(t, { query: FOLDER + file, ready: null, policy: { "frame-src": "'self'" }, ...options });
