@@ -59,23 +59,26 @@ fn embed_lessons() -> io::Result<()> {
 /// Generates `site.rs`, with the name and contents of each file of the page.
 fn embed_site() -> io::Result<()> {
     let site = env_path("CARGO_MANIFEST_DIR")?.join("dist");
-    // The embedded page has no `learn/` to link to.
     let link = fs::read_to_string(site.with_file_name("www").join("learn/noscript-link.html"))?;
-    let start_page = fs::read_to_string(site.join("index.html"))?.replace(&link, "");
-    fs::write(env_path("OUT_DIR")?.join("index.html"), start_page)?;
+    let manifest = fs::read_to_string(site.join("manifest.txt"))?;
     // Each line is `HASH ROLE PATH`: see tools/site/manifest.mjs.
-    let rows: Vec<String> = fs::read_to_string(site.join("manifest.txt"))?
-        .lines()
-        .filter_map(|line| line.split_once(' ')?.1.split_once(' '))
-        .filter(|(role, _)| *role != "hosted")
-        .map(|(_, name)| {
-            let (folder, file) = match name {
-                "index.html" => ("OUT_DIR", format!("/{name}")),
-                _ => ("CARGO_MANIFEST_DIR", format!("/dist/{name}")),
-            };
-            format!("    ({name:?}, include_bytes!(concat!(env!({folder:?}), {file:?}))),\n")
-        })
-        .collect();
+    let files = manifest.lines().filter_map(|line| line.split_once(' ')?.1.split_once(' '));
+    let mut rows = Vec::new();
+    for (_, name) in files.filter(|(role, _)| *role != "hosted") {
+        let path = site.join(name);
+        let contents = if path.extension() == Some(OsStr::new("html")) {
+            // Of `learn/`, only the article is embedded, so its questions link to lessons.
+            let html = fs::read_to_string(path)?
+                .replace(&link, "")
+                .replace("href=\"../answers/", "data-answer=\"")
+                .replace("hreflang=\"en\" data-lesson=", "href=");
+            format!("{html:?}.as_bytes()")
+        } else {
+            let file = format!("/dist/{name}");
+            format!("include_bytes!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {file:?}))")
+        };
+        rows.push(format!("    ({name:?}, {contents}),\n"));
+    }
     write_site(&rows)
 }
 

@@ -84,6 +84,17 @@ for (const [origin, start] of [
       assert.ok(Buffer.from(served).equals(await fs.readFile(join("dist", builtPath("write/quickjs.wasm")))));
     });
 
+    test("the article links only to pages that are served", async (t) => {
+      const { address } = await serve(t, start, "0");
+      for (const file of ["index.html", "zh.html"]) {
+        const article = `${address}learn/raft/${file}`;
+        const html = await (await fetch(article)).text();
+        const links = html.match(/(?<= href=")\.\.[^"]*/g);
+        for (const link of links) assert.equal((await fetch(new URL(link, article), { method: "HEAD" })).status, 200, link);
+        assert.ok(links.includes("../../?lesson=counted-twice"));
+      }
+    });
+
     test("a lesson is saved as a web page, which opens without the server", async (t) => {
       const { address } = await serve(t, start, "0");
       const { page } = await visit(t, `${address}?lesson=heartbeat`);

@@ -75,7 +75,10 @@ async function pageFiles(site) {
   const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
   return Promise.all(names.map(async (name) => {
     const bytes = await fs.readFile(join(site, name));
-    return { name, bytes: name === "index.html" ? Buffer.from(bytes.toString().replace(link, "")) : bytes };
+    if (!name.endsWith(".html")) return { name, bytes };
+    const html = bytes.toString().replace(link, "")
+      .replaceAll('href="../answers/', 'data-answer="').replaceAll('hreflang="en" data-lesson=', "href=");
+    return { name, bytes: Buffer.from(html) };
   }));
 }
 

@@ -24,8 +24,8 @@ export function articlePages({ stills = {} }, url, picture) {
     const [title, about] = [/<title>(.*)</, /name="description" content="(.*)"/].map((pattern) => source.split(pattern)[1]);
     const html = source
       .replace(/<raft-glass [^>]*?src="([^"]+)"[^>]*>/g, withStills)
-      // Without those pages, as under `trunk serve`, a question links to its lesson.
-      .replace(/href="[^"]*" data-answer="([^"]*)"/g, 'href="../answers/$1.html" hreflang="en"')
+      // Without those pages, a question links to its lesson: under `trunk serve`, and in the CLI's copy (api.mjs, build.rs).
+      .replace(/href="([^"]*)" data-answer="([^"]*)"/g, 'href="../answers/$2.html" hreflang="en" data-lesson="$1"')
       .replace("</head>", () => `${previewTags({ title, about, path, url })}\n</head>`);
     // The font of the previews has no Chinese.
     return { path, html, title: "Raft in ten minutes", kind: "An article with live figures", picture };
