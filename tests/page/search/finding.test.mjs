@@ -93,6 +93,15 @@ test("a client's command is sent from the palette, too, and a lesson is opened",
   await advanceUntil(page.locator(".lesson-card"));
 });
 
+test("the article's title leads to its link", async (t) => {
+  const { page } = await openCluster(t, FAST);
+  const palette = page.getByRole("combobox", { name: "Question or command" });
+  await page.keyboard.press("Control+k");
+  await palette.fill("Raft in ten minutes");
+  await palette.press("Enter");
+  await page.getByRole("link", { name: "Raft in ten minutes" }).waitFor();
+});
+
 test("a split vote is called one", async (t) => {
   const { page } = await openCluster(t, { query: `?at=end&script=${encodeURIComponent(SPLIT)}` });
   await soon(() => page.locator(".leads").allInnerTexts(), ["Split vote: no candidate has 2 of 3 votes"], passing(page));

@@ -1,5 +1,6 @@
 //! The table of the page's commands in the command palette: name, shortcut, message and synonyms.
 
+use crate::page::common::dom::single_file;
 use crate::page::common::message::learn::{LearnMsg, LearnTab};
 use crate::page::common::message::timeline::TimelineMsg;
 use crate::page::common::message::tools::PresenterMsg;
@@ -11,7 +12,7 @@ use raftglass_practice::QuestionFilter;
 use raftglass_text::embedding::{EMBED, presenter};
 use raftglass_text::learn::introduction::AGAIN;
 use raftglass_text::learn::lessons::{LEARN, LESSONS};
-use raftglass_text::learn::{challenges, practice_ui};
+use raftglass_text::learn::{challenges, course, practice_ui};
 use raftglass_text::panels::events;
 use raftglass_text::search::faq::QUESTIONS;
 use raftglass_text::search::palette::page_commands as names;
@@ -110,6 +111,9 @@ pub fn all(run: &RunState, has_storyboard: bool) -> Vec<PageCommand> {
             _ => shown,
         }
     }));
+    if !single_file::is_active() {
+        all.push(dialog(course::ARTICLE, "", Dialog::Learn));
+    }
     if has_storyboard {
         all.push(dialog(storyboard::STORYBOARD, "", Dialog::Storyboard).synonyms(storyboard::SYNONYMS));
     }
