@@ -74,7 +74,9 @@ impl Cell {
 /// Returns the display width of an entry's command in the logs panel, in characters.
 #[must_use]
 pub fn letters(payload: &Payload) -> usize {
-    command_width(&text::command_in_short(payload, usize::MAX))
+    let command = text::command_in_short(payload, usize::MAX);
+    // In a wide font, the estimate's error adds up to a character.
+    command_width(&command) + usize::from(command.len() > 6)
 }
 
 /// Estimates the width of a command in digits. The widest letters count one and a half.
@@ -92,6 +94,18 @@ fn command_width(command: &str) -> usize {
 pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
     let mut forms = (1..=max_width + 1).rev().map(|length| text::command_in_short(payload, length));
     forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
+}
+
+/// Like [`fitted_command`], but a word that is written to `x` stands alone if its key does not fit too.
+fn label_in_cell(payload: &Payload, max_width: usize) -> String {
+    let command = fitted_command(payload, max_width);
+    if !command.ends_with('…') {
+        return command;
+    }
+    match fitted_command(payload, max_width + "x=".len()).strip_prefix("x=") {
+        Some(word) if word.starts_with(char::is_alphabetic) => word.to_owned(),
+        _ => command,
+    }
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
@@ -171,8 +185,7 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
             cell.term_label(entry.term, head),
         ));
     }
-    let command =
-        fitted_command(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
+    let command = label_in_cell(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
     if !command.is_empty() {
         let class = if command.starts_with('“') { "entry-command no-effect" } else { "entry-command" };
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
@@ -235,6 +248,16 @@ mod tests {
         assert_eq!(
             [label(56.0, 34), label(56.0, 22), label(30.0, 34), label(18.0, 34)],
             ["term 2", "T2", "T2", "2"]
+        );
+    }
+
+    #[test]
+    fn a_narrow_cell_shows_a_word_rather_than_its_key() {
+        let cell = Cell { column: 52.0, height: 34, letter: LETTER, has_term: true };
+        let shown = |command| words(&entry(1, command), cell)[1].0.clone();
+        assert_eq!(
+            ["set x pear", "set x banana", "set x mango", "set y banana", "set x 123456"].map(shown),
+            ["x=pear", "banana", "mango", "y=ban…", "x=123…"]
         );
     }
 

@@ -93,7 +93,13 @@ pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Sh
         let Some(server) = ring.servers.get(client.server.position()) else { continue };
         let [token_class, card_class] = classes(client);
         tokens.push((key(client.origin), group(token_class, space.take_on_rim(*server), token(client))));
-        row.push(group(card_class, centre, card(client, size, font_scale(ring))));
+        let mut client = client.clone();
+        // The card's corner may be on the other side of a partition, which has not answered.
+        if ring.is_compact && !service.sides.is_empty() && client.waited.is_some() {
+            client.outcome = text::with_colon(&client.server.to_string(), &client.outcome);
+            client.waited = None;
+        }
+        row.push(group(card_class, centre, card(&client, size, font_scale(ring))));
         at.x += size.x + GAP;
     }
     if more > 0 {

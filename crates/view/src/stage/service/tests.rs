@@ -163,6 +163,16 @@ fn a_client_is_drawn_on_the_side_of_its_server_and_changes_sides() {
 }
 
 #[test]
+fn a_card_in_a_corner_names_the_side_that_has_answered() {
+    let cards = |lines: &str| -> String {
+        let view = view(&format!("{STORED}{lines}"));
+        Drawing::new(&view, &Ring::round(5, 390.0, 300.0)).labels.iter().map(Shape::to_string).collect()
+    };
+    assert!(cards(TWO_LEADERS).contains(">S3: done<"));
+    assert!(cards("propose S1 \"set x 7\"\nwait 40ms").contains(">done · "));
+}
+
+#[test]
 fn a_value_of_six_letters_fits_its_circle() {
     let view = view("raftglass\nelect S1\npropose S1 \"set x banana\"\nwait 200ms");
     for (width, height) in [(360.0, 204.0), (390.0, 256.0), (390.0, 380.0), (400.0, 444.0)] {
