@@ -49,7 +49,7 @@ test("a cleared storage in Firefox", async (t) => {
         document.getElementById("typed").value = word;
         document.getElementById("word").requestSubmit();
       }, word);
-      await page.until(() => document.querySelector("#word output").value.startsWith("Stored."));
+      await page.until(() => document.querySelector("#word output").value.startsWith("A copy is stored"));
       await shows(word);
     };
     await driver.get(`${server.url}learn/raft/index.html`);

@@ -141,8 +141,6 @@ pub use button::BarAction;
 pub use button::Button;
 pub use challenge::{Attempt, Challenge, Goal, Judgement};
 pub use client_results::{Asker, ClientOutcome};
-#[doc(hidden)]
-pub use cluster_conditions::is_vote_split;
 pub use comparison::{Comparison, Operator};
 pub use complete::{CompletionContext, Offer, OfferKind, complete};
 pub use condition::{

@@ -68,9 +68,8 @@ impl Part for FigureBar {
 impl FigureBar {
     /// Renders a button. A disabled one keeps the focus, and gives its reason when it is pressed.
     fn button(&self, index: usize, button: &ButtonView) -> Html {
-        let is_primary = index == 0 && button.refusal.is_none();
         html! {
-            <button type="button" class={classes!(is_primary.then_some("main"), button.is_acting.then_some("acting"))}
+            <button type="button" class={classes!(button.is_primary.then_some("main"), button.is_acting.then_some("acting"))}
                 aria-disabled={button.refusal.as_ref().map(|_| "true")} title={button.refusal.clone()}
                 aria-current={button.is_acting.then_some("step")} onclick={on_click(&self.on, TaskMsg::Press(index).into())}>
                 { &button.label }

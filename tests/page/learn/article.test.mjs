@@ -22,7 +22,7 @@ const MAX_WORDS = 1_900;
 
 const open = (t, file, options) => openPage(t, { query: FOLDER + file, ready: null, policy: { "frame-src": "'self'" }, ...options });
 const goalsOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^goal ").*(?=" when)/gm) ?? [];
-const STORED = "Stored. Near the end, it must survive a power cut.";
+const STORED = "A copy is stored for the power cut near the end.";
 
 const sizes = new Map();
 
@@ -55,6 +55,7 @@ async function read(figure) {
     const before = await sentence.innerText();
     await frame.locator(".verbs > .main").press("Enter");
     await sentence.filter({ hasNotText: before.trim() }).waitFor();
+    assert.equal(await frame.locator(".verbs > .main").count(), 0, "no button looks like the next step");
     assert.equal(await frame.evaluate(() => document.documentElement.scrollHeight - innerHeight), 0, before);
   }
   // The rules for a whole page, such as having a heading, apply to the article.
@@ -64,7 +65,7 @@ async function read(figure) {
 async function store(page, word) {
   await page.getByRole("textbox").fill(word);
   await page.keyboard.press("Enter");
-  await advanceUntil(page.locator("output").getByText(/Stored\.|Not stored/));
+  await advanceUntil(page.locator("output").getByText(/is stored|Not stored/));
   return page.locator("output").textContent();
 }
 
@@ -114,7 +115,7 @@ test("the first screen of a phone has a still, and then a cluster that takes the
   assert.equal(await store(page, "plum"), STORED);
   await isShownBy("plum", 2);
   await frame.getByRole("button", { name: "Crash the leader" }).click();
-  assert.match(await store(page, "pear"), /too few servers/);
+  assert.match(await store(page, "pear"), /^Not stored. Restart a server/);
   await page.getByRole("textbox").fill("   ");
   assert.equal(await page.locator("#typed:invalid").count(), 1);
 });

@@ -37,9 +37,7 @@ fn is_blocked(request: &Request, world: &World) -> bool {
 }
 
 /// Returns whether the highest term has several candidates, none of which can win although a majority runs.
-#[doc(hidden)]
-#[must_use]
-pub fn is_vote_split(world: &World) -> bool {
+pub(super) fn is_vote_split(world: &World) -> bool {
     let running = || world.servers().filter_map(Server::raft);
     let Some(term) = running().map(Raft::term).max() else { return false };
     let majority = world.members().majority();

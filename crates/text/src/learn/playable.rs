@@ -87,6 +87,7 @@ pub enum Outcome {
     Refused { voter: ServerId, candidate: ServerId },
     Elected { server: ServerId, term: Term },
     Reunited(ServerId),
+    AwaitsRepair { leader: ServerId, servers: ServerSet },
     Disconnected(ServerId),
     Paused(ServerId),
     Unsafe,
@@ -160,6 +161,11 @@ impl Outcome {
             }
             Outcome::Elected { server, .. } => t!("{server} is the new leader.", server),
             Outcome::Reunited(leader) => t!("All running servers follow {leader}, and agree again.", leader),
+            Outcome::AwaitsRepair { leader, servers } => t!(
+                "{leader} stays the leader. Its next write will repair {servers}.",
+                leader,
+                servers = server_list(*servers)
+            ),
             Outcome::Disconnected(server) => t!("{server} is cut off from the others.", server),
             Outcome::Paused(server) => t!("{server} is suspended.", server),
             Outcome::Unsafe => t!("One of Raft's safety properties is violated.").to_owned(),

@@ -45,6 +45,8 @@ pub struct ButtonView {
     pub refusal: Option<String>,
     /// Whether the solution is pressing the button.
     pub is_acting: bool,
+    /// Whether the button invites the first press. After that, emphasis would be read as the way to the goal.
+    pub is_primary: bool,
 }
 
 impl ButtonView {
@@ -62,7 +64,12 @@ impl ButtonView {
             }
             Some(BarAction::Partition) => text::SPLIT.to_string(),
         };
-        ButtonView { label, refusal: actions.err().map(|why| describe_failure(&why)), is_acting: false }
+        ButtonView {
+            label,
+            refusal: actions.err().map(|why| describe_failure(&why)),
+            is_acting: false,
+            is_primary: false,
+        }
     }
 }
 

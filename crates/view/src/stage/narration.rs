@@ -19,6 +19,8 @@ pub use story::Story;
 pub(super) use topic::Topic;
 pub use topic::is_stop;
 
+pub(crate) use conclusion::split_vote;
+
 use super::leadership::Leadership;
 use super::reason::Reason;
 use super::waiting;
@@ -237,7 +239,7 @@ impl Narrator {
 
     /// Notes whether the vote is split, and leaves time to read that.
     fn follow_split_vote(&mut self, world: &World) {
-        let status = conclusion::split_vote(world).filter(|_| self.beat_statement().is_none());
+        let status = split_vote(world).filter(|_| self.beat_statement().is_none());
         if status == self.split_vote {
             return;
         }

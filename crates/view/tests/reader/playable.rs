@@ -70,7 +70,8 @@ fn open_with(name: &str, query: &'static str, seed: u64) -> Tab {
 }
 
 fn open(name: &str) -> Tab {
-    open_with(name, "embed", 1)
+    let case = Case { file: format!("{PLAYABLE_FIGURES}/{name}.raft"), route: Route::Linked, query: "embed" };
+    Tab::new(&case, load(&case.file))
 }
 
 fn view(tab: &Tab) -> &PlayableView {
@@ -145,6 +146,7 @@ fn the_other_figures_tell_their_outcomes() {
         ("who-may-win", &[0], "S2 refuses to vote for S3"),
         ("partition", &[0], "S1 still leads, but cannot commit."),
         ("partition", &[0, 1, 2, 0], "x=2 was never committed, and is now discarded."),
+        ("partition", &[0, 1, 0], "Its next write will repair S1 and S5."),
         ("lying-disk", &[2, 0, 1], "A client was told that x is 2, and that write is gone."),
     ] {
         let tab = &mut open(name);
@@ -180,6 +182,23 @@ fn a_blocked_write_does_not_hide_the_second_leader() {
     let tab = &mut open("partition");
     tab.send(TaskMsg::Press(0));
     assert!(story(tab, 2).last().unwrap().contains("now leads the majority"));
+}
+
+#[test]
+fn an_outdated_leaders_write_has_no_tally() {
+    let tab = &mut open("partition");
+    for (button, has_tally) in [(0, false), (2, true), (1, false)] {
+        story(tab, button);
+        assert_eq!(tab.learning.scene().unwrap().reason.is_some(), has_tally, "{button}");
+    }
+}
+
+#[test]
+fn a_split_vote_is_told_within_a_partition() {
+    let script = "elect S1\nwait 50ms\npartition S1 S5\nbutton \"Tie\" timeout S2 and timeout S3";
+    let case = Case { file: String::new(), route: Route::Inline, query: "embed" };
+    let told = story(&mut Tab::new(&case, Script::parse(script).unwrap()), 0);
+    assert!(told[0].contains("The vote is split"), "{told:?}");
 }
 
 #[test]

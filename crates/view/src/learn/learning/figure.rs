@@ -138,6 +138,10 @@ impl Learning {
         Some(scene)
     }
 
+    fn is_untouched(&self) -> bool {
+        self.challenge().is_some_and(|view| view.judgement.actions == 0)
+    }
+
     fn solution_player(&self) -> Option<&Player> {
         self.player.as_ref().filter(|player| player.solution_of().is_some())
     }
@@ -151,6 +155,7 @@ impl Learning {
                 view.refusal = Some(text::SOLUTION_PLAYS.to_string());
                 view.is_acting = player.pressed_button() == Some(button.name());
             }
+            view.is_primary = views.is_empty() && view.refusal.is_none() && self.is_untouched();
             views.push(view);
         }
         views
@@ -172,8 +177,7 @@ impl Learning {
             return plain(reason);
         }
         self.figure.refused = None;
-        let is_untouched = self.challenge().is_some_and(|view| view.judgement.actions == 0);
-        if is_untouched && !loaded.challenge.task.is_empty() {
+        if self.is_untouched() && !loaded.challenge.task.is_empty() {
             plain(&loaded.challenge.task)
         } else {
             sentence

@@ -3,10 +3,11 @@
 use crate::common::availability::Availability;
 use crate::common::views;
 use crate::learn::challenge::latest_damage;
+use crate::stage::narration::split_vote;
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, LostWrite};
 use raftglass_raft::{Decision, Payload, Role, ServerId, ServerSet, Term, VoteRefusal};
-use raftglass_script::script::{Concept, is_vote_split};
+use raftglass_script::script::Concept;
 use raftglass_sim::{
     Action, JourneyEnd, Micros, Notification, NotificationKind, ReadResult, Request, RequestOutcome, Server,
     World,
@@ -61,8 +62,9 @@ impl Commentary {
             };
         }
         self.lost = LostWrite::all(world);
-        self.has_old_split &= is_vote_split(world);
-        let is_new_split = is_vote_split(world) && !self.has_old_split;
+        let is_vote_split = split_vote(world).is_some();
+        self.has_old_split &= is_vote_split;
+        let is_new_split = is_vote_split && !self.has_old_split;
         self.is_split = is_new_split || self.is_split && Availability::of(world).leader().is_none();
         if self.refusal.is_none() {
             let mut since_press =
@@ -98,7 +100,9 @@ impl Commentary {
             return Reason::of(refusal, world);
         }
         let latest = world.requests().last()?;
-        let is_current = latest.outcome == RequestOutcome::Pending || self.has_ended(latest);
+        // An outdated leader's tally would contradict what its successor has committed at that index.
+        let is_outdated = views::leader(world).is_some_and(|(_, term)| term > latest.entry.term);
+        let is_current = latest.outcome == RequestOutcome::Pending && !is_outdated || self.has_ended(latest);
         Reason::of_latest_proposal(world).filter(|_| is_current)
     }
 
@@ -229,6 +233,8 @@ impl Commentary {
         let servers = self.targets();
         let have_caught_up =
             |servers: ServerSet| servers.iter().all(|server| has_caught_up(server, leader, world));
+        let unrepaired: ServerSet =
+            running.iter().filter(|server| has_extra_entries(*server, leader, world)).collect();
         self.tell(match (self.actions.last(), leader) {
             (None | Some(Action::Crash { .. } | Action::Restart { .. } | Action::Turn { .. }), _)
                 if running.len() < world.members().majority() =>
@@ -260,6 +266,11 @@ impl Commentary {
                 if have_caught_up(running) =>
             {
                 Outcome::Reunited(leader)
+            }
+            (Some(Action::HealAll | Action::Heal { .. } | Action::Connect { .. }), Some(leader))
+                if !unrepaired.is_empty() =>
+            {
+                Outcome::AwaitsRepair { leader, servers: unrepaired }
             }
             (Some(Action::Disconnect { server }), _) => Outcome::Disconnected(*server),
             (Some(Action::Pause { server }), _) => Outcome::Paused(*server),
@@ -304,4 +315,12 @@ fn has_caught_up(server: ServerId, leader: Option<ServerId>, world: &World) -> b
     let Some((own, leader)) = raft(server).zip(leader.and_then(raft)) else { return false };
     let last = leader.log().last();
     own.leader() == Some(leader.id()) && own.log().last() == last && own.last_applied() == last.index
+}
+
+/// Returns whether a server's log continues beyond that of `leader`. Heartbeats do not remove such entries.
+fn has_extra_entries(server: ServerId, leader: Option<ServerId>, world: &World) -> bool {
+    let raft = |id| world.server(id).and_then(Server::raft);
+    let Some((own, leader)) = raft(server).zip(leader.and_then(raft)) else { return false };
+    let last = leader.log().last();
+    own.log().contains(last) && own.log().last_index() > last.index
 }

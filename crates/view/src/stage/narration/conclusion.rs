@@ -52,7 +52,7 @@ pub(super) fn reunited(world: &World) -> Option<Statement> {
 
 /// Returns the status of a split vote among the servers that can elect a leader. The other side of a partition cannot
 /// decide it.
-pub(super) fn split_vote(world: &World) -> Option<Leadership> {
+pub(crate) fn split_vote(world: &World) -> Option<Leadership> {
     let candidates = || running(world).filter(|raft| matches!(raft.role(), Role::Candidate(_)));
     if candidates().count() < 2 {
         return None;
