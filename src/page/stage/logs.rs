@@ -293,6 +293,9 @@ impl Logs {
         } else if cell.band() == 0 {
             // Most cells have no term, and use its room too.
             longest.clamp(MIN_COLUMN_CHARS - 1, MIN_COLUMN_CHARS + 1)
+        } else if longest > "x=banana".len() {
+            // A word of six letters stays whole, without its key.
+            MIN_COLUMN_CHARS + 1
         } else {
             MIN_COLUMN_CHARS
         };

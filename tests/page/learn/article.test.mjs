@@ -116,6 +116,8 @@ test("the first screen of a phone has a still, and then a cluster that takes the
   await isShownBy("plum", 2);
   await frame.getByRole("button", { name: "Crash the leader" }).click();
   assert.match(await store(page, "pear"), /^Not stored. Restart a server/);
+  await frame.getByRole("button", { name: "Restart one" }).click();
+  await soon(() => page.locator("output").textContent(), "", passing(page));
   await page.getByRole("textbox").fill("   ");
   assert.equal(await page.locator("#typed:invalid").count(), 1);
 });
@@ -175,6 +177,18 @@ test("the word returns after a reload, at the reader's place, and only from the 
   const frame = await visit(figure);
   await advance(page, 20_000);
   assert.equal(await frame.locator(".stored", { hasText: "Zebra" }).count(), 0);
+});
+
+test("the reload plays in sight, and a six-letter word stays whole on the disks", async (t) => {
+  const { page } = await open(t, "index.html");
+  await store(page, "banana");
+  const button = page.getByRole("button", { name: "Reload this page" });
+  await button.evaluate((element) => element.scrollIntoView());
+  await Promise.all([page.waitForEvent("load"), button.click()]);
+  await soon(async () => Math.abs((await page.locator("#your-word").boundingBox()).y) < 1, true);
+  const frame = await visit(page.locator("#disk > figure"));
+  await soon(() => frame.locator(".stored", { hasText: "banana" }).count(), 3, passing(page));
+  assert.equal(await frame.locator(".logs .entry-command", { hasText: "banana" }).count(), 3);
 });
 
 test("the word is not called stored if the storage is blocked or full", async (t) => {

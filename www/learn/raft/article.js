@@ -48,7 +48,17 @@ async function storeWord(form, typed, figure) {
 
 const pause = /** @type {HTMLInputElement | null} */ (document.getElementById("pause"));
 pause?.addEventListener("change", () => cluster?.toggleAttribute("paused", pause.checked));
-document.getElementById("reload")?.addEventListener("click", () => location.reload());
+document.getElementById("reload")?.addEventListener("click", () => {
+  // The browser restores this position, so the restart plays in sight.
+  cluster?.scrollIntoView({ block: "nearest" });
+  location.reload();
+});
+
+// Once the first cluster has a leader again, it needs no restart.
+firstCluster?.addEventListener("raft-leader", () => {
+  const output = document.querySelector("output");
+  if (output && output.value === output.dataset.stopped) output.value = "";
+});
 
 /** A word that is entered while another is being stored waits for its turn. */
 let storing = Promise.resolve();

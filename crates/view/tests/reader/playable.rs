@@ -178,6 +178,14 @@ fn electing_the_stale_server_after_it_has_caught_up_is_a_dead_end() {
 }
 
 #[test]
+fn nominating_the_stale_server_second_reaches_no_goal() {
+    let tab = &mut open("who-may-win");
+    tab.send(TaskMsg::Press(1));
+    story(tab, 0);
+    assert_eq!((view(tab).reached, view(tab).is_dead_end), (0, true));
+}
+
+#[test]
 fn a_blocked_write_does_not_hide_the_second_leader() {
     let tab = &mut open("partition");
     tab.send(TaskMsg::Press(0));
@@ -235,6 +243,8 @@ fn show_me_begins_at_the_open_goal_and_returns_to_the_attempt() {
         let mut acting = Vec::new();
         while tab.learning.running_player().is_some() {
             acting.push(view(tab).buttons.iter().position(|button| button.is_acting));
+            // By then, the label has the next value.
+            assert!(!(view(tab).buttons[WRITE].is_acting && sentence(tab).contains("sends")));
             tab.frame();
         }
         acting.dedup();

@@ -176,12 +176,12 @@ impl Player {
         self.script_player.lines().get(self.script_player.line()).and_then(button_name).is_some()
     }
 
-    /// Returns the name of the button that the script is about to press, or whose effect it awaits.
+    /// Returns the name of the button that the script is about to press.
     pub fn pressed_button(&self) -> Option<&str> {
         if self.delay_ms > PRESS_DELAY_MS / 2.0 {
             return None;
         }
-        self.script_player.lines().iter().take(self.script_player.line() + 1).rev().find_map(button_name)
+        self.script_player.lines().get(self.script_player.line()).and_then(button_name)
     }
 
     /// Plays as fast as possible, within the frame's time budget.
