@@ -64,6 +64,12 @@ test("a cleared storage in Firefox", async (t) => {
     await shows("lime");
     await clear();
     await driver.navigate().refresh();
-    await shows("x = hello");
+    await shows("hello");
+    // A circle leaves out the spaces, or the key, if the font is wide.
+    const values = () => page.evaluate(() => {
+      const frame = document.getElementById("your-word").shadowRoot.querySelector("iframe").contentDocument;
+      return [...frame.querySelectorAll(".stored")].map((value) => value.textContent.replace(/^x ?= ?/, ""));
+    });
+    await soon(values, ["hello", "hello", "hello"]);
   });
 });

@@ -67,7 +67,9 @@ test("in Firefox", async (t) => {
     const found = await faultsOf(page);
     await page.click(".head .inspect");
     await page.until(() => document.querySelector('button[data-panel="diagram"]') !== null);
-    for (const panel of await page.evaluate(() => [...document.querySelectorAll("[data-panel]")].map((tab) => tab.dataset.panel))) {
+    // The logs have no tab: they are on the stage.
+    found.push(...await faultsOf(page));
+    for (const panel of await page.evaluate(() => [...document.querySelectorAll(".tab[data-panel]")].map((tab) => tab.dataset.panel))) {
       await page.click(`button[data-panel="${panel}"]`);
       await page.until((panel) => document.querySelector(`.dock.shows-${panel} > :last-child`)?.innerText.trim().length > 0, panel);
       found.push(...(await faultsOf(page)).map((fault) => `${panel}: ${fault}`));
