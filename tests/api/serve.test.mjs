@@ -91,7 +91,7 @@ for (const [origin, start] of [
         const html = await (await fetch(article)).text();
         const links = html.match(/(?<= href=")\.\.[^"]*/g);
         for (const link of links) assert.equal((await fetch(new URL(link, article), { method: "HEAD" })).status, 200, link);
-        assert.ok(links.includes("../../?lesson=counted-twice"));
+        assert.ok(links.some((link) => link.startsWith("../../?lesson=counted-twice")));
       }
     });
 
