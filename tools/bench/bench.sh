@@ -109,7 +109,7 @@ measure_simulator() {
 # bench_history
 bench_history() {
   takes_nothing "$@"
-  build_history && need_node_modules && need_chromium
+  need_wasm && need_node_modules && need_chromium && build_history
   say "Measuring the past of a run: about half a minute."
   measure_history
 }
@@ -167,7 +167,8 @@ speed_heading() {
 bench_doc() {
   local new
   new=$(target_folder)/speed.md
-  build_peers && build_handle && build_service && build_simulator && build_history && build_api && build_command && need_node_modules && need_chromium
+  need_wasm && need_node_modules && need_chromium
+  build_peers && build_handle && build_service && build_simulator && build_history && build_api && build_command
   say "Measuring core, handle, service, simulator, history, long scripts and lab: about 20 minutes."
   {
     node tools/docs/speed-doc.mjs "$(rustc --version)" &&

@@ -60,8 +60,10 @@ download_chromium() {
   version=${version:-${RAFTGLASS_CHROME_VERSION:-}}
   [ -n "$version" ] ||
     version=$(node -p 'require("./node_modules/playwright-core/browsers.json").browsers.find(({ name }) => name === "chromium").browserVersion')
-  compgen -G "$CACHE/chrome-$version/*/*" >/dev/null ||
+  if ! compgen -G "$CACHE/chrome-$version/*/*" >/dev/null; then
+    need_cache
     say "No suitable Chromium with a matching driver is installed. Downloading Chrome for Testing $version: once per machine."
+  fi
   download_chromium_part CHROMIUM chrome "$version"
   download_chromium_part CHROMEDRIVER chromedriver "$version"
   download_chromium_part CHROMIUM_HEADLESS_SHELL chrome-headless-shell "$version"

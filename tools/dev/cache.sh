@@ -76,20 +76,28 @@ build_tool() {
   build_tool "$crate" "$version" "$folder" --locked
 }
 
+# Creates the cache, or exits with the system's error if it is not writable.
+need_cache() {
+  local probe=$CACHE/.probe-$$ error
+  if ! error=$(mkdir -p "$probe" 2>&1); then
+    give_up "Tools cannot be installed in $CACHE:" "$error" "Make that folder writable, or set XDG_CACHE_HOME to another one."
+  fi
+  rm -r "$probe"
+}
+
 # with_lock NAME COMMAND...: runs it while no other ./dev of this user does the same thing.
 with_lock() {
   local lock=$CACHE/.lock-$1 owner said='' nameless=0
   shift
-  mkdir -p "$CACHE"
-  until mkdir "$lock" 2>/dev/null; do
+  until need_cache && mkdir "$lock" 2>/dev/null; do
     owner=$(cat "$lock/pid" 2>/dev/null || true)
     [ -n "$owner" ] || nameless=$((nameless + 1))
     # Its owner is gone, or went before it had written its name.
     if [ "$nameless" -gt 10 ] || { [ -n "$owner" ] && ! kill -0 "$owner" 2>/dev/null; }; then
-      rm -rf "$lock"
+      rm -rf "$lock" || give_up "The stale lock $lock could not be removed. Delete it, and try again."
       continue
     fi
-    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is at it: waiting for it to finish."
+    [ -n "$said" ] || say "Another ./dev (process ${owner:-just starting}) is installing the same tool. Waiting for it to finish."
     said=yes
     sleep 1
   done

@@ -12,7 +12,7 @@ need_go() {
     give_up "Go is ${version:-of an unknown version}; version $MIN_GO_VERSION or later is needed: https://go.dev/dl/"
 }
 
-set_up_hook() { need_go; }
+packages_hook() { need_go; }
 
 # The hook is part of a lab's package `labrpc` and does not compile alone. Its tests declare the lab's types, so both are copied
 # into a temporary module.

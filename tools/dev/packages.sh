@@ -21,18 +21,18 @@ apt_install() {
   apt_get "$why" install "$@"
 }
 
-# apt_get WHY install|satisfy ARGUMENT...
+# apt_get WHY install|satisfy ARGUMENT...: fails rather than remove a conflicting package.
 apt_get() {
   local why=$1 action=$2 as
   shift 2
   if ! as=$(administrator); then
     give_up "$why needs packages that only an administrator may install. Run this once, then try again:" \
-      "sudo apt-get update && sudo apt-get $action -y --no-install-recommends$(printf " '%s'" "$@")"
+      "sudo apt-get update && sudo apt-get $action -y --no-remove --no-install-recommends$(printf " '%s'" "$@")"
   fi
   # The update shows no progress, which would overwrite sudo's password prompt.
   # shellcheck disable=SC2086 # `as` is a word or nothing.
   if ! { DEBIAN_FRONTEND=noninteractive $as apt-get update -qq &&
-    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$action" -y -qq --no-install-recommends "$@"; }; then
+    quietly $as env DEBIAN_FRONTEND=noninteractive apt-get "$action" -y -qq --no-remove --no-install-recommends "$@"; }; then
     give_up "apt-get could not install $*; its message is above."
   fi
 }

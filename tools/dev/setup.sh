@@ -64,9 +64,10 @@ has_wasm_library() {
 add_wasm_target() {
   has rustup || return 1
   say "Adding rustup's $WASM target: a few seconds."
-  mkdir -p "$CACHE"
-  within 120 rustup target add "$WASM" >"$CACHE/rustup.log" 2>&1 && has_wasm_library && return
-  say "rustup could not fetch it ($CACHE/rustup.log says why): taking Debian's compiler for wasm32 instead."
+  local output
+  output=$(within 120 rustup target add "$WASM" 2>&1) && has_wasm_library && return
+  complain "rustup could not add the target:"
+  echo "$output" >&2
   return 1
 }
 
@@ -79,9 +80,11 @@ within() {
 
 # Debian's rustc-web with the library's source: cargo then builds the library as part of the page.
 need_debian_wasm() {
+  need_cache
   if ! has_debian_wasm; then
-    apt_install "Debian's Rust for wasm32" "about 2 minutes, 600 MB on disk" \
-      rustc-web cargo-web rust-web-src rust-web-llvm rust-web-clippy lld-22 ||
+    # These packages conflict with Debian's rustc, cargo and rustup. The subshell lets the advice follow apt's refusal.
+    (apt_install "Debian's Rust for wasm32" "about 2 minutes, 600 MB on disk" \
+      rustc-web cargo-web rust-web-src rust-web-llvm rust-web-clippy lld-22) ||
       give_up "There is no $WASM library for this Rust. Add it and try again:" "rustup target add $WASM"
   fi
   # A folder with these programs alone, to go before rustup's on the PATH without changing anybody's rustup.
@@ -181,14 +184,17 @@ install_mkdocs() {
   local home=$1
   # Another clone may have installed it while this one waited.
   [ ! -x "$home/bin/mkdocs" ] || return 0
-  python3 -c 'import ensurepip' 2>/dev/null ||
-    package_or_advice "Python with venv, for MkDocs," "a few seconds" "brew install python" python3-venv
   say "Installing mkdocs-material $MKDOCS_MATERIAL_VERSION into $home: once per machine, about 30 seconds."
   rm -rf "$home"
   { python3 -m venv "$home/venv" &&
     "$home/venv/bin/pip" install --quiet --disable-pip-version-check "mkdocs-material==$MKDOCS_MATERIAL_VERSION"; } ||
     give_up "mkdocs-material $MKDOCS_MATERIAL_VERSION could not be installed; Python's message is above."
   mkdir "$home/bin" && ln -s ../venv/bin/mkdocs "$home/bin/mkdocs"
+}
+
+need_venv() {
+  python3 -c 'import ensurepip' 2>/dev/null ||
+    package_or_advice "Python with venv, for MkDocs," "a few seconds" "brew install python" python3-venv
 }
 
 need_pdftotext() {
@@ -286,18 +292,10 @@ need_build() {
 
 set_up_all() {
   need_checkers
-  need_wasm
+  need_system_packages "${STATIC_STEPS[@]}" "${SUITES[@]}"
   need_build
-  need_shellcheck
-  need_python
-  need_go
-  need_java
-  need_chromium
   need_mdbook
   need_mkdocs
-  need_pdftotext
-  need_pandoc_and_jupyter
-  need_firefox
   need_geckodriver
   need_semver_checks
 }

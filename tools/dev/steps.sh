@@ -51,6 +51,16 @@ step() {
   return 1
 }
 
+# need_system_packages STEP...: runs before the first step, so that a password prompt appears while the user is still watching.
+need_system_packages() {
+  local name installer
+  need_rust
+  for name in "$@"; do
+    installer=packages_${name//-/_}
+    if declare -F "$installer" >/dev/null; then "$installer" || give_up "The set-up for $name has failed."; fi
+  done
+}
+
 set_up() {
   local id=${1//-/_}
   if declare -F "set_up_$id" >/dev/null; then "set_up_$id" || give_up "The set-up for $1 has failed."; fi

@@ -1,7 +1,7 @@
 # The steps of `./dev test` and `./dev check`, the quick ones first.
 #
-# A new step is a name in one of these lists, a `run_NAME`, its kind in `kind_of` if it is a suite of tests, and a
-# `set_up_NAME` if it needs more than Rust.
+# A new step is a name in one of these lists, a `run_NAME`, its kind in `kind_of` if it is a suite of tests. If it needs
+# more than Rust, `packages_NAME` installs whatever may ask for a password, and `set_up_NAME` all other tools.
 # shellcheck shell=bash
 
 # When one of these has failed, the suites are not worth their wait.
@@ -39,7 +39,8 @@ run_format() {
     cargo fmt --manifest-path benches/handle/Cargo.toml --check -- --color never
 }
 
-set_up_lint() { need_node_modules && need_shellcheck; }
+packages_lint() { need_shellcheck; }
+set_up_lint() { need_node_modules; }
 run_lint() {
   oxlint --deny-warnings && shellcheck --severity=warning dev .ci/run tools/*/*.sh tests/tools/*.sh &&
     shellcheck examples/autograder/{run_autograder,setup.sh} &&
@@ -58,7 +59,8 @@ run_clippy() {
     cargo clippy --locked --manifest-path "$ADAPTER" --target-dir "$(target_folder)/doc-examples" --all-targets -- -D warnings
 }
 
-set_up_clippy_wasm() { need_checkers && need_wasm; }
+packages_clippy_wasm() { need_wasm; }
+set_up_clippy_wasm() { need_checkers; }
 run_clippy_wasm() {
   for_wasm cargo clippy "${DEV_BUILD[@]}" --features api,npm_cli --all-targets -- -D warnings
 }
@@ -69,14 +71,14 @@ run_docs() {
     RUSTDOCFLAGS='-D warnings' cargo doc --locked --no-deps --workspace --lib --features json,tracing
 }
 
-set_up_docs_wasm() { need_wasm; }
+packages_docs_wasm() { need_wasm; }
 run_docs_wasm() {
   RUSTDOCFLAGS='-D warnings' for_wasm cargo doc --locked --no-deps --package raftglass --lib --target "$WASM" --features page,api,npm_cli
 }
 
 # ---- Suites ---------------------------------------------------------------------------------------------------
 
-set_up_native() {
+packages_native() {
   need_python && need_node || return
   [ "$QUICK" = yes ] || { need_go && need_java; }
 }
@@ -113,7 +115,8 @@ libtest() {
 
 # The same runs natively and on wasm32, compared event by event, and nodes in fresh wasm instances. The optimized test profile
 # is fast enough.
-set_up_digest() { need_wasm && need_node; }
+packages_digest() { need_wasm; }
+set_up_digest() { need_node; }
 run_digest() {
   local digests module seeds=100 profile=test folder=debug features=(--no-default-features --features sim)
   # The quick round reuses the library that the step `build` compiles.
@@ -135,7 +138,8 @@ in_browser() {
     cargo test "${DEV_BUILD[@]}" --no-fail-fast --test web
 }
 
-set_up_chromium() { need_wasm && need_wasm_bindgen && need_node && need_chromium; }
+packages_chromium() { need_wasm && need_chromium; }
+set_up_chromium() { need_wasm_bindgen && need_node; }
 run_chromium() {
   local capabilities
   capabilities=$(log_folder)/webdriver.json
@@ -146,7 +150,8 @@ run_chromium() {
 }
 
 # The main paths of the web app, on the build of `./dev serve`. The site has its own folder, because that command may be running.
-set_up_app() { need_wasm && need_node_modules && need_serve && need_chromium; }
+packages_app() { need_wasm && need_chromium; }
+set_up_app() { need_node_modules && need_serve; }
 run_app() {
   local site
   site=$(target_folder)/dev-site
@@ -155,7 +160,8 @@ run_app() {
       tests/page/{learn/first_minute,embedding/figure,app/reload,stage/stage}.test.mjs
 }
 
-set_up_firefox() { need_wasm && need_wasm_bindgen && need_firefox && need_geckodriver; }
+packages_firefox() { need_wasm && need_firefox; }
+set_up_firefox() { need_wasm_bindgen && need_geckodriver; }
 run_firefox() { in_browser "GECKODRIVER=$GECKODRIVER"; }
 
 # How ./dev chooses and installs tools and browsers, with stand-ins for the downloads.
@@ -163,9 +169,11 @@ set_up_setup() { need_node_modules; }
 run_setup() { node --test --test-reporter=spec tests/tools/setup/*.test.mjs; }
 
 # The page from a clone, with nothing of cargo's but its configuration and the tools that are there.
-set_up_bare() { need_wasm && need_serve && need_node; }
+packages_bare() { need_wasm; }
+set_up_bare() { need_serve && need_node; }
 run_bare() { tests/tools/prebuilt.sh && tests/tools/bare.sh; }
 
+packages_build() { need_wasm; }
 set_up_build() { need_build; }
 # As releases have it: without an address. With an example in its build, `learn_pages` reuses the crates of the native tests.
 run_build() {
@@ -187,9 +195,13 @@ run_size() {
   if [ "$RELEASE_BUILD" = yes ]; then node tools/site/size.mjs dist; else node tools/site/size.mjs "$RAFTGLASS_DIST" --estimate; fi
 }
 
+packages_page() {
+  need_chromium || return
+  [ "$QUICK" = yes ] || { need_venv && need_pdftotext && need_pandoc_and_jupyter; }
+}
 set_up_page() {
-  need_node_modules && need_chromium || return
-  [ "$QUICK" = yes ] || { need_mdbook && need_mkdocs && need_pdftotext && need_pandoc_and_jupyter; }
+  need_node_modules || return
+  [ "$QUICK" = yes ] || { need_mdbook && need_mkdocs; }
 }
 # Two files at a time: much of it is waiting.
 run_page() {
@@ -201,21 +213,25 @@ run_page() {
 }
 
 # The JavaScript API: as a package in Node, and in a browser.
-set_up_api() { need_node_modules && need_chromium; }
+packages_api() { need_chromium; }
+set_up_api() { need_node_modules; }
 run_api() { node --test --test-concurrency=1 --test-reporter=spec tests/api/*.test.mjs; }
 
 # The commands and scripts of the documentation.
-set_up_examples() { need_node && need_python && need_go && need_java && need_unzip && need_mkdocs; }
+packages_examples() { need_python && need_go && need_java && need_unzip && need_venv; }
+set_up_examples() { need_node && need_mkdocs; }
 run_examples() {
   cargo build --locked --features serve,kv_server --bins && node --test --test-reporter=spec tests/docs/*.test.mjs
 }
 
 # What a release has, packed and used as those who download it do.
-set_up_packed() { set_up_api; }
+packages_packed() { need_chromium; }
+set_up_packed() { need_node_modules; }
 run_packed() { pack_site && try_site; }
 
 # What the first release stored, linked, ran and answered.
-set_up_released() { set_up_api; }
+packages_released() { need_chromium; }
+set_up_released() { need_node_modules; }
 run_released() { node --test --test-concurrency=2 --test-reporter=spec tests/released/*.test.mjs; }
 
 # The services of each release, built with today's crate, on directories that the release has written.
@@ -223,10 +239,12 @@ set_up_services() { need_node && need_released_commits; }
 run_services() { node --test --test-reporter=spec tests/released/services/*.test.mjs; }
 
 # The same site in Firefox: the page, the element and the API.
-set_up_in_firefox() { set_up_api && need_firefox && need_geckodriver; }
+packages_in_firefox() { need_chromium && need_firefox; }
+set_up_in_firefox() { need_node_modules && need_geckodriver; }
 run_in_firefox() { GECKODRIVER=$GECKODRIVER node --test --test-reporter=spec tests/firefox/*.test.mjs; }
 
 # `./dev install` with the site in dist/. A debug build reuses the crates of the step `examples`.
+packages_install() { need_wasm; }
 set_up_install() { need_build; }
 run_install() {
   local root
@@ -309,7 +327,7 @@ round() {
   local keep_going=$1 name place=0
   shift
   [ ! -t 1 ] || export CARGO_TERM_COLOR=${CARGO_TERM_COLOR:-always}
-  prepare need_rust
+  prepare need_system_packages "$@"
   for name in "$@"; do
     place=$((place + 1))
     if is_pointless "$name" "$keep_going"; then

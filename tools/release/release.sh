@@ -15,7 +15,7 @@ release() {
 
 # The page to unpack on any server, the single file, and the npm package: all as somebody gets them are tried before anybody does.
 release_site() {
-  build_page && build_api && need_chromium && pack_site
+  need_wasm && need_chromium && build_page && build_api && pack_site
   say "Trying the unpacked page and the installed package."
   try_site || give_up "What is in release/ does not work; the message is above."
   tell_release

@@ -1,0 +1,80 @@
+// The set-up removes nothing from the system, asks for a password only at its start, and reports an unusable cache.
+
+import assert from "node:assert/strict";
+import { readlinkSync, rmSync } from "node:fs";
+import { test } from "node:test";
+import { Machine } from "./machine.mjs";
+
+/** A Debian machine whose rustup cannot download the wasm32 target. */
+function withoutTarget(t) {
+  const machine = new Machine(t);
+  for (const name of ["cargo", "cc", "rustc"]) machine.program(name, "");
+  machine.program("id", "echo 0");
+  machine.program("rustup", '[ "$1" != target ] || { echo "error: could not download file" >&2; exit 1; }');
+  machine.recorded("apt-get");
+  return machine;
+}
+
+/** Denies new folders in the cache. Permissions would not stop a test that runs as root. */
+function protectCache(machine) {
+  const mkdir = readlinkSync(machine.path("bin/mkdir"));
+  rmSync(machine.path("bin/mkdir"));
+  machine.program("mkdir", `case "$*" in */.cache/raftglass/*) echo "mkdir: Permission denied" >&2; exit 1 ;; esac; ${mkdir} "$@"`);
+}
+
+test("Debian's compiler is the fallback if it replaces nothing", async (t) => {
+  const machine = withoutTarget(t);
+  assert.equal((await machine.run("need_wasm; echo $WASM_COMPILER")).last, "debian");
+  assert.match(machine.calls[1], /^apt-get install .* rustc-web /);
+});
+
+test("apt removes no conflicting package, and the error names the cause and the remedy", async (t) => {
+  const machine = withoutTarget(t);
+  machine.program("apt-get", `case "$*" in
+    *--no-remove*) echo "E: Packages need to be removed but remove is disabled." >&2; exit 100 ;;
+    install*) echo "removed rustup" >>~/calls ;;
+  esac`);
+  const { status, output } = await machine.run("need_wasm");
+  assert.deepEqual([status, machine.calls], [1, []]);
+  for (const part of [/could not download file/, /remove is disabled/, /rustup target add wasm32/]) assert.match(output, part);
+});
+
+test("the command that is suggested to an administrator removes nothing either", async (t) => {
+  const machine = withoutTarget(t);
+  machine.program("id", "echo 1000");
+  assert.match((await machine.run("need_wasm")).output, /sudo apt-get install .*--no-remove/);
+});
+
+test("a cache without write permission is reported at once", async (t) => {
+  for (const command of ["need_trunk", "need_wasm"]) {
+    const machine = withoutTarget(t);
+    protectCache(machine);
+    const { status, output } = await machine.run(`sleep() { exit 2; }; ${command}`);
+    assert.deepEqual([status, machine.calls], [1, []], command);
+    assert.match(output, /Permission denied[^]*XDG_CACHE_HOME/);
+  }
+});
+
+test("the lock of a running process is awaited", async (t) => {
+  const { output } = await new Machine(t).run(`
+    mkdir -p "$CACHE/.lock-tool" && echo $$ >"$CACHE/.lock-tool/pid"
+    sleep() { rm -r "$CACHE/.lock-tool"; echo released; }
+    with_lock tool echo installed`);
+  assert.match(output, /released\ninstalled\n$/);
+});
+
+for (const command of ["test_all", "test_all --rest", "test_all --all", "set_up_all"]) {
+  test(`${command} installs all system packages before it builds or tests anything`, async (t) => {
+    const machine = new Machine(t);
+    machine.program("cargo", "");
+    const { output } = await machine.run(`
+      package_or_advice() { grep -qxF "package $1" ~/calls || echo "package $1" >>~/calls; }
+      for name in wasm chromium firefox go; do eval "need_$name() { package_or_advice $name; }"; done
+      for name in cached_tool with_lock need_wasm_bindgen need_geckodriver begin; do eval "$name() { echo slow >>~/calls; }"; done
+      for name in need_node need_node_modules need_released_commits; do eval "$name() { :; }"; done
+      step() { set_up "$1"; echo slow >>~/calls; }
+      ${command}`, { CARGO_TARGET_DIR: machine.path("target") });
+    assert.ok(machine.calls.includes("package chromium"), output);
+    assert.deepEqual(new Set(machine.calls.slice(machine.calls.indexOf("slow"))), new Set(["slow"]));
+  });
+}
