@@ -1,4 +1,4 @@
-// The scripts and anchors of the article in 0.6.0, which other pages may embed or link to.
+// The scripts and anchors of the article in 0.6.0 and 0.7.0, which other pages may embed or link to.
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -7,7 +7,8 @@ import { test } from "node:test";
 import { DIST } from "../page/harness/server.mjs";
 import { text } from "./harness/outcome.mjs";
 
-const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ");
+const ANCHORS = "word typed one-server majority election who-may-win partition repair disk your-word reload pause limits lost-majority fsync".split(" ")
+  .concat("first-cluster", "questions", "playground");
 
 test("the article's released scripts keep their URLs and contents", async () => {
   for (const [path, hash] of Object.entries(JSON.parse(await text("article_scripts.json")))) {

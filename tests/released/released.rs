@@ -11,6 +11,7 @@
     unused_variables
 )]
 
+mod figures;
 mod file_disk;
 mod service;
 
