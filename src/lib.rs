@@ -62,7 +62,7 @@ pub use raftglass_node::handle;
 pub use released::*;
 
 /// Placeholder type that runs the Rust examples of the manual as doctests.
-#[cfg(all(doctest, feature = "simulator"))]
+#[cfg(all(doctest, feature = "simulator", not(target_arch = "wasm32")))]
 #[doc = include_str!("../docs/tutorials/build-a-service.md")]
 #[doc = include_str!("../docs/guides/operating-a-service.md")]
 pub struct ReadmeDoctests;

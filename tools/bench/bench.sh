@@ -94,8 +94,8 @@ build_simulator() {
   need_wasm && need_node
   say "Building the simulator natively and for wasm32: about 2 minutes the first time."
   cargo build --quiet --release --locked --example simulator_speed &&
-    for_wasm cargo build --quiet --release --locked --target "$WASM" --example simulator_speed &&
-    for_wasm cargo build --quiet --profile wasm-release --locked --target "$WASM" --example simulator_speed ||
+    for_wasm cargo build --quiet --release --locked --package raftglass --target "$WASM" --example simulator_speed &&
+    for_wasm cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example simulator_speed ||
     give_up "The simulator could not be built; cargo's message is above."
 }
 
@@ -118,7 +118,7 @@ build_history() {
   need_wasm && need_node
   say "Building a run with its past natively and for wasm32: about 2 minutes the first time."
   cargo build --quiet --release --locked --example history_cost &&
-    for_wasm cargo build --quiet --profile wasm-release --locked --target "$WASM" --example history_cost ||
+    for_wasm cargo build --quiet --profile wasm-release --locked --package raftglass --target "$WASM" --example history_cost ||
     give_up "The run could not be built; cargo's message is above."
 }
 

@@ -9,19 +9,18 @@ import { promisify } from "node:util";
 
 const NAMED = /^(licen[cs]e|copying|notice|unlicense)/i;
 
-/** What goes into the program: the crates reached by ordinary dependencies, and not only at compile time. */
-function contained({ packages, resolve, workspace_members: own }) {
-  const nodes = new Map(resolve.nodes.map((node) => [node.id, node]));
-  const macros = new Set(packages.filter(({ targets }) => targets.some(({ kind }) => kind.includes("proc-macro"))).map(({ id }) => id));
-  const seen = new Set();
-  const visit = (id) => {
-    if (seen.has(id) || macros.has(id)) return;
-    seen.add(id);
-    for (const { pkg, dep_kinds: kinds } of nodes.get(id).deps) if (kinds.some(({ kind }) => kind === null)) visit(pkg);
-  };
-  visit(resolve.root);
-  for (const id of own) seen.delete(id);
-  return packages.filter(({ id }) => seen.has(id));
+/**
+ * Returns the other authors' crates that are linked into the program. `cargo metadata` alone would add the features that
+ * dev-dependencies enable.
+ * @param {string} features
+ * @param {string} machine
+ */
+async function contained(features, machine) {
+  const cargo = async (...words) => (await promisify(execFile)("cargo", [...words, "--locked", `--features=${features}`], { maxBuffer: 1 << 28 })).stdout;
+  const tree = await cargo("tree", "--package=raftglass", `--target=${machine}`, "--edges=normal,no-proc-macro", "--prefix=none");
+  const linked = new Set(tree.match(/^\S+ v\S+/gm));
+  const { packages } = JSON.parse(await cargo("metadata", "--format-version=1", `--filter-platform=${machine}`));
+  return packages.filter(({ name, version, source }) => source && linked.has(`${name} v${version}`));
 }
 
 /** The texts in a crate's folder. */
@@ -33,9 +32,7 @@ async function texts({ manifest_path: manifest }) {
 }
 
 async function write(features, file, machine = "wasm32-unknown-unknown") {
-  const arguments_ = ["metadata", "--format-version=1", "--locked", `--filter-platform=${machine}`, `--features=${features}`];
-  const { stdout } = await promisify(execFile)("cargo", arguments_, { maxBuffer: 1 << 28 });
-  const crates = contained(JSON.parse(stdout)).sort((one, other) => (one.name < other.name ? -1 : 1));
+  const crates = (await contained(features, machine)).sort((one, other) => (one.name < other.name ? -1 : 1));
   const byText = new Map();
   for (const crate of crates) for (const text of await texts(crate)) byText.set(text, [...(byText.get(text) ?? []), crate.name]);
   const list = crates.map(({ name, version, license }) => `${name} ${version}: ${license}`);
