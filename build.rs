@@ -42,6 +42,10 @@ fn embed_lessons() -> io::Result<()> {
         println!("cargo::rerun-if-changed=www/{folder}");
         for entry in fs::read_dir(www.join(folder))? {
             let path = entry?.path();
+            // `include_str!` would fail on an editor's lock file, or on a teacher's script in another encoding.
+            if fs::read_to_string(&path).is_err() {
+                continue;
+            }
             if let (Some(name), Some("raft")) = (path.file_stem(), path.extension().and_then(OsStr::to_str)) {
                 let name = format!("{folder}/{}", name.display());
                 let file = format!("/www/{name}.raft");

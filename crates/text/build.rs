@@ -22,8 +22,10 @@ fn compile() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(env::var("OUT_DIR")?);
     let mut files = BTreeMap::new();
     for entry in fs::read_dir("locales")? {
-        let path = entry?.path();
-        if path.extension().is_some_and(|extension| extension == "po") {
+        let entry = entry?;
+        let path = entry.path();
+        let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
+        if !is_hidden && path.extension().is_some_and(|extension| extension == "po") {
             let entries = po::parse(&fs::read(&path)?).map_err(|errors| prefix_with_path(&path, &errors))?;
             files.insert(path, entries);
         }

@@ -43,7 +43,7 @@ test("the tarball holds what the package needs and nothing else", async () => {
     "index.d.ts", "index.js", "node.js", "npm_cli.js", "package.json", "raftglass.js", "raftglass_bg.wasm", "trace.d.ts", "view.d.ts"]);
   // The page with the licences of what it contains, without the examples, still.wasm, the single file and this package beside it.
   const inside = (folder) => fs.readdir(join("dist", folder), { withFileTypes: true, recursive: folder !== "" })
-    .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, path }) => join(relative("dist", path), name)));
+    .then((entries) => entries.filter((entry) => entry.isFile()).map(({ name, parentPath }) => join(relative("dist", parentPath), name)));
   const parts = ["", "learn/raft", "lessons", "challenges", "hook", "questions", "single_file", "traces", "write"];
   const site = (await Promise.all(parts.map(inside))).flat().filter((file) => !["manifest.txt", "still.wasm", "raftglass.html"].includes(file));
   assert.deepEqual(page, site.sort());

@@ -5,6 +5,7 @@ TRUNK_VERSION=0.21.14
 GECKODRIVER_VERSION=0.37.1
 MDBOOK_VERSION=0.5.4
 MKDOCS_MATERIAL_VERSION=9.8.3
+WASM_PACK_VERSION=0.14.0
 WASM_SPLIT_VERSION=0.2.4
 # Must support the rustdoc JSON format of the current stable Rust.
 SEMVER_CHECKS_VERSION=0.51.0
@@ -18,6 +19,15 @@ need_rust() {
   has cargo || give_up "Rust is missing. Install its stable version and try again:" "https://rustup.rs"
   # rustc links with the system's C compiler, which rustup does not bring. On Windows it finds Microsoft's by itself.
   has cc || [ "${OS-}" = Windows_NT ] || package_or_advice "A C compiler, which Rust links with," "a few seconds" "xcode-select --install" gcc libc6-dev
+  find_target_folder
+}
+
+# Sets CARGO_TARGET_DIR to an absolute path if cargo's configuration or environment moves that folder.
+find_target_folder() {
+  local folder
+  folder=$(cargo metadata --no-deps --offline --format-version=1 2>/dev/null |
+    sed -n 's|\\\\|/|g; s/.*"target_directory":"\([^"]*\)".*/\1/p') || return 0
+  if [ -n "$folder" ] && [ "$folder" != "$(target_folder)" ]; then export CARGO_TARGET_DIR=$folder; fi
 }
 
 # What only the static checks need.
@@ -166,6 +176,10 @@ need_wasm_split() {
   cached_tool wasm_split_cli_support "$WASM_SPLIT_VERSION" wasm-split-cli "1 minute" --locked --features build-binary
 }
 
+need_wasm_pack() {
+  cached_tool wasm-pack "$WASM_PACK_VERSION" wasm-pack "2 minutes" --locked
+}
+
 # Makes the book among the example hosts.
 need_mdbook() {
   cached_tool mdbook "$MDBOOK_VERSION" mdbook "1 minute" --locked --no-default-features
@@ -248,33 +262,6 @@ need_node() {
   [ "$major" -ge 20 ] || give_up "Node.js is $(node --version); version 20 or later is needed: https://nodejs.org"
 }
 
-# The packages of tools/package-lock.json, exactly; a copy of the lock file in node_modules says for which it was done. They
-# stand at the top, where tools/ and tests/ find them, but package.json there is that of Raftglass, which needs none.
-need_node_modules() {
-  install_node_modules --include=dev playwright-core "for building and testing: about 15 seconds"
-}
-
-# The packages that `./dev serve` needs, which are a tenth of the bytes.
-need_page_modules() {
-  install_node_modules --omit=dev esbuild "of the web app: a few seconds"
-}
-
-# install_node_modules NPM_OPTION PACKAGE DESCRIPTION: PACKAGE shows that this selection is installed.
-install_node_modules() {
-  need_node
-  # `npm install` in this folder removes them, but not that copy.
-  if ! { cmp -s tools/package-lock.json node_modules/.raftglass-lock.json && [ -d "node_modules/$2" ]; }; then
-    say "Installing the npm packages $3."
-    # What an npm that runs this was told is not meant for them.
-    quietly npm ci --prefix tools --global=false --engine-strict=false "$1" --no-audit --no-fund --loglevel=error ||
-      give_up "npm could not install them; its message is above."
-    rm -rf node_modules
-    mv tools/node_modules node_modules
-    cp tools/package-lock.json node_modules/.raftglass-lock.json
-  fi
-  PATH=$PWD/node_modules/.bin:$PATH
-}
-
 # ---- By command -----------------------------------------------------------------------------------------------
 
 # What trunk calls to show the page to who works on it.
@@ -294,6 +281,7 @@ set_up_all() {
   need_checkers
   need_system_packages "${STATIC_STEPS[@]}" "${SUITES[@]}"
   need_build
+  need_wasm_pack
   need_mdbook
   need_mkdocs
   need_geckodriver

@@ -3,7 +3,7 @@
 
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
-import { join, parse, relative, resolve } from "node:path";
+import { basename, join, parse, relative, resolve } from "node:path";
 import { build } from "esbuild";
 import { pack } from "../../www/single_file/pack.js";
 import { NAME_HASH, filesIn, hashOf, pathsOf, readManifest, writeManifest } from "./manifest.mjs";
@@ -19,8 +19,8 @@ const target = Object.entries(JSON.parse(read("tools/site/browsers.json"))).map(
 const paths = new Map();
 /** @type {Set<string>} The folders of the bundled npm packages. */
 const packages = new Set();
-/** @param {string} text HTML or JavaScript that refers to files as `"./NAME"` or `"/NAME"`. */
-const withFinalPaths = (text) => text.replace(/(?<="\.?\/)[\w.-]+(?=")/g, (name) => paths.get(name) ?? name);
+/** @param {string} text HTML or JavaScript that refers to files as `"BASE/NAME"`, where BASE is `.` or trunk's public URL. */
+const withFinalPaths = (text) => text.replace(/(?<=\/)[\w.-]+(?=")/g, (name) => paths.get(name) ?? name);
 
 /**
  * Replaces the site's file `name` with esbuild's output for `source`, by default under a name with its hash.
@@ -42,7 +42,7 @@ async function emit(name, options = {}, source = join(site, name)) {
 
 async function emitAssets() {
   const bundled = /** @type {const} */ ({ bundle: true, format: "esm", minify: true });
-  for (const name of matching(/^((write\/)?\w+\.css|search\.js|translated\.js|(questions|traces|single_file)\/.*)$/)) await emit(name);
+  for (const name of matching(/^((write\/)?\w+\.css|search\.js|translated\.js|(questions|traces|single_file)\/[\w-]+\.(txt|jsonl|js))$/)) await emit(name);
   // An unsupported browser must be able to run these, to show its message. Chinese is half as long in UTF-8 as in escapes.
   for (const name of ["visit.js", "boot.js"]) await emit(name, { format: "iife", charset: "utf8", target: "es2018", supported: { "dynamic-import": true } });
   await emit("single_file/loader.js", { ...bundled, format: "iife" }, "www/single_file/loader.js");
@@ -61,7 +61,8 @@ async function emitAssets() {
 /** Splits and hashes the program, and writes the licences of all code. */
 async function emitProgram() {
   const program = join(process.env.CARGO_TARGET_DIR ?? "target", "wasm32-unknown-unknown/wasm-release/raftglass.wasm");
-  const [[glue], isSplit] = [matching(/^raftglass-.*\.js$/), fs.readFileSync(program).includes("__wasm_split")];
+  const [glue] = matching(/^raftglass(-\w+)?\.js$/);
+  const isSplit = read(site, glue).includes("__wasm_split");
   if (isSplit) await split(site, program);
   for (const name of matching(/^[^/]+\.wasm$/)) await emit(name, name.endsWith("_bg.wasm") ? { entryNames: "raftglass-[hash]_bg" } : {});
   fs.writeFileSync(join(site, glue), withFinalPaths(read(site, glue)));
@@ -77,7 +78,7 @@ async function emitProgram() {
 /** Writes the list from which www/single_file/pack.js packs the site. @param {string} index the text of index.html */
 async function emitPackingList(index) {
   /** @param {string} name */
-  const attribute = (name) => index.split(`data-${name}="`)[1].replace(/^\.?\/|".*/gs, "");
+  const attribute = (name) => basename(index.split(`data-${name}="`)[1].split('"')[0]);
   // A classic script, because a module can only be imported from a URL, which a host's policy may forbid.
   await emit("single_file/program.js", {
     format: "iife", globalName: "raftglassProgram", define: { "import.meta.url": '"raftglass:/"' }, logLevel: "error",

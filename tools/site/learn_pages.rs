@@ -76,9 +76,11 @@ fn article_stills() -> Fallible<Value> {
     let mut stills = json!({ "disk.raft": [{ "text": "", "svg": still_of_scene(&disk, &scene).svg }] });
     for (folder, catalogue) in [("play/zh/", Some(chinese::catalogue())), ("play/", None)] {
         set_language(catalogue);
-        for file in fs::read_dir(format!("{ARTICLE}{folder}"))? {
-            let file = file?.path();
-            if file.extension().is_none_or(|extension| extension != "raft") {
+        for entry in fs::read_dir(format!("{ARTICLE}{folder}"))? {
+            let entry = entry?;
+            let file = entry.path();
+            let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
+            if is_hidden || file.extension().is_none_or(|extension| extension != "raft") {
                 continue;
             }
             let path = file.to_string_lossy();

@@ -1,7 +1,7 @@
 // The site's manifest.txt, which has a line `HASH ROLE PATH` for each file. Other programs select files by their roles.
 
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** The hash that esbuild adds to a file's name. */
@@ -25,8 +25,14 @@ const ROLES = Object.entries({
 /** @param {string | Buffer} content */
 export const hashOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
 
-/** @param {string} site */
-export const filesIn = (site) => readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => statSync(join(site, path)).isFile()).sort();
+/**
+ * Returns the sorted paths of the files below a folder, without hidden files and dangling links.
+ * @param {string} folder
+ */
+export function filesIn(folder) {
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) => !/(^|\/)\./.test(path));
+  return paths.filter((path) => statSync(join(folder, path), { throwIfNoEntry: false })?.isFile()).sort();
+}
 
 /** @param {string} site */
 export function writeManifest(site) {
@@ -34,7 +40,10 @@ export function writeManifest(site) {
     const [role] = ROLES.find(([, pattern]) => pattern.test(path)) ?? ["public"];
     return `${hashOf(readFileSync(join(site, path)))} ${role} ${path}\n`;
   });
-  writeFileSync(join(site, "manifest.txt"), lines.join(""));
+  const file = join(site, "manifest.txt");
+  const text = lines.join("");
+  // A new modification time would make cargo compile the CLI again.
+  if (!existsSync(file) || readFileSync(file, "utf8") !== text) writeFileSync(file, text);
 }
 
 /** @param {string} site */

@@ -6,7 +6,7 @@
 use super::{App, AppMsg, spawn};
 use crate::page::app::lazy;
 use crate::page::app::theme::Theme;
-use crate::page::common::dom::single_file;
+use crate::page::common::dom::{single_file, site_file};
 use crate::page::common::opening;
 use crate::page::common::widgets::loading::Loading;
 use crate::page::write_raft::{Draw, Props};
@@ -35,6 +35,17 @@ impl WritePage {
     }
 }
 
+/// Returns the explanation if this copy of the web app does not include *Write Raft*.
+fn why_unavailable() -> Option<text::Label> {
+    if single_file::is_active() {
+        Some(text::share::web_page::NO_WRITE_RAFT)
+    } else if site_file::lacks_npm_packages() {
+        Some(text::share::web_page::NO_NPM_PACKAGES)
+    } else {
+        None
+    }
+}
+
 impl App {
     /// Shows *Write Raft* or the cluster, without changing the URL.
     pub(super) fn show_write_page(&mut self, ctx: &Context<App>, shown: bool) {
@@ -58,7 +69,10 @@ impl App {
     /// Starts loading the code of *Write Raft* if it is needed.
     pub(super) fn load_write_page(&mut self, ctx: &Context<App>) {
         let page = &mut self.write_page;
-        if page.shown && page.draw.is_none() && page.loading != Loading::Fetching && !single_file::is_active()
+        if page.shown
+            && page.draw.is_none()
+            && page.loading != Loading::Fetching
+            && why_unavailable().is_none()
         {
             page.loading = Loading::Fetching;
             let on = self.on.clone();
@@ -88,8 +102,8 @@ impl App {
                 if shown {
                     <main class="workbench unloaded">
                         <h1>{ text::write_raft::WRITE_RAFT }</h1>
-                        if single_file::is_active() {
-                            <p>{ text::share::web_page::NO_WRITE_RAFT }</p>
+                        if let Some(reason) = why_unavailable() {
+                            <p>{ reason }</p>
                         } else {
                             { loading.view(&self.on) }
                         }

@@ -88,7 +88,7 @@ pub fn scripts_in(folder: &str) -> Vec<String> {
     let entries = fs::read_dir(in_repository(folder)).unwrap();
     let mut files: Vec<_> =
         entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display())).collect();
-    files.retain(|file| file.ends_with(".raft"));
+    files.retain(|file| file.ends_with(".raft") && !file.contains("/."));
     files.sort();
     files
 }

@@ -37,3 +37,13 @@ pub fn report_failure() {
         }
     });
 }
+
+/// Returns whether the site was built without npm packages, which only a debug build allows: see
+/// `tools/site/site.sh`.
+pub fn lacks_npm_packages() -> bool {
+    if !cfg!(debug_assertions) {
+        return false;
+    }
+    let root = web_sys::window().and_then(|window| window.document()?.document_element());
+    root.is_some_and(|root| root.has_attribute("data-without-npm"))
+}

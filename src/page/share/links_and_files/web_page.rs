@@ -1,7 +1,7 @@
 //! *Save as a web page*: the whole web app in one HTML file, with a lesson, challenge or run inside.
 
 use crate::page::common::dom::generated_file::{Content, File};
-use crate::page::common::dom::single_file;
+use crate::page::common::dom::{single_file, site_file};
 use crate::page::common::message::Msg;
 use crate::page::common::message::tools::ShareMsg;
 use crate::page::common::widgets::download;
@@ -29,6 +29,10 @@ impl Saving {
         seed: u64,
         on: &Callback<Msg>,
     ) {
+        if site_file::lacks_npm_packages() {
+            *self = Saving::Finished(Err(text::NO_NPM_PACKAGES.to_string()));
+            return;
+        }
         if matches!(std::mem::replace(self, Saving::Packing), Saving::Packing) {
             return;
         }
