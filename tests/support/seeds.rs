@@ -23,9 +23,25 @@ pub fn count(default: u64) -> u64 {
     env_number("RAFTGLASS_SEEDS").unwrap_or(default)
 }
 
+/// Returns whether the current test runs only a sample of its seeds, because the step `sweeps` runs them all.
+pub fn is_sample() -> bool {
+    let line = format!("{} sample", thread::current().name().unwrap_or_default());
+    env::var_os("RAFTGLASS_SAMPLE").is_some()
+        && include_str!("../native/sweeps.txt").lines().any(|listed| listed == line)
+}
+
+/// Returns the first tenth of `seeds` if the test [is a sample](is_sample), and otherwise all of them.
+pub fn sample(seeds: Range<u64>) -> Range<u64> {
+    if !is_sample() {
+        return seeds;
+    }
+    let count = (seeds.end - seeds.start).div_ceil(10);
+    seeds.start..seeds.start + count
+}
+
 /// Returns whether tests run their usual seeds. Thresholds for totals over all seeds hold only for those.
 pub fn are_fixed() -> bool {
-    ["RAFTGLASS_SEED", "RAFTGLASS_SEED_OFFSET"].iter().all(|name| env::var_os(name).is_none())
+    !is_sample() && ["RAFTGLASS_SEED", "RAFTGLASS_SEED_OFFSET"].iter().all(|name| env::var_os(name).is_none())
 }
 
 /// Returns the single seed in `RAFTGLASS_SEED`, or else `usual` shifted by `RAFTGLASS_SEED_OFFSET`.
@@ -43,7 +59,7 @@ pub fn for_each(usual: Range<u64>, mut check: impl FnMut(u64)) {
     let test = thread.name().expect("the test harness names each thread after its test");
     let listed = listed(test).filter(|_| env::var_os("RAFTGLASS_SEED").is_none());
     let failures: Vec<String> = listed
-        .chain(range(usual))
+        .chain(range(sample(usual)))
         .filter(|seed| catch_unwind(AssertUnwindSafe(|| check(*seed))).is_err())
         .take(MAX_FAILURES)
         .map(|seed| {

@@ -16,7 +16,7 @@ plain_unless_terminal() {
 
 # A log without its colours.
 plain() {
-  sed $'s/\033\\[[0-9;]*[mK]//g' "$1"
+  LC_ALL=C sed $'s/\033\\[[0-9;]*[mK]//g' "$1"
 }
 
 # Says what is wrong (the first line) and what to do (the others), and ends.

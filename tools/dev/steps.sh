@@ -9,6 +9,8 @@ SKIPPED_STEPS=()
 BEGUN=()
 # The step under way, for the sum when its set-up gives up.
 CURRENT=''
+# Whether the steps print all their output. Otherwise they print only progress and failures.
+VERBOSE=no
 
 # prepare COMMAND...: the set-up before the first step. From here on the sum is told, whatever ends the round.
 prepare() {
@@ -18,7 +20,7 @@ prepare() {
   CURRENT=''
 }
 
-# step NAME HOW_FAR: sets up what the step needs, runs it, shows and keeps its output, and counts.
+# step NAME HOW_FAR: sets up what the step needs, runs it, logs its output, and counts its tests.
 # A step is described in suites.sh: `set_up_NAME` (optional), `run_NAME`, and how its output is counted in `kind_of`.
 step() {
   local name=$1 id=${1//-/_} log status started=$SECONDS seconds passed failed
@@ -26,8 +28,8 @@ step() {
   log=$(log_folder)/$name.log
   if [ "$name" = "${BEGUN[0]-}" ]; then
     say "$name: $2"
-    wait "${BEGUN[1]}" || true
-    cat "$log"
+    with_progress "$log" wait "${BEGUN[1]}" || true
+    [ "$VERBOSE" = no ] || cat "$log"
     read -r status seconds <"$log.end" || status=1 seconds=0
     BEGUN=()
   else
@@ -35,8 +37,13 @@ step() {
     say "$name: $2"
     started=$SECONDS
     set +e
-    "run_$id" 2>&1 | tee "$log"
-    status=${PIPESTATUS[0]}
+    if [ "$VERBOSE" = yes ]; then
+      "run_$id" 2>&1 | tee "$log"
+      status=${PIPESTATUS[0]}
+    else
+      logged "$log" "run_$id"
+      status=$?
+    fi
     set -e
     seconds=$((SECONDS - started))
   fi
@@ -45,6 +52,7 @@ step() {
   FAILED=$((FAILED + failed))
   CURRENT=''
   STEP_TIMES+=("$seconds $name")
+  if [ "$VERBOSE" = no ] && [ "$failed" -gt 0 ]; then without_progress "$log"; fi
   say "$name: $passed passed, $failed failed, $seconds s"
   [ "$failed" -eq 0 ] && return
   FAILED_STEPS+=("$name")
@@ -72,7 +80,7 @@ begin() {
   CURRENT=$name
   log=$(log_folder)/$name.log
   set_up "$name"
-  say "$name: begins beside the others"
+  say "$name: started in the background"
   rm -f "$log.end"
   # A group of its own, so that all of it can be ended.
   set -m
@@ -117,6 +125,7 @@ sum_up() {
     FAILED_STEPS+=("$CURRENT")
   fi
   tell_times
+  [ ${#STEP_TIMES[@]} -eq 0 ] || say "The full output of each step is in $(log_folder)/STEP.log."
   local name
   for name in ${FAILED_STEPS[@]+"${FAILED_STEPS[@]}"}; do complain "failed: $name$(where_logged "$name")"; done
   [ ${#SKIPPED_STEPS[@]} -eq 0 ] || complain "not run, because of that: ${SKIPPED_STEPS[*]}"

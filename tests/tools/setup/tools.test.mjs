@@ -70,6 +70,6 @@ test("a failed compilation shows the error without the list of crates, and can b
 
 test("progress is the last state of cargo's bar", async (t) => {
   const log = "    Building [> ] 1/9: a\\r   Compiling b\\n    Building [=> ] 4/9: b\\r";
-  const { last } = await new Machine(t).run(`printf '${log}' >~/log; compiled_units ~/log`);
+  const { last } = await new Machine(t).run(`printf '${log}' >~/log; progress_in ~/log`);
   assert.equal(last, ", 4 of 9 compiled");
 });

@@ -13,6 +13,7 @@ use raftglass_sim::{Server, World};
 use raftglass_text::learn::practice as text;
 use std::collections::BTreeMap;
 use std::env;
+use std::sync::Mutex;
 
 /// Returns the number of questions to test for a kind. Kinds that need a search get fewer.
 fn count(kind: Kind) -> u64 {
@@ -35,7 +36,20 @@ pub fn questions(kind: Kind) -> impl Iterator<Item = Question> {
 
 /// Returns the question of each seed, cycling through the levels.
 pub fn with_seeds(kind: Kind, seeds: impl Iterator<Item = Seed>) -> impl Iterator<Item = Question> {
-    seeds.zip(Level::ALL.into_iter().cycle()).map(move |(seed, level)| Name { kind, level, seed }.question())
+    seeds
+        .zip(Level::ALL.into_iter().cycle())
+        .map(move |(seed, level)| generate_once(Name { kind, level, seed }))
+}
+
+/// Returns a question from a cache, because several tests examine the same ones, and generating one is a search.
+fn generate_once(name: Name) -> Question {
+    static CACHE: Mutex<BTreeMap<Name, Question>> = Mutex::new(BTreeMap::new());
+    if let Some(question) = CACHE.lock().unwrap().get(&name) {
+        return question.clone();
+    }
+    let question = name.question();
+    CACHE.lock().unwrap().insert(name, question.clone());
+    question
 }
 
 fn run(script: &Script) -> World {

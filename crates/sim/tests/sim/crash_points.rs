@@ -7,6 +7,7 @@ use raftglass_sim::chaos::{self, Chaos};
 use raftglass_sim::{
     Action, Invariant, MessageId, Micros, NotificationKind, RequestOutcome, Setup, Violation, World,
 };
+use raftglass_test_support::seeds;
 
 /// Observer that tries crashes on clones of a run after each event.
 #[derive(Default)]
@@ -175,14 +176,14 @@ fn crash_at_any_point_of_a_leader_change_is_safe() {
 #[test]
 fn crash_at_any_point_of_a_run_with_faults_is_safe() {
     let mut crashes = 0;
-    for seed in 1..=20 {
+    for seed in seeds::sample(1..21) {
         let mut sweep = Sweep::default();
         let mut world = World::new(chaos::setup(seed)).unwrap();
         Chaos::new(seed).run(&mut world, Micros::from_millis(1200), |world| sweep.observe(world));
         assert_eq!(sweep.violations, [], "seed {seed}");
         crashes += sweep.crashes;
     }
-    assert!(crashes > 10_000, "only {crashes}");
+    assert!(seeds::is_sample() || crashes > 10_000, "only {crashes}");
 }
 
 /// Verifies that the sweep can detect violations.

@@ -9,6 +9,7 @@ use crate::stage::service::{Parts, ServiceView, ValueState};
 use raftglass_node::store::{self, Storage};
 use raftglass_raft::{Index, Raft, Role, ServerId, Term};
 use raftglass_sim::{Action, Generator, JourneyEnd, LegOutcome, Placed, ReplayEnd, World};
+use raftglass_test_support::seeds;
 use std::collections::{BTreeSet, VecDeque};
 
 /// Splits a text into its wording, with `#` for each number and one `S#` for a list of servers, and its numbers.
@@ -296,7 +297,7 @@ impl Witness {
 fn the_sentence_and_the_labels_are_true_in_every_frame() {
     let mut wordings = BTreeSet::new();
     // With seed 95, an entry is committed while a restarted server catches up.
-    for seed in (0..21).chain([95]) {
+    for seed in seeds::sample(0..21).chain([95]) {
         let (mut playing, mut random) =
             (Playing::new(seed, 3 + (seed % 7) as u8), Generator::new(seed, b"bar", 0));
         let mut witness = Witness {
@@ -326,7 +327,7 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
         }
         wordings.extend(playing.sentences.iter().map(|(sentence, _)| parse(sentence).0));
     }
-    assert!(wordings.len() >= 30, "{wordings:#?}");
+    assert!(seeds::is_sample() || wordings.len() >= 30, "{wordings:#?}");
 }
 
 /// Returns whether a sentence or notice about disks or a restart holds, or `None` if it is not such a text.
