@@ -12,7 +12,7 @@ concurrency:
   group: page
 
 jobs:
-  # The quick round and all page tests. They run in parallel with the build, and must pass before the site is published.
+  # The quick round and the functional page tests run in parallel with the build, and must pass before the site is published.
   test:
     uses: ./.github/workflows/test.yml
     with:

@@ -52,6 +52,9 @@ jobs:
         run: .ci/run
       - if: env.ROUND == 'site'
         run: ./dev test size page
+        env:
+          # A changed look does not keep the site from being published. The long round enforces the references.
+          RAFTGLASS_SCREENSHOTS: "off"
       - if: env.ROUND == 'long'
         run: ./dev test --all
       # Each night runs the randomized tests on seeds that no earlier night has tried. All other rounds have fixed seeds.

@@ -12,6 +12,8 @@ TRUNK=(env -u NO_COLOR -u RUST_BACKTRACE TRUNK_OFFLINE=true TRUNK_SKIP_VERSION_C
 
 # Options of cargo for the unoptimized wasm32 build. They match trunk's, so that `./dev serve` and the tests share all crates.
 DEV_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-serve --features page)
+# Options of cargo for the optimized modules other than the page.
+SMALL_BUILD=(--locked --package raftglass --target "$WASM" --profile wasm-release)
 
 # build_parts [PART]: all of the site, or only the page, or only the JavaScript API.
 build_parts() {
@@ -25,56 +27,74 @@ build_parts() {
 
 build_page() {
   need_build
-  say "Building the web app: several minutes."
-  build_site --config profile.dev.debug=false || give_up "The page could not be built; the message is above."
+  say "Building the web app: about 10 minutes the first time."
+  { quietly build_site --config profile.dev.debug=false && quietly build_still; } ||
+    give_up "The web app could not be built; the message is above."
   say "The site is in dist/: put that folder on any static host."
 }
 
 build_api() {
   need_wasm && need_node_modules && need_wasm_bindgen
   say "Building the JavaScript API: a few minutes."
-  build_package || give_up "The JavaScript API could not be built; the message is above."
+  quietly build_package || give_up "The JavaScript API could not be built; the message is above."
   say "The JavaScript API is in dist/api/: an ES module for browsers, and an npm package."
 }
 
-# The package, made where it outlives the page's next build, and its copy beside the page. The site's still.wasm is built
-# here too, because it shares the package's compiled crates.
+# Builds the npm package in the target folder, and copies it to dist/api. still.wasm shares its compiled crates.
 build_package() {
   local package programs binding still status=0
   package=$(target_folder)/api/raftglass
   programs=$(wasm_target_folder)/$WASM/wasm-release
-  local options=(--quiet --locked --package raftglass --profile wasm-release --target "$WASM")
-  fetch_crates && for_wasm cargo rustc "${options[@]}" --lib --crate-type cdylib --features api || return
+  fetch_crates && for_wasm cargo rustc "${SMALL_BUILD[@]}" --lib --crate-type cdylib --features api || return
   # Linking the CLI's module uses one core, so the API's module is optimized meanwhile.
   node tools/site/api.mjs "$programs/raftglass.wasm" "$package" &
   binding=$!
-  for_wasm cargo build "${options[@]}" --bin npm_cli --bin still --features npm_cli || status=$?
-  wait "$binding" && [ "$status" -eq 0 ] || return
-  node tools/site/api.mjs --still "$programs/still.wasm" "$package/.." &
+  for_wasm cargo build "${SMALL_BUILD[@]}" --bin npm_cli --bin still --features npm_cli || status=$?
+  wait "$binding" && [ "$status" -eq 0 ] && mkdir -p dist/examples || return
+  add_still &
   still=$!
   node tools/site/api.mjs --cli "$programs/npm_cli.wasm" "$package" || status=$?
   wait "$still" && [ "$status" -eq 0 ] &&
     node tools/site/licences.mjs api,npm_cli "$package/LICENSES.txt" &&
-    mkdir -p dist/examples && rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.* dist/examples/ &&
-    cp "$package/../still.wasm" dist/ || return
+    rm -rf dist/api && cp -r "$package" dist/api && cp www/examples/api.{css,html,js} dist/examples/ || return
   [ ! -f dist/manifest.txt ] || { cp www/examples/index.html dist/examples/ && node tools/site/finish.mjs dist manifest; }
 }
 
-# tools/site/site.sh, trunk's hook, finishes the page. Beside it the program is built that has the texts of the other pages: optimizing
-# the page's program keeps one core busy. The arguments are cargo's options for that build.
+# Builds dist/still.wasm, which draws embedded figures for printing.
+build_still() {
+  for_wasm cargo build "${SMALL_BUILD[@]}" --bin still --features npm_cli && add_still && node tools/site/finish.mjs dist manifest
+}
+
+# Optimizes the compiled still.wasm into dist/. An unchanged file is left alone, so that cargo does not compile the CLI again.
+add_still() {
+  local folder
+  folder=$(target_folder)
+  node tools/site/api.mjs --still "$(wasm_target_folder)/$WASM/wasm-release/still.wasm" "$folder" || return
+  cmp -s "$folder/still.wasm" dist/still.wasm || cp "$folder/still.wasm" dist/
+}
+
+# build_site CARGO_OPTION...: builds the site, unless neither its inputs nor its files have changed since the last build. The
+# options are for the generator of the static pages, which runs beside trunk, because trunk's hook uses only one core.
 build_site() {
-  local status=0 texts site=${RAFTGLASS_DIST:-dist}
-  mkdir -p "$site" && fetch_crates
-  build_texts "$@" &
+  local status=0 texts inputs stamp site=${RAFTGLASS_DIST:-dist}
+  stamp=$(target_folder)/${site##*/}.fingerprint
+  mkdir -p "$site" && inputs=$(for_wasm node tools/site/fingerprint.mjs) || return
+  if [ -f "$stamp" ] && [ "$(cat "$stamp")" = "$inputs $(node tools/site/fingerprint.mjs "$site")" ]; then return; fi
+  fetch_crates
+  generate_static_pages "$@" &
   texts=$!
   for_wasm "${TRUNK[@]}" build --release --features split --dist "$site" || status=$?
   wait "$texts" && [ "$status" -eq 0 ] &&
-    node tools/site/learn-pages.mjs "$(target_folder)/debug/learn_pages" "$(target_folder)/learn" "$site" &&
-    node tools/site/finish.mjs "$site" manifest
+    node tools/site/learn-pages.mjs "$(target_folder)/learn" "$site" &&
+    node tools/site/finish.mjs "$site" manifest &&
+    echo "$inputs $(node tools/site/fingerprint.mjs "$site")" >"$stamp"
 }
 
-build_texts() {
-  cargo build --quiet --locked --features learn_pages --bin learn_pages "$@"
+generate_static_pages() {
+  local folder
+  folder=$(target_folder)/learn
+  cargo build --locked --features learn_pages --bin learn_pages "$@" &&
+    rm -rf "$folder" && mkdir "$folder" && "$(target_folder)/debug/learn_pages" "$folder"
 }
 
 serve_page() {
@@ -86,7 +106,8 @@ serve_page() {
     give_up "Something is already served at http://127.0.0.1:$port. Stop it, or name another port:" "./dev serve $((port + 1))"
   fi
   need_wasm
-  if has_current_node; then need_page_modules; else say "Write Raft and Save as a web page are left out, because they need Node 20 or later."; fi
+  rm -f "$FAILED_LOCK"
+  try_page_modules
   need_serve
   say "Building the web app: about 2 minutes the first time, seconds after a change."
   fetch_crates

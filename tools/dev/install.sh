@@ -9,16 +9,8 @@ install_cli() {
 
 # install_with_site [CARGO_OPTION...]: installs the CLI with the site that is in dist/.
 install_with_site() {
-  say "Building the module that prints embedded figures."
-  build_still || give_up "The module could not be built; the message is above."
   say "Building the CLI."
   cargo install --locked --path . --features serve --bin raftglass --force "$@" ||
     give_up "The CLI could not be installed; cargo's message is above."
   say "Installed. \`raftglass serve\` starts the web app, and \`raftglass --help\` lists the commands."
-}
-
-# Builds dist/still.wasm without the npm package, which `build_package` builds with it.
-build_still() {
-  for_wasm cargo build --quiet --locked --package raftglass --profile wasm-release --target "$WASM" --bin still --features npm_cli &&
-    node tools/site/api.mjs --still "$(wasm_target_folder)/$WASM/wasm-release/still.wasm" dist && node tools/site/finish.mjs dist manifest
 }

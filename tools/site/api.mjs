@@ -5,6 +5,7 @@
 // `node tools/site/api.mjs --test PROGRAM FOLDER` writes only the unoptimized API, for the quick test round.
 
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import * as fs from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -20,18 +21,8 @@ async function manifest() {
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
-async function made(file) {
-  return (await fs.stat(file).catch(() => null))?.mtimeMs ?? 0;
-}
-
-/** Returns whether `file` in `folder` is newer than the program that it was built from. */
-async function isCurrent(program, folder, file) {
-  return (await made(join(folder, file))) > (await made(program));
-}
-
-/** Writes the optimized module `name` and its JavaScript bindings, unless they are up to date. */
+/** Writes the optimized module `name` and its JavaScript bindings. */
 async function bind(program, folder, name) {
-  if (await isCurrent(program, folder, `${name}_bg.wasm`)) return;
   const bound = join(folder, `${name}_bg.wasm`);
   await run("wasm-bindgen", ["--target", "web", "--no-typescript", "--out-name", name, "--out-dir", folder, program]);
   await optimize(bound, bound);
@@ -55,12 +46,12 @@ async function addCli(program, folder) {
 }
 
 /**
- * Writes the optimized module that draws figures for printing, unless it is up to date.
+ * Writes the optimized module that draws figures for printing.
  * @param {string} program
  * @param {string} folder
  */
 async function optimizeStill(program, folder) {
-  if (!(await isCurrent(program, folder, "still.wasm"))) await optimize(program, join(folder, "still.wasm"));
+  await optimize(program, join(folder, "still.wasm"));
 }
 
 /**
@@ -69,7 +60,7 @@ async function optimizeStill(program, folder) {
  * @returns {Promise<{name: string, bytes: Buffer}[]>}
  */
 async function pageFiles(site) {
-  if (!(await made(join(site, "manifest.txt")))) return [];
+  if (!existsSync(join(site, "manifest.txt"))) return [];
   const names = readManifest(site).filter(({ role }) => role !== "hosted" && role !== "print").map(({ path }) => path);
   // The copy has no learn/ to link to.
   const link = await fs.readFile("www/learn/noscript-link.html", "utf8");
@@ -83,7 +74,7 @@ async function pageFiles(site) {
 }
 
 async function make(program, folder) {
-  if (!(await isCurrent(program, folder, "raftglass_bg.wasm"))) await fs.rm(folder, { recursive: true, force: true });
+  await fs.rm(folder, { recursive: true, force: true });
   await bind(program, folder, "raftglass");
   for (const file of ["index.js", "node.js", "cluster.js", "cli.js", "index.d.ts", "view.d.ts", "events.d.ts", "trace.d.ts"]) await fs.copyFile(join("www/api", file), join(folder, file));
   for (const file of ["LICENSE-MIT", "LICENSE-APACHE"]) await fs.copyFile(file, join(folder, file));

@@ -1,13 +1,11 @@
 // Makes the site's pages about lessons, challenges, rules and short answers, which need no scripts:
-// `node tools/site/learn-pages.mjs PROGRAM KEPT dist` writes them to dist/learn. PROGRAM (tools/site/learn_pages.rs) has their texts and draws their
-// moving pictures; the folder KEPT has both until the next build.
+// `node tools/site/learn-pages.mjs GENERATED dist` writes them to dist/learn. tools/site/learn_pages.rs has written their texts and
+// pictures to the folder GENERATED.
 //
 // RAFTGLASS_SITE_URL is the address that the site will have. Previews in chats and a sitemap need it: without it there are none.
 
-import { execFile } from "node:child_process";
 import * as fs from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
 import { articlePages } from "./learn-article.mjs";
 import { escaped } from "./learn-course.mjs";
 import { indexPage, pageOf } from "./learn-html.mjs";
@@ -16,8 +14,6 @@ import { hashOf } from "./manifest.mjs";
 /** @import { Content } from "./learn-html.mjs" */
 
 const WWW = new URL("../../www/", import.meta.url);
-/** What the program reads. */
-const SCRIPTS = ["www/lessons", "www/challenges", "www/learn/raft", "www/learn/raft/zh", "tests/fixtures/scripts"];
 
 /** The site's address, with a slash at its end; null if it is not set. */
 function siteUrl() {
@@ -27,28 +23,6 @@ function siteUrl() {
     throw new Error(`RAFTGLASS_SITE_URL has to be an address such as https://raft.example.org/, not ${set}`);
   }
   return new URL("./", set.replace(/\/*$/, "/")).href;
-}
-
-/** When the newest of these files was changed.
- * @param {string[]} files */
-async function newest(files) {
-  return Math.max(...(await Promise.all(files.map(async (file) => (await fs.stat(file)).mtimeMs))));
-}
-
-/** The texts. The program writes them and draws the pictures again if it or a script has changed.
- * @param {string} program
- * @param {string} kept
- * @returns {Promise<Content>} */
-async function texts(program, kept) {
-  const file = join(kept, "pages.json");
-  const scripts = await Promise.all(SCRIPTS.map(async (folder) => (await fs.readdir(folder)).map((name) => join(folder, name))));
-  const made = await newest([file]).catch(() => 0);
-  if (made <= (await newest([program, ...scripts.flat()]))) {
-    await fs.rm(kept, { recursive: true, force: true });
-    await fs.mkdir(kept, { recursive: true });
-    await promisify(execFile)(program, [kept]);
-  }
-  return JSON.parse(await fs.readFile(file, "utf8"));
 }
 
 /** The page's colours, for those who prefer light and dark ones, and the style sheet of these pages. */
@@ -95,11 +69,12 @@ function sitemap(url, paths) {
   return `<?xml version="1.0" encoding="UTF-8"?>\n<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${rows.join("")}</urlset>\n`;
 }
 
-const [program, kept, site] = process.argv.slice(2);
+const [generated, site] = process.argv.slice(2);
 const url = siteUrl();
-const content = await texts(program, kept);
+/** @type {Content} */
+const content = JSON.parse(await fs.readFile(join(generated, "pages.json"), "utf8"));
 const folder = join(site, "learn");
-await fs.cp(kept, folder, { recursive: true, filter: (file) => !file.endsWith(".json") });
+await fs.cp(generated, folder, { recursive: true, filter: (file) => !file.endsWith(".json") });
 await fs.copyFile(new URL("icon.svg", WWW), join(folder, "icon.svg"));
 const sheet = await style();
 await fs.writeFile(join(folder, "learn.css"), sheet);

@@ -2,11 +2,16 @@
 // repetitions only within 32 kB, so the order saves about 3 %.
 
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import * as fs from "node:fs/promises";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
+import { hashOf } from "./manifest.mjs";
 
 const run = promisify(execFile);
 
+/** Holds the last result for each module. Installing another version of wasm-opt removes it. */
+const CACHE = "node_modules/.cache/wasm-opt";
 /** The features that rustc uses on wasm32. */
 const FEATURES = [
   "bulk-memory", "bulk-memory-opt", "call-indirect-overlong", "multivalue", "mutable-globals", "nontrapping-float-to-int", "reference-types", "sign-ext",
@@ -28,12 +33,30 @@ const LEVEL = ["-O2", "--low-memory-unused"];
 const NO_INLINING = ["always-inline", "flexible-inline", "one-caller-inline"].flatMap((kind) => [`--${kind}-max-function-size`, "0"]);
 
 /**
- * Optimizes the module `from` into the file `to`. With `RAFTGLASS_WASM_OPT=off`, only copies it.
+ * Optimizes the module `from` into the file `to`, or reuses the result for the same input.
+ * With `RAFTGLASS_WASM_OPT=off`, only copies it.
  * @param {string} from
  * @param {string} to
  */
 export async function optimize(from, to) {
   if (process.env.RAFTGLASS_WASM_OPT === "off") return fs.copyFile(from, to);
+  const folder = join(CACHE, basename(to).replace(/-[\da-f]+_bg/, ""));
+  const inputs = [await fs.readFile(from), await fs.readFile(new URL(import.meta.url))];
+  const cached = join(folder, hashOf(Buffer.concat(inputs)));
+  if (!existsSync(cached)) {
+    await fs.rm(folder, { recursive: true, force: true });
+    await fs.mkdir(folder, { recursive: true });
+    await runWasmOpt(from, `${cached}.part`);
+    await fs.rename(`${cached}.part`, cached);
+  }
+  await fs.copyFile(cached, to);
+}
+
+/**
+ * @param {string} from
+ * @param {string} to
+ */
+async function runWasmOpt(from, to) {
   await run("wasm-opt", [...LEVEL, ...FEATURES, ...NO_INLINING, "--strip-debug", "--strip-producers", from, "-o", to]);
   const module = await fs.readFile(to);
   const imported = WebAssembly.Module.imports(new WebAssembly.Module(module)).filter(({ kind }) => kind === "function").length;

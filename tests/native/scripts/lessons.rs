@@ -36,20 +36,21 @@ pub fn translated(folder: &str, name: &str) -> [Script; 2] {
 }
 
 #[test]
-fn every_file_is_a_lesson() {
+fn every_translated_file_is_a_lesson() {
     assert_files("lessons", LESSONS.iter().map(|lesson| lesson.name));
 }
 
-/// Asserts that a folder contains exactly the named scripts, in every language.
+/// Asserts that exactly the scripts `names` exist in both languages. A script without a translation is a
+/// teacher's own: see docs/guides/hosting.md.
 pub fn assert_files(folder: &str, names: impl Iterator<Item = &'static str>) {
     let names: BTreeSet<String> = names.map(|name| format!("{name}.raft")).collect();
-    for folder in folders(folder) {
-        let files = fs::read_dir(folder).expect("a folder").map(|file| file.expect("a file"));
-        let files = files.filter(|file| file.path().is_file());
-        let found: BTreeSet<String> =
-            files.map(|file| file.file_name().to_string_lossy().into_owned()).collect();
-        assert_eq!(found, names);
-    }
+    let [english, chinese] = folders(folder).map(|folder| {
+        let files = fs::read_dir(folder).expect("a folder");
+        let files = files.map(|file| file.expect("a file").file_name().to_string_lossy().into_owned());
+        files.filter(|file| file.ends_with(".raft") && !file.starts_with('.')).collect::<BTreeSet<_>>()
+    });
+    assert_eq!(chinese, names);
+    assert!(english.is_superset(&names), "missing: {:?}", &names - &english);
 }
 
 /// Plays a script to its end, and returns the number of correct answers of each question.

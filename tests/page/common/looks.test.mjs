@@ -3,7 +3,7 @@
 // `node --test tests/page/common/looks.test.mjs` after a build) renews it, and the difference is looked at before it is committed.
 //
 // Boxes have to stand within a pixel of where they stood. The references depend on the version of Chromium that they were
-// made with: in another one, differences from them are listed but do not fail the test.
+// made with: in another one, or with `RAFTGLASS_SCREENSHOTS=off`, differences from them are listed but do not fail the test.
 
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -106,7 +106,8 @@ test("everything stands where it should, and looks as it did", async (t) => {
     // One state's faults do not hide another's.
     await t.test(name, async (t) => {
       const differences = await look(page, name);
-      if (same) assert.deepEqual(differences, []);
+      if (process.env.RAFTGLASS_SCREENSHOTS === "off") t.skip(`the references are not enforced. ${differences.join("; ")}`);
+      else if (same) assert.deepEqual(differences, []);
       else if (differences.length > 0) t.skip(`the references are not from Chromium ${version}: ${differences.join("; ")}`);
       if (RENEW) t.skip("the reference files were rewritten, not compared");
     });

@@ -9,7 +9,7 @@ import { MOVING, PICTURES, draw, takeAll, written } from "../../../tools/docs/pi
 
 const ROOT = new URL("../../../", import.meta.url);
 
-test("the pictures say what the page says", async () => {
+test("the pictures say what the page says", { skip: process.env.RAFTGLASS_SCREENSHOTS === "off" }, async () => {
   const before = written();
   await takeAll((name, { words }) => assert.deepEqual(words, before[name], `docs/pictures/${name} is out of date: run ./dev pictures`));
 });

@@ -1,20 +1,19 @@
 // A student who returns to the page sees *Continue* without opening Learn.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
 import { test } from "node:test";
 import { violations } from "../harness/axe.mjs";
+import { builtInNames } from "../harness/built-in.mjs";
 import { Cluster } from "../harness/cluster.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { bootState, openCluster } from "../harness/open.mjs";
 import { counts } from "../harness/stage.mjs";
 
-const scripts = (folder) => readdirSync(new URL(`../../../www/${folder}`, import.meta.url)).flatMap((file) => /^(.*)\.raft$/.exec(file)?.[1] ?? []);
 
 // Stored progress, by preference.
 const PARTWAY = { lessons: "first-election" };
 const FINISHED = {
-  lessons: [...scripts("lessons"), ...scripts("challenges").map((name) => `${name}*1`), "wrote-rules wrote-elections wrote-agreement wrote-persistence wrote-safety"].join(" "),
+  lessons: [...builtInNames("lessons"), ...builtInNames("challenges").map((name) => `${name}*1`), "wrote-rules wrote-elections wrote-agreement wrote-persistence wrote-safety"].join(" "),
   practice: ["timing", "story", "elected", "message"].map((kind) => `${kind}~1~111`).join(" "),
 };
 

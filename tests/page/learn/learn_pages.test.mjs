@@ -10,6 +10,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { PNG } from "pngjs";
 import { violations } from "../harness/axe.mjs";
+import { builtInNames } from "../harness/built-in.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { openPage } from "../harness/open.mjs";
 import { DIST } from "../harness/server.mjs";
@@ -28,8 +29,7 @@ const all = (text, pattern) => [...text.matchAll(pattern)].map(([, found]) => fo
 test("there is a page for each lesson and challenge, its links lead somewhere, and nothing in it needs a script", async () => {
   const made = new Map(await pages(DIST));
   for (const kind of ["lessons", "challenges"]) {
-    const scripts = (await readdir(join(DIST, kind))).filter((file) => file.endsWith(".raft"));
-    for (const file of scripts) assert.ok(made.has(`learn/${kind}/${file.replace("raft", "html")}`), `${kind}/${file} has no page`);
+    for (const name of builtInNames(kind)) assert.ok(made.has(`learn/${kind}/${name}.html`), `${kind}/${name} has no page`);
   }
   const titles = new Set();
   const linked = new Set();
@@ -121,8 +121,7 @@ test("with the site's address they name it and their preview to chats, and there
   await writeFile(join(kept, "pages.json"), JSON.stringify({ course, sections: [{ name: "lessons", title: "Lessons", pages: [lesson] }] }));
   await mkdir(site);
   await copyFile(join(DIST, "index.html"), join(site, "index.html"));
-  // The texts are newer than the program, which is not asked for them.
-  const make = (address) => promisify(execFile)("node", ["tools/site/learn-pages.mjs", process.execPath, kept, site], { env: { ...process.env, RAFTGLASS_SITE_URL: address } });
+  const make = (address) => promisify(execFile)("node", ["tools/site/learn-pages.mjs", kept, site], { env: { ...process.env, RAFTGLASS_SITE_URL: address } });
 
   await make("https://raft.example.org/glass");
   const html = await readFile(join(site, "learn/lessons/a.html"), "utf8");

@@ -1,8 +1,9 @@
 // No part of any task's text is clipped or covered, in four sizes and both languages. phone.test.mjs has a sample.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { builtInNames } from "../harness/built-in.mjs";
 import { withTestFonts } from "../harness/fonts.mjs";
 import { advanceUntil } from "../harness/frames.mjs";
 import { openCluster, speak } from "../harness/open.mjs";
@@ -11,7 +12,7 @@ import { Student } from "../harness/student.mjs";
 import { LANGUAGES, SIZES, inspectCard, resultCodeFaults, walk, wrongAnswers } from "../harness/task-layout.mjs";
 import { card, command } from "../harness/tasks.mjs";
 
-const LESSONS = readdirSync("www/lessons").filter((file) => file.endsWith(".raft")).map((file) => file.replace(".raft", ""));
+const LESSONS = builtInNames("lessons");
 const PUZZLES = ["stale-vote", "missed-entry", "unchecked-log", "early-commit", "stale-read"];
 
 const answersOf = (lesson) => wrongAnswers(readFileSync(`www/lessons/${lesson}.raft`, "utf8"));

@@ -145,7 +145,7 @@ test("a page works in the sandboxed preview of a file store", async (t) => {
 
 test("the file has every lesson and challenge in both languages, and the offline copy does not have the file", async () => {
   const html = await readFile(SINGLE_FILE, "utf8");
-  const scripts = (await readdir("www", { recursive: true })).filter((name) => /^(lessons|challenges)\/.*\.raft$/.test(name));
+  const scripts = (await readdir("www", { recursive: true })).filter((name) => /^(lessons|challenges)(\/[^./][^/]*)+\.raft$/.test(name));
   assert.ok(scripts.some((name) => name.includes("/zh/")));
   assert.deepEqual(scripts.filter((name) => !html.includes(`data-file="${name}"`)), []);
   assert.doesNotMatch(await readFile(`${DIST}service-worker.js`, "utf8"), /raftglass\.html|single_file/);
