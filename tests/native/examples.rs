@@ -16,8 +16,7 @@ fn assert_counts_its_runs(example: &str, first_arguments: &[&str]) {
     let folder = env!("CARGO_TARGET_TMPDIR");
     let data = format!("{folder}/raftglass-{example}");
     let _ = std::fs::remove_dir_all(&data);
-    let mut program = std::env::current_exe().expect("a path");
-    program.pop();
+    let mut program = std::path::PathBuf::from(env!("CARGO_BIN_EXE_raftglass"));
     program.pop();
     program.push(format!("examples/{example}{}", std::env::consts::EXE_SUFFIX));
     for count in 1..=3 {

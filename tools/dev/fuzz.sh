@@ -11,7 +11,7 @@ fuzz() {
   host=$(host_machine)
   say "building the targets with a look at their coverage"
   RUSTFLAGS="$FUZZ_FLAGS" cargo test --locked --quiet --target "$host" --target-dir "$folder" --test rest --no-run
-  binary=$(find "$folder/$host/debug/deps" -name 'rest-*' -type f -executable -printf '%T@ %p\n' | sort -n | tail -1 | cut -d' ' -f2-)
+  binary=$(find "$folder/$host/debug" -name 'rest-*' -type f -executable -printf '%T@ %p\n' | sort -n | tail -1 | cut -d' ' -f2-)
   if [ -z "$target" ]; then
     say "the targets"
     "$binary" --list | sed -n 's/^fuzz::\(.*\): test$/\1/p'

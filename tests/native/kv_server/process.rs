@@ -9,9 +9,8 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 
 /// Returns the path of the `kv_server` example, relative to the test binary in `deps`.
 pub fn program() -> PathBuf {
-    let tests = std::env::current_exe().expect("a test knows its program");
-    let target = tests.parent().and_then(Path::parent).expect("it lies in deps");
-    let program = target.join("examples").join(format!("kv_server{}", std::env::consts::EXE_SUFFIX));
+    let examples = PathBuf::from(env!("CARGO_BIN_EXE_raftglass")).with_file_name("examples");
+    let program = examples.join(format!("kv_server{}", std::env::consts::EXE_SUFFIX));
     assert!(
         program.is_file(),
         "{} is not there: `cargo test` builds it, and so does `cargo build --profile test --example kv_server`",

@@ -32,11 +32,14 @@ function buildLibrary(args) {
   const messages = run("cargo", ["build", "--quiet", "--locked", "--message-format=json-render-diagnostics", ...args]);
   const artifacts = messages.toString().trim().split("\n").map((line) => JSON.parse(line));
   const libraries = artifacts.filter(({ target, filenames }) => filenames && CRATES.includes(target.name) && target.kind.includes("lib"));
-  return libraries.flatMap(({ target, filenames }) => {
-    // Unlike the `.rlib` of the root package, this file is always listed in the folder that holds all dependencies.
+  // Newer versions of cargo give each crate a folder of its own.
+  const folders = new Set(artifacts.flatMap(({ filenames = [] }) => filenames.map(dirname)));
+  const externs = libraries.map(({ target, filenames }) => {
+    // Unlike the `.rlib` of the root package, this file is not a copy that another build may replace.
     const metadata = filenames.find((file) => file.endsWith(".rmeta"));
-    return ["--extern", `${target.name}=${metadata.replace(/rmeta$/, "rlib")}`, "-L", `dependency=${dirname(metadata)}`];
+    return `--extern=${target.name}=${metadata.replace(/rmeta$/, "rlib")}`;
   });
+  return [...externs, ...Array.from(folders, (folder) => `-Ldependency=${folder}`)];
 }
 
 let currentLibrary;
