@@ -7,7 +7,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 
-/// Returns the path of the `kv_server` example, relative to the test binary in `deps`.
+/// Returns the path of the `kv_server` example.
 pub fn program() -> PathBuf {
     let examples = PathBuf::from(env!("CARGO_BIN_EXE_raftglass")).with_file_name("examples");
     let program = examples.join(format!("kv_server{}", std::env::consts::EXE_SUFFIX));
