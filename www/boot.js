@@ -322,9 +322,25 @@ async function replaceStill() {
   ring.querySelector(".links")?.animate([{ opacity: 0 }, {}], SETTLES);
 }
 
-/** Whether the page's style sheet has come. The browser has waited for it, and says nothing of one that is missing. */
+/** Whether the page's style sheet has been applied. */
 function isStyled() {
   return getComputedStyle(panel).position === "fixed";
+}
+
+/** The link of that style sheet. The single file has none. */
+const sheetLink = document.querySelector("link[rel=stylesheet][href^='./page']");
+
+/**
+ * Waits until the style sheet has loaded or failed. WebKit runs deferred scripts before that (https://webkit.org/b/209261).
+ * @returns {Promise<unknown>}
+ */
+function sheetSettled() {
+  return new Promise((resolve) => {
+    sheetLink?.addEventListener("load", resolve);
+    // The link's `error` event may have fired before this script ran, but the window's `load` follows it.
+    addEventListener("load", resolve);
+    if (document.readyState === "complete") resolve();
+  });
 }
 
 /** How long after its start the page is kept for when there is no network, in milliseconds: a short visit does not download all of it. */
@@ -388,6 +404,7 @@ async function load({ css, js, wasm }) {
   const unsupported = REQUIRED_CSS.filter((feature) => !CSS.supports(feature));
   if (unsupported.length > 0) throw new Failure("oldBrowser", unsupported.join("\n"));
   if (!("languages" in root.dataset)) throw new Failure("missing", raftglassUrl("visit.js"));
+  if (!isStyled()) await sheetSettled();
   // Compiling would delay the still picture. The files are on their way meanwhile: index.html preloads them.
   if (still?.isConnected) await painted();
   if (!isStyled()) throw new Failure("missing", css);
@@ -418,6 +435,8 @@ async function boot() {
 
 async function fail(error) {
   clearTimeout(patience);
+  // A pending style sheet would keep the message from being painted.
+  if (!isStyled()) sheetLink?.remove();
   if (error.kind === "missing") error.kind = await reason();
   if (root.dataset.boot === "panicked") return;
   // A page that was kept too long is fetched anew. Where that has not helped, it is told.
