@@ -106,6 +106,12 @@ need_firefox() {
   package_or_advice "Headless Firefox, for the browser tests," "about 1 minute" "brew install --cask firefox" firefox-esr
 }
 
+# Installs WebKitGTK, its driver and a virtual display. Fails without exiting where that is impossible.
+install_webkit() {
+  if has WebKitWebDriver && has xvfb-run && has xauth; then return; fi
+  (apt_install "WebKit, for the browser tests," "about 1 minute" webkit2gtk-driver xvfb xauth)
+}
+
 # no_snap WHAT HOW...: what to install where the system's own browsers are snaps.
 no_snap() {
   local what=$1

@@ -5,6 +5,8 @@ PASSED=0
 FAILED=0
 FAILED_STEPS=()
 SKIPPED_STEPS=()
+# Optional steps whose tools cannot be installed on this machine.
+UNAVAILABLE_STEPS=()
 # The step that runs beside the others: its name and its process.
 BEGUN=()
 # The step under way, for the sum when its set-up gives up.
@@ -129,6 +131,7 @@ sum_up() {
   local name
   for name in ${FAILED_STEPS[@]+"${FAILED_STEPS[@]}"}; do complain "failed: $name$(where_logged "$name")"; done
   [ ${#SKIPPED_STEPS[@]} -eq 0 ] || complain "not run, because of that: ${SKIPPED_STEPS[*]}"
+  [ ${#UNAVAILABLE_STEPS[@]} -eq 0 ] || complain "not run, because its tools could not be installed: ${UNAVAILABLE_STEPS[*]}"
   echo "$PASSED passed, $FAILED failed"
   [ "$FAILED" -eq 0 ] || exit 1
   exit "$status"

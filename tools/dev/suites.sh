@@ -8,7 +8,7 @@
 STATIC_STEPS=(format lint lock-files clippy docs clippy-wasm docs-wasm)
 SUITES=(
   native digest chromium wasm-pack app firefox hook setup bare build size page api examples packed released services semver
-  in-firefox install trunk
+  in-firefox in-webkit install trunk
 )
 # The two halves of the quick round: `./dev test` and `./dev test --rest`.
 FIRST_STEPS=(native chromium app)
@@ -27,7 +27,7 @@ PACKAGES=(--workspace)
 kind_of() {
   case $1 in
     native | sweeps | chromium | wasm-pack | firefox) echo libtest ;;
-    digest | app | setup | page | api | examples | packed | released | services | in-firefox | trunk) echo node ;;
+    digest | app | setup | page | api | examples | packed | released | services | in-firefox | in-webkit | trunk) echo node ;;
     *) echo one ;;
   esac
 }
@@ -285,10 +285,16 @@ run_released() { node --test --test-concurrency=2 --test-reporter=spec tests/rel
 set_up_services() { need_node && need_released_commits; }
 run_services() { node --test --test-reporter=spec tests/released/services/*.test.mjs; }
 
-# The same site in Firefox: the page, the element and the API.
+# The main paths of the page, the element and the API in the other two engines.
+MAIN_PATH_TESTS=(node --test --test-concurrency=1 --test-reporter=spec tests/browsers/*.test.mjs)
+
 packages_in_firefox() { need_chromium && need_firefox; }
 set_up_in_firefox() { need_node_modules && need_geckodriver; }
-run_in_firefox() { GECKODRIVER=$GECKODRIVER node --test --test-reporter=spec tests/firefox/*.test.mjs; }
+run_in_firefox() { GECKODRIVER=$GECKODRIVER RAFTGLASS_BROWSER=firefox "${MAIN_PATH_TESTS[@]}"; }
+
+packages_in_webkit() { install_webkit || UNAVAILABLE_STEPS+=(in-webkit); }
+set_up_in_webkit() { need_node_modules; }
+run_in_webkit() { RAFTGLASS_BROWSER=webkit xvfb-run --auto-servernum --server-args='-screen 0 2000x1300x24' "${MAIN_PATH_TESTS[@]}"; }
 
 # `./dev install` with the site in dist/. A debug build reuses the crates of the step `examples`.
 packages_install() { need_wasm; }
@@ -360,13 +366,13 @@ test_all() {
       ;;
     *' build '*) ;;
     # What is tested is the page as it is now, not one built before.
-    *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '* | *' install '*)
+    *' size '* | *' page '* | *' api '* | *' examples '* | *' packed '* | *' released '* | *' in-firefox '* | *' in-webkit '* | *' install '*)
       chosen=(build "${chosen[@]}")
       ;;
   esac
   if [ "$QUICK" = yes ]; then
     for argument in "${chosen[@]}"; do
-      case $argument in api | examples | packed | in-firefox | install) RELEASE_BUILD=yes ;; esac
+      case $argument in api | examples | packed | in-firefox | in-webkit | install) RELEASE_BUILD=yes ;; esac
     done
   else
     RELEASE_BUILD=yes
@@ -386,7 +392,9 @@ round() {
   prepare need_system_packages "$@"
   for name in "$@"; do
     place=$((place + 1))
-    if is_pointless "$name" "$keep_going"; then
+    if [[ " ${UNAVAILABLE_STEPS[*]-} " == *" $name "* ]]; then
+      continue
+    elif is_pointless "$name" "$keep_going"; then
       SKIPPED_STEPS+=("$name")
     else
       # Optimizing the page's program takes one core for minutes.
@@ -406,7 +414,7 @@ round() {
 is_pointless() {
   local name=$1 keep_going=$2 static
   case $name in
-    size | page | api | examples | packed | released | in-firefox | install) has_failed build && return ;;
+    size | page | api | examples | packed | released | in-firefox | in-webkit | install) has_failed build && return ;;
   esac
   [ "$keep_going" = no ] || return 1
   case " ${STATIC_STEPS[*]} " in *" $name "*) return 1 ;; esac

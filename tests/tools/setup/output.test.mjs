@@ -45,3 +45,15 @@ test("a named step prints all its output", async (t) => {
   const { output } = await runRound(t, `${PASSES}test result: ok. 500 passed; 0 failed`, 0, "native");
   assert.ok(output.includes(PASSES));
 });
+
+test("where WebKit cannot be installed, its step is reported as not run", async (t) => {
+  for (const hasApt of [false, true]) {
+    const machine = new Machine(t);
+    machine.program("id", "echo 0");
+    if (hasApt) machine.program("apt-get", "exit 100");
+    const commands = "need_rust() { :; }; run_other() { :; }; round no in-webkit other";
+    const { status, output, last } = await machine.run(commands, { CARGO_TARGET_DIR: machine.home });
+    assert.deepEqual([status, last], [0, "1 passed, 0 failed"]);
+    assert.match(output, /not run.*: in-webkit/);
+  }
+});

@@ -1,16 +1,16 @@
-// Use, reload, use, clear, use, reload: the page and the article's saved figure in Firefox.
+// Use, reload, use, clear, use, reload: the page and the article's saved figure.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Cluster } from "../page/harness/cluster.mjs";
 import { serve } from "../page/harness/server.mjs";
 import { soon } from "../page/harness/soon.mjs";
-import { openFirefox } from "./driver.mjs";
+import { openBrowser } from "./driver.mjs";
 
-test("a cleared storage in Firefox", async (t) => {
+test("a cleared storage", async (t) => {
   const server = await serve({ policy: { "frame-src": "'self'" } });
   t.after(() => server.close());
-  const { driver, page } = await openFirefox(t);
+  const { page } = await openBrowser(t);
   const clear = () => page.evaluate(() => localStorage.clear());
 
   await t.test("the page continues unsaved, and then starts cleanly", async () => {
@@ -25,15 +25,15 @@ test("a cleared storage in Firefox", async (t) => {
       await page.press("enter");
       await shows(`x = ${value}`);
     };
-    await driver.get(`${server.url}?servers=3&seed=5&speed=1`);
+    await page.goto(`${server.url}?servers=3&seed=5&speed=1`);
     await write(1);
-    await driver.navigate().refresh();
+    await page.reload();
     await shows("x = 1");
     await write(2);
     await clear();
     await shows("were erased");
     await write(3);
-    await driver.navigate().refresh();
+    await page.reload();
     await cluster.leader();
     assert.doesNotMatch(await page.evaluate(() => document.body.textContent), /x = \d|were erased/);
   });
@@ -52,18 +52,18 @@ test("a cleared storage in Firefox", async (t) => {
       await page.until(() => document.querySelector("#word output").value.startsWith("A copy is stored"));
       await shows(word);
     };
-    await driver.get(`${server.url}learn/raft/index.html`);
+    await page.goto(`${server.url}learn/raft/index.html`);
     await store("plum");
-    await driver.navigate().refresh();
+    await page.reload();
     await shows("plum");
     await store("pear");
     await clear();
     await shows("were erased");
     await store("lime");
-    await driver.navigate().refresh();
+    await page.reload();
     await shows("lime");
     await clear();
-    await driver.navigate().refresh();
+    await page.reload();
     await shows("hello");
     // A circle leaves out the spaces, or the key, if the font is wide.
     const values = () => page.evaluate(() => {

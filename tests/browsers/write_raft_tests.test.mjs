@@ -1,21 +1,21 @@
-// The tests of *Write Raft* in Firefox: its workers, the shortcut, and the player.
+// The tests of *Write Raft*: its workers, the shortcut, and the player.
 
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { Key } from "selenium-webdriver";
 import { serve } from "../page/harness/server.mjs";
 import { soon } from "../page/harness/soon.mjs";
-import { openFirefox } from "./driver.mjs";
+import { openBrowser } from "./driver.mjs";
 
 const RAFT = await readFile(new URL("../fixtures/programs/raft.js", import.meta.url), "utf8");
 
 test("Ctrl+Enter in the editor runs the first test, whose servers appear on the ring", async (t) => {
   const server = await serve();
   t.after(() => server.close());
-  const { driver, page } = await openFirefox(t);
-  await driver.get(`${server.url}embed.js`);
+  const { driver, page } = await openBrowser(t);
+  await page.goto(`${server.url}embed.js`);
   await page.evaluate((program) => localStorage.setItem("raftglass/preference/my-raft", program), RAFT);
-  await driver.get(`${server.url}?write`);
+  await page.goto(`${server.url}?write`);
   await page.until(() => {
     const content = document.querySelector("code-editor")?.shadowRoot?.querySelector(".cm-content");
     content?.focus();

@@ -1,16 +1,16 @@
-// The program of *Write Raft* in Firefox, with two real tabs and the back/forward cache.
+// The program of *Write Raft*, with two real tabs and the back/forward cache.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serve } from "../page/harness/server.mjs";
 import { soon } from "../page/harness/soon.mjs";
-import { openFirefox } from "./driver.mjs";
+import { openBrowser } from "./driver.mjs";
 
 test("a tab that returns from the back/forward cache has the other tab's edits", async (t) => {
   // A page with `no-store` is not cached.
   const server = await serve({ headers: { "cache-control": "max-age=600" } });
   t.after(() => server.close());
-  const { driver, page } = await openFirefox(t);
+  const { driver, page } = await openBrowser(t);
   const firstLine = () => page.evaluate(() => document.querySelector("code-editor textarea")?.value.split("\n")[0]);
   const type = async (text) => {
     await page.until(() => {
@@ -22,14 +22,14 @@ test("a tab that returns from the back/forward cache has the other tab's edits",
     await page.press(text);
   };
 
-  await driver.get(`${server.url}?write`);
+  await page.goto(`${server.url}?write`);
   const first = await driver.getWindowHandle();
   await type("//a");
   await page.evaluate(() => { document.body.dataset.cached = "yes"; });
-  await driver.get(`${server.url}embed.js`);
+  await page.goto(`${server.url}embed.js`);
 
   await driver.switchTo().newWindow("tab");
-  await driver.get(`${server.url}?write`);
+  await page.goto(`${server.url}?write`);
   await type("//b");
   await soon(firstLine, /^\/\/b\/\/a\/\/ A Raft server/);
 
@@ -38,6 +38,6 @@ test("a tab that returns from the back/forward cache has the other tab's edits",
   await soon(firstLine, /^\/\/b\/\/a\/\/ A Raft server/);
   assert.equal(await page.evaluate(() => document.body.dataset.cached), "yes");
   await type("//c");
-  await driver.navigate().refresh();
+  await page.reload();
   await soon(firstLine, /^\/\/c\/\/b\/\/a\/\/ A Raft server/);
 });

@@ -1,4 +1,4 @@
-// The built page, the element in a course page, and the JavaScript API, in Firefox, under the strict policy.
+// The built page, the element in a course page, and the JavaScript API, under the strict policy.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { hostPage } from "../page/harness/host.mjs";
 import { faultsOf } from "../page/harness/boxes.mjs";
 import { Cluster, allCommitted } from "../page/harness/cluster.mjs";
 import { DIST, serve } from "../page/harness/server.mjs";
-import { listen, openFirefox, troubles } from "./driver.mjs";
+import { listen, openBrowser, troubles } from "./driver.mjs";
 
 const COURSE = hostPage({ body: '<raft-glass id="glass" servers="3" seed="1" paused loading="eager"></raft-glass>' });
 const API = '<!doctype html><title>course</title><link rel="icon" href="data:,"><script type="module" src="program.js"></script>';
@@ -28,16 +28,16 @@ const FILES = {
   "program.js": ["text/javascript", PROGRAM],
 };
 
-test("in Firefox", async (t) => {
+test("the site", async (t) => {
   const respondInstead = (file) => FILES[file] && { headers: { "content-type": FILES[file][0] }, body: FILES[file][1] };
   const server = await serve({ policy: { "frame-src": "'self'" }, respondInstead });
   t.after(() => server.close());
-  const { driver, page } = await openFirefox(t);
+  const { driver, page } = await openBrowser(t);
   const cluster = new Cluster(page);
   const role = (id, wanted) => cluster.until((view) => cluster.server(view, id)?.role === wanted, `${id} to be a ${wanted}`);
 
   await t.test("the page elects, commits, loses its leader, finds another, and resumes", async () => {
-    await driver.get(`${server.url}?seed=5&speed=2`);
+    await page.goto(`${server.url}?seed=5&speed=2`);
     await page.evaluate(listen);
     await cluster.drawn();
     const { id } = await cluster.leader();
@@ -56,9 +56,10 @@ test("in Firefox", async (t) => {
     await page.press("c");
     await cluster.until((view) => allCommitted(view, 3), "everybody to be up to date");
     assert.equal(await page.evaluate(troubles), "");
-    await driver.navigate().refresh();
+    await page.reload();
     await page.evaluate(listen);
     await cluster.until((view) => allCommitted(view, 3), "the disks and a leader");
+    await page.until(() => [...document.querySelectorAll(".stored")].filter((value) => /x\s*=\s*5/.test(value.textContent)).length === 5);
   });
 
   await t.test("every panel is drawn, and nothing is cut or covered", async () => {
@@ -89,7 +90,7 @@ test("in Firefox", async (t) => {
   });
 
   await t.test("the element is told what to do, and tells what happens", async () => {
-    await driver.get(`${server.url}course.html`);
+    await page.goto(`${server.url}course.html`);
     await page.evaluate(listen);
     const told = await driver.executeAsyncScript((done) => {
       const glass = document.querySelector("raft-glass");
@@ -106,7 +107,7 @@ test("in Firefox", async (t) => {
     const { Cluster: Native } = await import("../../dist/api/node.js");
     const here = new Native({ servers: 3, seed: 5 });
     here.advance(1_000);
-    await driver.get(`${server.url}api.html`);
+    await page.goto(`${server.url}api.html`);
     assert.equal(await page.until(() => globalThis.found), here.digest());
   });
 });
