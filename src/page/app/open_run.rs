@@ -60,8 +60,6 @@ pub struct OpenRun {
     /// Real time since the panels were refreshed, in milliseconds.
     panels_age_ms: f64,
     ring: Rc<Ring>,
-    /// The CSS transform that scales messages.
-    scale: String,
     selection: Selection,
     /// Whether selecting a message has paused the run, which continues when the message's card closes.
     resumes_after_card: bool,
@@ -183,7 +181,6 @@ impl OpenRun {
             narration: None,
             panels_age_ms: f64::INFINITY,
             ring: Rc::default(),
-            scale: String::new(),
             selection,
             resumes_after_card: false,
             reason: None,

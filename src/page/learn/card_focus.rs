@@ -2,6 +2,7 @@
 
 use super::card_keys::find;
 use crate::page::common::dom::key_press::is_field;
+use crate::page::common::dom::measure::viewport_bounds;
 use crate::page::common::dom::query::{host_has_focus, scroll_to};
 use web_sys::{Element, FocusOptions, HtmlElement, window};
 
@@ -81,9 +82,9 @@ fn scroll_to_right_answer() {
 
 /// Scrolls the page until the verdict, which sticks to the window's lower edge, no longer covers an element.
 fn scroll_above_verdict(selector: &str) -> Option<()> {
-    let bounds = find(selector)?.get_bounding_client_rect();
-    let covered = bounds.bottom() - find(".lesson-go")?.get_bounding_client_rect().top();
-    window()?.scroll_by_with_x_and_y(0.0, covered.min(bounds.top()).max(0.0).ceil());
+    let bounds = viewport_bounds(find(selector)?.as_ref());
+    let covered = bounds.y + bounds.height - viewport_bounds(find(".lesson-go")?.as_ref()).y;
+    window()?.scroll_by_with_x_and_y(0.0, covered.min(bounds.y).max(0.0).ceil());
     Some(())
 }
 

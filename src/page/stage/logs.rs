@@ -6,7 +6,7 @@ mod row;
 
 pub use input::element_id as entry_element_id;
 
-use crate::page::common::dom::measure::{SizeObserver, zoom};
+use crate::page::common::dom::measure::{SizeObserver, viewport_bounds, zoom};
 use crate::page::common::dom::query::set_style;
 use crate::page::common::message::{Msg, Selection};
 use crate::page::common::widgets::memoized_component::{keyed_part, on_event};
@@ -322,7 +322,7 @@ impl Logs {
 
     fn measure_char_width(&self) -> Option<f64> {
         let sample = self.sample.cast::<Element>()?;
-        let width = sample.get_bounding_client_rect().width() / zoom(&sample);
+        let width = viewport_bounds(&sample).width / zoom(&sample);
         (width > 0.0).then_some(width / SAMPLE_TEXT.len() as f64)
     }
 

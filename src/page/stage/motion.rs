@@ -36,8 +36,6 @@ pub struct Painter {
 pub struct PaintInput<'a> {
     pub motion: &'a dyn Motion,
     pub ring: &'a Ring,
-    /// Suffix of a message's `transform` that scales it.
-    pub scale: &'a str,
     /// The message in the inspector.
     pub selected: Option<MessageId>,
     /// The messages that a lesson highlights.
@@ -118,14 +116,9 @@ impl Painter {
         if let Some(stage) = find(&self.root, ".stage") {
             set_style(&stage, "--ring-width", &format!("{}px", px(ring.width)));
             set_style(&stage, "--ring-height", &format!("{}px", px(ring.height)));
+            set_style(&stage, "--message-scale", &format!("{}%", (ring.scale() * 100.0) as u32));
         }
     }
-}
-
-/// Returns the suffix of a message's `transform` that scales it to the size of the ring's servers.
-pub fn scale_transform(ring: &Ring) -> String {
-    let hundredths = (ring.scale() * 100.0) as u32;
-    if hundredths > 100 { format!("scale(1.{:02})", hundredths - 100) } else { String::new() }
 }
 
 fn find(root: &Element, selector: &str) -> Option<Element> {

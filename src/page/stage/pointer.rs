@@ -2,7 +2,7 @@
 //! another group.
 
 use crate::page::common::dom::key_press::{is_in, target};
-use crate::page::common::dom::measure::zoom;
+use crate::page::common::dom::measure::{viewport_bounds, zoom};
 use crate::page::common::message::timeline::Gesture;
 use crate::page::common::message::{MESSAGE_ID, Msg, Selection};
 use crate::page::common::widgets::memoized_component::on_event;
@@ -83,9 +83,10 @@ fn stage_of(event: &PointerEvent) -> Option<Element> {
 }
 
 fn position(stage: &Element, event: &PointerEvent) -> Point {
-    let (stage, zoom) = (stage.get_bounding_client_rect(), zoom(stage));
+    let bounds = viewport_bounds(stage);
+    let zoom = zoom(stage);
     Point {
-        x: (f64::from(event.client_x()) - stage.left()) / zoom,
-        y: (f64::from(event.client_y()) - stage.top()) / zoom,
+        x: (f64::from(event.client_x()) - bounds.x) / zoom,
+        y: (f64::from(event.client_y()) - bounds.y) / zoom,
     }
 }

@@ -8,7 +8,7 @@ use crate::page::common::dom::query::{find, scroll_to};
 use crate::page::common::message::{Msg, Selection};
 use crate::page::panels::dock::resize_handle;
 use crate::page::panels::dock::sizes::docks_are_beside_stage;
-use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
+use crate::page::stage::motion::{PaintInput, Painter};
 use crate::page::stage::narration::Input;
 use raftglass_run::Pace;
 use raftglass_view::learn::scene::Phase;
@@ -141,7 +141,6 @@ impl OpenRun {
             painter.paint(&PaintInput {
                 motion: self.session.world(),
                 ring: &self.ring,
-                scale: &self.scale,
                 selected,
                 marked: scene.map_or(&[], |scene| &scene.messages),
                 update_clock: !self.playback.playing || self.panels_age_ms == 0.0,
@@ -185,7 +184,6 @@ impl OpenRun {
         let ring = Ring::round(self.world().members().len(), width, height);
         let changed = *self.ring != ring;
         if changed {
-            self.scale = scale_transform(&ring);
             self.ring = Rc::new(ring);
             // The place of the selection's card depends on the window.
             if self.panels_open && self.selection != Selection::Nothing {

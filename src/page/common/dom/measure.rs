@@ -1,9 +1,10 @@
 //! Observes an element's size (`ResizeObserver`), and the spacer of a virtual list.
 
 use super::query::find;
+use raftglass_view::stage::menu_placement::Area;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::{Element, HtmlElement, ResizeObserver, window};
 use yew::{Callback, Html, html};
 
 pub const SCENE_FRAME: &str = "#app .page > main";
@@ -38,14 +39,38 @@ impl Drop for SizeObserver {
     }
 }
 
-/// Returns the factor by which CSS `zoom` enlarges an element, as it does on a projector.
+/// Returns the ancestor that CSS `zoom` may enlarge: see `embedding/figure.css`.
+fn zoomable_ancestor(element: &Element) -> Option<HtmlElement> {
+    element.closest(SCENE_FRAME).ok()??.dyn_into().ok()
+}
+
+/// Returns the factor by which CSS `zoom` enlarges an element, as it does on a projector. WebKit lacks
+/// `currentCSSZoom`.
 pub fn zoom(element: &Element) -> f64 {
-    js_sys::Reflect::get(element, &"currentCSSZoom".into()).ok().and_then(|zoom| zoom.as_f64()).unwrap_or(1.0)
+    let style = zoomable_ancestor(element).and_then(|frame| window()?.get_computed_style(&frame).ok()?);
+    let value = style.and_then(|style| style.get_property_value("zoom").ok());
+    value.map(|value| js_sys::parse_float(&value)).filter(|zoom| *zoom > 0.0).unwrap_or(1.0)
+}
+
+/// Returns an element's rectangle in the coordinates of pointer events. WebKit, and Chrome before version 128,
+/// divide `getBoundingClientRect` by the element's zoom.
+pub fn viewport_bounds(element: &Element) -> Area {
+    let omits_zoom = zoomable_ancestor(element).is_some_and(|frame| {
+        frame.get_bounding_client_rect().width() < f64::from(frame.offset_width()) + 1.0
+    });
+    let factor = if omits_zoom { zoom(element) } else { 1.0 };
+    let bounds = element.get_bounding_client_rect();
+    Area {
+        x: bounds.x() * factor,
+        y: bounds.y() * factor,
+        width: bounds.width() * factor,
+        height: bounds.height() * factor,
+    }
 }
 
 /// Returns the height by which a task's text makes the scene higher than its frame, in CSS pixels of the page.
 pub fn scene_overflow() -> u32 {
-    let height = |selector| find(selector).map_or(0.0, |element| element.get_bounding_client_rect().height());
+    let height = |selector| find(selector).map_or(0.0, |element| viewport_bounds(&element).height);
     (height(SCENE) - height(SCENE_FRAME)).round() as u32
 }
 

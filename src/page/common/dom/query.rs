@@ -1,6 +1,6 @@
 //! Finds, focuses, scrolls to and styles elements of the document.
 
-use super::measure::zoom;
+use super::measure::{viewport_bounds, zoom};
 use wasm_bindgen::JsCast as _;
 use web_sys::{Element, FocusOptions, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, window};
 
@@ -39,10 +39,11 @@ fn scroll_ancestors_to(element: &Element) {
     let mut next = element.parent_element();
     while let Some(ancestor) = next {
         next = ancestor.parent_element();
-        let (bounds, zoom) = (element.get_bounding_client_rect(), zoom(&ancestor));
-        let top = if next.is_some() { ancestor.get_bounding_client_rect().top() } else { 0.0 };
-        let to_top = (bounds.top() - top) / zoom;
-        let to_bottom = to_top + bounds.height() / zoom - f64::from(ancestor.client_height());
+        let bounds = viewport_bounds(element);
+        let zoom = zoom(&ancestor);
+        let top = if next.is_some() { viewport_bounds(&ancestor).y } else { 0.0 };
+        let to_top = (bounds.y - top) / zoom;
+        let to_bottom = to_top + bounds.height / zoom - f64::from(ancestor.client_height());
         // An element that is too high moves only until it fills the ancestor.
         ancestor.scroll_by_with_x_and_y(0.0, to_top.min(to_bottom).max(0.0) + to_top.max(to_bottom).min(0.0));
     }

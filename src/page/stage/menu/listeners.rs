@@ -1,6 +1,7 @@
 //! The event listeners that open a context menu: right click, long press, Shift+F10 and the menu key.
 
 use crate::page::common::dom::key_press::{KeyPress, is_in, target};
+use crate::page::common::dom::measure::viewport_bounds;
 use crate::page::common::dom::query::{find, focused};
 use crate::page::common::message::tools::{MenuAnchor, MenuMsg};
 use crate::page::common::message::{Msg, Selection};
@@ -89,9 +90,9 @@ pub fn selection_anchor(selection: Selection) -> Option<MenuAnchor> {
 /// Returns the position beside which the context menu of `element` opens. A link is a long diagonal line, so
 /// its menu opens at the pointer position `at`, or else at its middle.
 fn element_anchor(subject: Selection, element: Element, at: Option<(f64, f64)>) -> MenuAnchor {
-    let bounds = element.get_bounding_client_rect();
+    let bounds = viewport_bounds(&element);
     let area = if matches!(subject, Selection::Link(..)) {
-        let middle = (bounds.x() + bounds.width() / 2.0, bounds.y() + bounds.height() / 2.0);
+        let middle = (bounds.x + bounds.width / 2.0, bounds.y + bounds.height / 2.0);
         let (x, y) = at.unwrap_or(middle);
         Area {
             x: x - LINK_ANCHOR_SIZE / 2.0,
@@ -100,7 +101,7 @@ fn element_anchor(subject: Selection, element: Element, at: Option<(f64, f64)>) 
             height: LINK_ANCHOR_SIZE,
         }
     } else {
-        Area { x: bounds.x(), y: bounds.y(), width: bounds.width(), height: bounds.height() }
+        bounds
     };
     let focusable = element.has_attribute("tabindex").then_some(element);
     MenuAnchor { subject, area, opener: focusable.or_else(focused) }

@@ -170,7 +170,7 @@ impl Sprite {
         if replace(&mut self.position, position) != position {
             buffer.clear();
             let (x, y) = position;
-            if write!(buffer, "translate({x}px,{y}px){}", input.scale).is_ok() {
+            if write!(buffer, "translate({x}px,{y}px)").is_ok() {
                 set_style(&self.layer, "transform", buffer);
             }
         }

@@ -1,7 +1,7 @@
 //! The test that the player shows, with the view models of its current position.
 
 use super::Props;
-use crate::page::stage::motion::{PaintInput, Painter, scale_transform};
+use crate::page::stage::motion::{PaintInput, Painter};
 use raftglass_raft::{Index, ServerId};
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::ServerView;
@@ -90,11 +90,10 @@ impl Run {
 
     pub fn paint(&mut self, props: &Props) {
         let Some(mut painter) = self.painter.take() else { return };
-        let (motion, scale) = (&self.frame(props), &scale_transform(&self.ring));
+        let motion = &self.frame(props);
         painter.paint(&PaintInput {
             motion,
             ring: &self.ring,
-            scale,
             selected: None,
             marked: &[],
             update_clock: true,
