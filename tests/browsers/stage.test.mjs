@@ -13,8 +13,8 @@ const COURSE = hostPage({ body: '<raft-glass src="learn/raft/play/majority.raft"
 /** Runs in the page. Finds a server by hit testing, because browsers disagree about rectangles under CSS `zoom`. */
 function centreOf(id) {
   const hits = [];
-  for (let x = 0; x < innerWidth; x += 16) {
-    for (let y = 0; y < innerHeight; y += 16) {
+  for (let x = 0; x < innerWidth; x += 24) {
+    for (let y = 0; y < innerHeight; y += 24) {
       if (document.elementFromPoint(x, y)?.closest(`[data-server="${id}"]`)) hits.push({ x, y });
     }
   }
@@ -40,7 +40,10 @@ test("the stage", async (t) => {
       const cutLinks = () => Array.from(document.querySelectorAll(".connection:has(.link.cut)"), ({ dataset }) => dataset.link);
       await soon(() => page.evaluate(cutLinks), ["S1-S2", "S1-S3", "S1-S4", "S1-S5"]);
 
-      await driver.actions().move(right).contextClick().perform();
+      // After a right click, WebKit's driver no longer drags with the left button.
+      await page.evaluate(({ x, y }) => {
+        document.elementFromPoint(x, y).dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, cancelable: true, button: 2, clientX: x, clientY: y }));
+      }, right);
       await page.until(({ x, y }) => {
         const menu = document.querySelector(".menu")?.getBoundingClientRect();
         const distance = menu && Math.max(menu.left - x, x - menu.right, menu.top - y, y - menu.bottom);
@@ -62,7 +65,7 @@ test("the stage", async (t) => {
   await t.test("a lesson plays to its result code", async () => {
     await page.goto(`${server.url}?lesson=first-election&speed=1`);
     const code = await page.until(() => {
-      const result = document.querySelector(".result-code textarea");
+      const result = document.querySelector(".result-code input");
       if (result) return result.value;
       const card = document.querySelector(".lesson-card:not(.passing)");
       (card?.querySelector(".choices button:enabled") ?? card?.querySelector(".main"))?.click();
