@@ -39,6 +39,8 @@ pub struct Timeline {
     /// Whether a panel is loading past events and needs another slice of background work.
     work_requested: bool,
     tracks: Tracks,
+    /// `None` until [`Timeline::start_tracks`] is called. `tracks` is empty until then.
+    track_builder: Option<drawing::TrackBuilder>,
     /// For each other branch: its id, the position at which it first differs from the viewed branch, and its
     /// end time.
     other_branches: Vec<(BranchId, Place, Micros)>,
@@ -80,6 +82,7 @@ impl Timeline {
             journal: Journal::default(),
             work_requested: false,
             tracks: Tracks::default(),
+            track_builder: None,
             other_branches: Vec::new(),
             width: 0.0,
             zoom: None,

@@ -36,7 +36,6 @@ use crate::page::write_raft;
 use raftglass_embed::{Options, PRACTICE, ScriptSource};
 use raftglass_run::{RunId, Unreadable};
 use raftglass_script::script::Script;
-use raftglass_sim::{Digest, World};
 use raftglass_text as text;
 use raftglass_view::learn::script_start::ScriptStart;
 use std::cell::Cell;
@@ -66,8 +65,6 @@ pub struct Stage {
     pub create_narration: fn() -> Box<dyn Narrate>,
     /// Explains why a saved run cannot be read. Its texts would add 2 kB to the first download.
     pub explain_unreadable: fn(&Unreadable) -> String,
-    /// Hashes a cluster's whole state. A direct call would add that code to the first download.
-    pub digest: fn(&World) -> Digest,
 }
 
 /// The entry points of the chunk `lessons`.
@@ -107,7 +104,6 @@ fetched_with!(stage, fetch_stage() -> Stage {
         create_tools: stage_tools::create,
         create_narration: narration::create,
         explain_unreadable: text::unreadable,
-        digest: World::digest,
     }
 });
 fetched_with!(lessons, fetch_lessons() -> Lessons {

@@ -10,7 +10,7 @@ mod tool_loading;
 mod update;
 
 use super::tools::{RunEvent, Slot, Tools};
-use crate::page::app::lazy::{self, Level};
+use crate::page::app::lazy::Level;
 use crate::page::common::browser::PageSession;
 use crate::page::common::cached_view_models::Snapshot;
 use crate::page::common::dom::measure::SizeObserver;
@@ -335,8 +335,7 @@ impl OpenRun {
     /// run with its replay. The cost grows with the state.
     pub fn digest(&self) -> Option<String> {
         let is_needed = !self.playback.playing && self.level >= self.needed_level();
-        let digest = lazy::loaded().stage?.digest;
-        is_needed.then(|| digest(self.world()).to_string())
+        is_needed.then(|| self.world().digest().to_string())
     }
 
     /// Returns the subject of *Why?*, as long as the run is paused and the sentence is about it.

@@ -42,7 +42,8 @@ pub struct StageTools {
     live_region: LiveRegion,
 }
 
-pub fn create(PanelContext { run, .. }: &mut PanelContext) -> Box<dyn Tools> {
+pub fn create(PanelContext { run, timeline, .. }: &mut PanelContext) -> Box<dyn Tools> {
+    timeline.start_tracks(run);
     run.session.run().into_iter().for_each(saved_runs::delete_disposable);
     Box::new(StageTools {
         network: NetworkPanel::new(run.session.world()),

@@ -83,11 +83,11 @@ impl Timeline {
         let history = travel.history();
         let origin =
             switch.filter(|switch| switch.begun).and_then(|switch| history.branch(switch.branch)?.parent());
-        if let (Some((parent, fork)), Some(switch)) = (origin, switch) {
+        if let (Some((parent, fork)), Some(switch), Some(builder)) = (origin, switch, self.track_builder) {
             let until =
                 fork.events.checked_sub(1).map(|events| ReplayEnd::Steps { events, actions: usize::MAX });
             let before = until.and_then(|until| travel.world_at(parent, until));
-            self.tracks.branch_off(parent, fork, before.as_ref(), switch.branch);
+            (builder.branch_off)(&mut self.tracks, parent, fork, before.as_ref(), switch.branch);
         }
         self.tracks.keep(|branch| history.branch(branch).is_some());
         let viewed = travel.viewed();

@@ -3,11 +3,11 @@
 use super::{Timeline, emit_deferred, labels};
 use crate::page::common::message::Msg;
 use crate::page::common::run_state::RunState;
-use raftglass_sim::Place;
+use raftglass_sim::{BranchId, Journal, Place, World};
 use raftglass_text::timeline as text;
 use raftglass_view::common::sorting::sort_by_numbers;
 use raftglass_view::timeline::{
-    Band, Glyph, Kind, Lane, Mark, MarkTarget, Track, Window, bands, glyphs, lanes, ticks,
+    Band, Glyph, Kind, Lane, Mark, MarkTarget, Track, Tracks, Window, bands, glyphs, lanes, ticks,
 };
 use std::rc::Rc;
 use yew::AttrValue;
@@ -43,13 +43,30 @@ const MIN_COMMIT_SPACING: i32 = 3;
 /// a few milliseconds' worth.
 const STEPS_PER_SLICE: u64 = 1_500;
 
+/// The functions that collect markers and terms. Calling them directly would add 3 kB to the first download,
+/// which has no seek bar.
+#[derive(Clone, Copy)]
+pub(super) struct TrackBuilder {
+    refresh: fn(&mut Tracks, BranchId, &Journal, &World) -> bool,
+    pub(super) branch_off: fn(&mut Tracks, BranchId, Place, Option<&World>, BranchId),
+}
+
 impl Timeline {
+    /// Starts collecting markers and terms. Those of earlier events are replayed, as after a reload.
+    pub fn start_tracks(&mut self, run: &mut RunState) {
+        self.track_builder = Some(TrackBuilder { refresh: Tracks::refresh, branch_off: Tracks::branch_off });
+        self.collect_markers(run);
+    }
+
     /// Adds new events to the journal (the cache of past events) and to the viewed branch's markers and
     /// terms.
     pub(super) fn update_tracks(&mut self, run: &RunState) {
         self.update_journal(run.session);
         let Some(travel) = self.access.travel() else { return };
-        self.stale |= self.tracks.refresh(travel.viewed(), &self.journal, self.access.head(run.session));
+        if let Some(builder) = self.track_builder {
+            let head = self.access.head(run.session);
+            self.stale |= (builder.refresh)(&mut self.tracks, travel.viewed(), &self.journal, head);
+        }
         if !run.session.is_past() {
             self.stale |= self.zoom.is_none() && !self.drawing.window.shows(run.session.now());
         }
@@ -67,6 +84,11 @@ impl Timeline {
                 run.notice(raftglass_text::timeline::BRANCHES_UNREADABLE.to_string());
             }
         }
+        self.collect_markers(run);
+    }
+
+    /// Adds the markers of new events, and of one slice of the past events that are still missing.
+    fn collect_markers(&mut self, run: &mut RunState) {
         self.update_tracks(run);
         if let Some(number) = self.tracks.missing(self.access.viewed()) {
             self.with_journal(run.session, |journal, source| journal.read(source, number, STEPS_PER_SLICE));
