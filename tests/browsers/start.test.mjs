@@ -23,7 +23,7 @@ function outcome(origin) {
   const app = figure ? figure.shadowRoot?.querySelector("iframe")?.contentDocument : document;
   const state = location.origin === origin && app?.documentElement?.dataset.boot;
   if (state === "failed" || state === "panicked") return app.getElementById("boot").textContent;
-  return state === "running" && app.querySelector("#app [data-server]") && state;
+  return state === "running" && !app.documentElement.hasAttribute("data-busy") && app.querySelector("#app [data-server]") && state;
 }
 
 async function visit(t, { driver, page }, path, respondInstead) {
@@ -71,7 +71,7 @@ test("the start", async (t) => {
 const skip = process.env.RAFTGLASS_BROWSER !== "webkit" && "only WebKit runs the loader while the style sheet is pending";
 
 test("a style sheet that hangs gets a message", { skip }, async (t) => {
-  const browser = await openBrowser(t, "eager");
+  const browser = await openBrowser(t, "none");
   const firstScript = builtPath("visit.js");
   const fastTimers = "{ const real = setTimeout; window.setTimeout = (callback, ms) => real(callback, ms / 30); }";
   const responses = {

@@ -19,8 +19,8 @@ export async function startWebKit(t, pageLoadStrategy) {
   }
   const port = await findFreePort("127.0.0.1");
   const env = { ...process.env, XDG_CONFIG_HOME: settings, GDK_BACKEND: "x11", LC_ALL: "C.UTF-8", LANGUAGE: "en" };
-  // A virtual display only emulates a GPU, on which painting is far slower.
-  env.WEBKIT_SKIA_ENABLE_CPU_RENDERING = "1";
+  // A virtual display only emulates a GPU, on which a figure gets two frames per second.
+  env.WEBKIT_DISABLE_COMPOSITING_MODE = "1";
   const service = new DriverService("WebKitWebDriver", { hostname: "127.0.0.1", port, args: [`--port=${port}`], env });
   const driver = new Builder().usingServer(await service.start()).withCapabilities({ browserName: "MiniBrowser", pageLoadStrategy }).build();
   t.after(async () => {

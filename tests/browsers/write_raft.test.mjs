@@ -28,7 +28,8 @@ test("a tab that returns from the back/forward cache has the other tab's edits",
   await page.evaluate(() => { document.body.dataset.cached = "yes"; });
   await page.goto(`${server.url}embed.js`);
 
-  await driver.switchTo().newWindow("tab");
+  // WebKit's driver leaves a new tab hidden.
+  await driver.switchTo().newWindow("window");
   await page.goto(`${server.url}?write`);
   await type("//b");
   await soon(firstLine, /^\/\/b\/\/a\/\/ A Raft server/);
