@@ -36,7 +36,7 @@ test("the stage", async (t) => {
       await shows("[data-boot=running]:not([data-busy]) .stage.divisible");
       const [top, left, right] = await Promise.all(["S1", "S5", "S2"].map((id) => page.until(centreOf, id)));
       const y = Math.round((top.y + left.y) / 2);
-      await driver.actions().move({ x: left.x, y }).press().move({ x: top.x, y }).move({ x: right.x, y }).release().perform();
+      await driver.actions().move({ x: 8, y }).press().move({ x: top.x, y }).move({ x: right.x, y }).release().perform();
       const cutLinks = () => Array.from(document.querySelectorAll(".connection:has(.link.cut)"), ({ dataset }) => dataset.link);
       await soon(() => page.evaluate(cutLinks), ["S1-S2", "S1-S3", "S1-S4", "S1-S5"]);
 
