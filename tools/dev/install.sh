@@ -4,11 +4,7 @@
 # install_cli [CARGO_OPTION...]
 install_cli() {
   case " $* " in *' --help '* | *' -h '*) help && return ;; esac
-  build_page && install_with_site "$@"
-}
-
-# install_with_site [CARGO_OPTION...]: installs the CLI with the site that is in dist/.
-install_with_site() {
+  build_page || return
   say "Building the CLI."
   cargo install --locked --path . --features serve --bin raftglass --force "$@" ||
     give_up "The CLI could not be installed; cargo's message is above."

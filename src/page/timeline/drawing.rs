@@ -43,7 +43,7 @@ const MIN_COMMIT_SPACING: i32 = 3;
 /// a few milliseconds' worth.
 const STEPS_PER_SLICE: u64 = 1_500;
 
-/// The functions that collect markers and terms. Calling them directly would add 3 kB to the first download,
+/// The functions that collect markers and terms. Calling them directly would add 7 kB to the first download,
 /// which has no seek bar.
 #[derive(Clone, Copy)]
 pub(super) struct TrackBuilder {
