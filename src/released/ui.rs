@@ -22,7 +22,8 @@ pub mod kit {
         message_icons as glyph,
     };
     pub use raftglass_view::common::{paper_links as paper, *};
-    pub use raftglass_view::stage::{actions, geometry, leadership, message_icons};
+    pub use raftglass_view::earlier_names::leadership;
+    pub use raftglass_view::stage::{actions, geometry, message_icons};
     pub use raftglass_view::{embedding::presenter_keys, learn::lesson_bookmark};
 
     pub mod embedding {

@@ -67,6 +67,8 @@ mod delta_debugging;
 mod denied_vote_notification;
 mod digest;
 mod disk;
+#[doc(hidden)]
+pub mod facts;
 mod history;
 mod importance;
 mod invariants;

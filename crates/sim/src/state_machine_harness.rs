@@ -120,9 +120,7 @@ impl<M: StateMachine<Answer: PartialEq + fmt::Debug>> Cluster<M> {
     /// Returns the running leader with the highest term, if any.
     #[must_use]
     pub fn leader(&self) -> Option<ServerId> {
-        let rafts = self.world.servers().filter_map(|server| server.raft());
-        let leaders = rafts.filter(|raft| matches!(raft.role(), Role::Leader(_)));
-        leaders.max_by_key(|raft| raft.term()).map(|raft| raft.id())
+        crate::facts::newest_leader(&self.world).map(|(leader, _)| leader)
     }
 
     /// Returns the state machine of `server`, or `None` if the server is stopped or unknown.

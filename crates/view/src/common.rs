@@ -1,6 +1,5 @@
 //! View models that several features share.
 
-pub(crate) mod availability;
 pub mod keys;
 pub mod paper_links;
 pub mod quorum;

@@ -1,5 +1,6 @@
 //! Methods and constants under the names that they had in earlier releases. New code must not use them.
 
+pub mod leadership;
 pub mod onboarding;
 
 use crate::common::keys::Command;

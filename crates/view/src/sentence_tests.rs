@@ -3,7 +3,7 @@
 
 use crate::common::views::{ServerView, hears, is_split_vote, latest_term};
 use crate::common::why::Card;
-use crate::stage::leadership::Leadership;
+use crate::earlier_names::leadership::Leadership;
 use crate::stage::narration::{Narrator, RecentEvents};
 use raftglass_raft::{Decision, ServerId};
 use raftglass_script::script::{self, Script};

@@ -5,7 +5,6 @@ pub mod announcements;
 pub mod disk_contents;
 pub mod disk_notice;
 pub mod geometry;
-pub mod leadership;
 pub mod legend;
 pub mod lines_between_servers;
 pub mod logs;

@@ -35,7 +35,7 @@ impl Snapshot {
             return false;
         }
         self.cache_key = cache_key;
-        let leader = views::leader(world);
+        let leader = views::newest_leader(world);
         let mut changed = update(&mut self.servers, views::on_the_ring(world));
         let leader_id = leader.map(|(leader, _)| leader);
         changed |=

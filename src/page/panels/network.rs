@@ -65,7 +65,7 @@ impl NetworkView {
             links: LinkView::all(world).into(),
             groups: Groups::of(world),
             cut_off: views::cut_off(world),
-            has_leader: views::leader(world).is_some(),
+            has_leader: views::newest_leader(world).is_some(),
             dials: world.dials().clone(),
             initial_dials: world.setup().dials.clone(),
             can_heal: !healing_actions(world).is_empty(),
@@ -107,7 +107,7 @@ impl NetworkPanel {
                 partition(run, &unpartitioned.split(std::mem::replace(&mut self.plan, ServerSet::EMPTY)));
             }
             NetworkMsg::IsolateLeader => {
-                if let Some((leader, _)) = views::leader(world) {
+                if let Some((leader, _)) = views::newest_leader(world) {
                     partition(run, &unpartitioned.moved(leader, None));
                 }
             }

@@ -27,7 +27,9 @@ impl LastCommand {
     pub fn status(&self, world: &World) -> Option<CommandStatus> {
         let (state, message) = match self {
             LastCommand::Nothing => return None,
-            LastCommand::Failed(CommandError::NoLeader(_)) if views::leader(world).is_some() => return None,
+            LastCommand::Failed(CommandError::NoLeader(_)) if views::newest_leader(world).is_some() => {
+                return None;
+            }
             LastCommand::Failed(CommandError::NoLeader(command)) => text::no_leader(command),
             LastCommand::Failed(CommandError::Parse(error)) => text::no_command(error),
             LastCommand::Failed(CommandError::Refused(command, Refused::Action(error))) => {

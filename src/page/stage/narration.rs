@@ -16,12 +16,11 @@ use raftglass_text::learn::introduction::Moment;
 use raftglass_view::common::views::ServerView;
 use raftglass_view::learn::scene::{Phase, Scene};
 use raftglass_view::learn::staging::is_staging;
-use raftglass_view::stage::leadership::Leadership;
-use raftglass_view::stage::narration::{Beat, Narrator, Story, is_stop};
+use raftglass_view::stage::narration::{Narrator, Story, is_stop};
 use raftglass_view::stage::pace::AutomaticPace;
 use raftglass_view::stage::reason::{Part, Reason};
 use raftglass_view::stage::service::{LostWrite, is_violation_news};
-use sentence::{SentenceView, Words, warning};
+use sentence::{SentenceView, Words};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
@@ -147,6 +146,8 @@ impl Narrate for Narration {
             self.narrator.forget();
         }
         self.is_transition = is_transition;
+        self.narrator.hides_causes =
+            is_transition || input.scene.is_some_and(|scene| scene.service.hides_conclusions);
         self.narrator.listen(input.elapsed_ms, playback.playing, world, &omits);
         let has_happened =
             std::mem::replace(&mut self.marked_at, world.notification_count()) != self.marked_at;
@@ -247,13 +248,7 @@ impl Narrate for Narration {
             classes: words.as_ref().map(|words| words.classes(snapshot)).unwrap_or_default(),
             words,
             is_wrong_answer: failure.is_some(),
-            warning: warning(Leadership::of(&snapshot.servers)).or(self.narrator.split_vote()).filter(|_| {
-                self.marks
-                    .subjects
-                    .beat
-                    .as_ref()
-                    .is_none_or(|view| matches!(view.beat, Beat::Blocked | Beat::Result))
-            }),
+            warning: self.narrator.status(),
             had_election: snapshot.term > Term::ZERO,
             reason_expanded: (wrong_answer.is_some() || self.event().is_some_and(is_decision))
                 .then_some(is_explained),

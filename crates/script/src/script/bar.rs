@@ -1,8 +1,7 @@
 //! The actions of the web app's bar that depend on the cluster's state. A script's buttons can have them too.
 
-use super::roles::newest_leader;
 use raftglass_raft::{ServerId, ServerSet};
-use raftglass_sim::{Action, Journey, World};
+use raftglass_sim::{Action, Journey, World, facts};
 use std::sync::Arc;
 
 /// Returns a command that overwrites the value of the one before it: `set x 1`, `set x 2`, and so on.
@@ -23,7 +22,7 @@ pub fn user_journeys(world: &World) -> impl Iterator<Item = &Arc<Journey>> {
 /// a second server. Each group is contiguous on the ring, so that one line separates them.
 #[must_use]
 pub fn two_groups(world: &World) -> Option<Action> {
-    let leader = newest_leader(world)?;
+    let (leader, _) = facts::newest_leader(world)?;
     let ring: Vec<ServerId> = world.members().iter().collect();
     // The leader and its neighbours, fewer than a majority.
     let size = ((ring.len() - 1) / 2).max(1);

@@ -1,14 +1,14 @@
 //! Evaluation of conditions against a simulated cluster, and reporting of the actual state.
 
 use super::client_results::{Asker, ClientOutcome};
-use super::cluster_conditions::is_vote_split;
+use super::cluster_conditions::has_split_vote;
 use super::comparison::Comparison;
 use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::LogEntry;
 use super::message::Pattern;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, Kind, Log, Role, ServerId};
-use raftglass_sim::{ClientStep, MessageSummary, Server, World};
+use raftglass_sim::{ClientStep, MessageSummary, Server, World, facts};
 use std::collections::BTreeMap;
 
 /// Data about the past of a run that conditions need: message counts and client outcomes.
@@ -68,14 +68,16 @@ impl Condition {
     pub(super) fn holds(&self, world: &World, stats: &RunStats) -> bool {
         match self {
             Condition::Servers(selector, fact) => selector.satisfy(world, |server| fact.holds(server)),
-            Condition::Leader(expected) => has_leader(world) == *expected,
+            Condition::Leader(expected) => facts::has_leader_in_latest_term(world) == *expected,
             Condition::Messages(pattern, comparison) => comparison.holds(stats.count(pattern)),
             Condition::Asked(asker, outcome) => stats.outcome(*asker, world).as_ref() == Some(outcome),
             Condition::History(status) => HistoryStatus::of(world) == *status,
             Condition::Stopped(comparison) => comparison.holds(ServerStatus::Stopped.count(world)),
             Condition::Leaders(comparison) => comparison.holds(ServerStatus::Leader.count(world)),
-            Condition::SplitVote(expected) => is_vote_split(world) == *expected,
-            Condition::Write(state, expected) => state.holds(world, stats.last_ignored_write) == *expected,
+            Condition::SplitVote(expected) => has_split_vote(world) == *expected,
+            Condition::Write(state, expected) => {
+                state.writes(world, stats.last_ignored_write).next().is_some() == *expected
+            }
             Condition::Then(stages) => stages.last().is_none_or(|last| last.holds(world, stats)),
             Condition::InvariantsHold => world.violations().is_empty(),
             Condition::Violated(invariant, server) => world.violations().iter().any(|violation| {
@@ -156,13 +158,6 @@ impl Condition {
 /// Returns the ID of the latest proposal, or 0 if there is none.
 pub(super) fn last_write(world: &World) -> u64 {
     world.requests().last().map_or(0, |request| request.id.0)
-}
-
-/// Returns whether a running server is the leader in the highest term of any running server.
-fn has_leader(world: &World) -> bool {
-    let running = || world.servers().filter_map(Server::raft);
-    let newest = running().map(|raft| raft.term()).max();
-    running().any(|raft| matches!(raft.role(), Role::Leader(_)) && Some(raft.term()) == newest)
 }
 
 impl HistoryStatus {

@@ -5,7 +5,7 @@ use super::line_error::LineError;
 use super::reader::{Reader, Word};
 use super::step::Step;
 use raftglass_raft::{Raft, Role, ServerId, ServerSet};
-use raftglass_sim::{Server, World};
+use raftglass_sim::{Server, World, facts};
 use std::cell::RefCell;
 use std::fmt;
 
@@ -42,7 +42,7 @@ impl ServerRole {
 
     /// Returns the server with this role that is not among `taken`.
     pub(super) fn choose(self, world: &World, taken: ServerSet) -> Result<ServerId, WhyFailed> {
-        let leader = newest_leader(world);
+        let leader = facts::newest_leader(world).map(|(leader, _)| leader);
         let has_role = |server: &&Server| match (self, server.raft().map(Raft::role)) {
             (Self::Leader, _) => Some(server.id()) == leader,
             (Self::Outdated, Some(Role::Leader(_))) => Some(server.id()) != leader,
@@ -53,11 +53,6 @@ impl ServerRole {
         let chosen = if self == Self::Follower { servers.max() } else { servers.min() };
         chosen.ok_or(WhyFailed::NoServer(self))
     }
-}
-
-pub(super) fn newest_leader(world: &World) -> Option<ServerId> {
-    let running = world.servers().filter_map(Server::raft);
-    running.filter(|raft| matches!(raft.role(), Role::Leader(_))).max_by_key(|raft| raft.term()).map(Raft::id)
 }
 
 /// An action whose servers are chosen when it runs.

@@ -1,8 +1,8 @@
 //! The failures that the search looks for: safety violations, and failure to elect a leader.
 
 use crate::script::{Condition, Line, Script, Step};
-use raftglass_raft::{Raft, Role, ServerId, ServerSet, Term};
-use raftglass_sim::{Dials, Invariant, Micros, Server, Span, World};
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::{Dials, Invariant, Micros, Server, Span, World, facts};
 
 /// A safety or liveness failure of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -51,22 +51,9 @@ impl Breach {
 /// Returns whether a leader must be elected soon: there is none, a majority is healthy, and the timing
 /// requirement of §5.6 holds.
 pub(super) fn leader_is_due(world: &World) -> bool {
-    !has_leader(world) && timing_allows_election(world.dials()) && has_healthy_majority(world)
-}
-
-/// Returns the highest term that has a leader, or `None` if there is no leader or a majority is already in a
-/// later term.
-pub(super) fn leader_term(world: &World) -> Option<Term> {
-    let running = || world.servers().filter_map(Server::raft);
-    let leaders = running().filter(|raft| matches!(raft.role(), Role::Leader(_)));
-    let term = leaders.map(Raft::term).max()?;
-    let ahead = running().filter(|raft| raft.term() > term).count();
-    (ahead < world.members().majority()).then_some(term)
-}
-
-/// Returns whether there is a leader whose term a majority has not left.
-pub(super) fn has_leader(world: &World) -> bool {
-    leader_term(world).is_some()
+    facts::current_leader(world).is_none()
+        && timing_allows_election(world.dials())
+        && has_healthy_majority(world)
 }
 
 /// Returns whether the settings allow an election: broadcastTime ≪ electionTimeout (§5.6), sufficiently
@@ -88,7 +75,7 @@ fn has_healthy_majority(world: &World) -> bool {
         let chosen = healthy.iter().enumerate().filter(|(index, _)| group >> index & 1 == 1);
         chosen.map(|(_, server)| *server).collect::<ServerSet>()
     });
-    groups.any(|group| group.iter().all(|from| group.iter().all(|to| is_link_healthy(world, from, to))))
+    groups.any(|group| group.iter().all(|from| group.iter().all(|to| is_link_open_and_fast(world, from, to))))
 }
 
 fn is_healthy(server: &Server) -> bool {
@@ -101,12 +88,8 @@ fn is_healthy(server: &Server) -> bool {
         && disk.extra_latency() == Span::NONE
 }
 
-fn is_link_healthy(world: &World, from: ServerId, to: ServerId) -> bool {
-    let disconnected = world.disconnected();
-    !disconnected.contains(from)
-        && !disconnected.contains(to)
-        && !world.cut(from, to)
-        && world.extra_latency(from, to) == Span::NONE
+fn is_link_open_and_fast(world: &World, from: ServerId, to: ServerId) -> bool {
+    facts::is_link_open(world, from, to) && world.extra_latency(from, to) == Span::NONE
 }
 
 // Names from earlier releases.

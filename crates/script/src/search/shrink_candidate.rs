@@ -1,7 +1,7 @@
 //! Candidate runs for shrinking: a subset of another run's actions, replayed at their original positions.
 
 use super::breach::{self, Breach};
-use raftglass_sim::{Micros, Place, Placed, Setup, World};
+use raftglass_sim::{Micros, Place, Placed, Setup, World, facts};
 
 /// A candidate run: a setup, a list of actions and an end time.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -95,7 +95,7 @@ pub(super) fn stays_without_leader(world: &mut World) -> bool {
     let mut leaderless = breach::leader_is_due(world);
     while leaderless && world.next_event_at().is_some_and(|at| at <= until) {
         world.step();
-        leaderless = !breach::has_leader(world);
+        leaderless = facts::current_leader(world).is_none();
     }
     leaderless
 }

@@ -66,7 +66,7 @@ impl Moment {
                 t!("A majority voted for {server}, so it leads, and clients talk to it. Be a client: give x a value.", server)
             }
             Moment::Copies(server) => {
-                t!("{server} adds x=5 to its log and copies it to the others. Once a majority has it on disk, it is final: committed.", server)
+                t!("{server} adds x=5 to its log and copies it to the others. Once a majority confirms it, it is final: committed.", server)
             }
             Moment::Committed(leader) => {
                 t!("The client is done, and all five servers have x = 5. Their leader, {leader}, crashes next. Is the value lost?", leader)

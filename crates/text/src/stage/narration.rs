@@ -11,6 +11,9 @@ pub fn no_majority(running: usize, servers: usize) -> String {
     t!("No majority: {running} of {servers} servers are running", running, servers)
 }
 
+pub const NOT_CONNECTED: Label = label!("No majority is connected");
+pub const TOO_MANY_SUSPENDED: Label = label!("Too many servers are suspended");
+
 pub fn two_leaders((new, term): (ServerId, Term), (old, before): (ServerId, Term)) -> String {
     if term == before {
         t!("Two leaders in term {term}: {old} and {new}. Election Safety is violated", term, old, new)

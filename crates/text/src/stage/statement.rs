@@ -6,35 +6,21 @@ use crate::common::decisions::entry_range;
 use crate::common::servers::server_list;
 use raftglass_node::kv::ClientId;
 use raftglass_raft::{Index, ServerId, ServerSet, Term};
+pub use raftglass_sim::facts::Obstacle;
 
-/// The reason why the cluster cannot commit, or a server cannot learn what is committed.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Obstacle {
-    StoppedServers,
-    /// The disks of these servers cannot be read, and the others are no majority.
-    UnreadableDisks(ServerSet),
-    SuspendedServers,
-    Partition,
-    CutOff(ServerId),
-    /// This leader has no entry of its own term (§5.4.2).
-    NoOwnEntry(ServerId),
-}
-
-impl Obstacle {
-    /// Says what is missing, and what would help.
-    fn text(self) -> String {
-        match self {
-            Obstacle::StoppedServers => t!("it needs a majority. Restart a server.").to_owned(),
-            Obstacle::UnreadableDisks(servers) => t!(
-                "it needs a majority, and {servers} cannot start without a readable disk.",
-                servers = server_list(servers)
-            ),
-            Obstacle::SuspendedServers => t!("it needs a majority. Resume a server.").to_owned(),
-            Obstacle::Partition => t!("no majority is connected. Reconnect the servers.").to_owned(),
-            Obstacle::CutOff(server) => t!("{server} is cut off from the leader. Reconnect it.", server),
-            Obstacle::NoOwnEntry(leader) => {
-                t!("{leader} must first commit an entry of its own term. Send a command.", leader)
-            }
+/// Says what is missing, and what would help.
+fn obstacle_text(obstacle: Obstacle) -> String {
+    match obstacle {
+        Obstacle::StoppedServers => t!("it needs a majority. Restart a server.").to_owned(),
+        Obstacle::UnreadableDisks(servers) => t!(
+            "it needs a majority, and {servers} cannot start without a readable disk.",
+            servers = server_list(servers)
+        ),
+        Obstacle::SuspendedServers => t!("it needs a majority. Resume a server.").to_owned(),
+        Obstacle::Partition => t!("no majority is connected. Reconnect the servers.").to_owned(),
+        Obstacle::CutOff(server) => t!("{server} is cut off from the leader. Reconnect it.", server),
+        Obstacle::NoOwnEntry(leader) => {
+            t!("{leader} must first commit an entry of its own term. Send a command.", leader)
         }
     }
 }
@@ -151,6 +137,22 @@ pub enum Statement {
         reached: usize,
         all: usize,
     },
+    /// Like `CannotCommit`, but the command also arrives at servers whose replies are lost.
+    TooFewConfirm {
+        server: ServerId,
+        command: String,
+        confirming: usize,
+        all: usize,
+    },
+    /// A majority gets the leader's messages, but cannot reply.
+    LacksReplies {
+        leader: ServerId,
+    },
+    /// A majority has the leader's last `command`, which is of an earlier term (§5.4.2).
+    AwaitsWrite {
+        leader: ServerId,
+        command: String,
+    },
     /// The majority has elected a `new` leader, from which the `old` one is cut off.
     TwoLeaders {
         new: ServerId,
@@ -249,10 +251,10 @@ impl Statement {
             ),
             Statement::Behind { server } => t!("{server} has not caught up yet.", server),
             Statement::CannotRebuild { key, obstacle: obstacle @ Obstacle::UnreadableDisks(_) } => {
-                t!("{key} cannot return: {obstacle}", key, obstacle = obstacle.text())
+                t!("{key} cannot return: {obstacle}", key, obstacle = obstacle_text(*obstacle))
             }
             Statement::CannotRebuild { key, obstacle } => {
-                t!("{key} cannot return yet: {obstacle}", key, obstacle = obstacle.text())
+                t!("{key} cannot return yet: {obstacle}", key, obstacle = obstacle_text(*obstacle))
             }
             Statement::Appends { server, command, index, is_retry: false } => t!(
                 "{server} appends {command} as {entry}.",
@@ -279,7 +281,7 @@ impl Statement {
                 t!("{server} redirects {client} to {leader}.", server, client, leader)
             }
             Statement::NoAnswer { client, obstacle } => {
-                t!("{client} gets no answer: {obstacle}", client, obstacle = obstacle.text())
+                t!("{client} gets no answer: {obstacle}", client, obstacle = obstacle_text(*obstacle))
             }
             Statement::GaveUp { client } => {
                 t!("{client} gives up, without knowing whether its request took effect.", client)
@@ -294,6 +296,21 @@ impl Statement {
                 reached,
                 all
             ),
+            Statement::TooFewConfirm { server, command, confirming, all } => t!(
+                "{server} cannot commit {command}: only {confirming} of {all} servers can confirm it.",
+                server,
+                command,
+                confirming,
+                all
+            ),
+            Statement::LacksReplies { leader } => {
+                t!("{leader} gets too few replies to commit a new write.", leader)
+            }
+            Statement::AwaitsWrite { leader, command } => t!(
+                "{leader} inherited {command}, and can commit it only with its next write.",
+                leader,
+                command
+            ),
             Statement::TwoLeaders { new, old } => {
                 t!("{new} now leads the majority. {old} still leads, but cannot commit.", new, old)
             }
@@ -303,10 +320,24 @@ impl Statement {
             Statement::Leads { server, term } => t!("{server} leads term {term}.", server, term),
             Statement::Unavailable { obstacle: None } => t!("The cluster needs a new leader.").to_owned(),
             Statement::Unavailable { obstacle: Some(obstacle) } => {
-                t!("The cluster cannot commit: {obstacle}", obstacle = obstacle.text())
+                t!("The cluster cannot commit: {obstacle}", obstacle = obstacle_text(*obstacle))
             }
         };
         Sentence::new(self.section(), sentence)
+    }
+
+    /// Returns whether the sentence says why the cluster is stuck.
+    pub fn names_cause(&self) -> bool {
+        matches!(
+            self,
+            Statement::NoAnswer { .. }
+                | Statement::CannotRebuild { .. }
+                | Statement::CannotCommit { .. }
+                | Statement::TooFewConfirm { .. }
+                | Statement::LacksReplies { .. }
+                | Statement::AwaitsWrite { .. }
+                | Statement::Unavailable { obstacle: Some(_) }
+        )
     }
 
     fn section(&self) -> &'static str {
@@ -314,9 +345,10 @@ impl Statement {
             Statement::DiskRead { .. } => t!("Figure 2"),
             Statement::Appends { is_retry: false, .. }
             | Statement::GetsMissed { .. }
-            | Statement::CannotCommit { .. } => "§5.3",
+            | Statement::CannotCommit { .. }
+            | Statement::TooFewConfirm { .. } => "§5.3",
             Statement::Campaigns { .. } | Statement::TwoLeaders { .. } => "§5.2",
-            Statement::CommitsEarlierTerms { .. } => "§5.4.2",
+            Statement::CommitsEarlierTerms { .. } | Statement::AwaitsWrite { .. } => "§5.4.2",
             Statement::Appends { .. }
             | Statement::TimedOut { .. }
             | Statement::Redirected { .. }

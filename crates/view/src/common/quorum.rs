@@ -2,6 +2,7 @@
 
 use super::views::LogView;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
+pub use raftglass_sim::facts::superseded_at;
 use raftglass_sim::{Journey, Request, RequestOutcome, Server, World};
 use raftglass_text::{self as text, CommandState};
 
@@ -103,19 +104,6 @@ impl Quorum {
     pub fn is_reached(&self) -> bool {
         self.holders(EntryPresence::OnDisk).len() >= self.majority
     }
-}
-
-/// Computes [`Quorum::superseded_at`] from the history of the run, which restarts do not affect.
-#[must_use]
-pub fn superseded_at(world: &World, entry: EntryId) -> Option<Index> {
-    let index = world.committed_upto().min(entry.index);
-    // All logs with the entry are identical up to it (Log Matching, Figure 3).
-    let ancestor = |server: &Server| {
-        let log = server.log();
-        log.get(index).filter(|_| log.contains(entry)).map(|found| EntryId { index, term: found.term })
-    };
-    let decided = if index == entry.index { entry } else { world.servers().find_map(ancestor)? };
-    world.committed(decided).is_none().then_some(index)
 }
 
 /// Returns the state and status message of a client's request. A pending request whose entry can never be

@@ -20,7 +20,7 @@ pub fn run_with_faults(quarters: u32, mut observe: impl FnMut(&World)) -> World 
             observe(&world);
         }
         world.advance_to(end);
-        let leader = views::leader(&world).map(|(leader, _)| leader);
+        let leader = views::newest_leader(&world).map(|(leader, _)| leader);
         let stopped = world.servers().find(|server| server.running().is_none()).map(|server| server.id());
         let action = match (round % 8, leader, stopped) {
             (3, Some(server), _) => Action::Crash { server },

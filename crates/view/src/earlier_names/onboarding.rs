@@ -69,7 +69,7 @@ impl Checklist {
             }
         }
         self.checked_actions = actions.len();
-        self.leader = views::leader(world).map(|(leader, _)| leader).or(self.leader);
+        self.leader = views::newest_leader(world).map(|(leader, _)| leader).or(self.leader);
     }
 
     fn classify(&self, action: &Action) -> Option<FirstThing> {

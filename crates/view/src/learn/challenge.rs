@@ -76,25 +76,18 @@ const IDLE_THRESHOLD: Micros = Micros::from_millis(1_000);
 impl IdlePeriod {
     fn detect(world: &World) -> Option<IdlePeriod> {
         let (next, dials) = (world.next_event_at()?, world.dials());
-        let idle = match views::leader(world).filter(|(leader, _)| reaches_majority(*leader, world)) {
+        // Its heartbeat may also be what deposes it.
+        let is_heard = |leader| {
+            let members = world.members();
+            members.iter().filter(|server| views::hears(world, *server, leader)).count() >= members.majority()
+        };
+        let idle = match views::newest_leader(world).filter(|(leader, _)| is_heard(*leader)) {
             Some((leader, _)) => IdlePeriod::Leader(leader, dials.heartbeat),
             None => IdlePeriod::Timers(dials.election_timeout.min),
         };
         let (IdlePeriod::Leader(_, length) | IdlePeriod::Timers(length)) = idle;
         (next.since(world.now()) > IDLE_THRESHOLD && length > IDLE_THRESHOLD).then_some(idle)
     }
-}
-
-/// Returns whether a heartbeat of this leader would reach a majority.
-fn reaches_majority(leader: ServerId, world: &World) -> bool {
-    let (members, disconnected) = (world.members(), world.disconnected());
-    let is_reachable = |server: &ServerId| {
-        *server == leader
-            || !disconnected.contains(*server)
-                && !disconnected.contains(leader)
-                && !world.cut(leader, *server)
-    };
-    members.iter().filter(is_reachable).count() >= members.majority()
 }
 
 /// Returns the latest violation of a property of Figure 3. The others are means, or consequences.

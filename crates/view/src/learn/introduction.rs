@@ -231,7 +231,7 @@ fn has_reloaded(world: &World) -> bool {
 
 /// Returns the current leader, once its election is visible.
 fn elected(world: &World) -> Option<ServerId> {
-    let (leader, _) = views::leader(world)?;
+    let (leader, _) = views::newest_leader(world)?;
     find_decision(world, |server, decision| match decision {
         Decision::BecomeLeader { .. } if server == leader => Some(leader),
         _ => None,

@@ -153,7 +153,7 @@ mod tests {
     fn world_with_leader() -> (World, ServerId) {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let (leader, _) = views::leader(&world).expect("a leader");
+        let (leader, _) = views::newest_leader(&world).expect("a leader");
         (world, leader)
     }
 

@@ -1,8 +1,8 @@
 //! The notice about the servers that could not start when a run was opened.
 
-use crate::common::availability::unreadable_disks;
 use raftglass_raft::ServerSet;
 use raftglass_sim::World;
+use raftglass_sim::facts::unreadable_disks;
 
 /// A notice that lists the servers whose disks are missing or damaged.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -156,7 +156,7 @@ mod tests {
         let mut world = World::new(Setup::new(4, 2)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
         assert_eq!(replies(&mut world), [Glyph::HeartbeatReply]);
-        let (server, _) = crate::common::views::leader(&world).expect("a leader");
+        let (server, _) = crate::common::views::newest_leader(&world).expect("a leader");
         world.act(Action::Propose { server, command: "set x 1".into() }).expect("it is accepted");
         assert!(replies(&mut world).contains(&Glyph::Appended));
         assert_eq!(replies(&mut world), [Glyph::HeartbeatReply]);

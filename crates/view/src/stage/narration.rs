@@ -2,26 +2,26 @@
 //! read.
 
 mod beat;
-mod conclusion;
+pub(crate) mod conclusion;
 mod condition;
 mod disks;
 mod restart;
 pub(super) mod retained;
 mod statement;
+mod status;
 mod story;
+mod stuck;
 #[cfg(test)]
 mod tests;
 mod topic;
 mod urgency;
 
 pub use beat::{Beat, BeatView};
+pub use status::Status;
 pub use story::Story;
 pub(super) use topic::Topic;
 pub use topic::is_stop;
 
-pub(crate) use conclusion::split_vote;
-
-use super::leadership::Leadership;
 use super::reason::Reason;
 use super::waiting;
 use raftglass_raft::{Decision, Gated, Kind};
@@ -93,7 +93,9 @@ pub struct Narrator {
     actions: usize,
     /// Whether the last action has repaired the network, and that story has not ended yet.
     is_healing: bool,
-    split_vote: Option<Leadership>,
+    status: Option<Status>,
+    /// Whether the reason why the cluster is stuck is left out, because it could answer a question.
+    pub hides_causes: bool,
     /// Whether playback has the [automatic pace](super::pace). Only news is narrated then, and each sentence
     /// stays until it has been read.
     pub paced: bool,
@@ -111,13 +113,7 @@ impl Narrator {
         self.beat_statement().map(Statement::sentence).or_else(|| self.story().map(Story::sentence))
     }
 
-    /// Returns the status that precedes the sentence while a vote is split, also within one side of a partition.
-    #[must_use]
-    pub fn split_vote(&self) -> Option<Leadership> {
-        self.split_vote
-    }
-
-    /// Returns a number that changes whenever the sentence or [`Narrator::split_vote`] does.
+    /// Returns a number that changes whenever the sentence or [`Narrator::status`] does.
     #[must_use]
     pub fn revision(&self) -> u64 {
         self.revision
@@ -230,24 +226,13 @@ impl Narrator {
         self.follow_restart(running && !has_acted && self.is_read(), world);
         if start != self.last_number || has_acted {
             self.keep_true(world);
-            self.follow_split_vote(world);
+            self.follow_status(world);
         }
-        if self.is_healing && running && (was_unread || start != self.last_number) {
-            self.end_healing(world);
-        }
-    }
-
-    /// Notes whether the vote is split, and leaves time to read that.
-    fn follow_split_vote(&mut self, world: &World) {
-        let status = split_vote(world).filter(|_| self.beat_statement().is_none());
-        if status == self.split_vote {
-            return;
-        }
-        self.split_vote = status;
-        self.revision += 1;
-        if let Some(status) = status {
-            let status_ms = reading_ms(&Sentence { sentence: status.name(), section: "" });
-            self.reading_ms = self.reading_ms.max(self.shown_ms + status_ms);
+        if running && (was_unread || start != self.last_number) {
+            if self.is_healing {
+                self.end_healing(world);
+            }
+            self.tell_cause(world);
         }
     }
 
@@ -337,7 +322,7 @@ impl Narrator {
     /// Queues the most important of the notifications of a frame at a fixed speed; the newest on a tie.
     fn hear<'a>(&mut self, newest_first: impl Iterator<Item = &'a Notification>, world: &World) {
         let mut best: Option<(Weight, &Notification)> = None;
-        for fresh in newest_first {
+        for fresh in newest_first.filter(|fresh| !self.is_futile(fresh, world)) {
             let own = Topic::of(fresh, world)
                 .map_or_else(|| weight(&fresh.what), |topic| topic.weight(&fresh.what));
             if best.map_or(own > Weight::Routine, |(most, newer)| own > most || is_part_of(newer, fresh)) {

@@ -6,10 +6,10 @@
 use super::narration::{Narrator, Topic, is_voting};
 use super::reason::{Operands, Reason};
 use super::waiting;
-use crate::common::availability::Availability;
-use crate::common::views::{RoleView, ServerView, hears};
+use crate::common::views::{RoleView, ServerView};
 use raftglass_embed::Speed;
 use raftglass_raft::{AppendReply, Body, Role};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{InFlight, Micros, World};
 
 /// Real time that a message of average latency takes if it decides something, in milliseconds.
@@ -67,7 +67,7 @@ impl AutomaticPace {
             over(latency, DECISIVE_FLIGHT_MS)
         } else if is_saving && until_next_event <= latency {
             over(latency, ROUTINE_FLIGHT_MS)
-        } else if !has_working_leader(servers) && (is_quiet || !reduced_motion) {
+        } else if !majority_follows_leader(servers) && (is_quiet || !reduced_motion) {
             over(dials.election_timeout.max, TIMEOUT_MS)
         } else if is_quiet {
             over(dials.heartbeat, QUIET_INTERVAL_MS)
@@ -81,7 +81,7 @@ impl AutomaticPace {
                 if reduced_motion { frame_ms.max(1.0) } else { CLIENT_TIMEOUT_MS },
             );
             speed = speed.max(hurried.min(over(deadline.since(world.now()), frame_ms.max(1.0))));
-        } else if !reduced_motion && is_searching(world) && has_working_leader(servers) {
+        } else if !reduced_motion && is_searching(world) && majority_follows_leader(servers) {
             speed = speed.max(over(latency, CLIENT_FLIGHT_MS));
         }
         // A quick frame must not skip the first part of the flights that the next event starts.
@@ -98,7 +98,7 @@ impl AutomaticPace {
             let even = over(end.since(world.now()), unread_ms.max(frame_ms).max(1.0));
             let awaits_timeout =
                 is_quiet && !is_saving && world.now().plus(until_next_event).plus(latency) < end;
-            speed = if awaits_timeout && !has_working_leader(servers) { speed.max(even) } else { even };
+            speed = if awaits_timeout && !majority_follows_leader(servers) { speed.max(even) } else { even };
         } else if unread_ms > 0.0
             && let Some(at) = self.next_sentence(world, narrator).filter(|at| *at > world.now())
         {
@@ -133,7 +133,7 @@ fn pointless_wait(world: &World) -> Option<Micros> {
     let deadline =
         waiting::requests(world).filter_map(|request| waiting::deadline(world, request.tag.client)).min()?;
     let availability = Availability::of(world);
-    let is_idle = match (availability.leader(), availability.obstacle()) {
+    let is_idle = match (availability.working_leader(), availability.obstacle()) {
         (Some(_), _) => true,
         (None, None) => !is_voting(world),
         // The later attempts leave the user time to restore a majority.
@@ -157,11 +157,11 @@ fn is_backing_off(world: &World, narrator: &Narrator) -> bool {
     else {
         return false;
     };
-    probes.len() >= SLOW_PROBES && hears(world, server, leader) && hears(world, leader, server)
+    probes.len() >= SLOW_PROBES && Availability::of(world).reaches(leader, server)
 }
 
-/// Returns whether a leader reaches a majority of the servers, so that no election is needed.
-fn has_working_leader(servers: &[ServerView]) -> bool {
+/// Returns whether a majority gets the heartbeats of its leader, so that no election is due. The replies may be lost.
+fn majority_follows_leader(servers: &[ServerView]) -> bool {
     servers.iter().filter(|server| server.standing == RoleView::Leader).any(|leader| {
         1 + servers.iter().filter(|server| server.follows == Some(leader.id)).count() >= leader.majority
     })

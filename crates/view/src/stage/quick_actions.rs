@@ -25,7 +25,7 @@ impl QuickActions {
     pub fn of(world: &World) -> QuickActions {
         let is_whole = |link: &views::LinkView| [link.there, link.back] == [views::LinkState::Whole; 2];
         QuickActions {
-            leader: views::leader(world).map(|(leader, _)| leader),
+            leader: views::newest_leader(world).map(|(leader, _)| leader),
             stopped: world.servers().find(|server| server.running().is_none()).map(|server| server.id()),
             has_faulty_link: !views::LinkView::all(world).iter().all(is_whole),
             partition: two_groups(world),

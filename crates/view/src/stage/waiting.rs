@@ -1,8 +1,8 @@
 //! The user's clients that wait for an answer.
 
 use super::quick_actions::user_journeys;
-use crate::common::availability::Availability;
 use raftglass_node::kv::ClientId;
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{Journey, LegOutcome, Micros, World};
 
 /// Returns the unanswered requests, except those of the generated workload.
@@ -20,8 +20,10 @@ pub(super) fn is_stalled(journey: &Journey, availability: &Availability) -> bool
     journey.legs.last().is_some_and(|leg| match leg.fate {
         LegOutcome::Lost | LegOutcome::Ignored => true,
         LegOutcome::Asked => !availability.reaches(leg.server, leg.server),
-        LegOutcome::Taken { entry } => availability.leader() != Some((leg.server, entry.term)),
-        LegOutcome::Confirming => availability.leader().is_none_or(|(leader, _)| leader != leg.server),
+        LegOutcome::Taken { entry } => availability.working_leader() != Some((leg.server, entry.term)),
+        LegOutcome::Confirming => {
+            availability.working_leader().is_none_or(|(leader, _)| leader != leg.server)
+        }
         // The client has heard the reply and has not asked again, so it has used up its redirects.
         _ => leg.heard,
     })

@@ -63,7 +63,7 @@ mod tests {
     fn rows_list_the_differences_of_each_server() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let leader = views::leader(&world).expect("a leader").0;
+        let leader = views::newest_leader(&world).expect("a leader").0;
         assert!(rows(&world, &world.clone()).iter().all(|row| row.differs.is_empty()));
         let mut other = world.clone();
         other.act(Action::Crash { server: leader }).expect("it runs");

@@ -4,9 +4,9 @@ use super::marks::{Kind, Mark, MarkTarget, Marks};
 use super::role_history::RoleHistory;
 use super::spans::Spans;
 use super::traffic::Traffic;
-use crate::common::availability::Availability;
 use crate::common::views;
 use raftglass_raft::{Decision, ServerId, Term};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{
     BranchId, Journal, Micros, Notification, NotificationKind, Place, Record, ReplayEnd, World,
 };
@@ -169,7 +169,7 @@ impl Track {
     /// Begins a new period if the leader that can commit has changed, or without one the latest term. Returns whether it
     /// did.
     fn update_spans(&mut self, place: Place) -> bool {
-        let Some(leader) = self.availability.as_ref().map(Availability::leader) else { return false };
+        let Some(leader) = self.availability.as_ref().map(Availability::working_leader) else { return false };
         let before = self.spans.all().last().copied();
         self.spans.add(place, leader.map_or(self.term, |(_, term)| term), leader.is_some());
         self.spans.all().last() != before.as_ref()

@@ -27,7 +27,7 @@ impl OpenRun {
                 let is_direct =
                     self.scene().is_some() || self.task_kind().is_some() || proposal.tag.is_some();
                 // A host page may be waiting for a proposal, too.
-                let leader = views::leader(self.world()).filter(|_| is_direct || self.is_embedded);
+                let leader = views::newest_leader(self.world()).filter(|_| is_direct || self.is_embedded);
                 match self.target.or(leader.map(|(leader, _)| leader)) {
                     Some(server) => self.send(&text, Action::Propose { server, command }),
                     None if is_direct => LastCommand::Failed(CommandError::NoLeader(command)),

@@ -239,7 +239,7 @@ impl OpenRun {
             }
             Command::SelectServer(number) => self.select_server(ServerId::new(number)),
             Command::SelectLeader => {
-                self.select_server(views::leader(self.world()).map(|(leader, _)| leader))
+                self.select_server(views::newest_leader(self.world()).map(|(leader, _)| leader))
             }
             Command::NextMessage => self.select_next_message(),
             Command::CommandLine => focus_command(),

@@ -71,7 +71,7 @@ impl InspectorContent {
                 _ => MessageDetail::new(world.in_flight().find(|flight| flight.id == id)?, world),
             })),
             Selection::Entry(server, index) => {
-                let leader = views::leader(world).map(|(leader, _)| leader);
+                let leader = views::newest_leader(world).map(|(leader, _)| leader);
                 let logs: Vec<_> =
                     world.servers().map(|server| LogView::new(server, world, leader)).collect();
                 Self::Entry(Rc::new(EntryDetail::new(world, &logs, server, index)?))

@@ -7,20 +7,13 @@ use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_sim::World;
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::term_colour;
-use raftglass_view::stage::leadership::Leadership;
-use raftglass_view::stage::narration::Story;
+use raftglass_view::stage::narration::{Status, Story};
 use raftglass_view::stage::reason::{self, mentions};
 use std::rc::Rc;
 use yew::{Callback, Html, html};
 
 /// The number of characters that fit into three lines of a small stage.
 const MAX_WIDTH_IN_THREE_LINES: usize = 110;
-
-/// Returns `status` if the sentence has to state it: a safety violation, or the reason why no leader is elected.
-pub fn warning(status: Leadership) -> Option<Leadership> {
-    let is_stuck = matches!(status, Leadership::NoMajority { .. } | Leadership::SplitVote { .. });
-    (is_stuck || status.is_violation()).then_some(status)
-}
 
 /// A sentence in pieces, each with the part of the picture that it names, if any.
 #[derive(PartialEq, Eq)]
@@ -69,7 +62,7 @@ pub struct SentenceView {
     /// See [`Words::classes`].
     pub classes: Vec<Option<(&'static str, u64)>>,
     /// The cluster's status, if it explains more than the last event does. It precedes the sentence.
-    pub warning: Option<Leadership>,
+    pub warning: Option<Status>,
     /// Whether the sentence is about a wrong answer to a client, or a lost write.
     pub is_wrong_answer: bool,
     /// Whether there has been an election.
@@ -85,7 +78,7 @@ impl Part for SentenceView {
             <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
                 <div class={self.is_long().then_some("long")}>
                     if let Some(warning) = self.warning {
-                        <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.name() }</b>{" "}
+                        <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.text() }</b>{" "}
                     }
                     { match &self.words {
                         Some(words) => self.sentence(words),
@@ -107,7 +100,7 @@ impl SentenceView {
     fn is_long(&self) -> bool {
         let pieces = self.words.iter().flat_map(|words| &words.pieces);
         let sentence: usize = pieces.map(|(words, _)| text::display_width(words)).sum();
-        let warning = self.warning.map_or(0, |warning| text::display_width(&warning.name()));
+        let warning = self.warning.map_or(0, |warning| text::display_width(&warning.text()));
         sentence + warning > MAX_WIDTH_IN_THREE_LINES
     }
 

@@ -2,7 +2,7 @@
 
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{EntryId, Index, Log, Payload, Raft, Role, ServerId, Term};
-use raftglass_sim::{Server, World};
+use raftglass_sim::{Server, World, facts};
 use std::ops::Range;
 
 /// The leader's nextIndex and matchIndex for a follower.
@@ -38,7 +38,8 @@ pub struct LogView {
     pub last_applied: Index,
     /// Whether the service is known to skip a request that it has already executed (§8).
     pub skips_retries: bool,
-    /// Last index up to which the log equals the leader's; the log's last index if there is no leader.
+    /// Last index up to which the log equals the leader's; the log's last index if there is no leader, or
+    /// only an outdated one.
     pub agrees: Index,
     /// The leader's nextIndex and matchIndex for this server. `None` for the leader itself, and if there is
     /// no leader.
@@ -65,6 +66,8 @@ impl LogView {
     pub fn new(server: &Server, world: &World, leader: Option<ServerId>) -> LogView {
         let log = server.log();
         let leader_raft = leader.and_then(|leader| world.server(leader)?.raft());
+        // An outdated leader may lack committed entries.
+        let reference = leader_raft.filter(|raft| !facts::is_outdated(world, raft.term()));
         LogView {
             id: server.id(),
             incarnation: server.incarnation(),
@@ -73,7 +76,7 @@ impl LogView {
             commit_index: server.raft().map_or(Index::ZERO, |raft| raft.commit_index()),
             last_applied: server.raft().map_or(Index::ZERO, |raft| raft.last_applied()),
             on_disk: Some(common_prefix(log, server.disk().durable_after_crash().log())),
-            agrees: leader_raft.map_or(log.last_index(), |leader_raft| common_prefix(log, leader_raft.log())),
+            agrees: reference.map_or(log.last_index(), |leader| common_prefix(log, leader.log())),
             marks: leader_raft
                 .filter(|_| leader != Some(server.id()))
                 .and_then(|leader_raft| marks(leader_raft, server.id())),

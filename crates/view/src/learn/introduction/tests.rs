@@ -102,7 +102,7 @@ fn every_visit_has_each_step_once_and_one_candidate_in_each_election() {
         assert_eq!(leader, first);
         let first_use = |word| moments.iter().map(|moment| moment.text()).find(|text| text.contains(word));
         assert!(first_use("no-op").is_some_and(|text| text.contains("an empty entry")));
-        assert!(first_use("committed").is_some_and(|text| text.contains("a majority has it on disk")));
+        assert!(first_use("committed").is_some_and(|text| text.contains("a majority confirms it")));
         let read = &world.reads().back().expect("a read").result;
         assert!(matches!(read, ReadResult::Answered { value: Some(value), .. } if value == "5"), "{read:?}");
         assert!(moments[2].text().contains(&format!("voted for {leader}")));

@@ -1,13 +1,12 @@
 //! Chooses a playable figure's sentence: what the latest press has done, until that has an outcome.
 
-use crate::common::availability::Availability;
 use crate::common::views;
 use crate::learn::challenge::latest_damage;
-use crate::stage::narration::split_vote;
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, LostWrite};
 use raftglass_raft::{Decision, Payload, Role, ServerId, ServerSet, Term, VoteRefusal};
 use raftglass_script::script::Concept;
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{
     Action, JourneyEnd, Micros, Notification, NotificationKind, ReadResult, Request, RequestOutcome, Server,
     World,
@@ -54,7 +53,7 @@ impl Commentary {
                 action_count: Some(recorded.len()),
                 actions: pressed.map(|placed| placed.action.clone()).collect(),
                 pressed_at,
-                leader: views::leader(world),
+                leader: views::newest_leader(world),
                 has_old_split: self.is_split || self.has_old_split,
                 lost_before: self.lost.len(),
                 hidden: hidden.to_vec(),
@@ -62,10 +61,10 @@ impl Commentary {
             };
         }
         self.lost = LostWrite::all(world);
-        let is_vote_split = split_vote(world).is_some();
+        let is_vote_split = raftglass_sim::facts::is_vote_split(world);
         self.has_old_split &= is_vote_split;
         let is_new_split = is_vote_split && !self.has_old_split;
-        self.is_split = is_new_split || self.is_split && Availability::of(world).leader().is_none();
+        self.is_split = is_new_split || self.is_split && Availability::of(world).working_leader().is_none();
         if self.refusal.is_none() {
             let mut since_press =
                 world.recent().iter().rev().take_while(|recent| recent.at > self.pressed_at);
@@ -101,7 +100,7 @@ impl Commentary {
         }
         let latest = world.requests().last()?;
         // An outdated leader's tally would contradict what its successor has committed at that index.
-        let is_outdated = views::leader(world).is_some_and(|(_, term)| term > latest.entry.term);
+        let is_outdated = views::newest_leader(world).is_some_and(|(_, term)| term > latest.entry.term);
         let is_current = latest.outcome == RequestOutcome::Pending && !is_outdated || self.has_ended(latest);
         Reason::of_latest_proposal(world).filter(|_| is_current)
     }
@@ -190,7 +189,7 @@ impl Commentary {
                 return Some(Statement::CannotCommit { server, command, reached, all }.sentence());
             }
             RequestOutcome::Pending
-                if all > 1 && availability.leader() == Some((server, request.entry.term)) =>
+                if all > 1 && availability.working_leader() == Some((server, request.entry.term)) =>
             {
                 Outcome::Sends { server, command }
             }
@@ -200,7 +199,7 @@ impl Commentary {
     }
 
     fn new_leader(&self, availability: &Availability) -> Option<(ServerId, Term)> {
-        availability.leader().filter(|leader| Some(*leader) != self.leader)
+        availability.working_leader().filter(|leader| Some(*leader) != self.leader)
     }
 
     fn election(&self, world: &World, availability: &Availability) -> Option<Sentence> {
@@ -226,7 +225,7 @@ impl Commentary {
 
     /// Tells what the press itself has done.
     fn press(&self, world: &World, availability: &Availability) -> Sentence {
-        let leader = availability.leader().map(|(leader, _)| leader);
+        let leader = availability.working_leader().map(|(leader, _)| leader);
         let running: ServerSet =
             world.servers().filter(|server| server.raft().is_some()).map(Server::id).collect();
         let all = world.members().len();

@@ -1,8 +1,8 @@
 //! The pace of a playable figure. It waits for no sentence, but leaves time to follow each message.
 
-use crate::common::availability::Availability;
 use crate::stage::pace::is_decisive;
 use raftglass_embed::Speed;
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{Micros, World};
 
 /// Real time that a message of average latency takes if it decides something, in milliseconds.
@@ -25,7 +25,7 @@ pub fn speed(world: &World, frame_ms: f64) -> u32 {
     let latency = world.dials().latency;
     let latency = latency.min.0.midpoint(latency.max.0).max(MIN_LATENCY.0) as f64;
     let availability = Availability::of(world);
-    let is_election_due = availability.leader().is_none() && availability.obstacle().is_none();
+    let is_election_due = availability.working_leader().is_none() && availability.obstacle().is_none();
     let moving = || world.in_flight().filter(|flight| flight.held.is_none());
     // In microseconds of virtual time per millisecond of real time.
     let speed = if moving().any(|flight| is_decisive(world, flight)) {

@@ -121,7 +121,7 @@ mod tests {
     fn step_highlights_exactly_the_changed_values() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let (leader, _) = views::leader(&world).expect("a leader");
+        let (leader, _) = views::newest_leader(&world).expect("a leader");
         let mut before = detail(&world, leader);
         let mut changes = Changes::new(&world);
         world.act(Action::Propose { server: leader, command: "set x 5".into() }).expect("it leads");

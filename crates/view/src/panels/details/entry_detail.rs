@@ -88,7 +88,7 @@ mod tests {
     fn shows_replication_and_request_status() {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let (server, _) = views::leader(&world).expect("a leader");
+        let (server, _) = views::newest_leader(&world).expect("a leader");
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         let detail = |world: &World| {
             let logs: Vec<LogView> =
@@ -173,7 +173,7 @@ mod tests {
     fn commit_time_survives_restarts_and_replay() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let (server, _) = views::leader(&world).expect("a leader");
+        let (server, _) = views::newest_leader(&world).expect("a leader");
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         world.advance_to(Micros::from_millis(1_100));
         let detail = |world: &World| {

@@ -62,7 +62,7 @@ impl Run {
     /// Advances the run until there is a leader, and returns it.
     fn leader(&mut self) -> ServerId {
         for _ in 0..500 {
-            if let Some((leader, _)) = views::leader(&self.world) {
+            if let Some((leader, _)) = views::newest_leader(&self.world) {
                 return leader;
             }
             self.advance(10);

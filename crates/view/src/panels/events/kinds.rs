@@ -190,7 +190,7 @@ mod tests {
     fn idle_cluster_has_only_heartbeats() {
         let mut world = World::new(Setup::new(7, 5)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        assert!(views::leader(&world).is_some(), "the seed elects a leader within a second");
+        assert!(views::newest_leader(&world).is_some(), "the seed elects a leader within a second");
         let mut kinds = BTreeMap::new();
         while world.now() < Micros::from_millis(2_000) {
             world.step();
@@ -203,7 +203,7 @@ mod tests {
     fn command_produces_client_replication_disk_and_network_events() {
         let mut world = World::new(Setup::new(7, 3)).expect("a world");
         world.advance_to(Micros::from_millis(1_000));
-        let (server, _) = views::leader(&world).expect("a leader");
+        let (server, _) = views::newest_leader(&world).expect("a leader");
         let mut kinds = BTreeMap::new();
         world.act(Action::Propose { server, command: "set x 5".into() }).expect("it leads");
         count_last_event(&world, &mut kinds);

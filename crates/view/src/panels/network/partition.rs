@@ -12,6 +12,7 @@ pub use stroke::Stroke;
 use crate::common::sorting::sort_by_numbers;
 use crate::stage::geometry::Point;
 use raftglass_raft::{ServerId, ServerSet};
+use raftglass_sim::facts::is_link_open;
 use raftglass_sim::{Action, World};
 
 /// Groups of servers that reach only each other. A network without a partition is one group.
@@ -32,13 +33,9 @@ impl Groups {
     /// either direction; links within a group may be cut, too.
     #[must_use]
     pub fn of(world: &World) -> Groups {
-        let (members, disconnected) = (world.members(), world.disconnected());
-        let reaches = |from: ServerId, to: ServerId| {
-            !world.cut(from, to) && !disconnected.contains(from) && !disconnected.contains(to)
-        };
-        let linked = |one: ServerId, other: ServerId| reaches(one, other) || reaches(other, one);
+        let linked = |one, other| is_link_open(world, one, other) || is_link_open(world, other, one);
         let mut groups: Vec<ServerSet> = Vec::new();
-        for server in members.iter() {
+        for server in world.members().iter() {
             let (joined, others): (Vec<_>, Vec<_>) =
                 groups.into_iter().partition(|group| group.iter().any(|member| linked(member, server)));
             let group = joined.into_iter().flat_map(ServerSet::iter).chain([server]).collect();

@@ -82,7 +82,7 @@ fn plain_cluster(options: &Options) -> Option<World> {
     let at = options.at.or_else(|| {
         (0..MAX_EVENTS).find_map(|_| {
             world.step();
-            views::leader(&world).map(|_| world.now().plus(AFTER_ELECTION))
+            views::newest_leader(&world).map(|_| world.now().plus(AFTER_ELECTION))
         })
     });
     seek(world, at, MAX_EVENTS)

@@ -54,7 +54,7 @@ pub struct Flight {
 impl Frame {
     /// Captures the current state of `world`.
     pub fn new(world: &World, sentence: Option<Sentence>) -> Frame {
-        let leader = views::leader(world);
+        let leader = views::newest_leader(world);
         let leader_id = leader.map(|(leader, _)| leader);
         Frame {
             servers: views::on_the_ring(world).collect(),

@@ -2,10 +2,10 @@
 
 use super::retained::after;
 use super::{Story, Topic, conclusion, statement};
-use crate::common::availability::Availability;
 use crate::stage::reason::{Check, Operands};
 use crate::stage::waiting;
 use raftglass_raft::{Decision, Index, Raft, Role, ServerId, ServerSet};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{Notification, NotificationKind, Server, World};
 use raftglass_text::stage::statement::Statement;
 
@@ -70,6 +70,11 @@ impl Story {
         {
             return reunited;
         }
+        if self.ending.as_ref().is_some_and(Statement::names_cause)
+            && let Some(cause) = conclusion::why_stuck(world)
+        {
+            return cause;
+        }
         let is_current = |raft: &&Raft| raft.last_applied() >= world.committed_upto().max(Index(1));
         let subject =
             self.subject().and_then(|id| world.server(id)).filter(|server| server.running().is_some());
@@ -97,7 +102,7 @@ impl Story {
             _ => ServerSet::EMPTY,
         };
         let availability = Availability::of(world);
-        match availability.leader() {
+        match availability.working_leader() {
             _ if !servers.is_empty() => Statement::CaughtUp { servers },
             Some((server, term)) => Statement::Leads { server, term },
             None => Statement::Unavailable { obstacle: availability.obstacle() },

@@ -5,12 +5,12 @@
 use super::beat::{Beat, BeatView};
 use super::retained::newest_first;
 use super::{Topic, disks};
-use crate::common::availability::{Availability, unreadable_disks};
 use crate::stage::quick_actions::user_journeys;
 use crate::stage::reason::truncation_before;
 use crate::stage::service::{LostWrite, in_sentence, latest_values, shown_key, shown_value, unknown_label};
 use crate::stage::waiting;
 use raftglass_raft::{Decision, Index, Log, ServerId, ServerSet};
+use raftglass_sim::facts::{Availability, unreadable_disks};
 use raftglass_sim::{
     Action, JourneyEnd, Micros, Notification, NotificationKind, Placed, RequestOutcome, Server, WhyGaveUp,
     WhyUnknown, World,
@@ -296,7 +296,7 @@ impl Restart {
         if world.servers().any(can_tell) {
             return None;
         }
-        let Some((leader, term)) = availability.leader() else { return availability.obstacle() };
+        let Some((leader, term)) = availability.working_leader() else { return availability.obstacle() };
         match self.server {
             Some(server) if !availability.reaches(leader, server) => Some(Obstacle::CutOff(server)),
             _ => (world.server(leader)?.log().last().term < term).then_some(Obstacle::NoOwnEntry(leader)),
@@ -317,7 +317,7 @@ impl Restart {
             // Servers that are cut off campaign in vain.
             Beat::Result => {
                 matches!(topic, Topic::Campaign | Topic::Refusal { .. })
-                    && Availability::of(world).leader().is_some()
+                    && Availability::of(world).working_leader().is_some()
             }
             Beat::CatchUp => false,
             _ => self.statement.is_some(),

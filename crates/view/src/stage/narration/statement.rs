@@ -2,17 +2,17 @@
 
 use super::disks;
 use super::retained::after;
-use crate::common::availability::Availability;
 use crate::common::views::first_attempt;
 use crate::stage::quick_actions::user_journeys;
 use raftglass_node::kv::RequestTag;
 use raftglass_raft::{Decision, Index, Payload};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{ClientStep, Leg, LegOutcome, Notification, NotificationKind, WhyGaveUp, World};
 use raftglass_text::command_in_short;
 use raftglass_text::stage::statement::Statement;
 
 /// Maximum width of a command in a sentence, in characters.
-const MAX_COMMAND: usize = 24;
+pub(super) const MAX_COMMAND: usize = 24;
 
 pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement> {
     match notification.what {

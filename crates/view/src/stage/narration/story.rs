@@ -142,6 +142,11 @@ impl Story {
         told.filter_map(|notification| Reason::of(notification, world)).next()
     }
 
+    /// Returns the statement that [`Story::sentence`] tells, if it tells one.
+    pub(super) fn told_statement(&self) -> Option<&Statement> {
+        self.ending.as_ref().or(self.conclusion.as_ref()).or(self.statement.as_ref())
+    }
+
     #[must_use]
     pub fn sentence(&self) -> Sentence {
         let conclusion = self.conclusion.as_ref().filter(|_| !self.has_ended());

@@ -3,9 +3,9 @@
 use super::conclusion::leads_minority;
 use super::story::commits_noop;
 use super::{Narrator, Story, Topic, is_part_of, statement};
-use crate::common::availability::Availability;
 use crate::stage::waiting;
 use raftglass_raft::{Body, Decision, ServerId};
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{Micros, Notification, NotificationKind, World};
 use raftglass_text::stage::statement::Statement;
 
@@ -48,6 +48,7 @@ impl Narrator {
         }
         let topic = Topic::of(notification, world)?;
         if self.restart.as_ref().is_some_and(|restart| restart.omits(topic, world))
+            || self.is_futile(notification, world)
             || self.is_distraction(topic, notification, world)
         {
             return None;

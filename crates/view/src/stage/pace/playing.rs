@@ -150,7 +150,7 @@ impl Playing {
     }
 
     pub fn crash_leader(&mut self) {
-        let (server, _) = views::leader(&self.world).expect("a leader");
+        let (server, _) = views::newest_leader(&self.world).expect("a leader");
         self.act(Action::Crash { server });
     }
 }

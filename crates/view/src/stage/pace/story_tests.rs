@@ -167,7 +167,7 @@ fn a_split_vote_is_named_and_ends_with_a_leader() {
             while !parse(&playing.sentence()).0.contains(ending) {
                 assert!(playing.real_ms < 90_000.0, "seed {seed}: {:#?}", playing.sentences);
                 playing.frame();
-                if playing.narrator.split_vote().is_some_and(|shown| shown.name() == status) {
+                if playing.narrator.status().is_some_and(|shown| shown.text() == status) {
                     assert!(working_leader(&playing.world).is_none());
                     named_ms += FRAME_MS;
                 }

@@ -16,7 +16,7 @@ fn a_crash_is_followed_quickly_by_a_slow_election() {
         playing.crash_leader();
         let waited = playing.until(has_candidate);
         assert!(waited <= 3_000.0, "seed {seed} of {servers}: the first candidate after {waited} ms");
-        let elected = playing.until(|world| views::leader(world).is_some());
+        let elected = playing.until(|world| views::newest_leader(world).is_some());
         // A split vote is followed by another election.
         if views::latest_term(&playing.world).0 == term.0 + 1 {
             assert!((3_000.0..=6_000.0).contains(&elected), "seed {seed} of {servers}: {elected} ms");
@@ -29,7 +29,7 @@ fn each_sentence_stays_until_it_is_read_and_the_winner_stays() {
     for seed in 1..=20 {
         let mut playing = Playing::new(seed, 5);
         playing.crash_leader();
-        playing.until(|world| views::leader(world).is_some());
+        playing.until(|world| views::newest_leader(world).is_some());
         let end = playing.world.now().plus(Micros::from_millis(200));
         playing.until(|world| world.now() >= end);
         assert!(playing.sentences.len() >= 3, "seed {seed}: {:?}", playing.sentences);

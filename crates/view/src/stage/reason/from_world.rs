@@ -1,11 +1,11 @@
 //! Derives the reason for a notification from the decision and from the state of the simulated cluster.
 
 use super::{Check, Operands, Pending, Purpose, Reason, Unsaved, repair};
-use crate::common::views::hears;
 use crate::stage::narration::retained::{after, before, decision_of};
 use raftglass_raft::{
     AppendReply, Body, Decision, EntryId, Kind, Leader, Raft, Role, ServerId, ServerSet, VoteRefusal,
 };
+use raftglass_sim::facts::Availability;
 use raftglass_sim::{ClientStep, MessageSummary, Notification, NotificationKind, Server, World};
 
 impl Reason {
@@ -139,9 +139,10 @@ fn running_tally(id: ServerId, entry: EntryId, world: &World) -> Option<Operands
         .map(|message| message.from)
         .collect();
     let saving: ServerSet = world.servers().filter(is_saving).map(Server::id).collect();
+    let reached = Availability::of(world).reached_by(id);
     let is_unreachable = |other: &ServerId| {
         let is_known = *other == id || [counted, saving, replying].iter().any(|known| known.contains(*other));
-        !(is_known || hears(world, id, *other) && hears(world, *other, id))
+        !(is_known || reached.contains(*other))
     };
     let unreachable = world.members().iter().filter(is_unreachable).collect();
     let pending = (raft.commit_index() < entry.index).then_some(Pending { saving, replying, unreachable });

@@ -86,7 +86,7 @@ impl LostWrite {
             !has_it(server) && server.raft().is_some_and(|raft| raft.commit_index() >= id.index)
         };
         let replacer = world.servers().find(has_replaced_it);
-        let leader = views::leader(world).and_then(|(leader, _)| world.server(leader));
+        let leader = views::newest_leader(world).and_then(|(leader, _)| world.server(leader));
         if replacer.is_none() && world.servers().any(has_it) || leader.is_some_and(has_it) {
             return None;
         }

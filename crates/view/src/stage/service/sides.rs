@@ -1,9 +1,9 @@
 //! The sides of a partition, and whether each has a majority.
 
-use crate::common::views::hears;
 use crate::panels::network::partition::Groups;
-use raftglass_raft::{Role, ServerId, ServerSet};
+use raftglass_raft::{Raft, ServerId, ServerSet};
 use raftglass_sim::World;
+use raftglass_sim::facts::{self, Availability};
 use raftglass_text::stage::service as text;
 
 /// The servers on one side of a partition. If cuts hide some of them from their leader, those that it reaches
@@ -34,17 +34,8 @@ pub(super) fn of(world: &World, groups: &Groups) -> Vec<Side> {
                 if running == servers { text::count } else { text::running_count }(running.len(), all);
             sides.push(Side { servers, leader: None, count, is_majority: running.len() >= majority });
         }
-        let leads = |id: &ServerId| {
-            matches!(
-                world.server(*id).and_then(|server| server.raft()).map(|raft| raft.role()),
-                Some(Role::Leader(_))
-            )
-        };
-        for leader in running.iter().filter(leads) {
-            let is_reached = |other: &ServerId| {
-                *other == leader || hears(world, *other, leader) && hears(world, leader, *other)
-            };
-            let reached: ServerSet = running.iter().filter(is_reached).collect();
+        for leader in facts::leaders(world).map(Raft::id).filter(|leader| running.contains(*leader)) {
+            let reached = Availability::of(world).reached_by(leader);
             if reached != running {
                 let count = text::leader_reaches(leader, reached.len(), all);
                 sides.push(Side {

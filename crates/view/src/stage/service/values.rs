@@ -2,10 +2,9 @@
 
 use super::shortened;
 use super::wrong_answer::current_wrong_answer;
-use crate::common::availability::Availability;
-use crate::common::views;
 use raftglass_node::kv::{Command, KvStore, Proposal};
 use raftglass_raft::{Apply, Entry, EntryId, Index, Log, Payload, Role, ServerId};
+use raftglass_sim::facts::{self, Availability};
 use raftglass_sim::{Micros, Server, World};
 use raftglass_text::Label;
 use raftglass_text::stage::service as text;
@@ -118,7 +117,7 @@ pub(super) fn of(world: &World, key: &str, marks_old: bool) -> Vec<ValueView> {
     };
     let availability = LazyCell::new(|| Availability::of(world));
     let will_hear = |server: &Server| {
-        availability.leader().is_some_and(|(leader, term)| {
+        availability.working_leader().is_some_and(|(leader, term)| {
             availability.reaches(leader, server.id()) && server.raft().is_some_and(|raft| raft.term() == term)
         })
     };
@@ -171,7 +170,7 @@ pub(in crate::stage) fn unknown_label(key: &str) -> String {
 /// Returns the first server whose value is not rebuilt yet, and what it waits for.
 pub(super) fn rebuilding(world: &World, values: &[ValueView]) -> Option<(ServerId, Label)> {
     let server = values.iter().find(|value| value.state == ValueState::Rebuilding)?.server;
-    let leader = views::leader(world).and_then(|(leader, _)| world.server(leader)?.raft());
+    let leader = facts::current_leader(world).and_then(|(leader, _)| world.server(leader)?.raft());
     // A leader commits earlier entries only together with one of its own term (§5.4.2).
     let is_stalled =
         leader.is_some_and(|raft| raft.commit_index() == Index::ZERO && raft.log().last().term < raft.term());

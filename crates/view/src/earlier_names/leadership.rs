@@ -1,6 +1,6 @@
-//! The cluster's status line: the current leader, or the reason why no leader can commit.
+//! The status line of earlier releases, which ignores the network. Only their programs use it.
 
-use crate::common::views::{RoleView, ServerView, is_split_vote};
+use crate::common::views::{RoleView, ServerView};
 use raftglass_raft::{ServerId, Term};
 use raftglass_text as text;
 use raftglass_text::stage::narration;
@@ -88,4 +88,20 @@ impl Leadership {
             Leadership::NoLeader => text::NO_LEADER.to_string(),
         }
     }
+}
+
+/// Returns whether several candidates of a term have split the votes so that none can win (§5.2).
+#[must_use]
+pub fn is_split_vote(servers: &[ServerView], term: Term) -> bool {
+    let votes = |candidate: ServerId| {
+        servers.iter().filter(|server| server.term == term && server.vote == Some(candidate)).count()
+    };
+    let undecided = |server: &&ServerView| {
+        server.standing != RoleView::Stopped
+            && (server.term < term || server.term == term && server.vote.is_none())
+    };
+    let undecided = servers.iter().filter(undecided).count();
+    let mut candidates = servers.iter().filter(|server| server.is_candidate_in(term));
+    candidates.clone().count() > 1
+        && candidates.all(|candidate| votes(candidate.id) + undecided < candidate.majority)
 }

@@ -1,8 +1,20 @@
 //! Whether the service is available: which leader can commit, or why none can.
 
+use crate::{Action, NotificationKind, Server, World};
 use raftglass_raft::{Decision, Role, ServerId, ServerSet, Term};
-use raftglass_sim::{Action, NotificationKind, Server, World};
-use raftglass_text::stage::statement::Obstacle;
+
+/// The reason why the cluster cannot commit, or a server cannot learn what is committed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Obstacle {
+    StoppedServers,
+    /// The disks of these servers cannot be read, and the others are no majority.
+    UnreadableDisks(ServerSet),
+    SuspendedServers,
+    Partition,
+    CutOff(ServerId),
+    /// This leader has no entry of its own term (§5.4.2).
+    NoOwnEntry(ServerId),
+}
 
 /// The part of a cluster's state that decides whether it can commit.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -126,16 +138,22 @@ impl Availability {
     }
 
     /// Returns the leader that can commit, and its term: it reaches a majority that has no later term.
-    pub fn leader(&self) -> Option<(ServerId, Term)> {
+    pub fn working_leader(&self) -> Option<(ServerId, Term)> {
         let can_commit = |leader: &&Member| {
             leader.leads && self.is_majority(&|other| leader.reaches(other) && other.term <= leader.term)
         };
         self.members.iter().find(can_commit).and_then(|leader| Some((leader.id, leader.term?)))
     }
 
+    /// Returns whether a request of one server gets a reply from the other. Neither may be stopped or suspended.
     pub fn reaches(&self, one: ServerId, other: ServerId) -> bool {
         let member = |id: ServerId| self.members.get(id.position());
         member(one).zip(member(other)).is_some_and(|(one, other)| one.reaches(other))
+    }
+
+    /// Returns the servers that `server` reaches, including itself.
+    pub fn reached_by(&self, server: ServerId) -> ServerSet {
+        self.members.iter().map(|member| member.id).filter(|other| self.reaches(server, *other)).collect()
     }
 
     pub fn reaches_majority(&self, server: ServerId) -> bool {
@@ -163,8 +181,8 @@ impl Availability {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftglass_sim::chaos::Chaos;
-    use raftglass_sim::{Micros, ReplayEnd, Setup};
+    use crate::chaos::Chaos;
+    use crate::{Micros, ReplayEnd, Setup};
 
     #[test]
     fn following_the_notifications_gives_the_state_of_the_cluster() {
