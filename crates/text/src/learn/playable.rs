@@ -27,11 +27,26 @@ pub fn buttons(labels: &[String]) -> String {
     t!("Buttons: {labels}", labels = labels.join(" · "))
 }
 
+/// Joins the sentences about an outcome, and about the reason why the cluster is stuck.
+pub fn with_cause(outcome: &str, cause: &str) -> String {
+    t!("{outcome} {cause}", outcome, cause)
+}
+
+/// Extends a sentence about one server to others.
+pub fn with_other_servers(sentence: &str, servers: ServerSet) -> String {
+    t!("{sentence} The same goes for {servers}.", sentence, servers = server_list(servers))
+}
+
+/// Extends a sentence about one link to others.
+pub fn with_other_links(sentence: &str, count: usize) -> String {
+    t!("{sentence} The same goes for {count} more.", sentence, count)
+}
+
 /// Says why no server can be chosen for a role.
 pub fn no_server(role: ServerRole) -> &'static str {
     match role {
         ServerRole::Leader => t!("There is no leader now."),
-        ServerRole::Outdated => t!("There is no second, outdated leader now."),
+        ServerRole::Outdated => t!("There is no second leader now."),
         ServerRole::Stopped => actions::ALL_RUNNING.as_str(),
         _ => t!("No follower is left."),
     }
@@ -68,15 +83,32 @@ pub(crate) fn expected(rule: FigureRule) -> String {
 pub enum Outcome {
     Leads(ServerId),
     NeedsLeader,
-    NoMajority { running: usize, all: usize },
-    Sends { server: ServerId, command: String },
-    Committed { command: String },
-    Discarded { command: String },
-    Unanswered { server: ServerId, command: String },
+    NoMajority {
+        running: usize,
+        all: usize,
+    },
+    Sends {
+        server: ServerId,
+        command: String,
+    },
+    Committed {
+        command: String,
+    },
+    Discarded {
+        command: String,
+    },
+    Unanswered {
+        server: ServerId,
+        command: String,
+    },
     ClientWaits,
     ClientAnswered(String),
     ClientUnanswered,
-    FollowersCrashed { servers: ServerSet, running: usize, all: usize },
+    FollowersCrashed {
+        servers: ServerSet,
+        running: usize,
+        all: usize,
+    },
     LeaderCrashed(ServerId),
     Restarted(ServerSet),
     CaughtUp(ServerSet),
@@ -84,11 +116,37 @@ pub enum Outcome {
     FakeFsync(ServerSet),
     Campaigns(ServerSet),
     SplitVote,
-    Refused { voter: ServerId, candidate: ServerId },
-    Elected { server: ServerId, term: Term },
+    Refused {
+        voter: ServerId,
+        candidate: ServerId,
+    },
+    Elected {
+        server: ServerId,
+        term: Term,
+    },
     Reunited(ServerId),
-    AwaitsRepair { leader: ServerId, servers: ServerSet },
-    Disconnected(ServerId),
+    AwaitsRepair {
+        leader: ServerId,
+        servers: ServerSet,
+    },
+    Disconnected(ServerSet),
+    Crashed(ServerSet),
+    NotRunning(ServerId),
+    /// These servers have asked for pre-votes.
+    AsksFirst(ServerSet),
+    Deposed(ServerId),
+    LostQuorum(ServerId),
+    Repaired(ServerId),
+    AppliedTwice {
+        server: ServerId,
+        command: String,
+    },
+    /// The short form of `NoMajority`, which follows another sentence.
+    TooFewRunning {
+        running: usize,
+    },
+    TooManySuspended,
+    NotConnected,
     Paused(ServerId),
     Unsafe,
 }
@@ -162,11 +220,37 @@ impl Outcome {
             Outcome::Elected { server, .. } => t!("{server} is the new leader.", server),
             Outcome::Reunited(leader) => t!("All running servers follow {leader}, and agree again.", leader),
             Outcome::AwaitsRepair { leader, servers } => t!(
-                "{leader} stays the leader. Its next write will repair {servers}.",
+                "{leader} leads. Its next write will repair {servers}.",
                 leader,
                 servers = server_list(*servers)
             ),
-            Outcome::Disconnected(server) => t!("{server} is cut off from the others.", server),
+            Outcome::Disconnected(servers) if servers.len() == 1 => {
+                t!("{server} is cut off from the others.", server = server_list(*servers))
+            }
+            Outcome::Disconnected(servers) => {
+                t!("{servers} are cut off from the others.", servers = server_list(*servers))
+            }
+            Outcome::Crashed(servers) => t!("{servers} crashed.", servers = server_list(*servers)),
+            Outcome::NotRunning(server) => t!("{server} is not running: its storage has failed.", server),
+            Outcome::AsksFirst(servers) => {
+                t!("{servers} asked whether an election could succeed.", servers = server_list(*servers))
+            }
+            Outcome::Deposed(server) => t!("{server} learns of a later election, and steps down.", server),
+            Outcome::LostQuorum(server) => {
+                t!("{server} has not heard from a majority, and steps down.", server)
+            }
+            Outcome::Repaired(server) => {
+                t!("{server} deletes what conflicts, and takes the leader's writes.", server)
+            }
+            Outcome::AppliedTwice { server, command } => t!(
+                "{server} applies {command} a second time, because the client sent it again.",
+                server,
+                command
+            ),
+            Outcome::TooFewRunning { running: 0 } => t!("No server is running.").to_owned(),
+            Outcome::TooFewRunning { .. } => t!("No majority is running.").to_owned(),
+            Outcome::TooManySuspended => t!("Too many servers are suspended.").to_owned(),
+            Outcome::NotConnected => t!("No majority is connected.").to_owned(),
             Outcome::Paused(server) => t!("{server} is suspended.", server),
             Outcome::Unsafe => t!("One of Raft's safety properties is violated.").to_owned(),
         };
@@ -174,6 +258,7 @@ impl Outcome {
             Outcome::Campaigns(_) | Outcome::SplitVote | Outcome::Elected { .. } => "§5.2",
             Outcome::Sends { .. } | Outcome::Committed { .. } | Outcome::Discarded { .. } => "§5.3",
             Outcome::Refused { .. } => "§5.4.1",
+            Outcome::AppliedTwice { .. } => "§8",
             _ => "",
         };
         Sentence::new(section, sentence)

@@ -195,6 +195,14 @@ pub fn done(action: &Action) -> String {
             t!("Writes to {server}'s disk take {time} longer.", server, time = format_span(*extra))
         }
         Action::Turn { dial } => setting_changed(*dial),
+        Action::Drop { .. } => t!("A message is dropped.").to_owned(),
+        Action::Connect { server } => t!("{server} is connected again.", server),
+        Action::SetCell { server, .. } => t!("{server}'s disk was modified externally.", server),
+        Action::Wipe { server } => t!("{server}'s disk was wiped.", server),
+        Action::Repair { server } => t!("{server}'s disk was repaired.", server),
+        Action::FillDisk { server } => t!("{server}'s disk is full.", server),
+        Action::FreeDisk { server } => t!("{server}'s disk has space again.", server),
+        Action::Transfer { server, to } => t!("{server} was asked to hand over to {to}.", server, to),
         // These cause events that have their own sentences.
         Action::Propose { .. }
         | Action::Ask { .. }
@@ -205,15 +213,7 @@ pub fn done(action: &Action) -> String {
         | Action::Restart { .. }
         | Action::Reload { .. }
         | Action::ReloadAll
-        | Action::Drop { .. }
         | Action::Disconnect { .. }
-        | Action::Connect { .. }
-        | Action::SetCell { .. }
-        | Action::Wipe { .. }
-        | Action::Repair { .. }
-        | Action::FillDisk { .. }
-        | Action::FreeDisk { .. }
-        | Action::Transfer { .. }
         | Action::Read { .. } => t!("Done: {action}.", action = script::print_action(action)),
     }
 }

@@ -1,7 +1,9 @@
 //! A playable figure: a challenge that runs by itself, and whose script names the buttons of its bar.
 
+mod events;
 mod outcome;
 pub mod pace;
+mod press;
 
 pub(super) use outcome::Commentary;
 

@@ -118,7 +118,7 @@ impl Learning {
             reason: self.figure.commentary.reason(world),
             ..Scene::of_challenge(challenge, shown.unwrap_or(reached))
         };
-        scene.service.clients = self.figure.commentary.clients(world);
+        scene.service.clients = self.figure.commentary.clients();
         self.figure.view = Some(PlayableView {
             sentence,
             buttons,

@@ -1,75 +1,130 @@
-//! Chooses a playable figure's sentence: what the latest press has done, until that has an outcome.
+//! Chooses a playable figure's sentence: the point of what has happened since the latest press, and the reason if the
+//! cluster is stuck.
 
-use crate::common::views;
+use super::events::{Events, decided};
 use crate::learn::challenge::latest_damage;
+use crate::stage::narration::conclusion;
+use crate::stage::quick_actions::user_journeys;
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, LostWrite};
-use raftglass_raft::{Decision, Payload, Role, ServerId, ServerSet, Term, VoteRefusal};
+use raftglass_raft::{Decision, Payload, ServerId, Term};
 use raftglass_script::script::Concept;
-use raftglass_sim::facts::Availability;
+use raftglass_sim::facts::{self, Availability, Obstacle, WriteFate};
 use raftglass_sim::{
-    Action, JourneyEnd, Micros, Notification, NotificationKind, ReadResult, Request, RequestOutcome, Server,
-    World,
+    Action, JourneyEnd, Micros, Notification, Placed, ReadResult, Request, RequestOutcome, World,
 };
-use raftglass_text::learn::playable::Outcome;
+use raftglass_text::learn::playable::{self as text, Outcome};
 use raftglass_text::stage::statement::Statement;
-use raftglass_text::stage::{actions, service};
-use raftglass_text::{Sentence, command_in_short};
+use raftglass_text::stage::{reason, service};
+use raftglass_text::{Sentence, command_in_short, display_width};
 
 /// Maximum width of a command in a sentence, in characters.
 const MAX_COMMAND: usize = 20;
 
+/// Maximum width of an outcome together with a cause, in characters: two lines on a phone. Beyond it, only the cause is told.
+const MAX_WIDTH: usize = 80;
+
+/// The time for which a step-down is told before its consequences, in multiples of the highest latency.
+const STEP_DOWN_LATENCIES: u64 = 4;
+
 /// The latest press, and what has happened since.
 #[derive(Default)]
 pub struct Commentary {
-    /// The number of the run's actions at the last update.
-    action_count: Option<usize>,
+    /// The run at the last update; `None` before the first.
+    seen: Option<Seen>,
     /// The actions of the press; empty before the first one.
-    actions: Vec<Action>,
+    pub(super) actions: Vec<Action>,
     pressed_at: Micros,
-    /// The leader with the highest term just after the press.
-    leader: Option<(ServerId, Term)>,
-    /// The number of lost writes before the press.
+    /// The newest leader just before the press, if the figure has shown that moment.
+    pub(super) leader_before: Option<ServerId>,
+    /// The newest leader's term just after the press.
+    leader_term: Option<Term>,
+    pub(super) events: Events,
+    /// The numbers of lost writes and of wrong answers before the press.
     lost_before: usize,
+    wrong_before: usize,
     lost: Vec<LostWrite>,
     /// Whether a vote was split, and nobody has been elected since.
     is_split: bool,
     /// Whether the vote that was split before the press still is. That is no outcome of the press.
     has_old_split: bool,
-    /// The refusal of a vote for a candidate that the press has chosen.
-    refusal: Option<Notification>,
     hidden: Vec<Concept>,
+}
+
+struct Seen {
+    action_count: usize,
+    last_action: Option<Placed>,
+    events: u64,
+    notifications: u64,
+    wrong_answers: usize,
+    leader: Option<ServerId>,
+}
+
+impl Seen {
+    fn of(world: &World) -> Seen {
+        let recorded = world.record().actions();
+        Seen {
+            action_count: recorded.len(),
+            last_action: recorded.last().cloned(),
+            events: world.events(),
+            notifications: world.notification_count(),
+            wrong_answers: world.check_client_history().wrong.len(),
+            leader: facts::newest_leader(world).map(|(leader, _)| leader),
+        }
+    }
+
+    /// Returns `false` if the timeline has gone back, or to another branch.
+    fn leads_to(&self, world: &World) -> bool {
+        let last_action =
+            self.action_count.checked_sub(1).and_then(|last| world.record().actions().get(last));
+        self.notifications <= world.notification_count() && last_action == self.last_action.as_ref()
+    }
 }
 
 impl Commentary {
     pub fn update(&mut self, world: &World, hidden: &[Concept]) {
-        let recorded = world.record().actions();
-        if self.action_count != Some(recorded.len()) || world.now() < self.pressed_at {
-            let first = self.action_count.unwrap_or(usize::MAX).min(recorded.len());
-            let pressed_at =
-                recorded.last().filter(|_| first < recorded.len()).map_or(world.now(), |last| last.at);
-            let pressed = recorded.iter_from(first).filter(|placed| placed.at == pressed_at);
-            *self = Commentary {
-                action_count: Some(recorded.len()),
-                actions: pressed.map(|placed| placed.action.clone()).collect(),
-                pressed_at,
-                leader: views::newest_leader(world),
-                has_old_split: self.is_split || self.has_old_split,
-                lost_before: self.lost.len(),
-                hidden: hidden.to_vec(),
-                ..Commentary::default()
-            };
+        if let Some(seen) = self.seen.take().filter(|seen| seen.leads_to(world)) {
+            if let Some(last) = world.record().actions().iter_from(seen.action_count).last() {
+                *self = self.after_press(last, &seen, world);
+            }
+            for notification in world.since(seen.notifications).filter(|fresh| fresh.at >= self.pressed_at) {
+                self.events.note(notification, &self.actions, world);
+            }
+        } else {
+            *self = Commentary::at(world, hidden);
         }
+        self.seen = Some(Seen::of(world));
         self.lost = LostWrite::all(world);
-        let is_vote_split = raftglass_sim::facts::is_vote_split(world);
+        let is_vote_split = facts::is_vote_split(world);
         self.has_old_split &= is_vote_split;
         let is_new_split = is_vote_split && !self.has_old_split;
-        self.is_split = is_new_split || self.is_split && Availability::of(world).working_leader().is_none();
-        if self.refusal.is_none() {
-            let mut since_press =
-                world.recent().iter().rev().take_while(|recent| recent.at > self.pressed_at);
-            let is_chosen = |(_, server)| self.actions.contains(&Action::Timeout { server });
-            self.refusal = since_press.find(|recent| refused_vote(recent).is_some_and(is_chosen)).cloned();
+        self.is_split = (is_new_split || self.is_split) && Availability::of(world).working_leader().is_none();
+    }
+
+    /// Returns a commentary that knows of no press.
+    fn at(world: &World, hidden: &[Concept]) -> Commentary {
+        Commentary {
+            pressed_at: world.now(),
+            leader_term: facts::newest_leader(world).map(|(_, term)| term),
+            events: Events::new(world),
+            wrong_before: world.check_client_history().wrong.len(),
+            hidden: hidden.to_vec(),
+            ..Commentary::default()
+        }
+    }
+
+    /// Returns the commentary on the press that ends with the action `last`.
+    fn after_press(&self, last: &Placed, seen: &Seen, world: &World) -> Commentary {
+        let pressed =
+            world.record().actions().iter_from(seen.action_count).filter(|placed| placed.at == last.at);
+        Commentary {
+            actions: pressed.map(|placed| placed.action.clone()).collect(),
+            pressed_at: last.at,
+            leader_before: seen.leader.filter(|_| seen.events == last.after),
+            has_old_split: self.is_split || self.has_old_split,
+            lost_before: self.lost.len(),
+            wrong_before: seen.wrong_answers,
+            ..Commentary::at(world, &self.hidden)
         }
     }
 
@@ -77,41 +132,93 @@ impl Commentary {
         let availability = Availability::of(world);
         let mut sentence = self
             .damage(world)
-            .or_else(|| self.client(world))
-            .or_else(|| self.write(world, &availability))
-            .or_else(|| self.election(world, &availability))
-            .unwrap_or_else(|| self.press(world, &availability));
-        if self.hidden.contains(&Concept::Citations) {
+            .or_else(|| self.wrong_result(world))
+            .or_else(|| self.blocked_write(world, &availability))
+            .unwrap_or_else(|| self.outcome_and_cause(world, &availability));
+        if !self.shows(Concept::Citations) {
             sentence.section = "";
         }
         sentence
     }
 
-    /// Returns the marks in the logs: the entries that a voter has compared, or the tally of the latest write.
+    fn outcome_and_cause(&self, world: &World, availability: &Availability) -> Sentence {
+        let outcome = self.outcome(world, availability);
+        let running = facts::running(world).count();
+        let cause = match conclusion::why_stuck(world) {
+            None => {
+                let leader = availability.working_leader();
+                return outcome.unwrap_or_else(|| {
+                    self.tell(leader.map_or(Outcome::NeedsLeader, |(leader, _)| Outcome::Leads(leader)))
+                });
+            }
+            Some(Statement::Unavailable { obstacle }) => self.tell(match obstacle {
+                Some(Obstacle::Partition) => Outcome::NotConnected,
+                Some(Obstacle::SuspendedServers) => Outcome::TooManySuspended,
+                _ if outcome.is_some() => Outcome::TooFewRunning { running },
+                _ => Outcome::NoMajority { running, all: world.members().len() },
+            }),
+            Some(cause) => cause.sentence(),
+        };
+        let both = outcome.map(|outcome| text::with_cause(&outcome.sentence, &cause.sentence));
+        match both.filter(|both| display_width(both) <= MAX_WIDTH) {
+            Some(sentence) => Sentence { sentence, ..cause },
+            None => cause,
+        }
+    }
+
+    /// Tells the most important consequence of the press, or else the press.
+    fn outcome(&self, world: &World, availability: &Availability) -> Option<Sentence> {
+        let request = self.client(world).or_else(|| self.write(world, availability));
+        let is_answered = matches!(request, Some(Outcome::Committed { .. } | Outcome::ClientAnswered(_)));
+        if !is_answered && let Some(step_down) = self.recent_step_down(world) {
+            return self.step_down(step_down);
+        }
+        request
+            .map(|outcome| self.tell(outcome))
+            .or_else(|| self.is_split.then(|| self.tell(Outcome::SplitVote)))
+            .or_else(|| self.repair(world, availability))
+            .or_else(|| self.election(world, availability).filter(|_| self.events.step_down.is_none()))
+            .or_else(|| self.end_of_healing(world, availability))
+            .or_else(|| self.step_down(self.events.step_down.as_ref()?))
+            .or_else(|| self.press(world, availability))
+    }
+
+    /// Returns the marks: the operands of a repair, a step-down or a refused vote, or the tally of the latest write.
     pub fn reason(&self, world: &World) -> Option<Reason> {
-        let shows = |concept| !self.hidden.contains(&concept);
-        if !shows(Concept::Logs) {
+        if !self.shows(Concept::Logs) {
             return None;
         }
-        if let Some(refusal) =
-            self.refusal.as_ref().filter(|_| shows(Concept::Terms) && shows(Concept::Votes))
-        {
-            return Reason::of(refusal, world);
+        let Events { refusal, rejection, repair, .. } = &self.events;
+        if self.shows(Concept::Terms) && self.own_write(world).is_none() {
+            let notifications = [
+                rejection.as_ref(),
+                repair.as_ref().map(|(truncation, _)| truncation),
+                self.recent_step_down(world),
+                refusal.as_ref().filter(|_| self.shows(Concept::Votes)),
+            ];
+            if let Some(reason) =
+                notifications.into_iter().flatten().find_map(|decision| Reason::of(decision, world))
+            {
+                return Some(reason);
+            }
         }
         let latest = world.requests().last()?;
-        // An outdated leader's tally would contradict what its successor has committed at that index.
-        let is_outdated = views::newest_leader(world).is_some_and(|(_, term)| term > latest.entry.term);
+        // An outdated leader's tally would contradict what its successor commits at that index.
+        let is_outdated = facts::is_outdated(world, latest.entry.term);
         let is_current = latest.outcome == RequestOutcome::Pending && !is_outdated || self.has_ended(latest);
         Reason::of_latest_proposal(world).filter(|_| is_current)
     }
 
-    /// Returns the clients to draw. An answered one stays until the next press.
-    pub fn clients(&self, world: &World) -> Clients {
-        let has_answer = world.requests().last().is_some_and(|latest| self.has_ended(latest));
-        if has_answer || self.client(world).is_some() { Clients::Latest } else { Clients::Waiting }
+    /// Returns the clients to draw. Each stays with its outcome until the next press.
+    pub fn clients(&self) -> Clients {
+        Clients::Since(self.pressed_at)
     }
 
-    fn tell(&self, outcome: Outcome) -> Sentence {
+    pub(super) fn shows(&self, concept: Concept) -> bool {
+        !self.hidden.contains(&concept)
+    }
+
+    pub(super) fn tell(&self, outcome: Outcome) -> Sentence {
         outcome.sentence(&self.hidden)
     }
 
@@ -140,186 +247,132 @@ impl Commentary {
         })
     }
 
-    /// Tells the state of a read, or of a client that retries.
-    fn client(&self, world: &World) -> Option<Sentence> {
-        let outcome = match self.actions.last()? {
-            Action::Read { .. } => match &world.reads().back()?.result {
-                ReadResult::Pending => Outcome::ClientWaits,
-                ReadResult::Answered { value, .. } => {
-                    Outcome::ClientAnswered(service::value_read(value.as_deref()))
-                }
-                ReadResult::Lost { .. } => Outcome::ClientUnanswered,
-            },
-            Action::Ask { client, .. } | Action::AskAny { client, .. } | Action::AskRead { client, .. } => {
-                match &world.journeys().rfind(|journey| journey.tag.client == *client)?.end {
-                    None => Outcome::ClientWaits,
-                    Some((_, JourneyEnd::Answered(answer))) => {
-                        Outcome::ClientAnswered(service::answer(Some(answer)))
+    /// Tells a command that was applied twice, or another wrong answer, such as a stale read.
+    fn wrong_result(&self, world: &World) -> Option<Sentence> {
+        if let Some((server, payload)) = &self.events.applied_twice {
+            let command = command_in_short(payload, MAX_COMMAND);
+            return Some(self.tell(Outcome::AppliedTwice { server: *server, command }));
+        }
+        world.check_client_history().wrong.get(self.wrong_before).map(service::wrong_answer)
+    }
+
+    /// Returns the state of the read or the retrying client that the press has started, or that has ended since.
+    fn client(&self, world: &World) -> Option<Outcome> {
+        let journey = match self.actions.last()? {
+            Action::Read { .. } => {
+                return Some(match &world.reads().back()?.result {
+                    ReadResult::Pending => Outcome::ClientWaits,
+                    ReadResult::Answered { value, .. } => {
+                        Outcome::ClientAnswered(service::value_read(value.as_deref()))
                     }
-                    Some((_, JourneyEnd::GaveUp(_))) => Outcome::ClientUnanswered,
-                }
+                    ReadResult::Lost { .. } => Outcome::ClientUnanswered,
+                });
             }
-            _ => return None,
+            Action::Ask { client, .. } | Action::AskAny { client, .. } | Action::AskRead { client, .. } => {
+                world.journeys().rfind(|journey| journey.tag.client == *client)?
+            }
+            _ if self.own_write(world).is_some() => return None,
+            _ => user_journeys(world)
+                .find(|journey| journey.end.as_ref().is_some_and(|(at, _)| *at > self.pressed_at))?,
         };
-        Some(self.tell(outcome))
+        Some(match &journey.end {
+            None => Outcome::ClientWaits,
+            Some((_, JourneyEnd::Answered(answer))) => Outcome::ClientAnswered(service::answer(Some(answer))),
+            Some((_, JourneyEnd::GaveUp(_))) => Outcome::ClientUnanswered,
+        })
     }
 
-    /// Tells the state of the write that the press has made, rescued or ended.
-    fn write(&self, world: &World, availability: &Availability) -> Option<Sentence> {
-        let is_own = self.actions.iter().any(|action| matches!(action, Action::Propose { .. }));
-        let request = world.requests().iter().rfind(|request| is_own || self.has_ended(request))?;
+    /// Returns the last write of the press, if it has one.
+    fn own_write<'a>(&self, world: &'a World) -> Option<&'a Request> {
+        let has_written = self.actions.iter().any(|action| matches!(action, Action::Propose { .. }));
+        world.requests().last().filter(|_| has_written)
+    }
+
+    fn blocked_write(&self, world: &World, availability: &Availability) -> Option<Sentence> {
+        let request =
+            self.own_write(world).filter(|request| WriteFate::of(request, world) == WriteFate::Blocked)?;
+        if self.new_leader(availability).is_some() || self.events.step_down.is_some() {
+            return None;
+        }
+        Some(conclusion::cannot_commit(request.server, short_command(request), world)?.sentence())
+    }
+
+    /// Returns the state of the write that the press has made, rescued or ended.
+    fn write(&self, world: &World, availability: &Availability) -> Option<Outcome> {
+        let request = self
+            .own_write(world)
+            .or_else(|| world.requests().iter().rfind(|request| self.has_ended(request)))?;
         let server = request.server;
-        let command = command_in_short(&Payload::Command(request.command.as_bytes().into()), MAX_COMMAND);
-        let all = world.members().len();
-        let outcome = match &request.outcome {
-            RequestOutcome::Answered { answer, .. } if all == 1 => {
-                Outcome::ClientAnswered(service::answer(Some(answer)))
-            }
-            RequestOutcome::Answered { .. } => Outcome::Committed { command },
-            RequestOutcome::Lost { .. } => Outcome::Discarded { command },
-            RequestOutcome::Maybe { .. } | RequestOutcome::Pending
-                if self.new_leader(availability).is_some() =>
-            {
-                return None;
-            }
-            RequestOutcome::Maybe { .. } => Outcome::Unanswered { server, command },
-            RequestOutcome::Pending if !availability.reaches_majority(server) => {
-                let reached =
-                    world.members().iter().filter(|other| availability.reaches(server, *other)).count();
-                return Some(Statement::CannotCommit { server, command, reached, all }.sentence());
-            }
-            RequestOutcome::Pending
-                if all > 1 && availability.working_leader() == Some((server, request.entry.term)) =>
-            {
-                Outcome::Sends { server, command }
-            }
-            RequestOutcome::Pending => Outcome::ClientWaits,
-        };
-        Some(self.tell(outcome))
+        let command = short_command(request);
+        let is_alone = world.members().len() == 1;
+        if is_alone && let RequestOutcome::Answered { answer, .. } = &request.outcome {
+            return Some(Outcome::ClientAnswered(service::answer(Some(answer))));
+        }
+        let is_replicating = !is_alone && availability.working_leader() == Some((server, request.entry.term));
+        Some(match WriteFate::of(request, world) {
+            WriteFate::Confirmed | WriteFate::Erased => Outcome::Committed { command },
+            WriteFate::Discarded => Outcome::Discarded { command },
+            _ if self.new_leader(availability).is_some() || self.events.step_down.is_some() => return None,
+            WriteFate::Undecided => Outcome::Unanswered { server, command },
+            WriteFate::Unanswered => Outcome::ClientUnanswered,
+            WriteFate::Waiting if is_replicating => Outcome::Sends { server, command },
+            WriteFate::Waiting | WriteFate::Blocked => Outcome::ClientWaits,
+        })
     }
 
+    /// Returns a step-down for as long as it takes to read, because the same message may already repair the log.
+    fn recent_step_down(&self, world: &World) -> Option<&Notification> {
+        let reading_time = Micros(STEP_DOWN_LATENCIES * world.dials().latency.max.0);
+        self.events.step_down.as_ref().filter(|step_down| world.now().since(step_down.at) < reading_time)
+    }
+
+    fn step_down(&self, notification: &Notification) -> Option<Sentence> {
+        Some(match decided(notification)? {
+            (server, Decision::AdoptTerm { from, to, shown_by }) if self.shows(Concept::Terms) => {
+                reason::steps_down(server, from, shown_by, to)
+            }
+            (server, Decision::AdoptTerm { .. }) => self.tell(Outcome::Deposed(server)),
+            (server, _) => self.tell(Outcome::LostQuorum(server)),
+        })
+    }
+
+    fn repair(&self, world: &World, availability: &Availability) -> Option<Sentence> {
+        let (_, repair) = self.events.repair.as_ref()?;
+        let (leader, term) = availability.working_leader()?;
+        // The step-down that is about to happen is told first.
+        if facts::leaders(world).any(|old| old.term() < term && availability.reaches(leader, old.id())) {
+            return None;
+        }
+        if self.shows(Concept::Logs) {
+            repair.sentence()
+        } else {
+            Some(self.tell(Outcome::Repaired(repair.server)))
+        }
+    }
+
+    /// Returns the working leader, if it was elected after the press.
     fn new_leader(&self, availability: &Availability) -> Option<(ServerId, Term)> {
-        availability.working_leader().filter(|leader| Some(*leader) != self.leader)
+        availability.working_leader().filter(|(_, term)| Some(*term) > self.leader_term)
     }
 
     fn election(&self, world: &World, availability: &Availability) -> Option<Sentence> {
-        if world.members().len() == 1 {
-            return None;
-        }
         if let Some((server, term)) = self.new_leader(availability) {
-            let mut others = world
-                .servers()
-                .filter_map(Server::raft)
-                .filter(|raft| !availability.reaches_majority(raft.id()));
-            return Some(match others.find(|raft| matches!(raft.role(), Role::Leader(_))) {
+            if world.members().len() == 1 {
+                return None;
+            }
+            return Some(match facts::leaders(world).find(|old| !availability.reaches_majority(old.id())) {
                 Some(old) => Statement::TwoLeaders { new: server, old: old.id() }.sentence(),
                 None => self.tell(Outcome::Elected { server, term }),
             });
         }
-        if self.is_split {
-            return Some(self.tell(Outcome::SplitVote));
-        }
-        let (voter, candidate) = refused_vote(self.refusal.as_ref()?)?;
-        Some(self.tell(Outcome::Refused { voter, candidate }))
-    }
-
-    /// Tells what the press itself has done.
-    fn press(&self, world: &World, availability: &Availability) -> Sentence {
-        let leader = availability.working_leader().map(|(leader, _)| leader);
-        let running: ServerSet =
-            world.servers().filter(|server| server.raft().is_some()).map(Server::id).collect();
-        let all = world.members().len();
-        let servers = self.targets();
-        let have_caught_up =
-            |servers: ServerSet| servers.iter().all(|server| has_caught_up(server, leader, world));
-        let unrepaired: ServerSet =
-            running.iter().filter(|server| has_extra_entries(*server, leader, world)).collect();
-        self.tell(match (self.actions.last(), leader) {
-            (None | Some(Action::Crash { .. } | Action::Restart { .. } | Action::Turn { .. }), _)
-                if running.len() < world.members().majority() =>
-            {
-                Outcome::NoMajority { running: running.len(), all }
-            }
-            (None | Some(Action::Propose { .. } | Action::Transfer { .. }), Some(leader)) => {
-                Outcome::Leads(leader)
-            }
-            (None | Some(Action::Propose { .. } | Action::Transfer { .. }), None) => Outcome::NeedsLeader,
-            (Some(Action::Crash { .. }), Some(_)) => {
-                Outcome::FollowersCrashed { servers, running: running.len(), all }
-            }
-            (Some(Action::Crash { server }), None) => Outcome::LeaderCrashed(*server),
-            (Some(Action::Restart { server } | Action::Reload { server }), _)
-                if running.contains(*server) =>
-            {
-                if all > 1 && have_caught_up(servers) {
-                    Outcome::CaughtUp(servers)
-                } else {
-                    Outcome::Restarted(servers)
-                }
-            }
-            (Some(Action::Lie { .. }), _) => Outcome::FakeFsync(servers),
-            (Some(Action::ReloadAll), _) => Outcome::PowerCut,
-            (Some(Action::Timeout { server }), Some(leader)) if *server == leader => Outcome::Leads(leader),
-            (Some(Action::Timeout { .. }), _) => Outcome::Campaigns(servers),
-            (Some(Action::HealAll | Action::Heal { .. } | Action::Connect { .. }), Some(leader))
-                if have_caught_up(running) =>
-            {
-                Outcome::Reunited(leader)
-            }
-            (Some(Action::HealAll | Action::Heal { .. } | Action::Connect { .. }), Some(leader))
-                if !unrepaired.is_empty() =>
-            {
-                Outcome::AwaitsRepair { leader, servers: unrepaired }
-            }
-            (Some(Action::Disconnect { server }), _) => Outcome::Disconnected(*server),
-            (Some(Action::Pause { server }), _) => Outcome::Paused(*server),
-            // Of several settings, the first is usually the one that the label names.
-            (Some(last), _) => {
-                let setting = self.actions.iter().find(|action| matches!(action, Action::Turn { .. }));
-                return Sentence { sentence: actions::done(setting.unwrap_or(last)), section: "" };
-            }
-        })
-    }
-
-    /// Returns the servers of the press's last action, and of its other actions of that kind.
-    fn targets(&self) -> ServerSet {
-        let kind = self.actions.last().map(std::mem::discriminant);
-        let alike = self.actions.iter().filter(|action| Some(std::mem::discriminant(*action)) == kind);
-        let target = |action: &Action| match *action {
-            Action::Crash { server }
-            | Action::Restart { server }
-            | Action::Reload { server }
-            | Action::Timeout { server }
-            | Action::Lie { server } => Some(server),
-            _ => None,
+        let (voter, Decision::RefuseVote { candidate, .. }) = decided(self.events.refusal.as_ref()?)? else {
+            return None;
         };
-        alike.filter_map(target).collect()
+        let is_behind = world.server(candidate)?.log().last() < world.server(voter)?.log().last();
+        is_behind.then(|| self.tell(Outcome::Refused { voter, candidate }))
     }
 }
 
-/// Returns the voter and the candidate, if the notification is a refusal because of the logs.
-fn refused_vote(notification: &Notification) -> Option<(ServerId, ServerId)> {
-    match notification.what {
-        NotificationKind::Decided {
-            server,
-            decision: Decision::RefuseVote { candidate, because: VoteRefusal::NewerLog { .. } },
-        } => Some((server, candidate)),
-        _ => None,
-    }
-}
-
-/// Returns whether a server follows `leader`, and has applied its whole log.
-fn has_caught_up(server: ServerId, leader: Option<ServerId>, world: &World) -> bool {
-    let raft = |id| world.server(id).and_then(Server::raft);
-    let Some((own, leader)) = raft(server).zip(leader.and_then(raft)) else { return false };
-    let last = leader.log().last();
-    own.leader() == Some(leader.id()) && own.log().last() == last && own.last_applied() == last.index
-}
-
-/// Returns whether a server's log continues beyond that of `leader`. Heartbeats do not remove such entries.
-fn has_extra_entries(server: ServerId, leader: Option<ServerId>, world: &World) -> bool {
-    let raft = |id| world.server(id).and_then(Server::raft);
-    let Some((own, leader)) = raft(server).zip(leader.and_then(raft)) else { return false };
-    let last = leader.log().last();
-    own.log().contains(last) && own.log().last_index() > last.index
+fn short_command(request: &Request) -> String {
+    command_in_short(&Payload::Command(request.command.as_bytes().into()), MAX_COMMAND)
 }

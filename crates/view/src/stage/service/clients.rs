@@ -36,6 +36,8 @@ pub enum Clients {
     Latest,
     /// Only those that wait.
     Waiting,
+    /// Those that wait, and those that have got their outcome through or after an action at this time.
+    Since(Micros),
 }
 
 /// A client with its request.
@@ -104,6 +106,13 @@ pub(super) fn of(world: &World, clients: Clients, marks_wrong: bool) -> (Vec<Cli
         Some(_) if clients == Clients::Waiting => None,
         Some(_) if clients == Clients::Latest => (Some(source.origin()) == latest).then_some((0, 0)),
         Some(at) => {
+            if let Clients::Since(start) = clients {
+                // An action can end a request without an answer, but it answers only its own.
+                let is_new =
+                    at > start || at == start && (source.sent() == start || source.answer().is_err());
+                let priority = if Some(source.origin()) == latest { 0 } else { 2 };
+                return (is_new && !is_replaced(source)).then_some((priority, u64::MAX - at.0));
+            }
             let stays_for = if reloaded_at == Some(at) { STAYS_AFTER_RELOAD } else { STAYS_FOR };
             (world.now().since(at) < stays_for && !is_replaced(source)).then(|| (2, u64::MAX - at.0))
         }

@@ -1,0 +1,178 @@
+//! Tells what a press itself has done. The actions only choose the subject: each claim comes from the state.
+
+use super::outcome::Commentary;
+use crate::stage::narration::conclusion;
+use raftglass_raft::{ServerId, ServerSet};
+use raftglass_script::script::Concept;
+use raftglass_sim::facts::{self, Availability};
+use raftglass_sim::{Action, DialValue, Server, World};
+use raftglass_text::Sentence;
+use raftglass_text::learn::playable::{self as text, Outcome};
+use raftglass_text::stage::actions;
+use raftglass_text::stage::statement::Statement;
+use std::mem::discriminant;
+
+impl Commentary {
+    /// Returns `None` if the figure has only its state to tell.
+    pub(super) fn press(&self, world: &World, availability: &Availability) -> Option<Sentence> {
+        let last = self.actions.last()?;
+        let leader = availability.working_leader().map(|(leader, _)| leader);
+        let running: ServerSet = facts::running(world).map(|raft| raft.id()).collect();
+        let all = world.members().len();
+        let servers: ServerSet = self.last_actions().filter_map(target).collect();
+        let among = |others: ServerSet| -> ServerSet {
+            servers.iter().filter(|server| others.contains(*server)).collect()
+        };
+        let outcome = match (last, leader) {
+            (Action::Restart { server } | Action::Reload { server }, _) if !running.contains(*server) => {
+                Outcome::NotRunning(*server)
+            }
+            (Action::Crash { .. } | Action::Restart { .. } | Action::Turn { .. }, _)
+                if running.len() < world.members().majority() =>
+            {
+                return None;
+            }
+            (Action::Crash { .. }, Some(leader)) => {
+                Outcome::FollowersCrashed { servers, running: availability.reached_by(leader).len(), all }
+            }
+            (Action::Crash { .. }, None) => {
+                match self.leader_before.filter(|leader| servers.contains(*leader)) {
+                    Some(leader) => Outcome::LeaderCrashed(leader),
+                    None => Outcome::Crashed(servers),
+                }
+            }
+            (Action::Restart { .. } | Action::Reload { .. }, _) => {
+                if all > 1 && servers.iter().all(|server| has_caught_up(server, leader, world)) {
+                    Outcome::CaughtUp(servers)
+                } else {
+                    Outcome::Restarted(among(running))
+                }
+            }
+            (Action::Lie { .. }, _) => Outcome::FakeFsync(servers),
+            (Action::ReloadAll, _) => Outcome::PowerCut,
+            (Action::Timeout { .. }, _) if !among(self.events.candidates).is_empty() => {
+                Outcome::Campaigns(among(self.events.candidates))
+            }
+            (Action::Timeout { server }, _)
+                if world.setup().options.pre_vote && self.leader_before != Some(*server) =>
+            {
+                Outcome::AsksFirst(servers)
+            }
+            (Action::Disconnect { .. }, _) => Outcome::Disconnected(servers),
+            (
+                Action::Timeout { .. }
+                | Action::Propose { .. }
+                | Action::Read { .. }
+                | Action::Ask { .. }
+                | Action::AskAny { .. }
+                | Action::AskRead { .. },
+                _,
+            ) => return None,
+            _ => return self.describe(last, servers),
+        };
+        Some(self.tell(outcome))
+    }
+
+    /// Names an action and its other `servers`, unless that takes a hidden concept.
+    fn describe(&self, last: &Action, mut servers: ServerSet) -> Option<Sentence> {
+        // Of several settings, the first is usually the one that the label names.
+        let setting = self.actions.iter().find(|action| matches!(action, Action::Turn { .. }));
+        let action = setting.unwrap_or(last);
+        if concept_of(action).is_some_and(|concept| !self.shows(concept)) {
+            return None;
+        }
+        let mut sentence = match *action {
+            Action::Pause { server } => self.tell(Outcome::Paused(server)).sentence,
+            _ => actions::done(action),
+        };
+        let more = self.last_actions().count() - 1;
+        if more > 0 && matches!(action, Action::Cut { .. } | Action::Heal { .. }) {
+            sentence = text::with_other_links(&sentence, more);
+        } else if let Some(server) = target(action).filter(|_| servers.len() > 1) {
+            servers.remove(server);
+            sentence = text::with_other_servers(&sentence, servers);
+        }
+        Some(Sentence { sentence, section: "" })
+    }
+
+    /// Returns the last action of the press, and those of its kind directly before it.
+    fn last_actions(&self) -> impl Iterator<Item = &Action> {
+        let kind = self.actions.last().map(discriminant);
+        self.actions.iter().rev().take_while(move |action| Some(discriminant(*action)) == kind)
+    }
+
+    /// Tells how a repair of the network has ended, once the leader's heartbeats have done all that they can.
+    pub(super) fn end_of_healing(&self, world: &World, availability: &Availability) -> Option<Sentence> {
+        if !matches!(self.actions.last()?, Action::HealAll | Action::Heal { .. } | Action::Connect { .. }) {
+            return None;
+        }
+        let (leader, _) = availability.working_leader()?;
+        let reached = availability.reached_by(leader);
+        let reaches_all = facts::running(world).count() == reached.len();
+        if reaches_all && conclusion::reunited(world) == Some(Statement::Reunited { leader }) {
+            return Some(self.tell(Outcome::Reunited(leader)));
+        }
+        let all_follow =
+            facts::running(world).all(|raft| !reached.contains(raft.id()) || raft.leader() == Some(leader));
+        let servers: ServerSet =
+            reached.iter().filter(|server| has_extra_entries(*server, leader, world)).collect();
+        (all_follow && !servers.is_empty()).then(|| self.tell(Outcome::AwaitsRepair { leader, servers }))
+    }
+}
+
+/// Returns the server of an action that has no other argument.
+fn target(action: &Action) -> Option<ServerId> {
+    match *action {
+        Action::Crash { server }
+        | Action::Restart { server }
+        | Action::Reload { server }
+        | Action::Timeout { server }
+        | Action::Disconnect { server }
+        | Action::Connect { server }
+        | Action::Pause { server }
+        | Action::Resume { server }
+        | Action::Freeze { server }
+        | Action::Thaw { server }
+        | Action::Lie { server }
+        | Action::Sync { server }
+        | Action::Wipe { server }
+        | Action::Repair { server }
+        | Action::FillDisk { server }
+        | Action::FreeDisk { server }
+        | Action::FailDisk { server } => Some(server),
+        _ => None,
+    }
+}
+
+/// Returns the concept that the description of an action needs.
+fn concept_of(action: &Action) -> Option<Concept> {
+    match action {
+        Action::Freeze { .. } | Action::Thaw { .. } | Action::SetTimer { .. } => Some(Concept::Timers),
+        Action::Sync { .. }
+        | Action::Wipe { .. }
+        | Action::Repair { .. }
+        | Action::FillDisk { .. }
+        | Action::FreeDisk { .. }
+        | Action::FailDisk { .. }
+        | Action::SlowDisk { .. }
+        | Action::SetCell { .. }
+        | Action::Turn { dial: DialValue::Disk(_) } => Some(Concept::Headings),
+        _ => None,
+    }
+}
+
+/// Returns whether a server follows `leader`, and has applied its whole log.
+fn has_caught_up(server: ServerId, leader: Option<ServerId>, world: &World) -> bool {
+    let raft = |id| world.server(id).and_then(Server::raft);
+    let Some((own, leader)) = raft(server).zip(leader.and_then(raft)) else { return false };
+    let last = leader.log().last();
+    own.leader() == Some(leader.id()) && own.log().last() == last && own.last_applied() == last.index
+}
+
+/// Returns whether a server's log continues beyond that of `leader`. Heartbeats do not remove such entries.
+fn has_extra_entries(server: ServerId, leader: ServerId, world: &World) -> bool {
+    let raft = |id| world.server(id).and_then(Server::raft);
+    let Some((own, leader)) = raft(server).zip(raft(leader)) else { return false };
+    let last = leader.log().last();
+    own.log().contains(last) && own.log().last_index() > last.index
+}
