@@ -12,7 +12,7 @@ use crate::page::common::widgets::memoized_component::{Part, on_click};
 use crate::page::stage::controls::play_pause_button;
 use raftglass_text::learn::{challenges, lessons, playable as text};
 use raftglass_text::stage;
-use raftglass_view::learn::playable::{ButtonView, PlayableView};
+use raftglass_view::learn::playable::{ButtonView, GoalView, PlayableView};
 use std::cell::Cell;
 use yew::{Callback, Html, classes, html};
 
@@ -112,20 +112,20 @@ impl FigureBar {
         }
     }
 
-    fn goal(&self, index: usize, goal: &str) -> Html {
-        let PlayableView { reached, shown, goals, .. } = &self.view;
-        let passed = shown.unwrap_or(0).max(*reached);
-        let (class, state) = if index < *reached {
+    fn goal(&self, index: usize, goal: &GoalView) -> Html {
+        let (class, state) = if goal.is_reached {
             ("reached", Some(raftglass_text::DONE))
-        } else if index < passed {
+        } else if goal.is_shown {
             ("shown", Some(text::SHOWN))
         } else {
             ("", None)
         };
-        let is_current = index == passed.min(goals.len() - 1);
+        let goals = &self.view.goals;
+        let first_open = goals.iter().position(|goal| !goal.is_reached && !goal.is_shown);
+        let is_current = index == first_open.unwrap_or(goals.len() - 1);
         html! {
             <li {class} aria-current={is_current.then_some("step")} aria-atomic="true">
-                { goal }<span class="unseen">{" "}{ state }</span>
+                { &goal.text }<span class="unseen">{" "}{ state }</span>
             </li>
         }
     }

@@ -21,7 +21,7 @@ const MAX_TRIED_STEPS: usize = 1_000;
 pub struct Challenge {
     /// Task description: the notes (`>` narration lines) before the first goal, joined by spaces.
     pub task: String,
-    /// The goals, in the order in which they must be reached.
+    /// The goals, in the order in which they must be reached unless [`Challenge::is_any_order`] holds.
     pub goals: Vec<Goal>,
     /// Forbidden actions, identified by the first word of their script line.
     pub forbidden: Vec<&'static str>,
@@ -86,13 +86,22 @@ impl Challenge {
         !self.buttons.is_empty()
     }
 
+    /// Returns whether the goals can be reached in any order.
+    #[must_use]
+    pub fn is_any_order(&self) -> bool {
+        self.script.lines.contains(&Line::AnyOrder)
+    }
+
     /// Returns the script that sets up the starting state: the lines before the first goal or button, without notes
     /// (`>` narration lines).
     #[must_use]
     pub fn start(&self) -> Script {
         let before = self.script.lines.iter().take_while(|line| !line.starts_attempt());
         Script {
-            lines: before.filter(|line| !matches!(line, Line::Prose(_) | Line::Hide(_))).cloned().collect(),
+            lines: before
+                .filter(|line| !matches!(line, Line::Prose(_) | Line::Hide(_) | Line::AnyOrder))
+                .cloned()
+                .collect(),
         }
     }
 
@@ -128,7 +137,8 @@ impl Challenge {
         }
         let buttons = self.buttons.iter().cloned().map(Line::Button);
         let goals = self.goals.iter().map(|goal| goal.line.clone());
-        runner.continue_with(&Script { lines: buttons.chain(goals).collect() });
+        let order = self.is_any_order().then_some(Line::AnyOrder);
+        runner.continue_with(&Script { lines: buttons.chain(order).chain(goals).collect() });
         // Registers the goals. The failure that reports them as unreached is expected.
         runner.next(&world).ok();
         let start_state = Checkpoint { world, runner };
@@ -208,6 +218,12 @@ impl Attempt {
     #[must_use]
     pub fn judgement(&self) -> &Judgement {
         &self.judgement
+    }
+
+    /// Returns for each goal whether the evaluated part of the run has reached it.
+    #[must_use]
+    pub fn ticks(&self) -> Vec<bool> {
+        self.current.runner.goals().ticks()
     }
 
     /// Returns the reason why waiting will not reach the next goal, if any, and the last position in the run

@@ -2,17 +2,47 @@
 
 use super::condition::WriteState;
 use raftglass_sim::facts::{self, WriteFate};
-use raftglass_sim::{Request, RequestOutcome, World};
+use raftglass_sim::{Request, RequestId, RequestOutcome, World};
 
-impl WriteState {
-    /// Returns the proposals in this state that have a higher ID than `after`.
-    pub(super) fn writes(self, world: &World, after: u64) -> impl Iterator<Item = &Request> {
-        let requests = world.requests().iter().rev().take_while(move |request| request.id.0 > after);
-        requests.filter(move |request| match self {
-            WriteState::Commits => is_confirmed_now(request, world),
+/// The proposals that the conditions on writes consider.
+#[derive(Clone, Debug, Default)]
+pub(super) struct WriteScope {
+    /// The last proposal that is ignored.
+    last_ignored: Option<RequestId>,
+    /// If any are noted, `write commits` counts only these proposals. Sorted.
+    blocked: Vec<RequestId>,
+}
+
+impl WriteScope {
+    /// Returns the scope of the proposals that are still to come.
+    pub(super) fn after(world: &World) -> WriteScope {
+        WriteScope { last_ignored: world.requests().last().map(|request| request.id), blocked: Vec::new() }
+    }
+
+    pub(super) fn has(&self, state: WriteState, world: &World) -> bool {
+        self.requests(world).iter().any(|request| match state {
+            WriteState::Commits => {
+                is_confirmed_now(request, world)
+                    && (self.blocked.is_empty() || self.blocked.binary_search(&request.id).is_ok())
+            }
             WriteState::Blocked => WriteFate::of(request, world) == WriteFate::Blocked,
             WriteState::Erased => WriteFate::of(request, world) == WriteFate::Erased,
         })
+    }
+
+    pub(super) fn note_blocked(&mut self, world: &World) {
+        for request in self.requests(world) {
+            if let Err(index) = self.blocked.binary_search(&request.id)
+                && WriteFate::of(request, world) == WriteFate::Blocked
+            {
+                self.blocked.insert(index, request.id);
+            }
+        }
+    }
+
+    fn requests<'a>(&self, world: &'a World) -> &'a [Request] {
+        let requests = world.requests();
+        &requests[requests.partition_point(|request| Some(request.id) <= self.last_ignored)..]
     }
 }
 

@@ -1,7 +1,7 @@
 //! Evaluation of conditions against a simulated cluster, and reporting of the actual state.
 
 use super::client_results::{Asker, ClientOutcome};
-use super::cluster_conditions::has_split_vote;
+use super::cluster_conditions::{WriteScope, has_split_vote};
 use super::comparison::Comparison;
 use super::condition::{Condition, Fact, HistoryStatus, Number, PeerNumber, ServerSelector, ServerStatus};
 use super::entries::LogEntry;
@@ -18,8 +18,7 @@ pub(super) struct RunStats {
     sent: BTreeMap<(Kind, ServerId, ServerId), MessageCount>,
     /// The outcome of each client's last command.
     clients: BTreeMap<ClientId, ClientOutcome>,
-    /// The ID of the last proposal that conditions on writes ignore.
-    pub(super) last_ignored_write: u64,
+    pub(super) writes: WriteScope,
 }
 
 #[derive(Clone, Debug)]
@@ -48,7 +47,7 @@ impl RunStats {
     /// Starts to count messages and writes again, as a `mark` or `goal` line does.
     pub(super) fn mark(&mut self, world: &World) {
         self.sent.clear();
-        self.last_ignored_write = last_write(world);
+        self.writes = WriteScope::after(world);
     }
 
     fn outcome(&self, asker: Asker, world: &World) -> Option<ClientOutcome> {
@@ -75,9 +74,7 @@ impl Condition {
             Condition::Stopped(comparison) => comparison.holds(ServerStatus::Stopped.count(world)),
             Condition::Leaders(comparison) => comparison.holds(ServerStatus::Leader.count(world)),
             Condition::SplitVote(expected) => has_split_vote(world) == *expected,
-            Condition::Write(state, expected) => {
-                state.writes(world, stats.last_ignored_write).next().is_some() == *expected
-            }
+            Condition::Write(state, expected) => stats.writes.has(*state, world) == *expected,
             Condition::Then(stages) => stages.last().is_none_or(|last| last.holds(world, stats)),
             Condition::InvariantsHold => world.violations().is_empty(),
             Condition::Violated(invariant, server) => world.violations().iter().any(|violation| {
@@ -153,11 +150,6 @@ impl Condition {
             }
         }
     }
-}
-
-/// Returns the ID of the latest proposal, or 0 if there is none.
-pub(super) fn last_write(world: &World) -> u64 {
-    world.requests().last().map_or(0, |request| request.id.0)
 }
 
 impl HistoryStatus {

@@ -63,7 +63,7 @@ pub enum FigureRule {
     SolutionLast,
     /// A figure has no questions, prompts, `show` or `forbid` lines.
     NoLesson,
-    /// Only a script with buttons has a `hide` line.
+    /// Only a script with buttons has a `hide` or `any-order` line.
     HasButton,
 }
 
@@ -88,9 +88,9 @@ impl FigureRule {
                 Line::Step { step: Step::Press(name), .. } if !names.contains(&name.as_str()) => {
                     Self::KnownButton
                 }
-                Line::Hide(_) if !is_figure => Self::HasButton,
+                Line::Hide(_) | Line::AnyOrder if !is_figure => Self::HasButton,
                 _ if !is_figure => continue,
-                Line::Button(_) | Line::Goal { .. } if is_in_solution => Self::SolutionLast,
+                Line::Button(_) | Line::Goal { .. } | Line::AnyOrder if is_in_solution => Self::SolutionLast,
                 Line::Button(_) if names.len() == Self::MAX_BUTTONS => Self::Limit,
                 Line::Button(button) if names.contains(&button.name()) => Self::UniqueLabel,
                 Line::Button(button) => {

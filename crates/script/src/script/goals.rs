@@ -1,31 +1,78 @@
 //! Progress through the goals of a script, such as `goal "S3 is the leader" when S3 leader`.
 
-use super::condition::Condition;
-use super::condition_eval::{RunStats, last_write};
+use super::cluster_conditions::WriteScope;
+use super::condition::{Condition, WriteState};
+use super::condition_eval::RunStats;
 use raftglass_sim::World;
 use std::{mem, slice};
 
-/// The goals of a script, which must be reached in order.
+/// The goals of a script. They must be reached in order, unless it has the line `any-order`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Goals {
-    /// The stages of all goals, each with the zero-based line index of its goal.
-    stages: Vec<(usize, Condition)>,
-    passed_stages: usize,
+    goals: Vec<Goal>,
+    /// The index of the first unreached goal.
+    first_open: usize,
     reached: usize,
-    /// The ID of the last proposal before the previous goal was reached.
-    last_ignored_write: u64,
+    pub(super) is_any_order: bool,
     /// The number of actions that the run needs before any goal counts.
     min_actions: usize,
 }
 
+/// The progress through the stages of one goal.
+#[derive(Clone, Debug)]
+pub(super) struct Goal {
+    /// The zero-based index of its line.
+    line: usize,
+    stages: Vec<Condition>,
+    passed_stages: usize,
+    scope: WriteScope,
+}
+
+impl Goal {
+    pub(super) fn new(line: usize, when: &Condition, world: &World) -> Goal {
+        Goal { line, stages: when.stages().to_vec(), passed_stages: 0, scope: WriteScope::after(world) }
+    }
+
+    pub(super) fn is_reached(&self) -> bool {
+        self.passed_stages == self.stages.len()
+    }
+
+    /// Advances past each consecutive stage that holds. With `tracks_blocked`, a stage with `write blocked` restricts
+    /// the later `write commits` to the writes that were blocked.
+    pub(super) fn update(&mut self, world: &World, stats: &mut RunStats, tracks_blocked: bool) {
+        // The script's own scope stays, because a `wait` must still see the write that has just reached a goal.
+        mem::swap(&mut stats.writes, &mut self.scope);
+        let first = if tracks_blocked { 0 } else { self.passed_stages };
+        for (index, stage) in self.stages.iter().enumerate().skip(first) {
+            // A passed stage is still watched, because the reader may block another write and rescue that one.
+            if tracks_blocked
+                && stage.parts().contains(&Condition::Write(WriteState::Blocked, true))
+                && stage.holds(world, stats)
+            {
+                stats.writes.note_blocked(world);
+                self.passed_stages = self.passed_stages.max(index + 1);
+            } else if index == self.passed_stages {
+                if !stage.holds(world, stats) {
+                    break;
+                }
+                self.passed_stages += 1;
+            }
+        }
+        mem::swap(&mut stats.writes, &mut self.scope);
+    }
+}
+
 impl Goals {
     pub(super) fn add(&mut self, line: usize, when: &Condition, world: &World) {
-        let stages = match when {
-            Condition::Then(stages) => &stages[..],
-            single => slice::from_ref(single),
-        };
-        self.stages.extend(stages.iter().map(|stage| (line, stage.clone())));
-        self.last_ignored_write = last_write(world);
+        self.goals.push(Goal::new(line, when, world));
+        self.ignore_past_writes(world);
+    }
+
+    /// Makes the first unreached goal ignore the writes so far.
+    fn ignore_past_writes(&mut self, world: &World) {
+        if let Some(goal) = self.goals.get_mut(self.first_open) {
+            goal.scope = WriteScope::after(world);
+        }
     }
 
     /// Counts no goal until the next action.
@@ -33,24 +80,30 @@ impl Goals {
         self.min_actions = world.record().actions().len() + 1;
     }
 
-    /// Advances past each consecutive stage that holds in `world`.
+    pub(super) fn awaits_action(&self, world: &World) -> bool {
+        world.record().actions().len() < self.min_actions
+    }
+
     pub(super) fn update(&mut self, world: &World, stats: &mut RunStats) {
-        if world.record().actions().len() < self.min_actions {
+        if self.awaits_action(world) {
             return;
         }
-        while let Some((line, when)) = self.next() {
-            // A `wait` of the solution must still see the write that has just reached a goal.
-            let of_script = mem::replace(&mut stats.last_ignored_write, self.last_ignored_write);
-            let holds = when.holds(world, stats);
-            stats.last_ignored_write = of_script;
-            if !holds {
+        if self.is_any_order {
+            for goal in self.goals.iter_mut().filter(|goal| !goal.is_reached()) {
+                goal.update(world, stats, true);
+                self.reached += usize::from(goal.is_reached());
+            }
+            self.first_open = self.goals.iter().take_while(|goal| goal.is_reached()).count();
+            return;
+        }
+        while let Some(goal) = self.goals.get_mut(self.first_open) {
+            goal.update(world, stats, false);
+            if !goal.is_reached() {
                 return;
             }
-            self.passed_stages += 1;
-            if self.next().is_none_or(|(next_line, _)| next_line != line) {
-                self.reached += 1;
-                self.last_ignored_write = last_write(world);
-            }
+            self.reached += 1;
+            self.first_open += 1;
+            self.ignore_past_writes(world);
         }
     }
 
@@ -59,14 +112,38 @@ impl Goals {
         self.reached
     }
 
-    /// Returns the conditions of the unreached goals.
-    pub(super) fn remaining(&self) -> impl Iterator<Item = &Condition> {
-        self.stages[self.passed_stages..].iter().map(|(_, when)| when)
+    /// Returns for each goal whether it is reached.
+    pub(super) fn ticks(&self) -> Vec<bool> {
+        self.goals.iter().map(Goal::is_reached).collect()
     }
 
-    /// Returns the zero-based line index and condition of the first unreached goal, or `None` if all are
+    /// Returns the stages that the unreached goals still need.
+    pub(super) fn remaining(&self) -> impl Iterator<Item = &Condition> {
+        self.goals[self.first_open..].iter().flat_map(|goal| &goal.stages[goal.passed_stages..])
+    }
+
+    /// Returns the zero-based line index and the next stage of the first unreached goal, or `None` if all are
     /// reached.
     pub(super) fn next(&self) -> Option<(usize, &Condition)> {
-        self.stages.get(self.passed_stages).map(|(line, when)| (*line, when))
+        let goal = self.goals.get(self.first_open)?;
+        Some((goal.line, goal.stages.get(goal.passed_stages)?))
+    }
+}
+
+impl Condition {
+    /// Returns the conditions that `then` joins, or this one.
+    pub(super) fn stages(&self) -> &[Condition] {
+        match self {
+            Condition::Then(stages) => stages,
+            single => slice::from_ref(single),
+        }
+    }
+
+    /// Returns the conditions that `and` joins, or this one.
+    pub(super) fn parts(&self) -> &[Condition] {
+        match self {
+            Condition::And(parts) => parts,
+            single => slice::from_ref(single),
+        }
     }
 }

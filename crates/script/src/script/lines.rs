@@ -56,7 +56,7 @@ pub enum Line {
     },
     /// `goal "S3 is the leader" when S3 leader`: a goal, which makes the script a
     /// [`Challenge`](super::Challenge). The condition must become true after this line, once all earlier
-    /// goals are reached.
+    /// goals are reached, unless the script has [`Line::AnyOrder`].
     Goal {
         /// Description of the goal.
         text: String,
@@ -87,6 +87,8 @@ pub enum Line {
     Button(Button),
     /// `hide terms votes`: the concepts that a playable figure leaves out.
     Hide(Vec<Concept>),
+    /// `any-order`: each goal of a playable figure counts from the first press, independently of the others.
+    AnyOrder,
 }
 
 /// The setup line of a script.
@@ -105,7 +107,7 @@ const ANSWER_KEYWORD: &str = "answer";
 const REASON_KEYWORD: &str = "because";
 
 /// The keywords that start a line other than a step.
-const OTHER_WORDS: [&str; 10] = [
+const OTHER_WORDS: [&str; 11] = [
     SETUP_KEYWORD,
     ANSWER_KEYWORD,
     REASON_KEYWORD,
@@ -116,6 +118,7 @@ const OTHER_WORDS: [&str; 10] = [
     "button",
     "press",
     "hide",
+    "any-order",
 ];
 
 /// All keywords that can start a line.
@@ -254,6 +257,10 @@ impl Line {
             "hide" => {
                 reader.word();
                 Line::Hide(Concept::read_all(reader)?)
+            }
+            "any-order" => {
+                reader.word();
+                Line::AnyOrder
             }
             "forbid" => {
                 reader.word();
@@ -426,6 +433,7 @@ impl fmt::Display for Line {
             Line::Prompt(text) => write_prefixed(f, "!", text),
             Line::Reason(text) => write!(f, "{REASON_KEYWORD} {}", quoted(text)),
             Line::Button(button) => button.fmt(f),
+            Line::AnyOrder => f.write_str("any-order"),
             Line::Hide(concepts) => {
                 f.write_str("hide")?;
                 concepts.iter().try_for_each(|concept| write!(f, " {}", concept.name()))

@@ -104,6 +104,12 @@ impl ScriptPlayer {
         self.runner.goals().reached()
     }
 
+    /// Returns for each goal of the lines so far whether the script has reached it.
+    #[must_use]
+    pub fn ticks(&self) -> Vec<bool> {
+        self.runner.goals().ticks()
+    }
+
     /// Returns the results for the answers of the most recently evaluated question.
     #[must_use]
     pub fn judged(&self) -> &[JudgedAnswer] {

@@ -243,6 +243,10 @@ impl Runner {
                     self.goals.await_action(world);
                     None
                 }
+                Some(Line::AnyOrder) => {
+                    self.goals.is_any_order = true;
+                    None
+                }
                 Some(_) => None,
             };
             match next {

@@ -80,6 +80,8 @@ fn mistakes_have_their_line() {
         ("button write\nelect S1", 2, FigureRule::OnlyPresses),
         ("button write\npress write\ngoal \"A\" when leader", 3, FigureRule::SolutionLast),
         ("? Why?\nbutton write", 1, FigureRule::NoLesson),
+        ("elect S1\nany-order", 2, FigureRule::HasButton),
+        ("button write\npress write\nany-order", 3, FigureRule::SolutionLast),
         ("elect S1\nhide terms", 2, FigureRule::HasButton),
     ] {
         let errors = Script::parse(text).unwrap_err();
@@ -104,4 +106,24 @@ fn a_command_without_effect_gets_its_note_with_a_role_and_in_a_button() {
     let script = "propose leader \"x=7\"\nbutton \"x=8\" write\nbutton \"A\" crash and ask c1 \"put x 9\"";
     let warnings = raftglass_script::script::warnings(script);
     assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [1, 3]);
+}
+
+#[test]
+fn independent_goals_are_reached_in_any_order() {
+    let figure = format!("{FIGURE}any-order\n");
+    assert_eq!(parse(&figure).to_string(), figure);
+    for (presses, goals) in
+        [(". .", 0), ("Crash Crash write .", 2), ("Crash Crash Crash write . restart .", 3)]
+    {
+        assert_eq!(reached(&figure, presses), goals, "{presses}");
+    }
+}
+
+#[test]
+fn only_a_write_that_was_blocked_is_rescued() {
+    let figure = "elect S1\nany-order\nbutton write\nbutton partition\ngoal \"Rescue\" when write blocked then write commits\n";
+    let other_write = "partition write . . . write . partition .";
+    assert_eq!(reached(figure, other_write), 0);
+    assert_eq!(reached(figure, &format!("{other_write} partition write partition .")), 1);
+    assert_eq!(reached(&figure.replace("any-order", ""), other_write), 1, "ordered goals accept any write");
 }

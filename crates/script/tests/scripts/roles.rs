@@ -52,6 +52,10 @@ fn conditions_on_writes_and_elections() {
          expect no write erased\nreload-all\nexpect write erased",
         // Either of two candidates can still win, until the others have voted.
         "timeout S1\ntimeout S2\nexpect no split-vote\ntimeout followers\nexpect split-vote\nwait until leader\nexpect no split-vote",
+        // The other side of a partition cannot decide a vote.
+        "elect S1\nwait 50ms\npartition S1 S5\ntimeout S2\ntimeout S3\nexpect split-vote",
+        // A copy counts only if its confirmation arrives.
+        "elect S1\ncut followers leader\npropose S1 \"a\"\nexpect write blocked\nwait 99ms\nexpect write blocked",
         // Without a majority, no vote could decide.
         "crash S3\ncrash S4\ncrash S5\ntimeout followers\nexpect no split-vote",
     ] {

@@ -41,6 +41,8 @@ pub struct ChallengeView {
     pub loaded: Rc<LoadedChallenge>,
     /// The progress at the displayed moment.
     pub judgement: Judgement,
+    /// For each goal, whether it is reached at the displayed moment.
+    pub reached_goals: Vec<bool>,
     /// The number of actions in the best known solution.
     pub best_actions: usize,
     /// The number of hints shown.
@@ -106,6 +108,7 @@ impl ChallengeTask {
             damage: None,
             loaded,
             judgement: Judgement::default(),
+            reached_goals: attempt.ticks(),
             best_actions,
             hints_shown: 0,
             last_hint_fits: true,
@@ -191,6 +194,7 @@ impl ChallengeTask {
         }
         let view = &mut self.view;
         view.judgement = attempt.judgement().clone();
+        view.reached_goals = attempt.ticks();
         // Looking at the lines that set up the challenge is no mistake.
         view.judgement.begins_otherwise &= !is_past;
         let actions = view.judgement.actions;

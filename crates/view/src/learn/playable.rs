@@ -24,7 +24,7 @@ use raftglass_text::{Sentence, term_badge};
 pub struct PlayableView {
     pub sentence: Sentence,
     pub buttons: Vec<ButtonView>,
-    pub goals: Vec<String>,
+    pub goals: Vec<GoalView>,
     /// The number of goals that the reader has reached.
     pub reached: usize,
     /// The number of goals that the solution has reached, while *Show me* has replaced the reader's cluster.
@@ -38,6 +38,14 @@ pub struct PlayableView {
     /// The picture in words, for screen readers.
     pub description: Vec<String>,
     pub is_playing: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct GoalView {
+    pub text: String,
+    pub is_reached: bool,
+    /// Whether the solution has reached the goal during *Show me*.
+    pub is_shown: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -75,22 +83,27 @@ impl ButtonView {
     }
 }
 
-/// Returns the index of the line at which the solution sets out for the next goal after the first `reached` ones: its
-/// first press after those, or else its last press.
-pub(super) fn solution_start(challenge: &Challenge, reached: usize) -> Option<usize> {
+/// Returns the index of the first goal without a tick, or the number of goals.
+pub(super) fn first_open(ticks: &[bool]) -> usize {
+    ticks.iter().take_while(|is_reached| **is_reached).count()
+}
+
+/// Returns the index of the line at which the solution sets out for a goal: its first press after it has reached
+/// another goal, or else its first press.
+pub(super) fn solution_start(challenge: &Challenge, goal: usize) -> Option<usize> {
     let mut world = challenge.script.world().ok()?;
     let mut player = ScriptPlayer::new(&challenge.script);
     let mut start = None;
-    while player.run(1, &mut world) && player.goals_reached() <= reached {
+    let mut reached_at_start = None;
+    let mut previous_line = None;
+    while player.run(1, &mut world) && player.ticks().get(goal) != Some(&true) {
         let line = player.line();
-        if matches!(challenge.script.lines[line], Line::Step { step: Step::Press(_), .. })
-            && start != Some(line)
-        {
+        let is_press = matches!(challenge.script.lines[line], Line::Step { step: Step::Press(_), .. });
+        if is_press && previous_line != Some(line) && reached_at_start != Some(player.goals_reached()) {
             start = Some(line);
-            if player.goals_reached() == reached {
-                break;
-            }
+            reached_at_start = Some(player.goals_reached());
         }
+        previous_line = Some(line);
     }
     start
 }

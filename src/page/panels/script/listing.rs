@@ -65,7 +65,9 @@ impl Row {
         let (class, place) = match line {
             Line::Empty => ("", None),
             Line::Comment(_) | Line::Hint(_) | Line::Reason(_) | Line::Show(_) => ("comment", None),
-            Line::Setup(_) | Line::Forbid(_) | Line::Button(_) | Line::Hide(_) => ("setup", None),
+            Line::Setup(_) | Line::Forbid(_) | Line::Button(_) | Line::Hide(_) | Line::AnyOrder => {
+                ("setup", None)
+            }
             Line::Goal { .. } => ("expect", None),
             Line::Prose(_)
             | Line::Prompt(_)

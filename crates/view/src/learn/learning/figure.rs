@@ -1,16 +1,15 @@
 //! The open playable figure: its presses, *Show me*, and its view model.
 
 use super::Learning;
-use crate::learn::challenge::ChallengeView;
 use crate::learn::message::TaskMsg;
 use crate::learn::platform::Platform;
-use crate::learn::playable::{self, ButtonView, Commentary, PlayableView};
+use crate::learn::playable::{self, ButtonView, Commentary, GoalView, PlayableView};
 use crate::learn::player::Player;
 use crate::learn::scene::Scene;
 use crate::learn::script_start::{LoadedChallenge, ScriptStart, Task};
 use crate::learn::task_run::{Effect, TaskRun};
 use raftglass_embed::SCRIPT_END;
-use raftglass_script::script::{Line, Script, Step};
+use raftglass_script::script::{Goal, Line, Script, ScriptPlayer, Step};
 use raftglass_sim::{Place, World};
 use raftglass_text::Sentence;
 use raftglass_text::learn::playable as text;
@@ -27,7 +26,7 @@ pub(super) struct FigureState {
 /// The reader's attempt while *Show me* plays. A figure has only one run, so the attempt is replayed afterwards.
 pub(in crate::learn) struct SuspendedAttempt {
     script: Rc<Script>,
-    reached: usize,
+    ticks: Vec<bool>,
 }
 
 impl Learning {
@@ -87,11 +86,11 @@ impl Learning {
     }
 
     fn show_solution(&mut self, run: &mut TaskRun<impl Platform>, loaded: Rc<LoadedChallenge>) {
-        let Some(reached) = self.challenge().map(ChallengeView::ticks) else { return };
+        let Some(ticks) = self.challenge().map(|view| view.reached_goals.clone()) else { return };
         run.go_to_present();
         let script = Rc::new(replay_of(run.session.world()));
-        self.visit.suspended_attempt.replace(Some(SuspendedAttempt { script, reached }));
-        let until = playable::solution_start(&loaded.challenge, reached);
+        let until = playable::solution_start(&loaded.challenge, playable::first_open(&ticks));
+        self.visit.suspended_attempt.replace(Some(SuspendedAttempt { script, ticks }));
         let start =
             ScriptStart::continuing(loaded.challenge.script.clone(), Task::Solution(loaded), run.id());
         run.emit(Effect::Open(ScriptStart { at: SCRIPT_END, until, ..start }.into()));
@@ -110,21 +109,27 @@ impl Learning {
         let buttons = self.button_views(&loaded, world);
         let sentence = self.figure_sentence(&loaded, &buttons, world);
         let attempt = self.challenge();
-        let shown = self.solution_player().map(|player| player.script_player.goals_reached());
-        let suspended = self.visit.suspended_attempt.borrow().as_ref().map_or(0, |attempt| attempt.reached);
-        let reached = attempt.map_or(suspended, ChallengeView::ticks);
+        let solution = self.solution_player().map(|player| &player.script_player);
+        let shown_ticks = solution.map(ScriptPlayer::ticks);
+        let suspended = || Some(self.visit.suspended_attempt.borrow().as_ref()?.ticks.clone());
+        let ticks = attempt.map(|view| view.reached_goals.clone()).or_else(suspended).unwrap_or_default();
+        let goal_view = |(index, goal): (usize, &Goal)| GoalView {
+            text: goal.text.clone(),
+            is_reached: ticks.get(index) == Some(&true),
+            is_shown: shown_ticks.as_ref().is_some_and(|shown| shown.get(index) == Some(&true)),
+        };
         let mut scene = Scene {
             title: challenge.script.title().map(str::to_owned),
             reason: self.figure.commentary.reason(world),
-            ..Scene::of_challenge(challenge, shown.unwrap_or(reached))
+            ..Scene::of_challenge(challenge, playable::first_open(shown_ticks.as_ref().unwrap_or(&ticks)))
         };
         scene.service.clients = self.figure.commentary.clients();
         self.figure.view = Some(PlayableView {
             sentence,
             buttons,
-            goals: challenge.goals.iter().map(|goal| goal.text.clone()).collect(),
-            reached,
-            shown,
+            goals: challenge.goals.iter().enumerate().map(goal_view).collect(),
+            reached: ticks.iter().filter(|is_reached| **is_reached).count(),
+            shown: solution.map(ScriptPlayer::goals_reached),
             hints: attempt.map(|view| view.hints().to_vec()).unwrap_or_default(),
             hint_count: challenge.hints.len(),
             is_dead_end: attempt
