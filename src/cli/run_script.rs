@@ -132,7 +132,11 @@ impl Checker<'_> {
             Err(failure) => return self.report_invalid_line(script, &failure),
         };
         let has_answers = script.lines.iter().any(Line::is_answer);
-        let review = if has_answers { script.review(MAX_EVENTS) } else { Review::default() };
+        let review = if has_answers {
+            script.review(MAX_EVENTS)
+        } else {
+            Review { warnings: script.condition_warnings(MAX_EVENTS), ..Review::default() }
+        };
         key_warnings::print(self.name, &review, self.host);
         let mut keys =
             review.keys.iter().filter(|key| key.answers.iter().any(|answer| answer.right)).peekable();

@@ -104,6 +104,7 @@ mod failure;
 mod failure_cause;
 mod figure;
 mod goal_blockers;
+mod goal_mistakes;
 mod goals;
 mod late_heartbeat;
 mod lenient;
@@ -152,6 +153,8 @@ pub use execution_transcript::trace;
 pub use failure::{Cause, Failure, WhyFailed};
 pub use figure::{Concept, FigureRule};
 pub use goal_blockers::Blocker;
+#[doc(hidden)]
+pub use goal_mistakes::ConditionWarning;
 pub use lenient::unitless;
 pub use lenient_durations::time;
 pub use line_error::{Expected, FoundText, LineError};

@@ -86,7 +86,8 @@ pub async fn open(file: &File, ticket: &Ticket, on: &Callback<Msg>) -> Option<Op
 fn warnings(script: &Script) -> Vec<String> {
     let review = script.review(MAX_CHECKED_EVENTS);
     // The lesson itself has no such limit.
-    let failure = review.failure.filter(|failure| !matches!(failure.why, WhyFailed::TooManyEvents(_)));
-    let doubts = review.keys.iter().filter_map(labels::located_doubt).take(MAX_KEY_NOTICES);
-    doubts.chain(failure.as_ref().map(labels::located_failure)).collect()
+    let failure =
+        review.failure.as_ref().filter(|failure| !matches!(failure.why, WhyFailed::TooManyEvents(_)));
+    let doubts = labels::located_warnings(&review).take(MAX_KEY_NOTICES);
+    doubts.chain(failure.map(labels::located_failure)).collect()
 }

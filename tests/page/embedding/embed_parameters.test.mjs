@@ -55,7 +55,7 @@ test("a script that cannot be run is told with its place and what would fit, and
     respondInstead,
     troublesExpected: true,
   });
-  const heading = page.getByRole("heading", { name: "The script in the URL cannot be run" });
+  const heading = page.getByRole("heading", { name: "The script cannot be run" });
   const list = page.locator(".waiting li");
   await heading.waitFor();
   assert.deepEqual((await list.allInnerTexts()).map((text) => text.slice(0, 6)), ["Line 2", "Line 3"]);

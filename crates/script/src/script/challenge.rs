@@ -2,6 +2,7 @@
 
 use super::action::print_action;
 use super::button::Button;
+use super::condition::Condition;
 use super::failure::{Failure, WhyFailed};
 use super::figure::Concept;
 use super::goal_blockers::Blocker;
@@ -123,7 +124,7 @@ impl Challenge {
         self.attempt_within(MAX_EVENTS)
     }
 
-    fn attempt_within(&self, max_events: u64) -> Result<Attempt, Failure> {
+    pub(super) fn attempt_within(&self, max_events: u64) -> Result<Attempt, Failure> {
         let start = self.start();
         let (mut world, mut runner) = (start.world()?, Runner::new(&start));
         while runner.advance(&mut world)? {
@@ -252,6 +253,10 @@ impl Attempt {
             let _ = (0..MAX_TRIED_STEPS).find(|_| runner.advance(&mut world) != Ok(true));
             runner.goals_reached(&world) == self.goal_count
         })
+    }
+
+    pub(super) fn holds_at_start(&self, condition: &Condition) -> bool {
+        self.start_state.runner.holds(condition, &self.start_state.world)
     }
 
     /// Returns whether any action or event has occurred since the starting state.

@@ -117,14 +117,14 @@ impl Condition {
                     .collect()
             }
             Condition::History(_) => vec![Condition::History(HistoryStatus::of(world))],
-            Condition::Leader(expected) => vec![Condition::Leader(!expected)],
+            Condition::Leader(_) => vec![Condition::Leader(facts::has_leader_in_latest_term(world))],
             Condition::Stopped(_) => {
                 vec![Condition::Stopped(Comparison::exactly(ServerStatus::Stopped.count(world)))]
             }
             Condition::Leaders(_) => {
                 vec![Condition::Leaders(Comparison::exactly(ServerStatus::Leader.count(world)))]
             }
-            Condition::SplitVote(expected) => vec![Condition::SplitVote(!expected)],
+            Condition::SplitVote(_) => vec![Condition::SplitVote(has_split_vote(world))],
             Condition::Write(state, expected) => vec![Condition::Write(*state, !expected)],
             Condition::Then(stages) => {
                 stages.last().map(|last| last.observed(world, stats)).unwrap_or_default()

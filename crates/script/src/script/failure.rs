@@ -56,6 +56,14 @@ pub enum Cause {
         /// The server that refused.
         voter: ServerId,
     },
+    /// The script has a goal, but no action or wait after it.
+    NoSolution,
+    /// The solution would reach the goal if it waited longer.
+    SolutionEndsEarly,
+    /// The goal of a playable figure was met only before the first press, when it did not count.
+    GoalBeforeFirstPress,
+    /// The goal was met, or its write was sent, before the previous goal was reached.
+    GoalBeforePrevious,
 }
 
 impl Failure {

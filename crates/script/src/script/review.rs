@@ -2,6 +2,7 @@
 
 use super::answers::JudgedAnswer;
 use super::failure::{Failure, WhyFailed};
+use super::goal_mistakes::ConditionWarning;
 use super::lines::{Line, Script};
 use super::runner::{NextStep, Runner, is_settled};
 use super::step::{Step, Wait};
@@ -15,6 +16,8 @@ pub struct Review {
     pub keys: Vec<Key>,
     /// The line that stopped the script, if any.
     pub failure: Option<Failure>,
+    /// The doubtful conditions, with their zero-based lines.
+    pub warnings: Vec<(usize, ConditionWarning)>,
 }
 
 /// The answer key of a question. All lines are zero-based indexes.
@@ -75,7 +78,7 @@ impl Script {
     pub fn review(&self, max_events: u64) -> Review {
         let mut keys = Vec::new();
         let failure = self.collect_keys(max_events, &mut keys).err();
-        Review { keys, failure }
+        Review { keys, failure, warnings: self.condition_warnings(max_events) }
     }
 
     fn collect_keys(&self, max_events: u64, keys: &mut Vec<Key>) -> Result<(), Failure> {

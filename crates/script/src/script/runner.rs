@@ -8,7 +8,7 @@ use super::driven_cluster::Stage;
 use super::failure::{Failure, WhyFailed};
 use super::failure_cause::CauseTracker;
 use super::goal_blockers::Blocker;
-use super::goals::Goals;
+use super::goals::{Goal, Goals};
 use super::lines::{Line, Script};
 use super::step::{Event, Step, Wait};
 use raftglass_sim::{Action, ActionError, Micros, NotificationKind, Place, World};
@@ -59,6 +59,8 @@ pub struct Runner {
     answers: AnswerTracker,
     /// Goals that must be reached before the script ends.
     goals: Goals,
+    /// Whether an unreached goal fails the script.
+    checks_goals: bool,
     /// The buttons of the lines so far.
     buttons: Vec<Button>,
     /// Likely causes to attach to a failure.
@@ -113,6 +115,7 @@ impl Runner {
             stats: RunStats::default(),
             answers: AnswerTracker::default(),
             goals: Goals::default(),
+            checks_goals: true,
             buttons: Vec::new(),
             causes: CauseTracker::default(),
         }
@@ -265,9 +268,21 @@ impl Runner {
 
     /// Fails if any goal has not been reached.
     fn check_goals(&self, world: &World) -> Result<(), Failure> {
-        let Some((line, condition)) = self.goals.next() else { return Ok(()) };
-        let (condition, observed) = (condition.clone(), condition.observed(world, &self.stats));
-        Err(Failure { line: line + 1, ..self.failure(world, WhyFailed::Unmet { condition, observed }) })
+        let Some((line, condition)) = self.goals.next().filter(|_| self.checks_goals) else { return Ok(()) };
+        let observed = condition.observed(world, &self.stats);
+        let failure = self.failure(world, WhyFailed::Unmet { condition: condition.clone(), observed });
+        let cause = self.why_goal_is_open(line, world).map(Box::new).or(failure.cause);
+        Err(Failure { line: line + 1, cause, ..failure })
+    }
+
+    pub(super) fn without_goal_check(self) -> Runner {
+        Runner { checks_goals: false, ..self }
+    }
+
+    /// Observes the new events in `world`, and updates a goal that is not one of the runner's own.
+    pub(super) fn watch(&mut self, goal: &mut Goal, world: &World) {
+        self.observe(world);
+        goal.update(world, &mut self.stats, self.goals.is_any_order);
     }
 
     /// Observes the new events in `world`, and returns the number of goals reached.
@@ -335,7 +350,7 @@ impl Runner {
 
     /// Feeds the events since the last call to the statistics, answers, goals, failure causes and the current
     /// `wait for`.
-    fn observe(&mut self, world: &World) {
+    pub(super) fn observe(&mut self, world: &World) {
         let awaited = match (self.started_at, self.lines.get(self.line)) {
             (Some(_), Some(Line::Step { step: Step::Wait(Wait::For { event, .. }), .. })) => Some(*event),
             _ => None,

@@ -1,6 +1,8 @@
 //! Tests of the lines of a playable figure: `button`, `press`, `hide`, and goals in stages.
 
-use raftglass_script::script::{Challenge, Expected, FigureRule, Script, ScriptPlayer, WhyFailed, run};
+use raftglass_script::script::{
+    Cause, Challenge, ConditionWarning, Expected, FigureRule, Script, ScriptPlayer, WhyFailed, run,
+};
 use raftglass_sim::ActionError;
 
 const FIGURE: &str = r#"raftglass noop=off
@@ -126,4 +128,38 @@ fn only_a_write_that_was_blocked_is_rescued() {
     assert_eq!(reached(figure, other_write), 0);
     assert_eq!(reached(figure, &format!("{other_write} partition write partition .")), 1);
     assert_eq!(reached(&figure.replace("any-order", ""), other_write), 1, "ordered goals accept any write");
+}
+
+const BUTTONS: &str = "elect S1\nbutton write\nbutton partition\n";
+
+#[test]
+fn a_missed_goal_has_its_cause() {
+    let rescue = "goal A when write blocked\ngoal B when write commits\npress partition\npress write\npress partition\nwait 99ms";
+    for (lines, line, cause) in [
+        ("goal A when write commits", 4, Some(Cause::NoSolution)),
+        ("goal A when write commits\npress write", 4, Some(Cause::SolutionEndsEarly)),
+        ("goal A when all commit 1\nwait 1s", 4, Some(Cause::GoalBeforeFirstPress)),
+        (rescue, 5, Some(Cause::GoalBeforePrevious)),
+        ("goal A when write blocked\npress write", 4, None),
+    ] {
+        let failure = run(&parse(&format!("{BUTTONS}{lines}"))).unwrap_err();
+        assert!(matches!(failure.why, WhyFailed::Unmet { .. }), "{lines}");
+        assert_eq!((failure.line, failure.cause.map(|cause| *cause)), (line, cause), "{lines}");
+    }
+    run(&parse(&format!("{BUTTONS}any-order\n{rescue}"))).unwrap();
+}
+
+#[test]
+fn a_doubtful_condition_gets_a_warning() {
+    let warnings = |lines: &str| parse(&format!("{BUTTONS}{lines}")).condition_warnings(1_000);
+    assert_eq!(warnings("goal A when leader"), [(3, ConditionWarning::HoldsFromStart)]);
+    assert_eq!(warnings("goal A when no leader then leader\ngoal B when leader"), []);
+    assert_eq!(
+        warnings("goal A when leaders 2\ngoal B when leaders 1\nany-order"),
+        [(4, ConditionWarning::HoldsFromStart)]
+    );
+    assert_eq!(
+        warnings("button \"Add\" ask c1 \"incr x\"\ngoal A when leader and write commits"),
+        [(4, ConditionWarning::IgnoresAsk)]
+    );
 }

@@ -172,6 +172,9 @@ pub fn failed_at(failure: &Failure) -> String {
 
 /// Explains why a script line failed, with the likely cause.
 pub fn failure(failure: &Failure) -> String {
+    if let Some(remedy) = failure.cause.as_deref().and_then(goal_remedy) {
+        return remedy.to_owned();
+    }
     let why = &failure.why;
     // A very short wait may lack its unit.
     let unit = if why.is_perhaps_unitless() {
@@ -180,6 +183,25 @@ pub fn failure(failure: &Failure) -> String {
         ""
     };
     describe_failure(why) + &likely_cause(failure) + unit
+}
+
+/// Describes a mistake in a solution. The state at its end would only mislead.
+fn goal_remedy(cause: &Cause) -> Option<&'static str> {
+    Some(match cause {
+        Cause::NoSolution => t!(
+            "This goal has no solution. Below the goals, add the presses or actions that reach it, and a “wait until” for their result."
+        ),
+        Cause::SolutionEndsEarly => t!(
+            "The solution ends before it reaches this goal. Add a “wait until” with the goal's condition at its end."
+        ),
+        Cause::GoalBeforeFirstPress => t!(
+            "This goal is met before the first press, when it does not count yet. Let the solution reach it after a press."
+        ),
+        Cause::GoalBeforePrevious => t!(
+            "This goal is met too early: only what happens after the previous goal counts, and no write from before. Reorder the goals or, in a figure, add the line “any-order”."
+        ),
+        _ => return None,
+    })
 }
 
 fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
@@ -212,7 +234,7 @@ fn likely_cause(Failure { why, cause, .. }: &Failure) -> String {
         Some(Cause::OutdatedLog { candidate, voter }) => {
             t!(" {voter} refused to vote for {candidate}, whose log was less up-to-date.", voter, candidate)
         }
-        None => String::new(),
+        _ => String::new(),
     }
 }
 
@@ -297,7 +319,7 @@ pub const LYING_DISK: Label = label!("A disk with fake fsync");
 
 // A script from the URL.
 
-pub const UNSCRIPTED: Label = label!("The script in the URL cannot be run");
+pub const UNSCRIPTED: Label = label!("The script cannot be run");
 
 /// Returns the error for a script URL on another host.
 pub fn script_elsewhere(url: &str) -> String {

@@ -2,7 +2,7 @@
 
 use crate::Label;
 use crate::panels::scripts::{JOINED, failed_at, failure};
-use raftglass_script::script::{Doubt, Failure, Key};
+use raftglass_script::script::{ConditionWarning, Doubt, Failure, Key, Review};
 
 pub const STORYBOARD: Label = label!("Storyboard");
 pub const ABOUT: Label = label!("The storyboard shows all steps, with the answer key or as a handout.");
@@ -85,6 +85,25 @@ pub fn doubt(key: &Key) -> Option<String> {
 /// Returns the warning about a key that is probably not meant, with the question's line.
 pub fn located_doubt(key: &Key) -> Option<String> {
     Some(t!("Line {line}: {warning}", line = key.line + 1, warning = doubt(key)?))
+}
+
+pub fn condition_warning(warning: ConditionWarning) -> &'static str {
+    match warning {
+        ConditionWarning::HoldsFromStart => t!(
+            "This goal holds from the start, so almost any action reaches it. Describe the change in stages, as in “no leader then leader”."
+        ),
+        ConditionWarning::IgnoresAsk => t!(
+            "“write …” ignores the commands that “ask” sends. To test such a client, use “c1 answered …” or “c1 waits”."
+        ),
+    }
+}
+
+/// Describes each doubtful key and condition of a script, with its line.
+pub fn located_warnings(review: &Review) -> impl Iterator<Item = String> {
+    let located = |(line, warning): &(usize, ConditionWarning)| {
+        t!("Line {line}: {warning}", line = line + 1, warning = condition_warning(*warning))
+    };
+    review.keys.iter().filter_map(located_doubt).chain(review.warnings.iter().map(located))
 }
 
 /// Describes the line that stopped a lesson.

@@ -12,7 +12,7 @@ use raftglass_text::share::storyboard as text;
 
 /// Renders the warnings above the first step. A handout has only a failure, because that cuts it short.
 pub fn warnings(review: &Review, form: Form) -> String {
-    let doubts = review.keys.iter().filter(|_| form == Form::WithKey).filter_map(text::located_doubt);
+    let doubts = text::located_warnings(review).filter(|_| form == Form::WithKey);
     doubts.chain(review.failure.as_ref().map(text::located_failure)).map(|text| warning(&text)).collect()
 }
 
