@@ -18,7 +18,8 @@ pub struct Server {
     pub(super) disk: Disk,
     /// Virtual time since which the server's timers are frozen, or `None` if they are not.
     pub(super) frozen: Option<Micros>,
-    pub(super) deposed_in: Option<Term>,
+    /// The last term that the server has led until it saw a higher one, and its incarnation at that time.
+    pub(super) deposed_in: Option<(Term, u32)>,
 }
 
 /// Run state of a simulated server: running or stopped.
@@ -85,7 +86,15 @@ impl Server {
     /// Returns the latest term in which the server was the leader until it saw a higher term, if any.
     #[must_use]
     pub fn deposed_in(&self) -> Option<Term> {
-        self.deposed_in
+        self.deposed_in.map(|(term, _)| term)
+    }
+
+    /// Returns whether the server has stepped down from `term` since it last started. After a crash, it may be back
+    /// in that term, but as a follower.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_stepped_down_from(&self, term: Term) -> bool {
+        self.deposed_in == Some((term, self.incarnation))
     }
 
     /// Returns the number of times that the server has started, which is 1 at the beginning of a run.

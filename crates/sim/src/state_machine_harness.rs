@@ -12,7 +12,7 @@ use super::world::World;
 use raftglass_node::node::{
     self, ClientId, NoAnswer, REGISTER, Replicated, RequestTag, Service as _, StateMachine,
 };
-use raftglass_raft::{Apply, Index, Payload, Role, ServerId};
+use raftglass_raft::{Apply, Index, Payload, ServerId};
 use std::collections::BTreeMap;
 use std::fmt;
 

@@ -5,6 +5,8 @@
 #[path = "../../trace/tests/trace/builder.rs"]
 #[allow(dead_code, reason = "the tests of the trace crate use the rest")]
 mod lines;
+#[path = "../src/stage/narration/oracle.rs"]
+mod oracle;
 mod reader;
 mod rules_diagnosis;
 mod trace_replay;

@@ -2,11 +2,16 @@
 
 mod cases;
 mod checks;
+mod claims;
 mod detours;
+mod endings;
+mod generated;
 mod moves;
 mod playable;
 mod storage;
 mod tab;
+mod truth;
+mod witness;
 
 use cases::Case;
 use checks::{Reader, Verdict};
@@ -21,6 +26,8 @@ const SEEDS: u64 = 1_000;
 const STORAGE_SEEDS: u64 = 300;
 /// The default number of readers of playable figures.
 const FIGURE_SEEDS: u64 = 150;
+/// The default number of generated figures.
+const GENERATED_SEEDS: u64 = 64;
 const MAX_MOVES: usize = 40;
 
 fn read(case: &Case, moves: &[Move]) -> Verdict {
@@ -76,6 +83,19 @@ fn no_reader_breaks_a_playable_figure() {
             (0..=below(MAX_MOVES)).map(|_| Move::in_figure(&mut below, has_panels)).collect();
         if let Err(failure) = read(&case, &moves) {
             panic!("{failure}\n  {case:?}\n  {:?}", shrink(read, &case, moves, failure));
+        }
+    });
+}
+
+#[test]
+fn generated_figures_tell_the_truth() {
+    seeds::for_each(0..seeds::env_number("RAFTGLASS_READER_SEEDS").unwrap_or(GENERATED_SEEDS), |seed| {
+        let mut rng = Pcg64::seed_from_u64(seed);
+        let mut below = |end: usize| rng.next_u32() as usize % end;
+        let case = Case::generated(seed);
+        let moves: Vec<Move> = (0..MAX_MOVES).map(|_| Move::press_or_wait(&mut below)).collect();
+        if let Err(failure) = read(&case, &moves) {
+            panic!("{failure}\n  {:?}\n{}", shrink(read, &case, moves, failure), generated::figure(seed));
         }
     });
 }

@@ -146,8 +146,9 @@ impl Narrate for Narration {
             self.narrator.forget();
         }
         self.is_transition = is_transition;
+        let may_ask = input.is_guided && input.omits_staging;
         self.narrator.hides_causes =
-            is_transition || input.scene.is_some_and(|scene| scene.service.hides_conclusions);
+            may_ask || is_transition || input.scene.is_some_and(|scene| scene.service.hides_conclusions);
         self.narrator.listen(input.elapsed_ms, playback.playing, world, &omits);
         let has_happened =
             std::mem::replace(&mut self.marked_at, world.notification_count()) != self.marked_at;

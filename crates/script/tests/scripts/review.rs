@@ -26,7 +26,7 @@ fn doubts_only_keys_that_are_probably_not_meant() {
         (format!("{QUESTION}answer Both when leader\n{COMMIT}"), "Yes Both", Some(Doubt::SeveralCorrect)),
         ("? Who?\n- S2\n- S3".to_owned(), "", Some(Doubt::NoneCorrect)),
     ] {
-        let Review { keys, failure } = review(&lines);
+        let Review { keys, failure, .. } = review(&lines);
         assert_eq!((keys.len(), failure), (1, None), "{lines}");
         let found = keys[0].answers.iter().filter(|answer| answer.right).map(|answer| &*answer.text);
         assert_eq!((&*found.collect::<Vec<_>>().join(" "), keys[0].doubt), (correct, doubt), "{lines}");
@@ -35,7 +35,7 @@ fn doubts_only_keys_that_are_probably_not_meant() {
 
 #[test]
 fn keeps_the_keys_before_a_failure() {
-    let Review { keys, failure } =
+    let Review { keys, failure, .. } =
         review(&format!("{QUESTION}{COMMIT}> Done.\nexpect S2 leader\n{QUESTION}"));
     assert_eq!(keys.iter().map(|key| (key.line, key.evaluated_at)).collect::<Vec<_>>(), [(3, Some(8))]);
     assert_eq!(failure.map(|failure| failure.line), Some(10));
@@ -43,7 +43,7 @@ fn keeps_the_keys_before_a_failure() {
 
 #[test]
 fn gives_no_key_beyond_the_event_limit() {
-    let Review { keys, failure } = review(&format!("{QUESTION}wait 1000000s"));
+    let Review { keys, failure, .. } = review(&format!("{QUESTION}wait 1000000s"));
     assert!(keys.is_empty());
     assert_eq!(failure.map(|failure| failure.why), Some(WhyFailed::TooManyEvents(1_000)));
 }

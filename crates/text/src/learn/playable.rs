@@ -12,6 +12,7 @@ pub const TRY_IT: Label = label!("Try it yourself");
 pub const SHOWN: Label = label!("shown by the solution");
 pub const SOLUTION_PLAYS: Label = label!("The solution is playing. Wait for its end, or try it yourself.");
 pub const DEAD_END: Label = label!("This goal can no longer be reached. Start again.");
+pub const NO_MESSAGE: Label = label!("No such message is in flight.");
 pub const READ: Label = label!("Read x");
 pub const RESTART: Label = label!("Restart one");
 pub const SPLIT: Label = label!("Split the network");

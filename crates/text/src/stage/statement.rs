@@ -332,8 +332,6 @@ impl Statement {
             self,
             Statement::NoAnswer { .. }
                 | Statement::CannotRebuild { .. }
-                | Statement::CannotCommit { .. }
-                | Statement::TooFewConfirm { .. }
                 | Statement::LacksReplies { .. }
                 | Statement::AwaitsWrite { .. }
                 | Statement::Unavailable { obstacle: Some(_) }

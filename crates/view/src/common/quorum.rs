@@ -3,7 +3,7 @@
 use super::views::LogView;
 use raftglass_raft::{EntryId, Index, ServerId, ServerSet};
 pub use raftglass_sim::facts::superseded_at;
-use raftglass_sim::{Journey, Request, RequestOutcome, Server, World};
+use raftglass_sim::{Journey, Request, RequestOutcome, World};
 use raftglass_text::{self as text, CommandState};
 
 /// The presence of a given log entry on one server.

@@ -12,7 +12,7 @@ use super::score::Score;
 use crate::common::views;
 use crate::stage::quick_actions::next_command;
 use crate::stage::service::ServiceView;
-use raftglass_script::script::{BarAction, Button, Challenge, Concept, Line, ScriptPlayer, Step};
+use raftglass_script::script::{BarAction, Button, Challenge, Concept, Line, ScriptPlayer, Step, WhyFailed};
 use raftglass_sim::{Action, World};
 use raftglass_text::learn::playable as text;
 use raftglass_text::panels::scripts::describe_failure;
@@ -76,7 +76,11 @@ impl ButtonView {
         };
         ButtonView {
             label,
-            refusal: actions.err().map(|why| describe_failure(&why)),
+            refusal: actions.err().map(|why| match why {
+                // The list of the other messages is for the script's author.
+                WhyFailed::NoSuchMessage { .. } => text::NO_MESSAGE.to_string(),
+                _ => describe_failure(&why),
+            }),
             is_acting: false,
             is_primary: false,
         }

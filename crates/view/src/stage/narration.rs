@@ -5,6 +5,8 @@ mod beat;
 pub(crate) mod conclusion;
 mod condition;
 mod disks;
+#[cfg(test)]
+pub(super) mod oracle;
 mod restart;
 pub(super) mod retained;
 mod statement;

@@ -190,6 +190,8 @@ mod playing;
 #[cfg(test)]
 mod restart_tests;
 #[cfg(test)]
+mod sequence_tests;
+#[cfg(test)]
 mod shown_values;
 #[cfg(test)]
 mod story_tests;

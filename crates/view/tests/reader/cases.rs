@@ -25,6 +25,9 @@ pub enum Route {
 pub const PLAYABLE_FIGURES: &str = "www/learn/raft/play";
 pub const SAVED_FIGURE: &str = "embed&persist=named&id=figure";
 
+/// Precedes the seed of a generated figure, in place of a path.
+const GENERATED: &str = "generated:";
+
 #[derive(Clone, Debug)]
 pub struct Case {
     /// The script's path, relative to the repository.
@@ -38,6 +41,14 @@ impl Case {
     /// Returns free play. Its script only sets the cluster up.
     pub fn free() -> Case {
         Case { file: "www/learn/raft/disk.raft".into(), route: Route::Free, query: "" }
+    }
+
+    pub fn generated(seed: u64) -> Case {
+        Case { file: format!("{GENERATED}{seed}"), route: Route::Linked, query: "embed" }
+    }
+
+    pub fn is_generated(&self) -> bool {
+        self.file.starts_with(GENERATED)
     }
 
     pub fn playable(below: &mut impl FnMut(usize) -> usize) -> Case {
@@ -94,5 +105,9 @@ pub fn scripts_in(folder: &str) -> Vec<String> {
 }
 
 pub fn load(file: &str) -> Script {
-    Script::parse(&fs::read_to_string(in_repository(file)).unwrap()).unwrap()
+    let text = match file.strip_prefix(GENERATED) {
+        Some(seed) => super::generated::figure(seed.parse().unwrap()),
+        None => fs::read_to_string(in_repository(file)).unwrap(),
+    };
+    Script::parse(&text).unwrap()
 }

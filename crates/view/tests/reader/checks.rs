@@ -4,6 +4,7 @@ use super::cases::{Case, Route, load};
 use super::moves::Move;
 use super::playable;
 use super::tab::Tab;
+use super::truth::FigureCheck;
 use raftglass_run::student_result::{Reached, check_named};
 use raftglass_script::script::{self, Line, PlayerState};
 use raftglass_sim::{Dials, Digest, Micros, ReplayEnd};
@@ -30,11 +31,13 @@ pub struct Reader {
     answers: BTreeMap<usize, usize>,
     /// The cluster beside which each note first appeared, by its run and line.
     pictures: BTreeMap<(u64, usize), Digest>,
+    figure: Option<FigureCheck>,
 }
 
 impl Reader {
     pub fn new(case: &Case) -> Reader {
-        Reader { tab: Tab::new(case, load(&case.file)), answers: BTreeMap::new(), pictures: BTreeMap::new() }
+        let tab = Tab::new(case, load(&case.file));
+        Reader { figure: FigureCheck::of(&tab), tab, answers: BTreeMap::new(), pictures: BTreeMap::new() }
     }
 
     fn step(&self) -> StepView {
@@ -57,8 +60,14 @@ impl Reader {
         self.apply(next)?;
         self.check_script()?;
         self.check_card()?;
-        playable::check_figure(&self.tab)?;
+        self.check_figure()?;
         self.check_answers()
+    }
+
+    fn check_figure(&mut self) -> Verdict {
+        let Some(figure) = &mut self.figure else { return Ok(()) };
+        playable::check_figure(&self.tab)?;
+        figure.check(&self.tab)
     }
 
     pub fn make_unchecked(&mut self, next: Move) {
@@ -101,7 +110,12 @@ impl Reader {
                 }
             }
             Move::Press(number) => playable::press(&mut self.tab, number)?,
-            Move::Frames(count) => self.tab.play(count),
+            Move::Frames(count) => {
+                for _ in 0..count {
+                    self.tab.frame();
+                    self.check_figure()?;
+                }
+            }
             Move::PlayPause => {
                 self.tab.playing = !self.tab.playing;
                 self.tab.refresh();

@@ -119,6 +119,15 @@ impl Move {
         }
     }
 
+    /// Returns a press of one of eight buttons, or a short or long wait.
+    pub fn press_or_wait(below: &mut impl FnMut(usize) -> usize) -> Move {
+        match below(5) {
+            0 => Move::Frames(1),
+            1 => Move::Frames(1 + below(25)),
+            _ => Move::Press(below(8)),
+        }
+    }
+
     /// Like [`Move::random`], for a reader who also experiments with the storage.
     pub fn random_with_storage(below: &mut impl FnMut(usize) -> usize) -> Move {
         let edit = [Edit::Delete, Edit::Delete, Edit::DeleteFolder, Edit::Damage, Edit::Clear][below(5)];

@@ -145,14 +145,74 @@ fn the_other_figures_tell_their_outcomes() {
         ("word", &[0, 1], "S1 restarted, and caught up"),
         ("who-may-win", &[0], "S2 refuses to vote for S3"),
         ("partition", &[0], "S1 still leads, but cannot commit."),
-        ("partition", &[0, 1, 2, 0], "x=2 was never committed, and is now discarded."),
-        ("partition", &[0, 1, 0], "Its next write will repair S1 and S5."),
         ("lying-disk", &[2, 0, 1], "A client was told that x is 2, and that write is gone."),
     ] {
         let tab = &mut open(name);
         let stories: Vec<_> = presses.iter().map(|button| story(tab, *button)).collect();
         let last = stories.last().unwrap();
         assert!(last.len() <= 2 && last.iter().any(|told| told.contains(expected)), "{name}: {stories:?}");
+    }
+}
+
+#[test]
+fn a_healing_tells_the_step_down_and_keeps_the_waiting_client() {
+    for (presses, ending, answer) in [
+        (&[0, 1, 2][..], "x=2 was never committed, and is now discarded.", "refused"),
+        (&[0, 1], "S2 leads. Its next write will repair S1 and S5.", "waiting for S1"),
+    ] {
+        let tab = &mut open("partition");
+        for button in presses {
+            story(tab, *button);
+        }
+        let step_down = "S1 steps down: it led term 1, and S2's message shows that term 2 has begun.";
+        assert_eq!(story(tab, 0), ["The network is healed.", step_down, ending]);
+        let description = &view(tab).description;
+        assert!(
+            description.iter().any(|line| line.contains("set x 2") && line.contains(answer)),
+            "{description:?}"
+        );
+        assert_eq!(
+            tab.learning.scene().unwrap().reason.is_some(),
+            answer == "refused",
+            "the marks of the repair"
+        );
+    }
+}
+
+#[test]
+fn a_figure_tells_the_point_of_a_press() {
+    let isolated = "disconnect S1\npropose S1 \"set x 2\"\nelect S2\npropose S2 \"set x 3\"\nwait 99ms";
+    for (settings, start, press, point) in [
+        ("", "disconnect S3\nwait 1s", "connect S3", "S1 steps down"),
+        ("", "disconnect S3\nwait 1s\nhide terms", "connect S3", "S1 learns of a later election"),
+        ("", &format!("{isolated}\nreload S1\nwait 1ms"), "connect S1", "S1 deletes what conflicts"),
+        (
+            "local-reads=on",
+            isolated,
+            "read S1 \"x\"",
+            "read 1, but another client had already been told that x is 3",
+        ),
+        (
+            "duplicate-table=off",
+            "ask c1 \"incr x\"\nwait until S2 last 3",
+            "crash",
+            "applies x+1 a second time",
+        ),
+        ("noop=off", "propose S1 \"set x 2\"\nwait until all last 2", "crash", "inherited x=2"),
+        ("", "", "cut followers leader", "S1 gets too few replies"),
+        (
+            "",
+            "",
+            "disconnect S2 and disconnect S3",
+            "S2 and S3 are cut off from the others. No majority is connected.",
+        ),
+    ] {
+        let script = format!(
+            "raftglass servers=3 {settings}\nelect S1\npropose S1 \"set x 1\"\nwait 99ms\n{start}\nbutton \"A\" {press}"
+        );
+        let case = Case { file: String::new(), route: Route::Inline, query: "embed" };
+        let told = story(&mut Tab::new(&case, Script::parse(&script).unwrap()), 0);
+        assert!(told.iter().any(|sentence| sentence.contains(point)), "{point}: {told:?}");
     }
 }
 

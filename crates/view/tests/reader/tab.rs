@@ -316,7 +316,20 @@ impl Tab {
                     self.launch(start.replacing(self.session.run().cloned()));
                 }
                 Effect::RunSlice => self.send(TaskMsg::RunSlice),
-                _ => {}
+                // These change only the page around the task.
+                Effect::SetUrlParameter(_)
+                | Effect::ShowRules
+                | Effect::RaiseScriptPanel
+                | Effect::ClearSelection
+                | Effect::BriefNotice(_)
+                | Effect::Jump => {}
+                // These need the page's own code for opening runs, which only the page tests cover.
+                Effect::OpenSaved(_)
+                | Effect::OpenOwnRun
+                | Effect::OpenRules
+                | Effect::ResumeStoredTask(_)
+                | Effect::FetchChallenge(_)
+                | Effect::SetFigureScript(_) => {}
             }
         }
     }

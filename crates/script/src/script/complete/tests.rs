@@ -126,8 +126,18 @@ fn completes_every_documented_line() {
 
 fn is_command(line: &str) -> bool {
     // Skip text for readers: comments, notes, questions and challenge lines.
-    let keywords =
-        ["answer ", "because ", "show ", "goal ", "forbid ", "hint ", "button ", "press ", "hide "];
+    let keywords = [
+        "answer ",
+        "because ",
+        "show ",
+        "goal ",
+        "forbid ",
+        "hint ",
+        "button ",
+        "press ",
+        "hide ",
+        "any-order",
+    ];
     !line.is_empty()
         && !line.starts_with(['/', '>', '?', '!', '+', '-', '@'])
         && !keywords.iter().any(|word| line.starts_with(word))

@@ -54,7 +54,7 @@ impl Events {
         pressed: &[Action],
         world: &World,
     ) {
-        let deposed_in = world.server(id).and_then(|server| server.deposed_in());
+        let Some(server) = world.server(id) else { return };
         let has_stepped_down =
             self.step_down.as_ref().and_then(decided).is_some_and(|(server, _)| server == id);
         // If the reader has called the election, its result is the point.
@@ -69,7 +69,7 @@ impl Events {
             {
                 self.refusal = Some(notification.clone());
             }
-            Decision::AdoptTerm { from, .. } if deposed_in == Some(from) && !is_called => {
+            Decision::AdoptTerm { from, .. } if server.has_stepped_down_from(from) && !is_called => {
                 self.step_down = Some(notification.clone())
             }
             Decision::LoseQuorum { .. } => self.step_down = Some(notification.clone()),

@@ -2,6 +2,7 @@
 
 use super::story::reading_ms;
 use super::{Beat, Narrator, Status, Story, Topic, conclusion};
+use crate::stage::waiting;
 use raftglass_raft::Decision;
 use raftglass_sim::facts::Availability;
 use raftglass_sim::{Notification, NotificationKind, World};
@@ -53,10 +54,19 @@ impl Narrator {
         let stays = |story: &Story| {
             let is_about_disk = story.topic == Some(Topic::DiskChange)
                 || matches!(story.notification.what, NotificationKind::RefusedToStart { .. });
-            let has_given_up = matches!(story.statement, Some(Statement::GaveUp { .. }));
-            !story.has_ended() && (is_about_disk || has_given_up || story.topic == Some(Topic::OldTerm))
+            let is_about_request = matches!(
+                story.told_statement(),
+                Some(
+                    Statement::GaveUp { .. }
+                        | Statement::CannotCommit { .. }
+                        | Statement::TooFewConfirm { .. }
+                )
+            );
+            !story.has_ended() && (is_about_disk || is_about_request || story.topic == Some(Topic::OldTerm))
         };
-        if self.story().is_none_or(stays) {
+        // The timeout of a waiting client gets its own sentence about a missing majority.
+        let is_left_to_client = self.status.is_some() && waiting::requests(world).next().is_some();
+        if is_left_to_client || self.story().is_none_or(stays) {
             return;
         }
         if let Some(cause) = conclusion::why_stuck(world)
@@ -77,6 +87,7 @@ impl Narrator {
                 decision,
                 Decision::Campaign { .. }
                     | Decision::AskBeforeCampaign { .. }
+                    | Decision::CountVote { .. }
                     | Decision::GrantVote { .. }
                     | Decision::GrantPreVote { .. }
                     | Decision::RefuseVote { .. }

@@ -133,6 +133,10 @@ impl Narrator {
             (.., Some(Statement::Appends { is_retry: true, server, .. })) => {
                 is_blocked || is_hopeless(server)
             }
+            (Topic::Proposal, NotificationKind::Client { tag, .. }, _) => {
+                is_blocked
+                    && waiting::requests(world).any(|request| request.tag == *tag && request.attempts() > 1)
+            }
             (.., Some(Statement::NoAnswer { .. })) => is_blocked,
             (.., Some(Statement::Redirected { leader, .. })) => {
                 is_blocked || waiting::requests(world).count() > 1 || leads_minority(leader, world)

@@ -4,7 +4,7 @@ use super::AutomaticPace;
 use crate::common::views::{self, ServerView};
 use crate::stage::actions::{self, Effect, Group, Offer, Subject};
 use crate::stage::disk_contents::DiskContents;
-use crate::stage::narration::Narrator;
+use crate::stage::narration::{Narrator, Status};
 use crate::stage::quick_actions::{next_client, next_command};
 use raftglass_raft::{Raft, Role, ServerId};
 use raftglass_sim::{Action, Generator, Micros, Setup, World};
@@ -53,10 +53,12 @@ pub fn disk_edits(world: &World, id: ServerId) -> Vec<(String, Action)> {
 }
 
 /// A cluster that plays at the automatic pace.
+#[derive(Clone)]
 pub struct Playing {
     pub world: World,
     pub narrator: Narrator,
     pace: AutomaticPace,
+    pub frame_ms: f64,
     pub real_ms: f64,
     /// Each sentence, and the real time at which it appeared.
     pub sentences: Vec<(String, f64)>,
@@ -74,7 +76,14 @@ impl Playing {
         let mut narrator = Narrator::default();
         narrator.paced = true;
         narrator.listen(0.0, true, &world, &|_| false);
-        Playing { world, narrator, pace: AutomaticPace::default(), real_ms: 0.0, sentences: Vec::new() }
+        Playing {
+            world,
+            narrator,
+            pace: AutomaticPace::default(),
+            frame_ms: FRAME_MS,
+            real_ms: 0.0,
+            sentences: Vec::new(),
+        }
     }
 
     pub fn listen(&mut self, elapsed_ms: f64) {
@@ -93,11 +102,11 @@ impl Playing {
 
     pub fn frame(&mut self) {
         let servers: Vec<ServerView> = views::on_the_ring(&self.world).collect();
-        let speed = self.pace.speed(&self.world, &servers, &self.narrator, FRAME_MS, false);
-        let time = Micros((FRAME_MS * f64::from(speed) / 1_000.0) as u64);
+        let speed = self.pace.speed(&self.world, &servers, &self.narrator, self.frame_ms, false);
+        let time = Micros((self.frame_ms * f64::from(speed) / 1_000.0) as u64);
         self.world.advance_to(self.world.now().plus(time));
-        self.real_ms += FRAME_MS;
-        self.listen(FRAME_MS);
+        self.real_ms += self.frame_ms;
+        self.listen(self.frame_ms);
     }
 
     /// Plays until `holds`, and returns the real time that this took.
@@ -124,28 +133,43 @@ impl Playing {
         self.narrator.sentence().map(|sentence| sentence.sentence).unwrap_or_default()
     }
 
+    /// Returns the status that precedes the sentence.
+    pub fn status(&self) -> String {
+        self.narrator.status().map(Status::text).unwrap_or_default()
+    }
+
+    /// Returns the actions of the bar's enabled buttons.
+    pub fn bar_actions(&self) -> Vec<Action> {
+        let world = &self.world;
+        let client = next_client(world);
+        let mut offers = actions::on_cluster(world, &[]);
+        offers.retain(|offer| offer.refusal.is_none() && offer.group == Group::Main);
+        let action = |offer: &Offer| match &offer.effect {
+            Effect::Apply(actions) => actions[0].clone(),
+            Effect::Read(_) => Action::AskRead { client, key: "x".into() },
+            _ => Action::AskAny { client, command: next_command(world) },
+        };
+        offers.iter().map(action).collect()
+    }
+
     /// Returns the action of a random button of the bar, or a partition that a random line draws. A request is sent
     /// only while fewer than `max_waiting` wait.
     pub fn random_action(&self, random: &mut Generator, max_waiting: usize) -> Option<Action> {
-        let (world, client) = (&self.world, next_client(&self.world));
-        let mut offers = actions::on_cluster(world, &[]);
-        offers.retain(|offer| offer.refusal.is_none() && offer.group == Group::Main);
+        let world = &self.world;
+        let actions = self.bar_actions();
         let may_send = world.journeys().filter(|journey| journey.end.is_none()).count() < max_waiting;
-        let action =
-            match offers.get(random.below(offers.len() as u64 + 1) as usize).map(|offer| &offer.effect) {
-                Some(Effect::Apply(actions)) => actions[0].clone(),
-                Some(_) if !may_send => return None,
-                Some(Effect::Read(_)) => Action::AskRead { client, key: "x".into() },
-                Some(_) => Action::AskAny { client, command: next_command(world) },
-                None => {
-                    let ring: Vec<_> = world.members().iter().collect();
-                    let [first, more] =
-                        [ring.len(), ring.len() - 1].map(|bound| random.below(bound as u64) as usize);
-                    Action::Partition {
-                        groups: vec![ring.into_iter().cycle().skip(first).take(more + 1).collect()],
-                    }
+        let action = match actions.get(random.below(actions.len() as u64 + 1) as usize) {
+            Some(Action::AskRead { .. } | Action::AskAny { .. }) if !may_send => return None,
+            Some(action) => action.clone(),
+            None => {
+                let ring: Vec<_> = world.members().iter().collect();
+                let [first, more] =
+                    [ring.len(), ring.len() - 1].map(|bound| random.below(bound as u64) as usize);
+                Action::Partition {
+                    groups: vec![ring.into_iter().cycle().skip(first).take(more + 1).collect()],
                 }
-            };
+            }
+        };
         world.clone().act(action.clone()).is_ok().then_some(action)
     }
 

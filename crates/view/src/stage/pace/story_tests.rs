@@ -2,7 +2,7 @@
 
 use super::playing::{FRAME_MS, Playing, reading_ms, side, working_leader};
 use super::shown_values::ShownValues;
-use super::truth_tests::parse;
+use crate::stage::narration::oracle::parse;
 use crate::stage::quick_actions::{QuickActions, next_client, next_command};
 use crate::stage::reason::tests::world;
 use raftglass_sim::{Action, Micros, Setup, World};
@@ -173,6 +173,31 @@ fn a_split_vote_is_named_and_ends_with_a_leader() {
                 }
             }
             assert!(named_ms + FRAME_MS >= reading_ms(status), "seed {seed}, {fault}: {named_ms} ms");
+        }
+    }
+}
+
+#[test]
+fn a_stuck_cluster_says_why_once_unless_a_question_is_open() {
+    for (lines, cause) in [
+        ("partition S1 S2\ncrash S3", "no majority is connected"),
+        ("pause S1\npause S2\npause S3", "Resume a server"),
+        ("cut followers leader", "S1 gets too few replies"),
+        ("propose S1 \"set x 1\"\nwait until all last 1\ncrash S1", "cannot commit entry 1"),
+    ] {
+        for (paced, hides_causes) in [(true, false), (false, false), (true, true)] {
+            let mut playing = Playing::of(world(&format!("noop=off\nelect S1\nwait 99ms\n{lines}")));
+            playing.narrator.paced = paced;
+            playing.narrator.hides_causes = hides_causes;
+            while playing.real_ms < 60_000.0 {
+                playing.frame();
+            }
+            let told = &playing.sentences;
+            let first = told.iter().position(|(sentence, _)| sentence.contains(cause));
+            // The leader's own decision is an event, and no conclusion of the observer.
+            let is_told = !hides_causes || cause.contains("entry");
+            assert_eq!(first, is_told.then(|| told.len() - 1), "{lines}: {told:#?}");
+            assert_eq!(playing.status(), "");
         }
     }
 }

@@ -4,35 +4,17 @@
 use super::playing::{Playing, disk_edits, side, working_leader};
 use super::shown_values::ShownValues;
 use crate::stage::disk_notice::DiskNotice;
+use crate::stage::narration::oracle::{self, id, parse, raft};
 use crate::stage::quick_actions::{next_client, next_command};
 use crate::stage::service::{Parts, ServiceView, ValueState};
 use raftglass_node::store::{self, Storage};
 use raftglass_raft::{Index, Raft, Role, ServerId, Term};
-use raftglass_sim::{Action, Generator, JourneyEnd, LegOutcome, Placed, ReplayEnd, World};
+use raftglass_sim::{
+    Action, Generator, JourneyEnd, LegOutcome, Micros, Placed, ReplayEnd, Setup, Span, World,
+};
 use raftglass_test_support::seeds;
 use std::collections::{BTreeSet, VecDeque};
-
-/// Splits a text into its wording, with `#` for each number and one `S#` for a list of servers, and its numbers.
-pub(super) fn parse(text: &str) -> (String, Vec<u64>) {
-    let numbers =
-        text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok()).collect();
-    let mut wording = text.replace(|letter: char| letter.is_ascii_digit(), "#");
-    for (several, one) in [("##", "#"), ("S#, S#", "S#"), ("S# and S#", "S#"), ("have caught", "has caught")]
-    {
-        while wording.contains(several) {
-            wording = wording.replace(several, one);
-        }
-    }
-    (wording, numbers)
-}
-
-fn id(number: u64) -> ServerId {
-    ServerId::new(number as u8).expect("a server")
-}
-
-fn raft(world: &World, number: u64) -> Option<&Raft> {
-    world.server(id(number))?.raft()
-}
+use std::rc::Rc;
 
 fn leads(world: &World, number: u64, term: u64) -> bool {
     raft(world, number)
@@ -72,6 +54,7 @@ fn state_holds(wording: &str, numbers: &[u64], world: &World) -> Option<bool> {
         [server] if has("is cut off from the leader") => {
             working_leader(world).is_some_and(|leader| world.cut(leader.id(), id(server)))
         }
+        [leader, ..] if has("only with its next write") => oracle::awaits_write(world, leader),
         _ if has("needs a new leader") => working_leader(world).is_none(),
         [server, term, ..] if has("is leader of term") || has("leads term") => leads(world, server, term),
         [server, term] if has("asks for votes") => {
@@ -254,18 +237,28 @@ fn labels_hold(view: &ServiceView, world: &World, committed: Option<u64>) -> boo
 }
 
 /// A witness of a run, who replays it one step at a time.
-struct Witness {
+#[derive(Clone)]
+pub(super) struct Witness {
     /// The cluster after each of the latest events and actions.
-    states: VecDeque<World>,
+    states: VecDeque<Rc<World>>,
     /// The highest applied index so far, and the value of x there.
     committed: (Index, Option<u64>),
     sentence: String,
 }
 
 impl Witness {
-    fn catch_up(&mut self, world: &World) {
+    pub(super) fn new(playing: &Playing) -> Witness {
+        Witness {
+            states: [Rc::new(playing.world.clone())].into(),
+            committed: Default::default(),
+            sentence: playing.sentence(),
+        }
+    }
+
+    pub(super) fn catch_up(&mut self, world: &World) {
         let steps = |world: &World| (world.events(), world.record().actions().len());
-        while let Some(mut next) = self.states.back().filter(|last| steps(last) != steps(world)).cloned() {
+        while let Some(last) = self.states.back().filter(|last| steps(last) != steps(world)) {
+            let mut next = World::clone(last);
             let (events, actions) = steps(world);
             world
                 .record()
@@ -275,16 +268,16 @@ impl Witness {
                 Some((server.kv()?.last_applied(), value(&next, server.id().number().into())))
             });
             self.committed = applied.fold(self.committed, Ord::max);
-            self.states.push_back(next);
+            self.states.push_back(Rc::new(next));
         }
         self.states.drain(..self.states.len().saturating_sub(150));
     }
 
     /// Returns whether a sentence is true now. One about an event is checked when it appears.
-    fn confirms(&mut self, sentence: &str, world: &World) -> bool {
+    pub(super) fn confirms(&mut self, sentence: &str, world: &World) -> bool {
         let (wording, numbers) = parse(sentence);
         let is_new = std::mem::replace(&mut self.sentence, sentence.to_owned()) != sentence;
-        let tells = |(before, after)| {
+        let tells = |(before, after): (&Rc<World>, &Rc<World>)| {
             event_occurs(&wording, &numbers, before, after)
                 .unwrap_or_else(|| panic!("no check for: {sentence}"))
         };
@@ -297,14 +290,10 @@ impl Witness {
 fn the_sentence_and_the_labels_are_true_in_every_frame() {
     let mut wordings = BTreeSet::new();
     // With seed 95, an entry is committed while a restarted server catches up.
-    for seed in seeds::sample(0..21).chain([95]) {
+    for seed in seeds::range(seeds::sample(0..21)).chain([95]) {
         let (mut playing, mut random) =
             (Playing::new(seed, 3 + (seed % 7) as u8), Generator::new(seed, b"bar", 0));
-        let mut witness = Witness {
-            states: [playing.world.clone()].into(),
-            committed: Default::default(),
-            sentence: playing.sentence(),
-        };
+        let mut witness = Witness::new(&playing);
         let mut version = 0;
         let mut values = ShownValues::default();
         for frame in 0..7_200 {
@@ -327,7 +316,26 @@ fn the_sentence_and_the_labels_are_true_in_every_frame() {
         }
         wordings.extend(playing.sentences.iter().map(|(sentence, _)| parse(sentence).0));
     }
-    assert!(seeds::is_sample() || wordings.len() >= 30, "{wordings:#?}");
+    assert!(seeds::is_sample() || !seeds::are_fixed() || wordings.len() >= 30, "{wordings:#?}");
+}
+
+#[test]
+fn sentences_about_leaders_stay_true_on_a_slow_network() {
+    seeds::for_each(1..20, |seed| {
+        let mut setup = Setup::new(seed, 3);
+        setup.dials.latency = Span::millis(40, 140);
+        let mut playing = Playing::of(World::new(setup).expect("a cluster"));
+        playing.narrator.paced = false;
+        for _ in 0..1_000 {
+            playing.world.advance_to(playing.world.now().plus(Micros::from_millis(3)));
+            playing.listen(16.0);
+            let sentence = playing.sentence();
+            let (wording, numbers) = parse(&sentence);
+            if wording.contains("leader") || wording.contains("leads") {
+                assert_ne!(state_holds(&wording, &numbers, &playing.world), Some(false), "{sentence}");
+            }
+        }
+    });
 }
 
 /// Returns whether a sentence or notice about disks or a restart holds, or `None` if it is not such a text.
@@ -410,7 +418,7 @@ fn disk_experiment(world: &World, random: &mut Generator) -> Option<Action> {
 fn sentences_and_notices_about_disks_are_true_in_every_frame() {
     let mut wordings = BTreeSet::new();
     let mut frames_without_server = 0;
-    for seed in 0..24 {
+    for seed in seeds::range(0..24) {
         let mut playing = Playing::new(seed, [1, 3, 3, 5][seed as usize % 4]);
         playing.narrator.paced = seed % 3 > 0;
         let mut random = Generator::new(seed, b"disks", 0);
@@ -437,5 +445,6 @@ fn sentences_and_notices_about_disks_are_true_in_every_frame() {
             }
         }
     }
-    assert!(wordings.len() >= 18 && frames_without_server > 1_000, "{frames_without_server}: {wordings:#?}");
+    let is_varied = wordings.len() >= 18 && frames_without_server > 1_000;
+    assert!(is_varied || !seeds::are_fixed(), "{frames_without_server}: {wordings:#?}");
 }
