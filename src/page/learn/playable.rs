@@ -87,7 +87,7 @@ impl FigureBar {
         };
         html! {
             <div class="figure-goals">
-                <ol aria-label={challenges::GOALS} aria-live="polite">
+                <ol class={view.is_any_order.then_some("any-order")} aria-label={challenges::GOALS} aria-live="polite">
                     { for view.goals.iter().enumerate().map(|(index, goal)| self.goal(index, goal)) }
                 </ol>
                 <div class="figure-links">

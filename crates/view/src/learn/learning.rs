@@ -195,6 +195,12 @@ impl Learning {
         if self.player.as_ref().is_some_and(has_gone_back) && self.history_forward(run) {
             return true;
         }
+        // A figure has no card that offers the way back to its solution.
+        if self.loaded_figure().is_some()
+            && let Some(player) = self.running_player().filter(|player| player.has_diverged())
+        {
+            player.return_to_script(run);
+        }
         // The past is replayed as recorded.
         if run.session.is_past() {
             return false;

@@ -25,6 +25,7 @@ pub struct PlayableView {
     pub sentence: Sentence,
     pub buttons: Vec<ButtonView>,
     pub goals: Vec<GoalView>,
+    pub is_any_order: bool,
     /// The number of goals that the reader has reached.
     pub reached: usize,
     /// The number of goals that the solution has reached, while *Show me* has replaced the reader's cluster.

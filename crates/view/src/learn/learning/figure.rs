@@ -128,6 +128,7 @@ impl Learning {
             sentence,
             buttons,
             goals: challenge.goals.iter().enumerate().map(goal_view).collect(),
+            is_any_order: challenge.is_any_order(),
             reached: ticks.iter().filter(|is_reached| **is_reached).count(),
             shown: solution.map(ScriptPlayer::goals_reached),
             hints: attempt.map(|view| view.hints().to_vec()).unwrap_or_default(),
