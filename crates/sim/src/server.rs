@@ -18,8 +18,8 @@ pub struct Server {
     pub(super) disk: Disk,
     /// Virtual time since which the server's timers are frozen, or `None` if they are not.
     pub(super) frozen: Option<Micros>,
-    /// The last term that the server has led until it saw a higher one, and its incarnation at that time.
-    pub(super) deposed_in: Option<(Term, u32)>,
+    /// The last term that the server has led until it saw a higher one, and the number of that event.
+    pub(super) deposed_in: Option<(Term, u64)>,
 }
 
 /// Run state of a simulated server: running or stopped.
@@ -89,12 +89,12 @@ impl Server {
         self.deposed_in.map(|(term, _)| term)
     }
 
-    /// Returns whether the server has stepped down from `term` since it last started. After a crash, it may be back
-    /// in that term, but as a follower.
+    /// Returns whether the server has stepped down from `term` in this event. After a crash, it may leave that
+    /// term a second time, but as a follower.
     #[doc(hidden)]
     #[must_use]
-    pub fn has_stepped_down_from(&self, term: Term) -> bool {
-        self.deposed_in == Some((term, self.incarnation))
+    pub fn has_stepped_down_from(&self, term: Term, event: u64) -> bool {
+        self.deposed_in == Some((term, event))
     }
 
     /// Returns the number of times that the server has started, which is 1 at the beginning of a run.

@@ -89,7 +89,7 @@ test("a figure with nine servers grows after a press", async (t) => {
 test("a mistake in a button or in the solution is shown with its line", async (t) => {
   for (const [script, message] of [
     ['elect S1\nbutton "Crash" crash S9', /Line 2.*There is no S9/],
-    ['elect S1\nbutton write\ngoal "Write." when write commits', /Line 3.*write commits/],
+    ['elect S1\nbutton write\ngoal "Write." when write commits', /Line 3.*This goal has no solution/],
   ]) {
     const { page } = await openPage(t, { query: `?embed&script=${encodeURIComponent(script)}`, ready: null });
     await page.getByText(message).waitFor();

@@ -1,4 +1,4 @@
-//! Who leads, judged by roles and terms. For the leader that can commit, see
+//! Leadership according to roles and terms. For the leader that can commit, see
 //! [`Availability::working_leader`](super::Availability::working_leader).
 
 use crate::{Server, World};

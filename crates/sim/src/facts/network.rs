@@ -1,4 +1,4 @@
-//! Who reaches whom in one direction. For a request and its reply, see
+//! Reachability in one direction. For a request and its reply, see
 //! [`Availability::reaches`](super::Availability::reaches).
 
 use crate::World;

@@ -116,7 +116,7 @@ impl World {
         let result = call(raft, &mut output);
         self.milestones.record(raft, end, self.now);
         if led.is_some_and(|term| term < raft.term()) {
-            server.deposed_in = led.map(|term| (term, server.incarnation));
+            server.deposed_in = led.map(|term| (term, self.events));
         }
         if let Some(invariants) = &mut self.invariants {
             invariants.touch(id);

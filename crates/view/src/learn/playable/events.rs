@@ -69,7 +69,9 @@ impl Events {
             {
                 self.refusal = Some(notification.clone());
             }
-            Decision::AdoptTerm { from, .. } if server.has_stepped_down_from(from) && !is_called => {
+            Decision::AdoptTerm { from, .. }
+                if server.has_stepped_down_from(from, notification.event) && !is_called =>
+            {
                 self.step_down = Some(notification.clone())
             }
             Decision::LoseQuorum { .. } => self.step_down = Some(notification.clone()),

@@ -111,7 +111,9 @@ fn of_decision(
             let is_first = is_first_refusal(notification, candidate, world);
             if is_first { Topic::Refusal { has_rival } } else { Topic::Vote }
         }
-        Decision::AdoptTerm { from, .. } if server.has_stepped_down_from(from) => Topic::StepDown,
+        Decision::AdoptTerm { from, .. } if server.has_stepped_down_from(from, notification.event) => {
+            Topic::StepDown
+        }
         Decision::LoseQuorum { .. } => Topic::StepDown,
         Decision::RefuseEntries { .. } => Topic::Rejection,
         Decision::Truncate { .. } => Topic::Repaired,

@@ -95,7 +95,7 @@ fn decided(
             (holds && leader(raft).is_some(), is_commit && (entry.term != *current || is_miscounted))
         }
         Operands::Terms { own, theirs, was_leader, .. } => {
-            *was_leader = own < theirs && server.has_stepped_down_from(*own);
+            *was_leader = own < theirs && server.has_stepped_down_from(*own, notification.event);
             (raft.term() == *own.max(theirs), false)
         }
         Operands::Unmatched(_) => (!has_changed(notification, id, world, changes_log), true),
