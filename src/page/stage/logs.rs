@@ -17,6 +17,7 @@ use raftglass_text::{self as text, Language};
 use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::common::views::{LogView, RoleView, ServerView};
+use raftglass_view::learn::term_table::TermTable;
 use raftglass_view::stage::logs::cell::{self, Cell};
 use raftglass_view::stage::logs::window::{self, ColumnKeys, Extent, Window};
 use raftglass_view::stage::logs::{indexes, keyboard_navigation};
@@ -55,6 +56,8 @@ pub struct Props {
     pub marks_unsaved: bool,
     #[prop_or_default]
     pub hides_terms: bool,
+    #[prop_or_default]
+    pub term_table: Option<TermTable>,
     /// The cells to highlight. They may be empty.
     #[prop_or_default]
     pub marked: Rc<[(ServerId, Index)]>,
@@ -99,6 +102,7 @@ pub struct Logs {
     /// Width of one character of a command, in pixels.
     char_width: f64,
     hides_terms: bool,
+    has_only_terms: bool,
     column_keys: ColumnKeys,
     /// For each row, the indexes of the entries that a crash has dropped.
     dropped: Vec<Range<u64>>,
@@ -137,6 +141,7 @@ impl Component for Logs {
             row_height: MIN_ROW_HEIGHT,
             char_width: cell::LETTER,
             hides_terms: ctx.props().hides_terms,
+            has_only_terms: false,
             column_keys: ColumnKeys::default(),
             dropped: Vec::new(),
             scroll_left: 0.0,
@@ -279,14 +284,14 @@ impl Component for Logs {
 impl Logs {
     /// Recomputes the column width from the newest commands.
     fn update_layout(&mut self, ctx: &Context<Logs>) {
-        let Props { logs, at, overlay, .. } = ctx.props();
+        let Props { logs, at, overlay, term_table, .. } = ctx.props();
         // As in the figures of the paper.
         let single_letter_commands = logs.iter().all(|view| {
             let newest = view.log.get(view.last().index);
             newest
                 .is_none_or(|entry| matches!(&entry.payload, Payload::Command(command) if command.len() < 2))
         });
-        let cell = self.cell();
+        let cell = Cell { has_only_term: false, ..self.cell() };
         let (term, longest) = term_and_command_width(logs);
         let min_chars = if single_letter_commands {
             1
@@ -307,7 +312,15 @@ impl Logs {
         }
         let Extent { view, last_index, column } = &mut self.extent;
         *last_index = max_index(logs);
-        *column = window::column(*view, *last_index, (preferred_width, narrow_width), single_letter_commands);
+        let length = term_table.map_or(0, |table| table.length).max(*last_index);
+        *column = window::column(*view, length, (preferred_width, narrow_width), single_letter_commands);
+        let fits_both = cell.band() > 0 || *column >= cell.column_for(1, term);
+        let has_only_terms =
+            single_letter_commands && term_table.is_some_and(|table| !table.names_letters || !fits_both);
+        if has_only_terms != self.has_only_terms {
+            self.has_only_terms = has_only_terms;
+            self.set_variable("--band", &format!("{}px", self.cell().band()));
+        }
         let end = self.extent.end();
         let at = overlay.as_ref().and_then(|overlay| overlay.focus).or(*at);
         let target = at.filter(|at| at.0 > 0).and_then(|at| self.extent.towards(at.0, end));
@@ -355,6 +368,7 @@ impl Logs {
             height: self.row_height - (self.row_height / 7).min(8),
             letter: self.char_width,
             has_term: !self.hides_terms,
+            has_only_term: self.has_only_terms,
         }
     }
 

@@ -1,5 +1,6 @@
 //! The picture of a lesson's step or of a challenge: the parts that it includes, and those that it highlights.
 
+use super::term_table::TermTable;
 use crate::common::views::{LogView, ServerView};
 use crate::stage::reason::Reason;
 use crate::stage::service::{Clients, Parts, Values};
@@ -17,6 +18,7 @@ pub struct Scene {
     pub has_logs: bool,
     /// Whether any step of a lesson shows the votes. Their column then keeps its place in the other steps.
     pub has_vote_column: bool,
+    pub term_table: Option<TermTable>,
     /// The optional parts that are drawn.
     pub details: Vec<Detail>,
     /// The highlighted servers.
@@ -109,6 +111,7 @@ impl Scene {
         Scene {
             has_logs: needs_disks(lines),
             has_vote_column: shows_votes(lines),
+            term_table: TermTable::of(lines),
             details,
             service,
             ..Scene::default()
@@ -163,6 +166,9 @@ impl Scene {
         for concept in &self.hidden {
             class.push_str(" without-");
             class.push_str(concept.name());
+        }
+        if self.term_table.is_some_and(|table| !table.names_letters) {
+            class.push_str(" compares-terms");
         }
         if self.has_vote_column {
             class.push_str(" has-vote-column");

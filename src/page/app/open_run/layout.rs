@@ -289,6 +289,7 @@ impl OpenRun {
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                     {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()}
                     {numbers_next_index} {is_paused} {marks_unsaved} hides_terms={hides(Concept::Terms)}
+                    term_table={self.scene().and_then(|scene| scene.term_table)}
                     language={text::language()} on={self.on.clone()} />
             }
         }

@@ -27,7 +27,8 @@ const STYLE: &str = include_str!("still.css");
 
 /// Height of a log, including the gap below it. This and the following lengths are in CSS pixels.
 const ROW_HEIGHT: i32 = 46;
-const CELL: Cell = Cell { column: 0.0, height: 39, letter: cell::LETTER, has_term: true };
+const CELL: Cell =
+    Cell { column: 0.0, height: 39, letter: cell::LETTER, has_term: true, has_only_term: false };
 const MIN_LOGS_WIDTH: i32 = 220;
 const MAX_LOGS_WIDTH: i32 = 420;
 const MIN_COLUMN: i32 = 32;

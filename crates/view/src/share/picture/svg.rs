@@ -37,7 +37,8 @@ pub const LINE_HEIGHT: i32 = 20;
 pub const HEADER_HEIGHT: i32 = 22;
 const ROW_HEIGHT: i32 = 38;
 const COLUMN: f64 = 64.0;
-const CELL: Cell = Cell { column: COLUMN, height: 34, letter: cell::LETTER, has_term: true };
+const CELL: Cell =
+    Cell { column: COLUMN, height: 34, letter: cell::LETTER, has_term: true, has_only_term: false };
 const PROGRESS_HEIGHT: i32 = 34;
 /// Maximum width of a line of narration, where an ASCII character counts as 2 and any other as 3.
 const MAX_LINE_WIDTH: usize = 152;

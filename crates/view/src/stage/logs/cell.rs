@@ -26,13 +26,15 @@ pub struct Cell {
     pub letter: f64,
     /// Whether the cell names its term.
     pub has_term: bool,
+    /// Whether the box shows its term in place of its command, as in the paper's figures.
+    pub has_only_term: bool,
 }
 
 impl Cell {
     /// Returns the height of the band above the box. A low row has none, and names a term in its first box.
     #[must_use]
     pub fn band(&self) -> i32 {
-        if self.has_term && f64::from(self.height) >= 3.6 * self.letter {
+        if self.has_term && !self.has_only_term && f64::from(self.height) >= 3.6 * self.letter {
             (self.letter * 1.7).max(0.37 * f64::from(self.height)) as i32
         } else {
             0
@@ -96,16 +98,24 @@ pub fn fitted_command(payload: &Payload, max_width: usize) -> String {
     forms.find(|command| command_width(command) <= max_width).unwrap_or_default()
 }
 
-/// Like [`fitted_command`], but a word that is written to `x` stands alone if its key does not fit too.
+/// Like [`fitted_command`], but a write loses its key before its value, which tells it from the others.
 fn label_in_cell(payload: &Payload, max_width: usize) -> String {
-    let command = fitted_command(payload, max_width);
-    if !command.ends_with('…') {
-        return command;
+    let whole = text::command_in_short(payload, usize::MAX);
+    let fits = |label: &String| command_width(label) <= max_width;
+    if fits(&whole) {
+        return whole;
     }
-    match fitted_command(payload, max_width + "x=".len()).strip_prefix("x=") {
-        Some(word) if word.starts_with(char::is_alphabetic) => word.to_owned(),
-        _ => command,
-    }
+    let Some((key, value)) = whole.split_once('=').filter(|_| !whole.starts_with('“')) else {
+        return fitted_command(payload, max_width);
+    };
+    let shortened = |text: &str, ending: &str| {
+        let start = |length| text.chars().take(length).collect::<String>();
+        (1..max_width).rev().map(|length| format!("{}…{ending}", start(length))).find(fits)
+    };
+    shortened(key, &format!("={value}"))
+        .or_else(|| Some(value.to_owned()).filter(fits))
+        .or_else(|| shortened(value, ""))
+        .unwrap_or_default()
 }
 
 /// Returns an entry's CSS classes: its durability, its term colour, whether it conflicts with the leader's
@@ -160,7 +170,18 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
     let mut shapes = vec![Shape::Cell { width: width - 1, height }];
     // The width that the term takes from the box.
     let mut head = 0;
-    if band > 0 {
+    let label = |head: i32| {
+        label_in_cell(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize)
+    };
+    if cell.has_only_term {
+        shapes.push(Shape::path("term-band", format!("M2 1H{}V{height}H2Z", width - 1)));
+        shapes.push(Shape::words(
+            "entry-term alone",
+            width / 2,
+            baseline(height / 2),
+            entry.term.to_string(),
+        ));
+    } else if band > 0 {
         // A later part fills the round corner of the one before it.
         let start = if is_first { "a4 4 0 0 0-4 4" } else { "h-12a4 4 0 0 1 4 4" };
         shapes.push(Shape::path("term-band", format!("M{width} 0V{}a4 4 0 0 0-4-4H4{start}V0Z", 4 - band)));
@@ -172,11 +193,8 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
                 cell.term_label(entry.term, width),
             ));
         }
-    } else if is_first && cell.has_term {
+    } else if is_first && cell.has_term && !label(cell.head_width(entry.term) as i32).is_empty() {
         head = cell.head_width(entry.term) as i32;
-        if f64::from(width - head) < cell.letter + PADDING {
-            head = width;
-        }
         shapes.push(Shape::path("term-band in-cell", format!("M4 1H{head}V{height}H4l-3-3V4Z")));
         shapes.push(Shape::words(
             "entry-term",
@@ -185,8 +203,8 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
             cell.term_label(entry.term, head),
         ));
     }
-    let command = label_in_cell(&entry.payload, ((f64::from(width - head) - PADDING) / cell.letter) as usize);
-    if !command.is_empty() {
+    let command = label(head);
+    if !cell.has_only_term && !command.is_empty() {
         let class = if command.starts_with('“') { "entry-command no-effect" } else { "entry-command" };
         shapes.push(Shape::words(class, (head + width) / 2, baseline(height / 2), command));
     }
@@ -224,7 +242,7 @@ mod tests {
         for height in [14, 18, 22, 30, 34] {
             for column in [22.0, 38.0, 49.0, 56.0, 65.0, 72.0, 120.0] {
                 for letter in [LETTER, 9.2, 12.1] {
-                    let cell = Cell { column, height, letter, has_term: true };
+                    let cell = Cell { column, height, letter, has_term: true, has_only_term: false };
                     for (term, command) in
                         [1, 12, 345].into_iter().flat_map(|term| commands.map(|command| (term, command)))
                     {
@@ -243,7 +261,12 @@ mod tests {
     #[test]
     fn the_term_is_labelled_as_far_as_there_is_room() {
         let label = |column, height| {
-            words(&entry(2, "set x 1"), Cell { column, height, letter: LETTER, has_term: true })[0].0.clone()
+            words(
+                &entry(2, "set x 1"),
+                Cell { column, height, letter: LETTER, has_term: true, has_only_term: false },
+            )[0]
+            .0
+            .clone()
         };
         assert_eq!(
             [label(56.0, 34), label(56.0, 22), label(30.0, 34), label(18.0, 34)],
@@ -253,12 +276,25 @@ mod tests {
 
     #[test]
     fn a_narrow_cell_shows_a_word_rather_than_its_key() {
-        let cell = Cell { column: 52.0, height: 34, letter: LETTER, has_term: true };
+        let cell = Cell { column: 52.0, height: 34, letter: LETTER, has_term: true, has_only_term: false };
         let shown = |command| words(&entry(1, command), cell)[1].0.clone();
         assert_eq!(
             ["set x pear", "set x banana", "set x mango", "set y banana", "set x 123456"].map(shown),
-            ["x=pear", "banana", "mango", "y=ban…", "x=123…"]
+            ["x=pear", "banana", "mango", "banana", "123456"]
         );
+        assert_eq!(
+            ["set greeting hi", "set greeting hello", "set k 123456789"].map(shown),
+            ["gr…=hi", "hello", "12345…"]
+        );
+    }
+
+    #[test]
+    fn a_cell_with_room_for_one_thing_shows_the_same_kind_as_its_neighbours() {
+        for (has_only_term, expected) in [(false, "j"), (true, "6")] {
+            let cell = Cell { column: 20.0, height: 21, letter: LETTER, has_term: true, has_only_term };
+            let shown: Vec<_> = words(&entry(6, "j"), cell).into_iter().map(|(text, ..)| text).collect();
+            assert_eq!(shown, [expected]);
+        }
     }
 
     #[test]
@@ -267,7 +303,7 @@ mod tests {
             [(22, "set k1 11"), (30, "set k1 11"), (22, "set counter 100"), (30, "set 名字 张三")]
         {
             let one = entry(7, command);
-            let cell = Cell { column: 0.0, height, letter: LETTER, has_term: true };
+            let cell = Cell { column: 0.0, height, letter: LETTER, has_term: true, has_only_term: false };
             let column = cell.column_for(letters(&one.payload), one.term);
             let shown = words(&one, Cell { column, ..cell });
             assert_eq!(shown[1].0, text::command_in_short(&one.payload, usize::MAX), "{height}");

@@ -6,8 +6,8 @@ use raftglass_raft::Index;
 /// Default width of an entry's column, in CSS pixels.
 pub const COLUMN: f64 = 52.0;
 
-/// Minimum width of a log entry's column in CSS pixels, which fits only the term.
-const MIN_COLUMN: f64 = 20.0;
+/// Minimum width of a log entry's column in CSS pixels, which fits one character.
+const MIN_COLUMN: f64 = 16.0;
 
 /// Returns the column width for logs that end at `last_index`, in a viewport `view` pixels wide. The width
 /// `wide` fits whole commands, and `narrow` just enough to distinguish them. With `single_letters` for
@@ -15,8 +15,13 @@ const MIN_COLUMN: f64 = 20.0;
 #[must_use]
 pub fn column(view: f64, last_index: u64, (wide, narrow): (f64, f64), single_letters: bool) -> f64 {
     let available = (view / (last_index as f64 + next_column_fraction(view))).floor();
-    let roomy = [wide.max(COLUMN), narrow.max(COLUMN)].into_iter().find(|width| available >= *width);
-    roomy.unwrap_or(if single_letters && available >= MIN_COLUMN { available } else { narrow })
+    if available >= narrow.max(COLUMN) {
+        available.min(wide.max(COLUMN))
+    } else if single_letters && available >= MIN_COLUMN {
+        available
+    } else {
+        narrow
+    }
 }
 
 /// Number of empty columns after the last entry, so that nextIndex has a column to point to.
@@ -188,10 +193,7 @@ mod tests {
 
     #[test]
     fn long_commands_are_shown_in_full_if_they_fit() {
-        assert_eq!(
-            [3, 7, 14].map(|last| column(700.0, last, (120.0, NARROW), false)),
-            [120.0, COLUMN, NARROW]
-        );
+        assert_eq!([3, 7, 14].map(|last| column(700.0, last, (120.0, NARROW), false)), [120.0, 92.0, NARROW]);
     }
 
     #[test]
