@@ -39,7 +39,7 @@ pub fn dialog(kind: Dialog, props: &DialogProps) -> Html {
     match kind {
         Dialog::Help => help(props),
         Dialog::Legend => html! {
-            <>{ dialog_header(text::LEGEND, &props.on) }<div class="legend">{ legend::symbols() }</div></>
+            <>{ dialog_header(text::LEGEND, &props.on) }{ part(legend::StageLegend) }</>
         },
         Dialog::NewRun => part(NewRunDialog {
             servers: props.servers,

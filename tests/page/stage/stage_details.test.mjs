@@ -129,7 +129,7 @@ test("with reduced motion nothing is animated", async (t) => {
 
 test("an entry says that it can never commit", async (t) => {
   const { page } = await openStage(t, DIVERGED);
-  const doomed = await page.locator(".entry.doomed").evaluateAll((entries) => entries.map(({ id }) => id));
+  const doomed = await page.locator(".log-row .entry", { hasText: "can never commit" }).evaluateAll((entries) => entries.map(({ id }) => id));
   assert.deepEqual(doomed, ["S1", "S2"].flatMap((server) => [4, 5, 6].map((index) => `entry-${server}-${index}`)));
   await page.locator("#entry-S1-5").click();
   await card(page).getByText(/^Can never commit/).waitFor();

@@ -76,7 +76,10 @@ test("a lesson has the legend, which fits its dialog", async (t) => {
   await advanceUntil(page.locator(".lesson-card"));
   await cluster.button("Legend").click();
   const dialog = page.getByRole("dialog");
-  for (const mark of ["no-op", /^client/, /^retry/, "can never commit", /^old$/, /^outdated/]) await dialog.getByText(mark).waitFor();
+  for (const mark of ["no-op", /^client/, /^retry/, "not the leader's entry", /^old$/, /^outdated/]) await dialog.getByText(mark).waitFor();
+  const onStage = await dialog.locator("ul").first().locator("span").allTextContents();
+  assert.deepEqual(onStage.slice(0, 3), ["leader", "follower", "each term has a colour"]);
+  assert.ok(!onStage.includes("network partition") && onStage.length < 12, onStage.join());
   for (const width of [1440, 800, 360]) {
     await page.setViewportSize({ width, height: 580 });
     assert.equal(await dialog.evaluate((box) => box.scrollWidth - box.clientWidth), 0, `at ${width} px`);

@@ -3,6 +3,7 @@
 use crate::Label;
 use raftglass_raft::Index;
 
+pub const LEGEND_ON_STAGE: Label = label!("On the stage now");
 pub const LEGEND_SERVERS: Label = label!("Servers");
 pub const LEGEND_TIMER: Label = label!("timer");
 pub const LEGEND_TERM: Label = label!("term");

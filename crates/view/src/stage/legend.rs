@@ -22,6 +22,48 @@ pub fn sections() -> [(Label, Vec<Item>); 3] {
     [(text::LEGEND_SERVERS, servers()), (text::LEGEND_MESSAGES, messages()), (text::LEGEND_LOG, entries())]
 }
 
+/// Returns a CSS selector that finds an item's mark on the page.
+#[must_use]
+pub fn selector((mark, meaning): &Item) -> String {
+    // The classes of these drawings are not those on the page, or are shared with another mark.
+    let special = [
+        (text::LEGEND_TERM_COLOURS, ".server"),
+        (text::LEGEND_ELECTION_TIMER, ".server:is(.follower, .candidate)"),
+        (text::LEGEND_HEARTBEAT_TIMER, ".server.leader"),
+        (text::LEGEND_COUNT, ".vote-dot"),
+        (text::LEGEND_NO_LEADER, ".tl-band:not(.led)"),
+        (text::LEGEND_HELD, ".glyph.held"),
+        (text::LEGEND_VOTE_GRANTED, ".glyph.vote.answers:not(.refuses)"),
+        (text::LEGEND_APPENDED, ".glyph.append.answers:not(.refuses)"),
+        (text::LEGEND_NOOP, ".entry.noop"),
+        (text::LEGEND_NO_EFFECT, ".no-effect"),
+        (text::LEGEND_CONFLICTS, ".conflict-mark"),
+    ];
+    match special.iter().find(|(label, _)| label == meaning) {
+        Some((_, selector)) => (*selector).to_owned(),
+        None => selector_of_shape(mark),
+    }
+}
+
+fn selector_of_shape(shape: &Shape) -> String {
+    let of_classes = |class: &str| -> String {
+        class.split_whitespace().filter(|name| *name != "term-1").flat_map(|name| [".", name]).collect()
+    };
+    match shape {
+        Shape::Group { class, shapes, .. } if class.starts_with("operand ") => {
+            shapes.iter().map(selector_of_shape).collect()
+        }
+        // Badges differ only in their signs.
+        Shape::Group { class, shapes, .. } if class.ends_with("-badge") => match shapes.last() {
+            Some(Shape::Path { d, .. }) => format!(".{class} [d='{d}']"),
+            _ => format!(".{class}"),
+        },
+        Shape::Group { class, .. } | Shape::Circle { class, .. } => of_classes(class),
+        Shape::Path { class, .. } => of_classes(class),
+        _ => String::new(),
+    }
+}
+
 fn servers() -> Vec<Item> {
     let disc = || Shape::circle("disc", 8);
     let crown = || icon("crown", CROWN, (0, 0), "0.5");
@@ -105,7 +147,6 @@ fn entries() -> Vec<Item> {
         (entry("entry term-1 on-disk noop", "“x=1”"), text::LEGEND_NO_EFFECT),
         (group("retry-mark", vec![Shape::circle("", 7), Shape::path("", RETRY)]), text::LEGEND_RETRY),
         (group("", conflict), text::LEGEND_CONFLICTS),
-        (entry("entry term-1 on-disk doomed", "x=1"), text::NEVER_COMMITS),
         (entry("entry on-disk damaged", disk::DAMAGE_MARK), disk::DAMAGED),
         (Shape::path("lost-entry", BOX), text::LEGEND_LOST),
         (badge("operand yes", signs::EQUAL), text::LEGEND_MATCHES),

@@ -1,5 +1,6 @@
 //! The legend: the symbols for roles, messages, log entries, and index markers such as commitIndex.
 
+use crate::page::common::dom::query::find;
 use crate::page::common::dom::url;
 use crate::page::common::widgets::log_marks::{APPLIED, COMMIT, MATCH, Mark, NEXT};
 use crate::page::common::widgets::memoized_component::Part;
@@ -17,19 +18,43 @@ impl Part for Legend {
             // In an iframe, a panel that scrolls would catch the wheel of the page around it.
             <details class="panel legend" open={!url::options().embed}>
                 <summary><h2>{ text::LEGEND }</h2></summary>
-                { symbols() }
+                { symbols(legend::sections()) }
             </details>
         }
     }
 }
 
-pub fn symbols() -> Html {
+/// The legend in its dialog. It begins with the marks that the stage had when it opened, and then stays still.
+#[derive(PartialEq)]
+pub struct StageLegend;
+
+impl Part for StageLegend {
+    fn view(&self) -> Html {
+        let mut sections = legend::sections();
+        let mut shown = Vec::new();
+        for (_, items) in &mut sections {
+            let (on_stage, others): (Vec<_>, Vec<_>) = items.drain(..).partition(is_on_stage);
+            shown.extend(on_stage);
+            *items = others;
+        }
+        html! { <div class="legend">{ section((text::LEGEND_ON_STAGE, shown)) }{ symbols(sections) }</div> }
+    }
+}
+
+fn is_on_stage(item: &Item) -> bool {
+    find(&format!(".page > :is(main, .strip) {}", legend::selector(item))).is_some_and(|element| {
+        let bounds = element.get_bounding_client_rect();
+        bounds.width() + bounds.height() > 0.0
+    })
+}
+
+fn symbols(sections: [(Label, Vec<Item>); 3]) -> Html {
     let mark = |mark: Mark| {
         html! { <li>{ mark.icon() }<span><b>{ mark.name }</b>{": "}{ mark.description }</span></li> }
     };
     html! {
         <>
-            { for legend::sections().map(section) }
+            { for sections.into_iter().filter(|(_, items)| !items.is_empty()).map(section) }
             <h3>{ text::MARKS }</h3>
             <ul class="marks-told">{ for [COMMIT, APPLIED, MATCH, NEXT].into_iter().map(mark) }</ul>
         </>

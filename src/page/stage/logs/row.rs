@@ -102,8 +102,7 @@ impl LogRow {
         let inspected = inspected.filter(|inspected| inspected.index == index);
         let in_this_row = inspected.is_some_and(|inspected| inspected.in_this_row);
         let inspected = inspected.map_or("", |inspected| inspected.class());
-        let doomed = if is_doomed { " doomed" } else { "" };
-        let class = format!("{}{doomed}{inspected}", cell::class(view, index, entry));
+        let class = format!("{}{inspected}", cell::class(view, index, entry));
         // The first column may be partly out of view.
         let is_first = index.0 <= window.first + u64::from(window.cut > 0.0);
         let retry = view
