@@ -47,6 +47,8 @@ pub struct OpenRun {
     pub playback: Playback,
     introduction: Option<Introduction>,
     notice: Option<BriefNotice>,
+    /// Whether the user has acted in a run that a challenge or rewinding has paused, and it has not played since.
+    awaits_play: bool,
     /// The notice about unreadable disks, for as long as it is true.
     disk_notice: Option<DiskNotice>,
     /// The last known save status, for detecting when saving stops.
@@ -177,6 +179,7 @@ impl OpenRun {
             playback,
             introduction: None,
             notice: None,
+            awaits_play: false,
             painter: None,
             narration: None,
             panels_age_ms: f64::INFINITY,
@@ -316,6 +319,11 @@ impl OpenRun {
     /// Returns whether the introduction, a task or a script has a text of its own. These have their own speed.
     fn is_guided(&self) -> bool {
         self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.sets_pace())
+    }
+
+    /// Returns whether the page says that time stands still. The panels have a clock for that.
+    fn stands_still(&self) -> bool {
+        self.awaits_play && !self.playback.playing && !self.panels_open
     }
 
     /// Returns the picture of the open lesson or challenge.

@@ -16,12 +16,14 @@ pub struct Controls {
     pub playback: Playback,
     /// Whether the run can play at the automatic pace. A task cannot.
     pub can_be_automatic: bool,
+    /// Whether the controls say that time stands still.
+    pub stands_still: bool,
     pub on: Callback<Msg>,
 }
 
 impl Part for Controls {
     fn view(&self) -> Html {
-        let Controls { playback, can_be_automatic, on } = self;
+        let Controls { playback, can_be_automatic, stands_still, on } = self;
         let is_automatic = playback.automatic && *can_be_automatic;
         let speed =
             if is_automatic { text::stage::AUTOMATIC.to_string() } else { playback.speed.to_string() };
@@ -48,6 +50,9 @@ impl Part for Controls {
                     <span class="unseen">{ text::TIME }</span>
                     <span data-clock="" translate="no"></span>
                 </div>
+                if *stands_still {
+                    <b class="stands-still" role="status">{ text::stage::narration::STANDS_STILL }</b>
+                }
             </div>
         }
     }

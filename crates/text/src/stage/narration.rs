@@ -23,6 +23,7 @@ pub fn two_leaders((new, term): (ServerId, Term), (old, before): (ServerId, Term
 }
 
 pub const STEP_ON: Label = label!("Step to the next important event");
+pub const STANDS_STILL: Label = label!("Time stands still: press Play.");
 pub const ASK_WHY: Label = label!("Why?");
 pub const KEY_EVENT: Label = label!("step one event forward or back");
 

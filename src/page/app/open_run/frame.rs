@@ -30,6 +30,7 @@ impl OpenRun {
         if !self.playback.playing {
             return false;
         }
+        self.awaits_play = false;
         let moment = self.introduction_moment();
         let elapsed_ms = elapsed_ms.min(Pace::MAX_FRAME_MS);
         let played_ms = self.pace_introduction(elapsed_ms);
@@ -124,6 +125,7 @@ impl OpenRun {
             is_explained: self.reason().is_some(),
             is_replaced: self.wrong_answer().is_some(),
             introduction: self.introduction_moment(),
+            stands_still: self.stands_still(),
             is_due,
         };
         self.narration.as_mut().is_some_and(|narration| narration.refresh(&input))

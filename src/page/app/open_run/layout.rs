@@ -44,6 +44,8 @@ impl OpenRun {
         let has_bar = !self.is_introducing();
         let is_playable = self.is_playable();
         let has_transport = !is_playable || self.panels_open;
+        // A challenge has no sentence that could say it.
+        let stands_still = self.stands_still() && self.scene().is_some_and(|scene| scene.forbidden.is_some());
         let marks = self
             .narration
             .as_ref()
@@ -84,7 +86,7 @@ impl OpenRun {
                 }
                 if has_transport && shows(embed::Part::Controls) {
                     <section class="deck" aria-label={text::CONTROLS}>
-                        { part(Controls { playback: self.playback, can_be_automatic: !self.is_guided(), on: self.on.clone() }) }
+                        { part(Controls { playback: self.playback, can_be_automatic: !self.is_guided(), stands_still, on: self.on.clone() }) }
                     </section>
                 }
                 if has_bar && has_transport && shows(embed::Part::Timeline) {

@@ -145,6 +145,8 @@ impl OpenRun {
     }
 
     pub(super) fn try_act(&mut self, action: Action) -> Result<Outcome, Refused> {
+        self.awaits_play |=
+            self.session.is_past() || self.scene().is_some_and(|scene| scene.forbidden.is_some());
         self.with_context(|context, _| {
             let outcome = context.timeline.act(context.run, action);
             context.safety.after_change(context.run);
