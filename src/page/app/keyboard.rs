@@ -79,6 +79,8 @@ fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
         return None;
     }
     let is_consumed = match press.key.as_str() {
+        // A playable figure is part of a text, which the reader scrolls.
+        " " if exists(".playable:not(.with-panels)") => true,
         " " => within("button, summary") && target.as_ref().is_some_and(has_keyboard_focus),
         "ArrowLeft" | "ArrowRight" => within("input, .log-scroller"),
         "Enter" => within("body *"),

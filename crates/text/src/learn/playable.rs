@@ -3,7 +3,7 @@
 use crate::common::servers::server_list;
 use crate::stage::actions;
 use crate::{Label, Sentence};
-use raftglass_raft::{ServerId, ServerSet, Term};
+use raftglass_raft::{Index, ServerId, ServerSet, Term};
 use raftglass_script::script::{Concept, FigureRule, ServerRole};
 
 pub const SHOW_ME: Label = label!("Show me");
@@ -26,6 +26,25 @@ pub fn write(value: &str) -> String {
 /// Lists a figure's buttons, for its storyboard.
 pub fn buttons(labels: &[String]) -> String {
     t!("Buttons: {labels}", labels = labels.join(" · "))
+}
+
+pub fn voted_for(candidate: ServerId) -> String {
+    t!("voted for {candidate}", candidate)
+}
+
+/// Describes a log entry for screen readers. `is_committed` is what its server knows.
+pub fn log_entry(index: Index, command: &str, term: Option<Term>, is_committed: bool) -> String {
+    let entry = t!("{command} at index {index}", command, index);
+    let term = term.map(crate::term_badge);
+    let mut facts = vec![entry.as_str()];
+    facts.extend(term.as_deref());
+    facts.extend(is_committed.then(|| crate::COMMITTED.as_str()));
+    crate::stage::disk::list(&facts)
+}
+
+pub fn log(server: ServerId, entries: &[String]) -> String {
+    let entries = if entries.is_empty() { crate::EMPTY.to_string() } else { entries.join("; ") };
+    t!("Log of {server}: {entries}", server, entries)
 }
 
 /// Joins the sentences about an outcome, and about the reason why the cluster is stuck.

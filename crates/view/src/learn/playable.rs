@@ -12,12 +12,16 @@ use super::score::Score;
 use crate::common::views;
 use crate::stage::quick_actions::next_command;
 use crate::stage::service::ServiceView;
+use raftglass_raft::{Entry, Index};
 use raftglass_script::script::{BarAction, Button, Challenge, Concept, Line, ScriptPlayer, Step, WhyFailed};
-use raftglass_sim::{Action, World};
+use raftglass_sim::{Action, Server, World};
 use raftglass_text::learn::playable as text;
 use raftglass_text::panels::scripts::describe_failure;
 use raftglass_text::stage::{actions, disk, service};
 use raftglass_text::{Sentence, term_badge};
+
+/// The number of each log's newest entries that a screen reader gets.
+const DESCRIBED_ENTRIES: u64 = 4;
 
 /// The view model of everything but the figure's picture.
 #[derive(Clone, PartialEq, Debug)]
@@ -131,7 +135,12 @@ pub(super) fn description(world: &World, scene: &Scene) -> Vec<String> {
         }
         let value = service.values.iter().find(|value| value.server == view.id);
         facts.extend(value.map(|value| value.label.as_str()).filter(|label| !label.is_empty()));
+        let vote = view.vote.filter(|_| !scene.hides(Concept::Votes)).map(text::voted_for);
+        facts.extend(vote.as_deref());
         lines.push(service::with_colon(&view.id.to_string(), &disk::list(&facts)));
+    }
+    if !scene.hides(Concept::Logs) {
+        lines.extend(world.servers().map(|server| log_description(server, scene)));
     }
     let clients = service.clients.iter();
     lines.extend(
@@ -140,4 +149,16 @@ pub(super) fn description(world: &World, scene: &Scene) -> Vec<String> {
     let sides = service.sides.iter();
     lines.extend(sides.map(|side| service::side_description(side.servers, &side.count, side.is_majority)));
     lines
+}
+
+/// Describes the newest entries of a server's log.
+fn log_description(server: &Server, scene: &Scene) -> String {
+    let log = server.log();
+    let commit_index = server.raft().map_or(Index::ZERO, |raft| raft.commit_index());
+    let first = Index(log.last_index().0.saturating_sub(DESCRIBED_ENTRIES)).next();
+    let describe = |(index, entry): (Index, &Entry)| {
+        let term = Some(entry.term).filter(|_| !scene.hides(Concept::Terms));
+        text::log_entry(index, &raftglass_text::command(&entry.payload), term, index <= commit_index)
+    };
+    text::log(server.id(), &log.iter_from(first).map(describe).collect::<Vec<_>>())
 }

@@ -217,6 +217,16 @@ fn a_figure_tells_the_point_of_a_press() {
 }
 
 #[test]
+fn a_screen_reader_gets_the_logs_and_votes() {
+    let tab = &mut open("partition");
+    story(tab, 0);
+    story(tab, 1);
+    let lines = &view(tab).description;
+    assert!(lines[2].starts_with("S3") && lines[2].ends_with("voted for S2"), "{lines:?}");
+    assert_eq!(lines[5], "Log of S1: set x 1 at index 1, term 1, committed; set x 2 at index 2, term 1");
+}
+
+#[test]
 fn a_setting_is_told_even_during_a_split_vote_but_not_without_a_majority() {
     let script = "elect S1\nwait 50ms\nbutton \"Tie\" timeout followers\n\
         button \"Equal\" dial election-timeout 200..200ms and dial disk 1..1ms\nbutton \"Three\" crash S1 and crash S2 and crash S3";
