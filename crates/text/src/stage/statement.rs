@@ -107,6 +107,12 @@ pub enum Statement {
         from: Index,
         to: Index,
     },
+    /// A leader answers a read. The `value` is `None` if the key has none.
+    Reads {
+        server: ServerId,
+        key: String,
+        value: Option<String>,
+    },
     Saved {
         server: ServerId,
     },
@@ -273,6 +279,17 @@ impl Statement {
                 server,
                 entries = entry_range(*from, *to)
             ),
+            Statement::Reads { server, key, value: Some(value) } => t!(
+                "{server} answers that {key} is {value}: a majority confirmed that it still leads.",
+                server,
+                key,
+                value
+            ),
+            Statement::Reads { server, key, value: None } => t!(
+                "{server} answers that {key} has no value: a majority confirmed that it still leads.",
+                server,
+                key
+            ),
             Statement::Saved { server } => t!("{server} has finished its write.", server),
             Statement::TimedOut { client, server } => {
                 t!("{client} timed out at {server}, and tries again.", client, server)
@@ -341,6 +358,7 @@ impl Statement {
     fn section(&self) -> &'static str {
         match self {
             Statement::DiskRead { .. } => t!("Figure 2"),
+            Statement::Reads { .. } => t!("thesis §6.4"),
             Statement::Appends { is_retry: false, .. }
             | Statement::GetsMissed { .. }
             | Statement::CannotCommit { .. }

@@ -87,9 +87,11 @@ fn request_height(channel: &Channel, window: &Window) {
             Some(_) => page.scroll_height().unsigned_abs(),
             None => base + scene_overflow(),
         };
+        // A figure with many buttons cannot wait for a press, because some of them would be out of view.
+        let may_grow = attention::may_grow() || find(".verbs > :nth-child(4)").is_some();
         let must_grow = needed > requested + 1 && is_resizable;
-        page.toggle_attribute_with_force("data-will-grow", must_grow && !attention::may_grow()).ok();
-        if must_grow && attention::may_grow() {
+        page.toggle_attribute_with_force("data-will-grow", must_grow && !may_grow).ok();
+        if must_grow && may_grow {
             requested = needed;
             set_style(&page, "--base-height", &format!("{base}px"));
             page.set_attribute("data-grown", if width > f64::from(base) { "wide" } else { "upright" }).ok();

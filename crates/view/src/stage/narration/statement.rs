@@ -4,10 +4,14 @@ use super::disks;
 use super::retained::after;
 use crate::common::views::first_attempt;
 use crate::stage::quick_actions::user_journeys;
-use raftglass_node::kv::RequestTag;
-use raftglass_raft::{Decision, Index, Payload};
+use crate::stage::service::in_sentence;
+use raftglass_node::kv::{Answer, RequestTag};
+use raftglass_raft::{Decision, Index, Payload, ServerId};
 use raftglass_sim::facts::Availability;
-use raftglass_sim::{ClientStep, Leg, LegOutcome, Notification, NotificationKind, WhyGaveUp, World};
+use raftglass_sim::{
+    ClientMessageBody, ClientStep, JourneyEnd, Leg, LegOutcome, Micros, Notification, NotificationKind,
+    ReadResult, WhyGaveUp, World,
+};
 use raftglass_text::command_in_short;
 use raftglass_text::stage::statement::Statement;
 
@@ -49,6 +53,10 @@ pub(super) fn of(notification: &Notification, world: &World) -> Option<Statement
                 to: to.previous(),
             })
         }
+        NotificationKind::Decided { server, decision: Decision::ServeRead { .. } } => {
+            let (key, value) = answered_read(server, notification.at, world)?;
+            Some(Statement::Reads { server, key: in_sentence(key), value: value.map(in_sentence) })
+        }
         NotificationKind::Client { tag, step: ClientStep::GaveUp { why: WhyGaveUp::NoAnswer } } => {
             user_journeys(world)
                 .any(|journey| journey.tag == tag)
@@ -80,4 +88,27 @@ fn why_asked(notification: &Notification, tag: RequestTag, world: &World) -> Opt
     let names_leader = |fate| matches!(fate, LegOutcome::Redirected { leader: Some(_) });
     let is_first = names_leader(previous.fate) && !earlier.iter().any(|leg| names_leader(leg.fate));
     is_first.then_some(Statement::Redirected { client, server: previous.server, leader: next })
+}
+
+/// Returns the key and the value of a read that `server` had answered by the time `at`, and that was still open then.
+fn answered_read(server: ServerId, at: Micros, world: &World) -> Option<(&str, Option<&str>)> {
+    for read in world.reads().iter().rev().filter(|read| read.server == server) {
+        if let ReadResult::Answered { value, at: answered_at, .. } = &read.result
+            && *answered_at == at
+        {
+            return Some((&read.key, value.as_deref()));
+        }
+    }
+    let is_served = |leg: &Leg| leg.server == server && matches!(leg.fate, LegOutcome::Read { .. });
+    let journey = user_journeys(world)
+        .find(|journey| journey.since <= at && journey.legs.last().is_some_and(is_served))?;
+    let answer = match &journey.end {
+        Some((end, JourneyEnd::Answered(answer))) if *end >= at => answer,
+        _ => world.client_messages().iter().find_map(|message| match &message.says {
+            ClientMessageBody::Answer(answer) if message.tag == journey.tag => Some(answer),
+            _ => None,
+        })?,
+    };
+    let value = if let Answer::Value(value) = answer { Some(value.as_str()) } else { None };
+    Some((journey.command.strip_prefix("get ")?, value))
 }

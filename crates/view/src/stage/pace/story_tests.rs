@@ -203,6 +203,24 @@ fn a_stuck_cluster_says_why_once_unless_a_question_is_open() {
 }
 
 #[test]
+fn a_read_says_its_value() {
+    for (read, answer) in [
+        ("ask-read c1 \"x\"", "x is 5"),
+        ("read S1 \"x\"", "x is 5"),
+        ("ask-read c1 \"y\"", "y has no value"),
+    ] {
+        let mut playing =
+            Playing::of(world(&format!("seed=1\nelect S1\npropose S1 \"set x 5\"\nwait 99ms\n{read}")));
+        playing.until(|world| world.now().0 > 300_000);
+        assert!(
+            playing.sentence().starts_with(&format!("S1 answers that {answer}")),
+            "{}",
+            playing.sentence()
+        );
+    }
+}
+
+#[test]
 fn a_healing_ends_when_the_logs_agree() {
     let points = ["is healed", "deletes", "have the same log"];
     assert_within(check(after(&[&[partition, send]]), &[heal], &points), [8.9, 11.5]);

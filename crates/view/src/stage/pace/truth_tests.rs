@@ -169,6 +169,11 @@ fn event_occurs(wording: &str, numbers: &[u64], before: &World, after: &World) -
                 true => voter.voted_for().is_some_and(|vote| vote != candidate.id()),
                 false => voter.log().last() > candidate.log().last(),
             }),
+        [server, ref read @ ..] if has("answers that x") => {
+            let mut legs = after.journeys().flat_map(|journey| &journey.legs);
+            legs.any(|leg| leg.server == id(server) && matches!(leg.fate, LegOutcome::Read { .. }))
+                && value(after, server) == read.first().copied()
+        }
         [server, index, ..] if has("answers a read from") => {
             after.journeys().flat_map(|journey| &journey.legs).any(|leg| {
                 leg.server == id(server)
