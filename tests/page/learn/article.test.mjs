@@ -8,7 +8,7 @@ import { BUDGETS } from "../../../tools/site/budgets.mjs";
 import { withoutCustomSections } from "../../../tools/site/wasm-opt.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCourses } from "../harness/course-pages.mjs";
-import { advance, advanceUntil, passing } from "../harness/frames.mjs";
+import { advance, advanceUntil, browserFrames, passing } from "../harness/frames.mjs";
 import { openPage } from "../harness/open.mjs";
 import { DIST } from "../harness/server.mjs";
 import { soon } from "../harness/soon.mjs";
@@ -69,19 +69,38 @@ async function store(page, word) {
   return page.locator("output").textContent();
 }
 
+/** Runs in the page. Returns the names of the moved elements for each layout shift so far. */
+function shiftedElements() {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  return observer.takeRecords().map(({ sources }) => sources.map(({ node }) => node?.nodeName));
+}
+
 for (const [file, context] of [["index.html", {}], ["zh.html", { ...PHONE, colorScheme: "dark" }]]) {
+  test(`${file} shifts nothing if it is painted while it is parsed`, async (t) => {
+    const html = readFileSync(DIST + FOLDER + file, "utf8").replace(/<script.*<\/script>/g, "");
+    const [head, firstScreen] = html.split(/<body>|<section/);
+    const respondInstead = (name) => name.endsWith(file) && { headers: { "content-type": "text/html" }, body: head };
+    const { page } = await open(t, file, { context, respondInstead });
+    await page.evaluate((head) => {
+      document.write(`${head}<body>`);
+      return new Promise((resolve) => document.querySelector("[rel=stylesheet]").addEventListener("load", resolve));
+    }, head);
+    for (const line of firstScreen.split(/(?=\n)/)) {
+      await page.evaluate((line) => document.write(line), line);
+      await browserFrames(page, 2);
+    }
+    assert.deepEqual(await page.evaluate(shiftedElements), []);
+  });
+
   test(`${file} can be read by keyboard, shifts nothing, and downloads the program once`, async (t) => {
     const requests = [];
     const respondInstead = (name) => void requests.push(name);
     const { page } = await open(t, file, { context, respondInstead, headers: { "cache-control": "max-age=600" } });
     assert.deepEqual(await violations(page), []);
     for (const figure of await page.locator(":is(main, section) > figure").all()) await read(figure);
-    const { shifts, overflow } = await page.evaluate(() => {
-      const observer = new PerformanceObserver(() => {});
-      observer.observe({ type: "layout-shift", buffered: true });
-      return { shifts: observer.takeRecords().length, overflow: document.documentElement.scrollWidth - innerWidth };
-    });
-    assert.deepEqual({ shifts, overflow }, { shifts: 0, overflow: 0 });
+    assert.deepEqual(await page.evaluate(shiftedElements), []);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
     // No figure runs while only text is in sight.
     await page.setViewportSize({ ...page.viewportSize(), height: 200 });
     await page.evaluate(() => document.getElementById("questions").scrollIntoView());
