@@ -368,7 +368,7 @@ impl Logs {
             height: self.row_height - (self.row_height / 7).min(8),
             letter: self.char_width,
             has_term: !self.hides_terms,
-            has_only_term: self.has_only_terms,
+            has_only_term: self.has_only_terms && !self.hides_terms,
         }
     }
 

@@ -19,7 +19,11 @@ function inspectTable() {
   const box = (element) => element.getBoundingClientRect();
   const labels = [...scroller.querySelectorAll(".log-indexes > text")];
   for (const [index, label] of labels.entries()) {
-    if (index > 0 && box(label).left - box(labels[index - 1]).right < 2) faults.push(`the index ${label.textContent} touches another`);
+    if (index > 0 && box(label).left - box(labels[index - 1]).right < 3) faults.push(`the index ${label.textContent} touches another`);
+  }
+  const numbers = labels.map((label) => label.textContent.match(/\d+/)[0]);
+  for (const { dataset } of scroller.querySelectorAll(".log-row .entry")) {
+    if (!numbers.includes(dataset.index)) faults.push(`the index ${dataset.index} has no label`);
   }
   if (scroller.scrollWidth > scroller.clientWidth + 1) faults.push("some entries are out of view");
   const text = document.querySelector(".lesson-says").innerText;
