@@ -2,7 +2,7 @@
 // described in docs/reference/embedding-api.md, and its types in embed.d.ts.
 
 import { availableHeight, columnHeight, scaleToFit, setHeight } from "./embedding/fit.js";
-import { course, observePage, pageLanguage, pageTheme } from "./embedding/host-page.js";
+import { course, observePage, pageLanguage, pageTheme, scrollPage } from "./embedding/host-page.js";
 import { positionKey, savedPosition, savePosition } from "./embedding/position.js";
 import { isInSlide, isOnHiddenSlide, isOutOfReach, pressKey, stepKey } from "./embedding/slides.js";
 import { decode, fetchFile, fetchFileSync, hasUnreadableScript, inlineScript } from "./embedding/source.js";
@@ -547,6 +547,8 @@ class RaftGlass extends HTMLElement {
       if (this.#positionKey) savePosition(this.#positionKey, String(value));
     } else if (notification === "key" || notification === "unused-key") {
       pressKey(this, value, notification === "unused-key");
+    } else if (notification === "scroll") {
+      scrollPage(this, value === "up" ? -1 : 1);
     }
   };
 

@@ -4,5 +4,6 @@ mod attention;
 pub mod dialog;
 pub mod host;
 pub mod presenter;
+mod scroll_key;
 pub mod slide_keys;
 mod touch;

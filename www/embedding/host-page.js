@@ -72,3 +72,18 @@ export function observePage(host, probe, update, signal) {
     attributes.disconnect();
   });
 }
+
+/**
+ * Scrolls the page around an element by most of its visible height, as Space does.
+ * @param {Element} host
+ * @param {1 | -1} direction
+ */
+export function scrollPage(host, direction) {
+  /** @param {Element} element */
+  const scrolls = (element) => element.scrollHeight > element.clientHeight && /auto|scroll/.test(getComputedStyle(element).overflowY);
+  for (const box of [...withAncestors(host).filter(scrolls), document.scrollingElement ?? document.body]) {
+    const before = box.scrollTop;
+    box.scrollBy({ top: direction * Math.round(0.875 * box.clientHeight), behavior: "instant" });
+    if (box.scrollTop !== before) return;
+  }
+}

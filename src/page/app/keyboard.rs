@@ -1,5 +1,6 @@
 //! The global listener for keyboard shortcuts. It leaves a key to a focused field or control that needs it.
 
+use crate::page::common::browser::host_settings;
 use crate::page::common::dom::key_buffer;
 use crate::page::common::dom::key_press::{self, KeyPress, has_keyboard_focus, is_field, is_in};
 use crate::page::common::message::Msg;
@@ -80,7 +81,7 @@ fn command_of(event: &Event, press: &KeyPress) -> Option<Command> {
     }
     let is_consumed = match press.key.as_str() {
         // A playable figure is part of a text, which the reader scrolls.
-        " " if exists(".playable:not(.with-panels)") => true,
+        " " if exists(".playable:not(.with-panels)") && !host_settings::is_in_slide() => true,
         " " => within("button, summary") && target.as_ref().is_some_and(has_keyboard_focus),
         "ArrowLeft" | "ArrowRight" => within("input, .log-scroller"),
         "Enter" => within("body *"),

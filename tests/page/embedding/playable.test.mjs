@@ -86,6 +86,25 @@ test("a figure with nine servers grows after a press", async (t) => {
   await soon(() => frame.evaluate(() => document.querySelector(".figure-bar").getBoundingClientRect().bottom <= innerHeight + 1), true);
 });
 
+test("a figure with five buttons grows as it loads, and keeps the size of its ring", async (t) => {
+  const ringHeight = async (frame) => (await frame.locator(".stage").boundingBox()).height;
+  const { frame: usual } = await open(t, PHONE);
+  const buttons = 'button partition\nbutton "Write to the old leader" write outdated\nbutton write';
+  const { frame } = await open(t, PHONE, SCRIPT.replace("button write", buttons));
+  await soon(() => frame.evaluate(() => innerHeight > 580 && document.documentElement.scrollHeight <= innerHeight), true, passing(frame));
+  assert.ok(await ringHeight(frame) >= 0.95 * await ringHeight(usual));
+});
+
+test("Space scrolls the page after a click on the picture", async (t) => {
+  const { page, frame } = await open(t, {});
+  await frame.locator(".outcome").click();
+  await page.keyboard.press("Space");
+  await soon(() => page.evaluate(() => scrollY > 0), true);
+  assert.ok(await button(frame, "Pause").isVisible());
+  await page.keyboard.press("Shift+Space");
+  await soon(() => page.evaluate(() => scrollY), 0);
+});
+
 test("a mistake in a button or in the solution is shown with its line", async (t) => {
   for (const [script, message] of [
     ['elect S1\nbutton "Crash" crash S9', /Line 2.*There is no S9/],

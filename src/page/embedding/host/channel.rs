@@ -8,7 +8,7 @@ use crate::page::common::dom::url::{self, query};
 use crate::page::common::message::Msg;
 use crate::page::common::message::open_request::{OpenRequest, Outcome};
 use crate::page::common::message::tools::HostMsg;
-use crate::page::embedding::{slide_keys, touch};
+use crate::page::embedding::{scroll_key, slide_keys, touch};
 use gloo_events::EventListener;
 use js_sys::{JsString, Object, Reflect};
 use raftglass_embed::{self as embed, Call, InvalidCall, MAX_TEXT_BYTES, Method, VERSION, Value};
@@ -110,6 +110,8 @@ impl Channel {
             .forget();
         let sender = channel.clone();
         slide_keys::listen(&window, move |key| sender.notify_element("key", key)).forget();
+        let sender = channel.clone();
+        scroll_key::listen(&window, move |direction| sender.notify_element("scroll", direction)).forget();
         touch::listen(&window);
         Some(channel)
     }
