@@ -321,11 +321,6 @@ impl OpenRun {
         self.is_introducing() || self.tools.as_ref().is_some_and(|tools| tools.sets_pace())
     }
 
-    /// Returns whether the page says that time stands still. The panels have a clock for that.
-    fn stands_still(&self) -> bool {
-        self.awaits_play && !self.playback.playing && !self.panels_open
-    }
-
     /// Returns the picture of the open lesson or challenge.
     pub fn scene(&self) -> Option<&Scene> {
         self.tools.as_ref()?.scene()

@@ -36,6 +36,9 @@ impl Part for Controls {
                 { play_pause_button("play", playback.playing, on) }
                 { icon_button("step", text::stage::narration::STEP_ON, icons::STEP, Some(text::STEP_SHORT), on, Msg::StepToNarration) }
                 { icon_button("quiet bare one", text::STEP, icons::EVENT, None, on, Msg::Step) }
+                if *stands_still {
+                    <b class="stands-still" role="status">{ text::stage::narration::STANDS_STILL }</b>
+                }
                 <input class="dial" type="range" min="0" max={speed_slider::LAST.to_string()} step="1"
                     value={speed_slider::position_of(playback.speed).to_string()}
                     aria-label={text::SPEED} aria-valuetext={speed.clone()} {oninput} />
@@ -50,9 +53,6 @@ impl Part for Controls {
                     <span class="unseen">{ text::TIME }</span>
                     <span data-clock="" translate="no"></span>
                 </div>
-                if *stands_still {
-                    <b class="stands-still" role="status">{ text::stage::narration::STANDS_STILL }</b>
-                }
             </div>
         }
     }

@@ -80,8 +80,6 @@ pub struct Input<'a> {
     pub is_replaced: bool,
     /// The step of the introduction, which shows only the tally of its command and the beats of its reload.
     pub introduction: Option<Moment>,
-    /// Whether the sentence is preceded by the words that time stands still.
-    pub stands_still: bool,
     /// Whether the marks are updated even if nothing has happened.
     pub is_due: bool,
 }
@@ -128,7 +126,6 @@ struct Narration {
     marked_at: u64,
     /// Whether a lesson plays towards its next text.
     is_transition: bool,
-    stands_still: bool,
 }
 
 pub fn create() -> Box<dyn Narrate> {
@@ -149,7 +146,6 @@ impl Narrate for Narration {
             self.narrator.forget();
         }
         self.is_transition = is_transition;
-        self.stands_still = input.stands_still;
         let may_ask = input.is_guided && input.omits_staging;
         self.narrator.hides_causes =
             may_ask || is_transition || input.scene.is_some_and(|scene| scene.service.hides_conclusions);
@@ -254,7 +250,6 @@ impl Narrate for Narration {
             words,
             is_wrong_answer: failure.is_some(),
             warning: self.narrator.status(),
-            stands_still: self.stands_still,
             had_election: snapshot.term > Term::ZERO,
             reason_expanded: (wrong_answer.is_some() || self.event().is_some_and(is_decision))
                 .then_some(is_explained),

@@ -19,7 +19,7 @@ async function assertInvitesPlay(page, cluster) {
   assert.ok(await words.evaluate(isInSight));
   assert.ok(await cluster.button("Play").evaluate(isInSight));
   await cluster.button("Play").click();
-  await advanceUntil(words, { state: "hidden" });
+  await advanceUntil(words, { state: "detached" });
 }
 
 for (const puzzle of ["stale-vote", "missed-entry", "unchecked-log", "early-commit", "stale-read"]) {
@@ -41,4 +41,15 @@ test("an action after rewinding says that time stands still", async (t) => {
   assert.ok(label.x + label.width <= (await page.locator(".tl-now").boundingBox()).x);
   await cluster.button("Send a command").click();
   await assertInvitesPlay(page, cluster);
+});
+
+test("Pause is in sight during an experiment in a lesson", async (t) => {
+  const context = { viewport: { width: 1366, height: 625 } };
+  const { page, cluster } = await openCluster(t, { query: "?lesson=follower-returns&step=2", context });
+  await advanceUntil(page.locator(".lesson-card:not(.passing)"));
+  await page.locator('[data-server="S1"]').click();
+  await page.locator(".stage-card").getByRole("button", { name: /^Crash/ }).click();
+  await advanceUntil(page.locator(".narrated"));
+  await page.evaluate(() => scrollTo(0, 0));
+  assert.ok(await cluster.button("Pause").evaluate(isInSight));
 });

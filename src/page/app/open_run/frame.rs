@@ -125,7 +125,6 @@ impl OpenRun {
             is_explained: self.reason().is_some(),
             is_replaced: self.wrong_answer().is_some(),
             introduction: self.introduction_moment(),
-            stands_still: self.stands_still(),
             is_due,
         };
         self.narration.as_mut().is_some_and(|narration| narration.refresh(&input))

@@ -44,8 +44,8 @@ impl OpenRun {
         let has_bar = !self.is_introducing();
         let is_playable = self.is_playable();
         let has_transport = !is_playable || self.panels_open;
-        // A challenge has no sentence that could say it.
-        let stands_still = self.stands_still() && self.scene().is_some_and(|scene| scene.forbidden.is_some());
+        // The panels have a clock instead of these words.
+        let stands_still = self.awaits_play && !self.playback.playing && !self.panels_open;
         let marks = self
             .narration
             .as_ref()

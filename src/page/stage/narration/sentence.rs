@@ -5,7 +5,6 @@ use crate::page::common::message::Msg;
 use crate::page::common::widgets::citation::citation;
 use crate::page::common::widgets::memoized_component::{Part, on_click};
 use raftglass_sim::World;
-use raftglass_text::stage::narration::STANDS_STILL;
 use raftglass_text::{self as text, Sentence};
 use raftglass_view::common::views::term_colour;
 use raftglass_view::stage::narration::{Status, Story};
@@ -66,7 +65,6 @@ pub struct SentenceView {
     pub warning: Option<Status>,
     /// Whether the sentence is about a wrong answer to a client, or a lost write.
     pub is_wrong_answer: bool,
-    pub stands_still: bool,
     /// Whether there has been an election.
     pub had_election: bool,
     /// Whether the explanation of the event is expanded; `None` if it has none.
@@ -79,9 +77,6 @@ impl Part for SentenceView {
         html! {
             <section class={if self.is_wrong_answer { "narration incorrect" } else { "narration" }} aria-label={text::NARRATION}>
                 <div class={self.is_long().then_some("long")}>
-                    if self.stands_still {
-                        <b>{ STANDS_STILL }</b>{" "}
-                    }
                     if let Some(warning) = self.warning {
                         <b class={if warning.is_violation() { "leads violated" } else { "leads" }}>{ warning.text() }</b>{" "}
                     }
@@ -106,8 +101,7 @@ impl SentenceView {
         let pieces = self.words.iter().flat_map(|words| &words.pieces);
         let sentence: usize = pieces.map(|(words, _)| text::display_width(words)).sum();
         let warning = self.warning.map_or(0, |warning| text::display_width(&warning.text()));
-        let pause = if self.stands_still { text::display_width(&STANDS_STILL) } else { 0 };
-        pause + warning + sentence > MAX_WIDTH_IN_THREE_LINES
+        sentence + warning > MAX_WIDTH_IN_THREE_LINES
     }
 
     fn sentence(&self, words: &Words) -> Html {
