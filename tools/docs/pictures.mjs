@@ -82,7 +82,7 @@ export const PICTURES = {
     size: [1280, 720],
     query: `${DIVERGED}&theme=light`,
     bring: async (page) => {
-      await page.locator(".entry.doomed").first().waitFor();
+      await page.locator(".entry.conflicts").first().waitFor();
       await fontsAreThere(page.mainFrame());
       await page.evaluate(addNumbers, PARTS);
     },
