@@ -61,7 +61,7 @@ test("on a phone the logs of Figure 7 are whole, and what a tapped server can do
   await soon(() => entries.count(), 12);
   const last = await entries.last().boundingBox();
   assert.ok(last.x + last.width <= PHONE.viewport.width, JSON.stringify(last));
-  assert.equal(await entries.locator(".entry-term").last().textContent(), "T7");
+  assert.equal(await entries.locator(".entry-term").last().textContent(), "7");
 
   await page.locator('[data-server="S2"]').tap();
   const crash = page.getByRole("button", { name: "Crash S2", exact: true });
