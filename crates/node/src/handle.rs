@@ -63,6 +63,9 @@ use std::time::Duration;
 /// Delay before a request that found no leader is tried again.
 const RETRY_DELAY: Duration = Duration::from_millis(20);
 
+/// The longest time for which a kill waits for the release of the disk, the network and the state machine.
+const KILL_WAIT: Duration = Duration::from_millis(100);
+
 /// A handle to one running server, which replicates the state machine `M`.
 ///
 /// Clones refer to the same server, and can be used from any thread. Each request returns a [`Pending`] result,
@@ -208,26 +211,35 @@ impl<M: StateMachine> Handle<M> {
     ///
     /// # Errors
     /// The last change is to [`ServerRole::Stopped`]. Waiting for another returns [`Error::Stopped`], or
-    /// [`Error::Failed`] if the server stopped by itself.
+    /// [`Error::Failed`] if the server stopped by itself. Before a restart, also wait for
+    /// [`stopped`](Handle::stopped).
     pub fn changed(&self, seen: Status) -> Pending<Status> {
         self.shared().changed(seen)
     }
 
     /// Stops the server. It first answers the requests in progress, and a leader hands over to a server that is
-    /// ready to serve. That takes at most the longest election timeout. Queued commands are not executed. The
-    /// result is that of [`stopped`](Handle::stopped).
+    /// ready to serve. That takes at most the longest election timeout. Commands that have to wait in the queue
+    /// are not executed, nor is any that is proposed after this call. The result is that of
+    /// [`stopped`](Handle::stopped).
     pub fn stop(&self) -> Pending<()> {
         self.shared().shut_down(Shutdown::Graceful)
     }
 
     /// Stops the server at once, as a crash would. When this returns, its status is [`ServerRole::Stopped`] and its
-    /// requests have ended, even if its disk or state machine hangs. The result is that of
-    /// [`stopped`](Handle::stopped), which does wait for them.
+    /// requests have ended, even if its disk or state machine hangs.
+    ///
+    /// After it has ended the requests, this blocks for up to 100 ms while the server releases its disk, network and
+    /// state machine. Only the result, which is that of [`stopped`](Handle::stopped), guarantees their release.
     pub fn kill(&self) -> Pending<()> {
-        self.shared().shut_down(Shutdown::Immediate)
+        let released = self.shared().shut_down(Shutdown::Immediate);
+        if !IS_SERVER_THREAD.get() {
+            let _ = released.wait_timeout(KILL_WAIT);
+        }
+        self.stopped()
     }
 
-    /// Completes once the server has stopped, and has released its disk and network.
+    /// Completes once the server has stopped, and has released its disk, network and state machine. Wait for this
+    /// before you reopen a database or a socket that they held: the status `Stopped` may come earlier.
     ///
     /// # Errors
     /// Returns [`Error::Failed`] if the server stopped by itself, for example because its disk failed.
@@ -238,7 +250,7 @@ impl<M: StateMachine> Handle<M> {
 
 impl<M: StateMachine> Drop for Running<M> {
     fn drop(&mut self) {
-        let is_stopping = self.shared.lock().is_stopping;
+        let is_stopping = self.shared.lock().is_stopping();
         let stopped =
             if is_stopping { self.shared.stopped() } else { self.shared.shut_down(Shutdown::Immediate) };
         // A read's closure may own the last handle.

@@ -350,11 +350,12 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
         let sizes: Vec<usize> = commands.iter().map(|command| command.len()).collect();
         match self.raft.propose_all(commands.into_iter(), &mut self.output) {
             Ok(last) => {
+                let now = self.now();
                 let first = last.index.0 + 1 - sizes.len() as u64;
                 for (index, (bytes, client)) in (first..).zip(sizes.into_iter().zip(clients)) {
                     let id = EntryId { index: Index(index), ..last };
                     self.uncommitted.push(id, bytes);
-                    self.clients.await_entry(id, client);
+                    self.clients.await_entry(id, client, now);
                 }
                 Some(last)
             }

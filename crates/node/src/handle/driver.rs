@@ -59,13 +59,13 @@ impl<M: StateMachine> Driver<M> {
 
     /// Fails the queued requests that have timed out. Returns the handles' request to stop, if any.
     pub(crate) fn poll(&mut self) -> Option<Shutdown> {
+        let mut state = self.shared.lock();
         let now = self.now();
         let expiry = now.saturating_sub(self.shared.config.request_timeout);
-        let mut state = self.shared.lock();
         if state.closed.is_some() {
             return Some(Shutdown::Immediate);
         }
-        let shutdown = if state.is_stopping { Some(Shutdown::Graceful) } else { None };
+        let shutdown = if state.is_stopping() { Some(Shutdown::Graceful) } else { None };
         state.needs_wake = true;
         let requests = &mut state.requests;
         requests.commands.stamp(now);
@@ -198,7 +198,7 @@ impl<M: StateMachine> Driver<M> {
         if now < self.retry_reads_at {
             return;
         }
-        let group = self.shared.lock().requests.begin_reads(now);
+        let group = self.shared.lock().requests.begin_reads(self.now());
         if let Some(ticket) = group {
             node.read(ticket.into());
         }

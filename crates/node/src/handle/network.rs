@@ -27,8 +27,9 @@ pub trait Network: Send + 'static {
 
     /// Sends a packet to the server [`packet.to()`](Packet::to). This must not block: drop the packet instead.
     ///
-    /// [`Packet::encode_into`] and [`Packet::decode`] convert it to and from bytes. It has up to 64 KiB of
-    /// commands, or a single [larger one](super::Config::max_command_bytes), and up to 2 KiB besides.
+    /// [`Packet::encode_into`] and [`Packet::decode`] convert it to and from bytes. The network must carry 65,507
+    /// bytes, as UDP does, even if all commands are small. A packet is larger only if it has a single command of over
+    /// 65,000 bytes, which [`max_command_bytes`](super::Config::max_command_bytes) can rule out.
     fn send(&mut self, packet: Packet);
 }
 

@@ -17,6 +17,8 @@ pub(super) type Read<M> = Box<dyn FnOnce(Result<&M, Error>) + Send>;
 pub(super) struct Requests<M: StateMachine> {
     /// Commands that the node has not accepted yet.
     pub(super) commands: Queue<(Command, Promise<M::Answer>)>,
+    /// The last request before a graceful stop, if a handle has asked for one. Later commands are never logged.
+    pub(super) last_before_stop: Option<Ticket>,
     /// Commands that the node has accepted, in the order of their tickets.
     logged: VecDeque<(Ticket, Promise<M::Answer>)>,
     /// Reads that wait for a leader.
@@ -33,6 +35,7 @@ impl<M: StateMachine> Default for Requests<M> {
     fn default() -> Requests<M> {
         Requests {
             commands: Queue::default(),
+            last_before_stop: None,
             logged: VecDeque::new(),
             reads: Queue::default(),
             unconfirmed_reads: BTreeMap::new(),
@@ -62,6 +65,9 @@ impl<M: StateMachine> Requests<M> {
         let mut batch = Vec::new();
         let mut batch_bytes = 0;
         while batch.len() < max_count && batch_bytes <= max_bytes {
+            if self.last_before_stop.is_some() && self.commands.first_ticket() > self.last_before_stop {
+                break;
+            }
             let Some(Queued { ticket, request: (command, promise), bytes, .. }) = self.commands.pop() else {
                 break;
             };

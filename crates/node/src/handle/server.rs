@@ -11,6 +11,9 @@ use std::collections::BTreeMap;
 use std::ops::{ControlFlow, RangeInclusive};
 use std::time::Duration;
 
+/// The size of the commands in one message. With 2 KiB for its framing, the message fits a UDP datagram.
+const MAX_BATCH_BYTES: u32 = 65_507 - 2048;
+
 /// An input to a server, other than a timer.
 pub(super) enum Event {
     Packet(Packet),
@@ -38,7 +41,8 @@ impl<H: Transport + Disk + Clock, M: StateMachine> Server<H, M> {
         machine: M,
     ) -> Server<H, M> {
         let service = PanicGuard { service: Replicated::new(machine), fatal_panic: None };
-        let mut node = Node::start(id, members, Options::for_service(), durable, host, service);
+        let options = Options { max_bytes_per_message: MAX_BATCH_BYTES, ..Options::for_service() };
+        let mut node = Node::start(id, members, options, durable, host, service);
         node.answer_within(config.request_timeout);
         node.await_committed_commands();
         Server {
@@ -136,5 +140,29 @@ impl<M: StateMachine> Service for PanicGuard<M> {
             }
             message
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use raftglass_raft::{Body, Entry, EntryId, Index, Log, Message, Payload, Term};
+
+    #[test]
+    fn framing_of_a_full_batch_fits_with_the_largest_numbers() {
+        let count = usize::from(Options::for_service().max_entries_per_message);
+        let term = Term(u64::MAX);
+        let index = Index(u64::MAX);
+        let command = vec![b'x'; (MAX_BATCH_BYTES as usize).div_ceil(count)];
+        let mut log = Log::default();
+        for _ in 0..count {
+            log.append(Entry { term, payload: Payload::Command(command.as_slice().into()) });
+        }
+        let entries = log.batch(Index(1), count, usize::MAX);
+        let body = Body::AppendEntries { prev_log: EntryId { index, term }, entries, leader_commit: index };
+        let id = ServerId::new(63).unwrap();
+        let mut bytes = Vec::new();
+        Packet::Raft(Message { from: id, to: id, term, body }).encode_into(&mut bytes);
+        assert!(bytes.len() <= 65_507, "{} bytes", bytes.len());
     }
 }

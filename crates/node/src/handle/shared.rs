@@ -31,8 +31,6 @@ pub(super) struct State<M: StateMachine> {
     pub(super) requests: Requests<M>,
     /// Whether the event loop has looked for requests since it was last woken.
     pub(super) needs_wake: bool,
-    /// Whether a handle has asked for a graceful stop.
-    pub(super) is_stopping: bool,
     /// The error for all further requests, once the server has stopped.
     pub(super) closed: Option<Error>,
     last_ticket: Ticket,
@@ -48,6 +46,15 @@ impl<M: StateMachine> State<M> {
     fn next_ticket(&mut self) -> Ticket {
         self.last_ticket.0 += 1;
         self.last_ticket
+    }
+
+    fn request_stop(&mut self) {
+        self.requests.last_before_stop.get_or_insert(self.last_ticket);
+    }
+
+    /// Returns whether a graceful stop has been requested, and has not ended.
+    pub(super) fn is_stopping(&self) -> bool {
+        self.requests.last_before_stop.is_some()
     }
 
     /// Sets the status, and returns the callers that have waited for this change.
@@ -73,7 +80,6 @@ impl<M: StateMachine> Shared<M> {
             status,
             requests: Requests::default(),
             needs_wake: true,
-            is_stopping: false,
             closed: None,
             last_ticket: Ticket(0),
             releasing: None,
@@ -143,7 +149,7 @@ impl<M: StateMachine> Shared<M> {
 
     pub(super) fn shut_down(&self, shutdown: Shutdown) -> Pending<()> {
         match shutdown {
-            Shutdown::Graceful => self.lock().is_stopping = true,
+            Shutdown::Graceful => self.lock().request_stop(),
             Shutdown::Immediate => self.close(&Error::Stopped),
         }
         (self.wake)();

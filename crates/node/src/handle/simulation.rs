@@ -127,18 +127,18 @@ fn distant_cluster_loses_no_throughput() {
 fn queue_without_a_leader_keeps_its_limit() {
     let mut cluster = Cluster::new(1, 3);
     cluster.config.max_queued_bytes = Some(1_000_000);
-    cluster.command_bytes = 100_000;
+    cluster.command_bytes = 50_000;
     cluster.start(0);
     cluster.propose(0, 100);
-    assert_eq!(cluster.queued_bytes(0), 900_000);
-    assert_eq!(cluster.errors, vec![Error::Overloaded; 91]);
+    assert_eq!(cluster.queued_bytes(0), 950_000);
+    assert_eq!(cluster.errors, vec![Error::Overloaded; 81]);
 
     // Reads have their own queue, and requests that time out free their place.
     (0..4000).for_each(|_| cluster.read(0));
-    assert!((91 + 100..91 + 500).contains(&cluster.errors.len()), "{}", cluster.errors.len());
+    assert!((81 + 100..81 + 500).contains(&cluster.errors.len()), "{}", cluster.errors.len());
     cluster.settle();
     cluster.propose(0, 100);
-    assert_eq!(cluster.queued_bytes(0), 900_000);
+    assert_eq!(cluster.queued_bytes(0), 950_000);
     cluster.assert_linearizable();
 }
 
@@ -306,4 +306,46 @@ fn only_a_queued_command_can_be_withdrawn() {
     assert!(!cluster.handle(leader).shared().withdraw(logged.unwrap()));
     assert!(cluster.handle(leader).shared().withdraw(queued.unwrap()));
     assert_eq!(cluster.handle(leader).shared().lock().requests.commands.bytes(), 0);
+}
+
+#[test]
+fn every_batch_fits_a_datagram() {
+    for command_bytes in [985, 1010, 1050, 2040, 16_370, 32_755, 65_000] {
+        let mut cluster = Cluster::new(1, 3);
+        cluster.command_bytes = command_bytes;
+        let leader = cluster.start_all();
+        cluster.propose(leader, 400_000 / command_bytes);
+        cluster.settle();
+        assert_eq!(cluster.errors.first(), None, "{command_bytes} bytes");
+    }
+}
+
+#[test]
+fn command_after_a_stop_is_not_executed() {
+    let (mut cluster, leader) = slow_cluster(1, None);
+    cluster.propose(leader, 1);
+    cluster.run(SECOND);
+    cluster.propose(leader, 1);
+    drop(cluster.handle(leader).stop());
+    cluster.propose(leader, 1);
+    cluster.run(2 * SECOND);
+    assert!(matches!(cluster.history[1].outcome, Outcome::Answered(2)));
+    assert!(matches!(cluster.history[2].outcome, Outcome::Refused));
+    cluster.assert_linearizable();
+}
+
+#[test]
+fn timeout_begins_with_its_request_after_an_idle_time() {
+    let mut cluster = Cluster::new(1, 3);
+    cluster.config.election_timeout = 3 * SECOND..=4 * SECOND;
+    cluster.config.heartbeat = 900 * MILLISECOND;
+    cluster.config.request_timeout = 300 * MILLISECOND;
+    let leader = cluster.start_all();
+    for _ in 0..30 {
+        cluster.run(430 * MILLISECOND);
+        cluster.propose(leader, 1);
+        cluster.read(leader);
+        assert!(cluster.settle() < 20 * MILLISECOND);
+        assert_eq!(cluster.errors.first(), None);
+    }
 }

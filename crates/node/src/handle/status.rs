@@ -30,7 +30,7 @@ pub enum ServerRole {
     Candidate,
     /// The server accepts commands.
     Leader,
-    /// The server is no longer running. It may hold its disk and network until
+    /// The server is no longer running. It may hold its disk, network and state machine until
     /// [`Handle::stopped`](super::Handle::stopped) completes.
     Stopped,
 }

@@ -71,7 +71,6 @@ pub(super) struct Clients<C, A> {
     pub(super) timeout: Duration,
     /// Whether committed commands are exempt from the timeout.
     pub(super) awaits_committed: bool,
-    now: Duration,
     last_scan: Duration,
 }
 
@@ -89,7 +88,6 @@ impl<C, A> Clients<C, A> {
             unanswered: Vec::new(),
             timeout: DEFAULT_REQUEST_TIMEOUT,
             awaits_committed: false,
-            now: Duration::ZERO,
             last_scan: Duration::ZERO,
         }
     }
@@ -103,10 +101,8 @@ impl<C, A> Clients<C, A> {
         self.forwarded_ids = Some(first..first);
     }
 
-    /// Advances the time to `now` and moves timed-out clients to `self.unanswered`. Scans at most once per
-    /// second.
+    /// Moves timed-out clients to `self.unanswered`. Scans at most once per second.
     pub(super) fn expire_requests(&mut self, now: Duration, commit_index: Index) {
-        self.now = now;
         self.unanswered.clear();
         if now < self.last_scan.saturating_add(EXPIRY_SCAN_INTERVAL) {
             return;
@@ -139,8 +135,8 @@ impl<C, A> Clients<C, A> {
         mem::take(&mut self.unanswered)
     }
 
-    pub(super) fn with_deadline(&self, client: C) -> PendingClient<C> {
-        PendingClient { client, deadline: self.now.saturating_add(self.timeout) }
+    pub(super) fn with_deadline(&self, client: C, now: Duration) -> PendingClient<C> {
+        PendingClient { client, deadline: now.saturating_add(self.timeout) }
     }
 
     pub(super) fn push_reply(&mut self, client: C, reply: Reply<A>) {
@@ -152,8 +148,8 @@ impl<C, A> Clients<C, A> {
     }
 
     /// Registers `client` as waiting for the entry `id` to be applied.
-    pub(super) fn await_entry(&mut self, id: EntryId, client: C) {
-        let waiting = self.with_deadline(client);
+    pub(super) fn await_entry(&mut self, id: EntryId, client: C, now: Duration) {
+        let waiting = self.with_deadline(client, now);
         let key = (id.index, id.term);
         if self.proposals.back().is_none_or(|(last, _)| *last < key) {
             self.proposals.push_back((key, waiting));
@@ -173,13 +169,13 @@ impl<C, A> Clients<C, A> {
 
     /// Registers a read that waits for a read index from `leader`. If this start has no unique ID, redirects the
     /// client instead.
-    pub(super) fn await_leader(&mut self, leader: ServerId, client: C) {
+    pub(super) fn await_leader(&mut self, leader: ServerId, client: C, now: Duration) {
         let Some(ids) = &mut self.forwarded_ids else {
             return self.push_reply(client, Reply::Redirect(Some(leader)));
         };
         let read = ReadId(ids.end);
         ids.end += 1;
-        let waiting = self.with_deadline(client);
+        let waiting = self.with_deadline(client, now);
         self.forwarded_reads.insert(read, waiting);
     }
 

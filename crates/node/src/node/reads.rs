@@ -16,14 +16,15 @@ impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// A follower redirects the client if its start has no [unique ID](Node::set_start_id).
     pub fn read(&mut self, client: C) {
         self.needs_turn = true;
+        let now = self.now();
         match self.raft.leader() {
             None => self.clients.push_reply(client, Reply::Redirect(None)),
             Some(_) if self.raft.is_leader() => {
-                self.confirm_read(Reader::Client(self.clients.with_deadline(client)))
+                self.confirm_read(Reader::Client(self.clients.with_deadline(client, now)))
             }
             Some(leader) => {
                 self.has_unsent_reads = self.clients.newest_forwarded_read().is_some();
-                self.clients.await_leader(leader, client);
+                self.clients.await_leader(leader, client, now);
                 if !self.has_unsent_reads {
                     self.request_read_index();
                 }

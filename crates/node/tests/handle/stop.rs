@@ -14,7 +14,7 @@ use std::sync::atomic::Ordering::SeqCst;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Mutex};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// Blocks a thread until the test drops the other end.
 struct Gate {
@@ -140,6 +140,17 @@ fn server_can_restart_as_soon_as_its_status_is_stopped() {
         drop(server.kill());
         assert_eq!(server.status().role, ServerRole::Stopped);
         killed.push(server);
+    }
+}
+
+#[test]
+#[expect(clippy::disallowed_methods, reason = "on a busy machine, the wait may run out")]
+fn kill_waits_briefly_for_the_release() {
+    for _ in 0..20 {
+        let server = single(MemoryDisk::new());
+        let start = Instant::now();
+        let is_released = server.kill().wait_timeout(Duration::ZERO).is_ok();
+        assert!(is_released || start.elapsed() >= Duration::from_millis(100));
     }
 }
 

@@ -95,7 +95,7 @@ impl Clock for VirtualHost {
     }
 }
 
-/// One link of 100 Mbit/s for each direction between two servers.
+/// One link of 100 Mbit/s for each direction between two servers. Like UDP, it loses packets that are too large.
 pub(super) struct Links {
     pub(super) latency: Duration,
     /// The largest random addition to the latency, which reorders packets.
@@ -114,6 +114,7 @@ pub(super) struct Links {
 
 impl Links {
     const TIME_PER_BYTE: Duration = Duration::from_nanos(80);
+    const MAX_PACKET_BYTES: usize = 65_507;
 
     pub(super) fn new(seed: u64) -> Links {
         Links {
@@ -143,6 +144,9 @@ impl Links {
         }
         let mut bytes = Vec::new();
         packet.encode_into(&mut bytes);
+        if bytes.len() > Links::MAX_PACKET_BYTES {
+            return;
+        }
         self.bytes_sent += bytes.len();
         self.packets_sent += 1;
         let idle_at = self.idle_at.entry((from, to)).or_default();
