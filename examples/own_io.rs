@@ -15,6 +15,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write as _};
 use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
+use std::time::Duration;
 use std::{env, thread};
 
 /// A network of bounded channels. With sockets, a thread or task for each peer would drain its channel.
@@ -131,6 +132,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         let mut config = Config::new(id, 1..=3);
         // Under overload, refuse commands instead of filling the memory.
         config.max_queued_bytes = Some(16 << 20);
+        // Callers give up after 2 seconds, so refuse what cannot be answered by then.
+        config.max_queue_time = Some(Duration::from_secs(1));
         servers.push(Handle::start(config, network, disk, Counter(0))?);
     }
     println!("The counter is {}.", propose_to_leader(&servers, "increment")?);

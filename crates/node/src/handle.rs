@@ -48,7 +48,6 @@ pub use status::{ServerRole, Status};
 
 use crate::node::{TooLarge, panic_message};
 use crate::runtime::panics::catch_panic;
-use crate::runtime::time::now;
 use driver::Driver;
 use pending::IS_SERVER_THREAD;
 use queue::Ticket;
@@ -122,7 +121,7 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     ) -> io::Result<Handle<M>> {
         let id = shared.lock().status.id;
         let shared = Arc::new(shared);
-        let mut driver = Driver::new(shared.clone(), now);
+        let mut driver = Driver::new(shared.clone());
         thread::Builder::new().name(format!("raft {id}")).spawn(move || {
             IS_SERVER_THREAD.set(true);
             let result = catch_unwind(AssertUnwindSafe(|| run(&mut driver)))
@@ -140,7 +139,7 @@ impl<M: StateMachine<Answer: Send> + Send + 'static> Handle<M> {
     ///
     /// A command waits in a queue while no leader is known, while 1,024 others are uncommitted, or while the state
     /// machine has work for an election timeout. It does not time out while that queue moves, so under overload the
-    /// queue and the latency grow without bound unless you set [`Config::max_queued_bytes`].
+    /// queue and the latency grow without bound unless you set [`Config::max_queue_time`].
     ///
     /// # Errors
     /// Only the leader accepts commands; a follower returns [`Error::NotLeader`]. Within one process,

@@ -32,7 +32,8 @@ pub(super) struct Admission {
 impl Admission {
     pub(super) fn new(config: &Config) -> Admission {
         // A commit takes less than an election timeout, so the state machine has work while it waits for one.
-        let budget = (*config.election_timeout.start()).min(config.request_timeout / 2);
+        let longest_wait = config.request_timeout.min(config.max_queue_time.unwrap_or(Duration::MAX));
+        let budget = (*config.election_timeout.start()).min(longest_wait / 2);
         Admission { budget, samples: VecDeque::new(), total: Sample::default() }
     }
 

@@ -29,18 +29,26 @@ pub struct Config {
     /// Time that a request may wait for a leader, and then again for its answer. Default: 30 seconds.
     ///
     /// This detects a missing majority, not a slow server: a command does not time out while its queue moves, or
-    /// once it is committed. For a deadline, use [`Pending::wait_timeout`](super::Pending::wait_timeout).
+    /// once it is committed. If callers have a deadline, set [`max_queue_time`](Config::max_queue_time).
     pub request_timeout: Duration,
     /// Maximum size of a command in bytes. A command is sent in one packet, which must arrive well within an
     /// election timeout: at 100 Mbit/s, one of 15 MB deposes the leader. Default: 1 MiB.
     pub max_command_bytes: usize,
     /// Limit on the size of the commands that wait to be logged, counting 256 bytes more for each. Beyond it, a
-    /// command fails at once with [`Error::Overloaded`](super::Error::Overloaded). An empty queue accepts any command.
+    /// command fails at once with [`Error::Overloaded`](super::Error::Overloaded). One command may cross the limit if
+    /// the queue is empty, or has moved since it refused another, so that large commands do not starve.
     /// Reads have a queue of their own with the same limit, so that commands cannot crowd them out.
     ///
-    /// Set this in a service, for example to the commands that it executes in a few seconds. The default is `None`,
-    /// no limit, so that a bulk load loses no command even if it ignores the results.
+    /// Set this in a service, to bound its memory. The default is `None`, no limit, so that a bulk load loses no
+    /// command even if it ignores the results.
     pub max_queued_bytes: Option<usize>,
+    /// Limit on the time for which a command waits to be logged, or a read to run. The request is then not
+    /// executed, and fails with [`Error::Overloaded`](super::Error::Overloaded), or with
+    /// [`Error::Unavailable`](super::Error::Unavailable) if no leader is known. Default: `None`, no limit.
+    ///
+    /// In a service, set this to half of the callers' deadline. It must be several times as long as a commit or a
+    /// command takes. A command may fail although a later one is executed, so check every result of a pipeline.
+    pub max_queue_time: Option<Duration>,
 }
 
 impl Config {
@@ -54,6 +62,7 @@ impl Config {
             request_timeout: DEFAULT_REQUEST_TIMEOUT,
             max_command_bytes: 1 << 20,
             max_queued_bytes: None,
+            max_queue_time: None,
         }
     }
 

@@ -30,7 +30,6 @@ enum Session {
 
 pub(crate) struct Driver<M: StateMachine> {
     shared: Arc<Shared<M>>,
-    clock: fn() -> Duration,
     session: Session,
     admission: Admission,
     /// Time of the last answer to a command. Queued commands do not time out while their queue moves.
@@ -41,11 +40,10 @@ pub(crate) struct Driver<M: StateMachine> {
 }
 
 impl<M: StateMachine> Driver<M> {
-    pub(super) fn new(shared: Arc<Shared<M>>, clock: fn() -> Duration) -> Driver<M> {
+    pub(super) fn new(shared: Arc<Shared<M>>) -> Driver<M> {
         Driver {
             admission: Admission::new(&shared.config),
             shared,
-            clock,
             session: Session::Unregistered,
             last_answer: Duration::ZERO,
             retry_reads_at: Duration::ZERO,
@@ -54,7 +52,7 @@ impl<M: StateMachine> Driver<M> {
     }
 
     fn now(&self) -> Duration {
-        (self.clock)()
+        (self.shared.clock)()
     }
 
     /// Fails the queued requests that have timed out. Returns the handles' request to stop, if any.
@@ -81,7 +79,26 @@ impl<M: StateMachine> Driver<M> {
         for read in expired_reads {
             read(Err(Error::Unavailable));
         }
+        if let Some(limit) = self.shared.config.max_queue_time {
+            self.refuse_older(now.saturating_sub(limit));
+        }
         shutdown
+    }
+
+    /// Fails the reads and the queued commands that arrived before `time`.
+    fn refuse_older(&self, time: Duration) {
+        let mut state = self.shared.lock();
+        let error = if state.status.leader.is_some() { Error::Overloaded } else { Error::Unavailable };
+        let commands = state.requests.commands.take_older(time);
+        let reads = state.requests.take_older_reads(time);
+        drop(state);
+
+        for (_, promise) in commands {
+            promise.send(Err(error.clone()));
+        }
+        for read in reads {
+            read(Err(error.clone()));
+        }
     }
 
     /// Returns how long the event loop may wait for an event.
@@ -89,7 +106,7 @@ impl<M: StateMachine> Driver<M> {
         let requests = &self.shared.lock().requests;
         let sleep = if !requests.confirmed_reads.is_empty() {
             Duration::ZERO
-        } else if requests.commands.is_empty() && requests.reads.is_empty() {
+        } else if requests.commands.is_empty() && requests.read_bytes() == 0 {
             MAX_SLEEP
         } else {
             RETRY_DELAY

@@ -45,7 +45,8 @@ pub enum Error {
     Stopped,
     /// The server could not start, or stopped by itself, for this reason.
     Failed(String),
-    /// The server's queue has reached [`max_queued_bytes`](super::Config::max_queued_bytes). Try again later.
+    /// The server's queue has reached [`max_queued_bytes`](super::Config::max_queued_bytes), or the request has
+    /// waited for [`max_queue_time`](super::Config::max_queue_time). Try again later.
     Overloaded,
 }
 

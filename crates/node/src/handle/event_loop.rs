@@ -10,6 +10,7 @@ use crate::runtime::MAX_EVENTS_PER_TURN;
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::Host;
 use crate::runtime::panics::catch_panic;
+use crate::runtime::time::now;
 use crate::store::StorageError;
 use raftglass_raft::Write;
 use std::io;
@@ -54,7 +55,7 @@ pub(super) fn start<M: StateMachine<Answer: Send> + Send + 'static>(
 
     // If the queue is full, the event loop is awake.
     let wake = move || _ = sender.try_send(Event::Wake);
-    let shared = Shared::new(Status::recovered(id, &durable), config.clone(), wake);
+    let shared = Shared::new(Status::recovered(id, &durable), config.clone(), now, wake);
     let server = Server::start(config, id, members, durable, host, machine);
     let event_loop = EventLoop { events, _inbox_sender: inbox_sender, server };
     Handle::spawn(shared, |driver| event_loop.run(driver))

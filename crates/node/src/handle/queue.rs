@@ -15,13 +15,18 @@ pub(super) struct Queued<T> {
     pub(super) ticket: Ticket,
     pub(super) request: T,
     pub(super) bytes: usize,
-    /// The time at which the server's thread first saw the request.
+    /// The time at which the request was made, or else at which the server's thread first saw it.
     arrived: Option<Duration>,
 }
 
 impl<T> Queued<T> {
-    pub(super) fn new(ticket: Ticket, request: T, content_bytes: usize) -> Queued<T> {
-        Queued { ticket, request, bytes: content_bytes + REQUEST_OVERHEAD, arrived: None }
+    pub(super) fn new(
+        ticket: Ticket,
+        request: T,
+        content_bytes: usize,
+        arrived: Option<Duration>,
+    ) -> Queued<T> {
+        Queued { ticket, request, bytes: content_bytes + REQUEST_OVERHEAD, arrived }
     }
 }
 

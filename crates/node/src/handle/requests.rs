@@ -14,9 +14,20 @@ use std::time::Duration;
 /// Completes a read, with the state machine or an error.
 pub(super) type Read<M> = Box<dyn FnOnce(Result<&M, Error>) + Send>;
 
+/// What has happened to the queue of commands since it was last empty.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Load {
+    Normal,
+    /// It has refused a command.
+    Full,
+    /// It has refused a command, and has moved since.
+    Overloaded,
+}
+
 pub(super) struct Requests<M: StateMachine> {
     /// Commands that the node has not accepted yet.
     pub(super) commands: Queue<(Command, Promise<M::Answer>)>,
+    pub(super) load: Load,
     /// The last request before a graceful stop, if a handle has asked for one. Later commands are never logged.
     pub(super) last_before_stop: Option<Ticket>,
     /// Commands that the node has accepted, in the order of their tickets.
@@ -35,6 +46,7 @@ impl<M: StateMachine> Default for Requests<M> {
     fn default() -> Requests<M> {
         Requests {
             commands: Queue::default(),
+            load: Load::Normal,
             last_before_stop: None,
             logged: VecDeque::new(),
             reads: Queue::default(),
@@ -75,6 +87,9 @@ impl<M: StateMachine> Requests<M> {
             batch.push((command, ticket));
             self.logged.push_back((ticket, promise));
         }
+        if self.load == Load::Full && !batch.is_empty() {
+            self.load = Load::Overloaded;
+        }
         batch
     }
 
@@ -106,6 +121,19 @@ impl<M: StateMachine> Requests<M> {
         } else {
             self.reads.merge(group);
         }
+    }
+
+    /// Removes the reads that arrived before `time`, whatever they wait for.
+    pub(super) fn take_older_reads(&mut self, time: Duration) -> Vec<Read<M>> {
+        let mut older = self.confirmed_reads.take_older(time);
+        self.unconfirmed_reads.retain(|_, group| {
+            let bytes = group.bytes();
+            older.extend(group.take_older(time));
+            self.unconfirmed_bytes -= bytes - group.bytes();
+            !group.is_empty()
+        });
+        older.extend(self.reads.take_older(time));
+        older
     }
 
     /// Fails all requests with `error`, except that logged commands get an unknown outcome.

@@ -5,12 +5,13 @@
 use super::pending::Promise;
 use super::queue::{Queued, Ticket};
 use super::release::Releasing;
-use super::requests::{Read, Requests};
+use super::requests::{Load, Read, Requests};
 use super::{Config, Error, Pending, ServerRole, StateMachine, Status};
 use crate::runtime::lock;
 use raftglass_raft::Command;
 use std::mem;
 use std::sync::{Mutex, MutexGuard};
+use std::time::Duration;
 
 /// A request to stop a server.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,6 +22,7 @@ pub(crate) enum Shutdown {
 
 pub(crate) struct Shared<M: StateMachine> {
     pub(super) config: Config,
+    pub(super) clock: fn() -> Duration,
     /// Wakes the event loop, without blocking.
     wake: Box<dyn Fn() + Send + Sync>,
     state: Mutex<State<M>>,
@@ -75,7 +77,12 @@ fn add_waiting<T>(waiting: &mut Vec<Promise<T>>, promise: Promise<T>) {
 }
 
 impl<M: StateMachine> Shared<M> {
-    pub(crate) fn new(status: Status, config: Config, wake: impl Fn() + Send + Sync + 'static) -> Shared<M> {
+    pub(crate) fn new(
+        status: Status,
+        config: Config,
+        clock: fn() -> Duration,
+        wake: impl Fn() + Send + Sync + 'static,
+    ) -> Shared<M> {
         let state = State {
             status,
             requests: Requests::default(),
@@ -87,7 +94,7 @@ impl<M: StateMachine> Shared<M> {
             awaiting_exit: Vec::new(),
             awaiting_change: Vec::new(),
         };
-        Shared { config, wake: Box::new(wake), state: Mutex::new(state) }
+        Shared { config, clock, wake: Box::new(wake), state: Mutex::new(state) }
     }
 
     pub(super) fn lock(&self) -> MutexGuard<'_, State<M>> {
@@ -99,12 +106,18 @@ impl<M: StateMachine> Shared<M> {
         let mut state = self.lock();
         let ticket = state.next_ticket();
         let bytes = command.len();
-        let queued = Queued::new(ticket, (command, promise), bytes);
-        if let Some(error) = self.refusal(&state, state.requests.commands.bytes(), queued.bytes) {
+        let queued = Queued::new(ticket, (command, promise), bytes, self.arrival());
+        // Under a lasting overload, small commands would take each free byte before a large one fits.
+        let needed_bytes = if state.requests.load == Load::Overloaded { 1 } else { queued.bytes };
+        if let Some(error) = self.refusal(&state, state.requests.commands.bytes(), needed_bytes) {
+            state.requests.load = state.requests.load.max(Load::Full);
             drop(state);
             let (_, promise) = queued.request;
             promise.send(Err(error));
             return None;
+        }
+        if state.requests.commands.is_empty() {
+            state.requests.load = Load::Normal;
         }
         state.requests.commands.push(queued);
         self.unlock_and_wake(state);
@@ -115,13 +128,18 @@ impl<M: StateMachine> Shared<M> {
     pub(super) fn submit_read(&self, read: Read<M>) {
         let mut state = self.lock();
         let bytes = size_of_val(&*read);
-        let queued = Queued::new(state.next_ticket(), read, bytes);
+        let queued = Queued::new(state.next_ticket(), read, bytes, self.arrival());
         if let Some(error) = self.refusal(&state, state.requests.read_bytes(), queued.bytes) {
             drop(state);
             return (queued.request)(Err(error));
         }
         state.requests.reads.push(queued);
         self.unlock_and_wake(state);
+    }
+
+    /// Returns the time, if requests have a time limit. Otherwise the server's thread reads the clock once for many.
+    fn arrival(&self) -> Option<Duration> {
+        self.config.max_queue_time.map(|_| (self.clock)())
     }
 
     /// Returns the reason why a request of `bytes` cannot join a queue of `queued_bytes`, if there is one.

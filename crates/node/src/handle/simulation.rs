@@ -2,6 +2,7 @@
 
 mod cluster;
 mod host;
+mod overload;
 
 use super::{Error, ServerRole};
 use cluster::Cluster;
@@ -62,84 +63,6 @@ fn slow_cluster(seed: u64, max_queued_bytes: Option<usize>) -> (Cluster, usize) 
     cluster.config.max_queued_bytes = max_queued_bytes;
     let leader = cluster.start_all();
     (cluster, leader)
-}
-
-#[test]
-fn overloaded_cluster_answers_at_its_capacity() {
-    seeds::for_each(1..2, |seed| {
-        for (overload, limit) in [(2, None), (10, None), (2, Some(100_000)), (10, Some(100_000))] {
-            let (mut cluster, leader) = slow_cluster(seed, limit);
-            let start = cluster.now;
-            for tenth in 0..200 {
-                cluster.propose(leader, 10 * overload);
-                cluster.read(tenth % 3);
-                assert!(cluster.queued_bytes(leader) <= limit.unwrap_or(usize::MAX));
-                cluster.run(100 * MILLISECOND);
-            }
-            let answers = cluster.answers_since(start + 10 * SECOND);
-            assert!(
-                answers >= 900,
-                "{answers} answers in the last ten seconds, at {overload} times the capacity"
-            );
-            cluster.settle();
-            assert_eq!(cluster.errors.iter().find(|error| **error != Error::Overloaded), None);
-            assert_eq!(cluster.errors.is_empty(), limit.is_none());
-            for read in cluster.history.iter().filter(|operation| operation.command.is_none()) {
-                assert!(matches!(read.outcome, Outcome::Answered(_)), "{read:?}");
-                assert!(read.returned - read.invoked < 1_000_000, "{read:?}");
-            }
-            cluster.assert_linearizable();
-        }
-    });
-}
-
-#[test]
-fn burst_that_is_slower_than_estimated_has_no_unknown_outcome() {
-    let (mut cluster, leader) = slow_cluster(1, None);
-    cluster.run_time = Duration::ZERO;
-    cluster.propose(leader, 3000);
-    cluster.settle();
-    cluster.run_time = 10 * MILLISECOND;
-    cluster.propose(leader, 3000);
-    assert!(cluster.settle() < 31 * SECOND);
-    assert_eq!(cluster.errors.first(), None);
-    cluster.assert_linearizable();
-}
-
-#[test]
-fn distant_cluster_loses_no_throughput() {
-    // A round trip takes 200 ms, in which 1,024 commands may be uncommitted.
-    for (run_time, capacity) in [(Duration::ZERO, 5000), (MILLISECOND, 1000), (10 * MILLISECOND, 100)] {
-        let mut cluster = Cluster::new(1, 3);
-        cluster.run_time = run_time;
-        cluster.links.latency = 100 * MILLISECOND;
-        let leader = cluster.start_all();
-        cluster.propose(leader, 10 * capacity);
-        cluster.run(3 * SECOND);
-        let start = cluster.now;
-        cluster.run(4 * SECOND);
-        let rate = cluster.answers_since(start) / 4;
-        assert!(rate * 100 >= capacity * 95, "{rate} commands per second, of {capacity}");
-    }
-}
-
-#[test]
-fn queue_without_a_leader_keeps_its_limit() {
-    let mut cluster = Cluster::new(1, 3);
-    cluster.config.max_queued_bytes = Some(1_000_000);
-    cluster.command_bytes = 50_000;
-    cluster.start(0);
-    cluster.propose(0, 100);
-    assert_eq!(cluster.queued_bytes(0), 950_000);
-    assert_eq!(cluster.errors, vec![Error::Overloaded; 81]);
-
-    // Reads have their own queue, and requests that time out free their place.
-    (0..4000).for_each(|_| cluster.read(0));
-    assert!((81 + 100..81 + 500).contains(&cluster.errors.len()), "{}", cluster.errors.len());
-    cluster.settle();
-    cluster.propose(0, 100);
-    assert_eq!(cluster.queued_bytes(0), 950_000);
-    cluster.assert_linearizable();
 }
 
 #[test]

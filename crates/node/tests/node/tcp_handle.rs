@@ -86,15 +86,27 @@ fn rolling_restart_skips_the_server_with_a_backlog() {
     wait_for("S2 to be ready", || cluster.status(2).contains(" applied 10006 log ").then_some(()));
 }
 
-#[test]
-fn settings_limit_the_queue_of_a_handle() {
-    let cluster = Cluster::new("handle-queue", 3);
+/// Starts a server without its peers, so that it logs nothing.
+fn start_alone(cluster: &Cluster, configure: impl FnOnce(&mut Settings)) -> Handle<List> {
     let peers = (1..).map(id).zip(cluster.addresses());
     let mut settings = Settings::new(id(1), "127.0.0.1:0", peers, cluster.data(1));
     settings.journal = Journal::new(|_| {});
-    settings.max_queued_bytes = Some(1000);
-    // Without its peers, this server logs nothing.
-    let server = Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap();
+    configure(&mut settings);
+    Server::start(settings, Replicated::new(List::default())).unwrap().spawn().unwrap()
+}
+
+#[test]
+fn settings_limit_the_time_in_the_queue() {
+    let cluster = Cluster::new("handle-queue-time", 3);
+    let server = start_alone(&cluster, |settings| settings.max_queue_time = Some(Duration::from_millis(10)));
+    // Without the limit, this error takes 30 seconds.
+    assert_eq!(server.propose("x").wait_timeout(Duration::from_secs(25)).unwrap(), Err(Error::Unavailable));
+}
+
+#[test]
+fn settings_limit_the_queue_of_a_handle() {
+    let cluster = Cluster::new("handle-queue", 3);
+    let server = start_alone(&cluster, |settings| settings.max_queued_bytes = Some(1000));
     let queued = server.propose([b'x'; 500]);
     assert_eq!(server.propose([b'x'; 500]).wait(), Err(Error::Overloaded));
     drop(server.kill());

@@ -111,12 +111,12 @@ impl Cluster {
         let is_woken = Arc::new(AtomicBool::new(true));
         let flag = is_woken.clone();
         let wake = move || flag.store(true, Relaxed);
-        let shared = Arc::new(Shared::new(Status::recovered(id, &durable), self.config.clone(), wake));
+        let shared = Arc::new(Shared::new(Status::recovered(id, &durable), self.config.clone(), now, wake));
         let host = VirtualHost::new(&self.config, Pcg32::seed_from_u64(self.random.next_u64()));
         let machine = Recorder::default();
         self.processes[at] = Some(Process {
             server: Server::start(&self.config, id, members, durable, host, machine),
-            driver: Driver::new(shared.clone(), now),
+            driver: Driver::new(shared.clone()),
             handle: Handle(Arc::new(Running { shared })),
             events: VecDeque::new(),
             is_woken,
@@ -165,6 +165,7 @@ impl Cluster {
     }
 
     pub(super) fn propose(&mut self, at: usize, count: usize) {
+        set_now(self.now);
         let mut command = vec![b'x'; self.command_bytes];
         for _ in 0..count {
             let value = self.history.len() as u64;
@@ -174,6 +175,7 @@ impl Cluster {
     }
 
     pub(super) fn read(&mut self, at: usize) {
+        set_now(self.now);
         self.track(at, None, self.handle(at).read(|machine| machine.values.len()));
     }
 

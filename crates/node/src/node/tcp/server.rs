@@ -24,6 +24,7 @@ use crate::handle::{Config, Handle, Status};
 use crate::node::{Node, Replicated, StateMachine, takeover};
 use crate::runtime::disk_thread::DiskThread;
 use crate::runtime::host::Host;
+use crate::runtime::time::now;
 use crate::store::{LogFile, OpenError, storage_error};
 use raftglass_raft::{Durable, EntryId, Index, Log, Options, ServerId, Term, Write};
 use std::collections::BTreeMap;
@@ -344,7 +345,7 @@ impl<M: StateMachine<Answer: fmt::Display + Send> + Send + 'static> Server<Repli
     pub fn spawn(self) -> Result<Handle<M>, Failure> {
         let (status, events) = (Status::recovered(self.settings.id, &self.durable), self.events.clone());
         let wake = move || _ = events.try_send(Event::Wake);
-        let shared = Shared::new(status, handle_config(&self.settings), wake);
+        let shared = Shared::new(status, handle_config(&self.settings), now, wake);
         Handle::spawn(shared, |driver| stop_result(&self.run_with(driver))).map_err(Failure::Thread)
     }
 }
@@ -356,6 +357,7 @@ fn handle_config(settings: &Settings) -> Config {
     config.heartbeat = settings.heartbeat_interval();
     config.max_command_bytes = MAX_HANDLE_COMMAND_BYTES;
     config.max_queued_bytes = settings.max_queued_bytes;
+    config.max_queue_time = settings.max_queue_time;
     config
 }
 

@@ -61,12 +61,16 @@ pub struct Settings {
     pub heartbeat: Duration,
     /// Maximum number of client connections, each of which uses a thread and a file descriptor. Near the
     /// limit, idle clients are disconnected, and reconnect for their next request. Clients beyond the limit
-    /// get a busy reply that states the limit. Default: 448.
+    /// get a busy reply that states the limit. With 0, only the server's handle is served. Default: 448.
     pub clients: usize,
     /// Limit on the queue of the server's [handle](super::Server::spawn). See
     /// [`Config::max_queued_bytes`](crate::handle::Config::max_queued_bytes). TCP clients do not count, because each
     /// has one request at a time. Default: `None`.
     pub max_queued_bytes: Option<usize>,
+    /// Limit on the time for which a request of the server's handle waits. See
+    /// [`Config::max_queue_time`](crate::handle::Config::max_queue_time). It does not apply to TCP clients.
+    /// Default: `None`.
+    pub max_queue_time: Option<Duration>,
     /// Memory available to the server, in bytes. The server logs a warning when loading its log would need
     /// more than half of this. Default: the memory of the machine or container on Linux, otherwise `None`.
     pub memory: Option<u64>,
@@ -99,6 +103,7 @@ impl Settings {
             heartbeat: Duration::from_millis(100),
             clients: 448,
             max_queued_bytes: None,
+            max_queue_time: None,
             memory: memory_usage::available(),
             wrapper: None,
             journal: Journal::default(),
