@@ -132,6 +132,7 @@ impl<M: StateMachine> Driver<M> {
         }
         let status = Status::running(node.raft(), node.backlog());
         let awaiting_change = state.set_status(status);
+        self.admission.observe(state.requests.logged_count(), now);
         for (ticket, reply) in replies {
             if ticket == REGISTRATION {
                 self.session = match reply {

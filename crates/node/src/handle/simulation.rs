@@ -172,8 +172,9 @@ fn serve_clients(cluster: &mut Cluster, size: usize, commands: usize) {
 fn commands_that_wait_together_share_packets() {
     let mut cluster = Cluster::new(1, 3);
     let leader = cluster.start_all();
-    cluster.propose(leader, 1);
-    cluster.run(SECOND);
+    // The first burst opens the window of the admission.
+    cluster.propose(leader, 1280);
+    assert!(cluster.settle() < 50 * MILLISECOND);
 
     let before = cluster.links.packets_sent;
     cluster.propose(leader, 640);

@@ -185,3 +185,28 @@ fn large_commands_do_not_starve() {
         assert!(3 * answered > large.len(), "{answered} of {}", large.len());
     }
 }
+
+#[test]
+fn cheap_commands_do_not_admit_a_burst_of_expensive_ones() {
+    for (rounds, burst, pause) in [(1, 1, Duration::ZERO), (500, 4, Duration::ZERO), (1, 3000, 2 * SECOND)] {
+        let mut cluster = Cluster::new(1, 3);
+        let leader = cluster.start_all();
+        for _ in 0..rounds {
+            cluster.propose(leader, burst);
+            cluster.settle();
+        }
+        cluster.run(pause);
+        cluster.run_time = 20 * MILLISECOND;
+        cluster.propose(leader, 2000);
+        for _ in 0..100 {
+            cluster.run(10 * MILLISECOND);
+            let backlog = cluster.handle(leader).status().backlog;
+            assert!(backlog <= 25, "{backlog} entries after {rounds} bursts of {burst}");
+        }
+        cluster.read(leader);
+        drop(cluster.handle(leader).stop());
+        cluster.settle();
+        assert!(is_answered(cluster.history.last().unwrap()));
+        assert_eq!(cluster.errors.iter().find(|error| matches!(error, Error::OutcomeUnknown(_))), None);
+    }
+}
