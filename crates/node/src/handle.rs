@@ -196,14 +196,23 @@ impl<M: StateMachine> Handle<M> {
     /// Completes with the server's status once its term, role or leader differs from that in `seen`, at once if it
     /// does already. Pass each result to the next call. A slow caller skips changes, but never misses the latest.
     ///
+    /// A new leader may not have executed the commands that its predecessor has answered. So begin a leader's
+    /// duties with a [`read`](Handle::read), which waits for them:
+    ///
     /// ```
     /// # mod raftglass { pub use raftglass_node::handle; }
-    /// # use raftglass::handle::{Config, Handle, LocalNetwork, MemoryDisk, commit_channel};
+    /// # use raftglass::handle::{CommitSender, Config, Handle, LocalNetwork, MemoryDisk, commit_channel};
     /// # let (machine, _) = commit_channel();
     /// # let server = Handle::start(Config::new(1, [1]), LocalNetwork::new(), MemoryDisk::new(), machine)?;
     /// let mut status = server.status();
     /// while !status.is_leader() {
     ///     status = server.changed(status).wait()?;
+    /// }
+    /// let last_index = server.read(CommitSender::last_index).wait()?;
+    /// // A read also succeeds on a follower.
+    /// let latest = server.status();
+    /// if latest.is_leader() && latest.term == status.term {
+    ///     println!("apply the channel's commands up to {last_index}, then lead until the next change");
     /// }
     /// # Ok::<(), raftglass::handle::Error>(())
     /// ```

@@ -68,12 +68,15 @@ impl<M: StateMachine> State<M> {
 
 /// Adds a promise to those that wait for an event, and removes the abandoned ones before the list grows. A `select!`
 /// in a loop abandons one in each iteration.
-fn add_waiting<T>(waiting: &mut Vec<Promise<T>>, promise: Promise<T>) {
+#[must_use = "dropping the abandoned promises runs their wakers, so unlock the state first"]
+fn add_waiting<T>(waiting: &mut Vec<Promise<T>>, promise: Promise<T>) -> Vec<Promise<T>> {
+    let mut abandoned = Vec::new();
     if waiting.len() == waiting.capacity() {
-        waiting.retain(Promise::has_receiver);
+        abandoned.extend(waiting.extract_if(.., |promise| !promise.has_receiver()));
         waiting.reserve(waiting.len());
     }
     waiting.push(promise);
+    abandoned
 }
 
 impl<M: StateMachine> Shared<M> {
@@ -177,9 +180,12 @@ impl<M: StateMachine> Shared<M> {
     pub(super) fn stopped(&self) -> Pending<()> {
         let (promise, pending) = Pending::new();
         let mut state = self.lock();
-        match &state.exit {
-            Some(exit) => promise.send(exit.clone()),
-            None => add_waiting(&mut state.awaiting_exit, promise),
+        if let Some(exit) = &state.exit {
+            promise.send(exit.clone());
+        } else {
+            let abandoned = add_waiting(&mut state.awaiting_exit, promise);
+            drop(state);
+            drop(abandoned);
         }
         pending
     }
@@ -192,7 +198,9 @@ impl<M: StateMachine> Shared<M> {
         } else if let Some(error) = &state.closed {
             promise.send(Err(error.clone()));
         } else {
-            add_waiting(&mut state.awaiting_change, promise);
+            let abandoned = add_waiting(&mut state.awaiting_change, promise);
+            drop(state);
+            drop(abandoned);
         }
         pending
     }
@@ -225,5 +233,38 @@ impl<M: StateMachine> Shared<M> {
         for promise in awaiting_exit {
             promise.send(exit.clone());
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::handle::CommitSender;
+    use crate::runtime::time::now;
+    use raftglass_raft::{Durable, ServerId};
+    use std::pin::pin;
+    use std::sync::Arc;
+    use std::task::{Context, Wake, Waker};
+
+    struct NeedsLock(Arc<Shared<CommitSender>>);
+
+    impl Wake for NeedsLock {
+        fn wake(self: Arc<Self>) {
+            assert!(self.0.state.try_lock().is_ok(), "a waker that uses the handle would deadlock");
+        }
+    }
+
+    #[test]
+    fn abandoned_wakers_are_removed_outside_of_the_lock() {
+        let status = Status::recovered(ServerId::new(1).unwrap(), &Durable::default());
+        let shared = Arc::new(Shared::new(status, Config::new(1, [1]), now, || {}));
+        let waker = Waker::from(Arc::new(NeedsLock(shared.clone())));
+        let mut context = Context::from_waker(&waker);
+        for _ in 0..100 {
+            assert!(pin!(shared.stopped()).poll(&mut context).is_pending());
+            assert!(pin!(shared.changed(status)).poll(&mut context).is_pending());
+        }
+        let state = shared.lock();
+        assert!(state.awaiting_exit.len() + state.awaiting_change.len() < 20);
     }
 }

@@ -273,3 +273,24 @@ fn timeout_begins_with_its_request_after_an_idle_time() {
         assert_eq!(cluster.errors.first(), None);
     }
 }
+
+#[test]
+fn new_leader_has_a_backlog_until_it_has_applied_what_it_inherited() {
+    let mut cluster = Cluster::new(1, 3);
+    let old = cluster.start_all();
+    cluster.propose(old, 50);
+    cluster.settle();
+    let acknowledged = cluster.handle(old).status().applied;
+    cluster.crash(old);
+    let new = cluster.await_leader();
+    let status = cluster.handle(new).status();
+    assert!(status.applied < acknowledged);
+    assert_eq!(status.applied.0 + status.backlog, acknowledged.0);
+
+    // Its own uncommitted entries do not count.
+    cluster.run(SECOND);
+    cluster.links.isolated = Some(new);
+    cluster.propose(new, 1);
+    cluster.run(20 * MILLISECOND);
+    assert_eq!(cluster.handle(new).status().backlog, 0);
+}

@@ -17,7 +17,7 @@ pub struct Status {
     /// Index of the last applied log entry. The log also has entries that are not your commands.
     pub applied: Index,
     /// Number of entries that the server must apply before it can answer. After a restart, wait for 0 before you
-    /// stop the next server.
+    /// stop the next server. A new leader counts the entries that it has inherited.
     pub backlog: u64,
 }
 

@@ -24,11 +24,23 @@ pub(super) struct Backlog {
 
 impl<H: Transport + Disk + Clock, S: Service, C> Node<H, S, C> {
     /// Returns the number of entries that this server must apply before it can answer a new request. After a
-    /// start, that is its whole log until it learns the commit index.
+    /// start, that is its whole log until it learns the commit index. A new leader that appends a no-op counts all
+    /// entries of earlier terms, because clients may have been told that they are committed.
     pub fn backlog(&self) -> u64 {
         let committed = self.raft.commit_index().max(self.backlog.leader_commit);
         let target = if committed == Index::ZERO { self.raft.log().last_index() } else { committed };
-        target.0.saturating_sub(self.raft.last_applied().0)
+        let inherited = self.last_inherited().unwrap_or_default();
+        target.max(inherited).0.saturating_sub(self.raft.last_applied().0)
+    }
+
+    /// Returns the index of the last entry before a leader's no-op, while that is uncommitted.
+    fn last_inherited(&self) -> Option<Index> {
+        let log = self.raft.log();
+        let has_noop = self.raft.is_leader() && self.raft.options().noop_on_election;
+        if !has_noop || log.term_at(self.raft.commit_index()) == Some(self.raft.term()) {
+            return None;
+        }
+        log.first_of_term_at(log.last_index()).map(Index::previous)
     }
 
     /// Tracks the leader's commit index. Returns `message`, or `None` if it offers the leadership to this server
