@@ -3,6 +3,7 @@
 mod cluster;
 mod host;
 mod overload;
+mod random_faults;
 
 use super::{Error, ServerRole};
 use cluster::Cluster;
@@ -98,74 +99,6 @@ fn graceful_stop_without_a_majority_ends_after_an_election_timeout() {
     assert!(cluster.run_until(|cluster| !cluster.is_running(leader)) <= SECOND + MILLISECOND);
     cluster.settle();
     assert_eq!(cluster.errors, [Error::OutcomeUnknown("the server stopped".into())]);
-}
-
-const MAX_QUEUED_BYTES: usize = 1_000_000;
-
-#[test]
-fn random_faults_have_a_bounded_cost() {
-    seeds::for_each(1..1 + seeds::count(12), |seed| {
-        let size = [3, 5][seed as usize % 2];
-        let mut cluster = Cluster::new(seed, size as u8);
-        cluster.config.max_queued_bytes = Some(MAX_QUEUED_BYTES);
-        cluster.config.request_timeout = 5 * SECOND;
-        cluster.command_bytes = [100, 1000, 10_000][cluster.random_below(3)];
-        cluster.run_time = Duration::from_micros([0, 200, 5000][cluster.random_below(3)]);
-        cluster.start_all();
-        cluster.begin_measurement();
-        for _ in 0..6 {
-            inject_fault(&mut cluster, size);
-            for _ in 0..80 {
-                let is_burst = cluster.random_below(50) == 0;
-                serve_clients(&mut cluster, size, if is_burst { 1000 } else { 2 });
-            }
-            // As an operator should, wait for the replay. A leader that is still replaying answers nobody.
-            cluster.links.isolated = None;
-            cluster.start_all();
-            let repaired = cluster.now;
-            while cluster.now < repaired + SECOND
-                || (0..size).any(|at| cluster.handle(at).status().backlog > 100)
-            {
-                assert!(cluster.now < repaired + 300 * SECOND, "a server never catches up");
-                serve_clients(&mut cluster, size, 1);
-            }
-        }
-        let stall = cluster.longest_stall;
-        assert!(stall < 4 * SECOND, "no commit for {stall:?}");
-        cluster.assert_linearizable();
-        let committed_bytes = cluster.answers_since(Duration::ZERO) * cluster.command_bytes;
-        let traffic = cluster.links.bytes_sent as f64 / (committed_bytes * (size - 1)) as f64;
-        assert!(traffic < 5.0, "{traffic:.1} bytes per follower were sent for each committed one");
-    });
-}
-
-/// Changes the network and the disks, and may take one server out of the cluster.
-fn inject_fault(cluster: &mut Cluster, size: usize) {
-    cluster.links.loss_per_thousand = [0, 10, 50][cluster.random_below(3)];
-    cluster.links.jitter = [0, 1, 5][cluster.random_below(3)] * MILLISECOND;
-    cluster.flush_time = [1, 10, 100][cluster.random_below(3)] * MILLISECOND;
-    let victim = [cluster.await_leader(), cluster.random_below(size)][cluster.random_below(2)];
-    match cluster.random_below(4) {
-        0 => cluster.crash(victim),
-        1 => drop(cluster.handle(victim).stop()),
-        2 => cluster.links.isolated = Some(victim),
-        _ => {}
-    }
-}
-
-/// Sends `commands` to the leader, and a command and a read to any server. Then runs for 50 ms.
-fn serve_clients(cluster: &mut Cluster, size: usize, commands: usize) {
-    let any = cluster.random_below(size);
-    let target = cluster.leader().unwrap_or(any);
-    if cluster.is_running(target) {
-        cluster.propose(target, commands);
-        assert!(cluster.queued_bytes(target) <= MAX_QUEUED_BYTES);
-    }
-    if cluster.is_running(any) {
-        cluster.propose(any, 1);
-        cluster.read(any);
-    }
-    cluster.run(50 * MILLISECOND);
 }
 
 #[test]

@@ -308,7 +308,8 @@ impl Cluster {
         }
     }
 
-    /// Repairs all faults, and asserts that the servers agree on a list that explains the history.
+    /// Repairs all faults, and asserts that the servers agree on a list that explains the history, including each
+    /// "not executed". No request may still be counted afterwards.
     pub(super) fn assert_linearizable(&mut self) {
         self.links.heal();
         self.start_all();
@@ -327,6 +328,11 @@ impl Cluster {
         let lists: Vec<&[u64]> = servers.map(|guard| &guard.service.machine().values[..]).collect();
         assert!(lists.iter().all(|list| *list == lists[0]), "the replicas differ");
         assert_linearizable(&self.history, lists[0]);
+        for process in self.processes.iter().flatten() {
+            let requests = &process.handle.shared().lock().requests;
+            assert_eq!([requests.commands.bytes(), requests.read_bytes(), requests.logged_count()], [0; 3]);
+            assert!(!requests.has_begun_any());
+        }
     }
 }
 
