@@ -29,6 +29,7 @@ enum Subject {
     Handle,
     Openraft { threads: usize },
     HandleOnFiles,
+    HandleOnTcp,
     AppendAndFlush,
 }
 
@@ -47,6 +48,7 @@ impl Subject {
             Subject::HandleOnFiles => with_raftglass::round(&client_runtime, clients, |id| {
                 FileDisk::create(folder.join(id.to_string()))
             }),
+            Subject::HandleOnTcp => with_raftglass::tcp_round(&client_runtime, clients, &folder),
             Subject::AppendAndFlush => append_and_flush(&folder.join("baseline"))?,
         };
         fs::remove_dir_all(&folder)?;
@@ -104,16 +106,21 @@ fn compare_in_memory(rounds: usize) -> io::Result<()> {
 
 fn compare_on_files(rounds: usize) -> io::Result<()> {
     println!(
-        "\nWith `FileDisk`, all three servers share one disk. The baseline appends 128 bytes and calls `fdatasync` in a loop."
+        "\nOn files, all three servers share one disk. The baseline appends 128 bytes and calls `fdatasync` in a loop.\n\
+         A real service runs the rows with TCP peers, here on the loopback interface."
     );
     report::print_header("writer", "× baseline");
     for clients in CLIENTS {
-        let [handle, baseline] =
-            alternate([Subject::HandleOnFiles, Subject::AppendAndFlush], clients, rounds)?;
+        let [handle, tcp, baseline] = alternate(
+            [Subject::HandleOnFiles, Subject::HandleOnTcp, Subject::AppendAndFlush],
+            clients,
+            rounds,
+        )?;
         if clients == 1 {
             report::print_row(clients, "baseline", &baseline, None);
         }
         report::print_row(clients, "handle", &handle, Some(report::ratio(&handle, &baseline)));
+        report::print_row(clients, "handle, TCP peers", &tcp, Some(report::ratio(&tcp, &baseline)));
     }
     Ok(())
 }
@@ -123,8 +130,9 @@ fn profile(name: &str, clients: usize, rounds: usize) -> Result<(), Box<dyn Erro
     let subject = match name {
         "handle" => Subject::Handle,
         "files" => Subject::HandleOnFiles,
+        "tcp" => Subject::HandleOnTcp,
         "openraft" => Subject::Openraft { threads: 1 },
-        _ => return Err(format!("expected `handle`, `files` or `openraft`, not `{name}`").into()),
+        _ => return Err(format!("expected `handle`, `files`, `tcp` or `openraft`, not `{name}`").into()),
     };
     let [results] = alternate([subject], clients, rounds)?;
     report::print_row(clients, name, &results, None);
