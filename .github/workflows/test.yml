@@ -67,7 +67,7 @@ jobs:
         run: |
           RAFTGLASS_SEED_OFFSET=$((GITHUB_RUN_NUMBER * 1000000)) cargo test --locked --workspace --no-fail-fast --tests -- \
             swarm:: sim::safety:: lab::seeds:: trace::correct_rafts:: trace::simulated:: fuzz:: reader:: truth_tests:: sequence_tests:: \
-            handle::simulation::
+            handle::simulation:: trace::rewritten:: grading::tests::
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

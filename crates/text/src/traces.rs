@@ -70,7 +70,17 @@ pub fn torn(lines: usize) -> String {
 /// Returns a note for each reason for which lines or tests of `trace` were skipped, including torn lines.
 pub fn skipped(trace: &Trace) -> Vec<String> {
     let skipped = trace.skipped;
+    let starts = trace.tests.iter().filter_map(|test| test.ambiguity.inferred_start);
+    let starts: Vec<String> = starts.map(|line| line.to_string()).collect();
     let notes = [
+        (
+            starts.len(),
+            t!(
+                "a new test is assumed where servers begin without their earlier state, at line {lines}. If they belong to \
+                 one test, that hides lost state or a second leader. To be sure, write test and end lines",
+                lines = starts.join(", ")
+            ),
+        ),
         (trace.torn, torn(trace.torn)),
         (
             skipped.malformed,

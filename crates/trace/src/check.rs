@@ -14,13 +14,15 @@
 //! fixed, and consists of the servers that appear in the test. A handler takes effect atomically between its
 //! recorded start and end. Log Matching holds, so an entry's index and term identify the whole log up to it.
 //!
-//! Times of different servers are comparable, unless a fault is found and `remove_clock_skew` detects an
-//! offset. Without call numbers any line may be missing, except in a trace that records start states (etcd).
+//! Each check takes the times as they are. `readings` repeats the checks if the times are ambiguous.
+//!
+//! Without call numbers any line may be missing, except in a trace that records start states (etcd).
 //! Client requests and timeouts are never recorded, so a leader may hold entries that it has not sent.
 
 mod applies;
 mod apply_order;
 mod clock_skew;
+mod clock_steps;
 mod contradictions;
 mod double_votes;
 mod known_commit;
@@ -29,6 +31,7 @@ mod leaders;
 mod liveness;
 mod lost_terms;
 mod persistence;
+mod readings;
 pub(crate) mod replies;
 mod snapshots;
 pub(crate) mod test_outcome;
@@ -64,6 +67,11 @@ impl Test {
     /// Checks each event against Figure 2, as [`Test::judge`] does, but awaits `pause` before each event of
     /// each server so that other tasks can run.
     pub async fn judge_in_pieces(&self, pause: &mut impl Pause) -> Judgement {
+        self.judge_all_readings(pause).await
+    }
+
+    /// Checks the test with one reading of its times.
+    async fn judge_reading(&self, pause: &mut impl Pause) -> Judgement {
         if self.unread == Some(Unread::SeveralGroups) {
             let mut judgement = self.initial_judgement();
             Check::ALL.iter().for_each(|check| judgement.coverage.skip(*check, SkipReason::NotUnderstood));
@@ -125,7 +133,7 @@ impl Test {
     }
 
     /// Checks the test without correcting clock skew. If there is no fault other than a stale term, but calls
-    /// or crashes may be missing or times are coarse, checks again assuming a complete trace, and stores any fault as
+    /// or crashes may be missing, checks again assuming a complete trace, and stores any fault as
     /// suspected (`Judgement::doubt`).
     async fn judge_with_recorded_times(&self, pause: &mut impl Pause) -> Judgement {
         let mut facts = Facts::of(self);
@@ -139,7 +147,7 @@ impl Test {
                 return judgement;
             }
         }
-        if !judgement.verdicts.iter().any(is_harmful) && (self.may_hide_calls() || self.blur > 0) {
+        if !judgement.verdicts.iter().any(is_harmful) && self.may_hide_calls() {
             let strict = self.run_checks(&Facts::assuming_complete(self), pause).await;
             judgement.doubt = strict
                 .fault()
@@ -188,6 +196,11 @@ impl Test {
         }
         for event_index in checkers.iter().filter_map(|checker| checker.unjudged_contradiction) {
             coverage.limit(Check::Replies, SkipReason::PossibleLoss, Some(self.events[event_index].line));
+        }
+        for event_index in checkers.iter().filter_map(|checker| checker.excused_by_snapshot) {
+            let reason =
+                if facts.sends_snapshots { SkipReason::Snapshot } else { SkipReason::PossibleSnapshot };
+            coverage.limit(Check::Replies, reason, Some(self.events[event_index].line));
         }
         for (event_index, verdict) in checkers.into_iter().flat_map(|checker| checker.verdicts) {
             judgement.set_verdict(event_index, verdict);

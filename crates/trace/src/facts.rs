@@ -70,8 +70,6 @@ pub(crate) struct Facts<'a> {
     pub(crate) may_have_snapshots: bool,
     /// Whether the test records the start of any server.
     pub(crate) has_starts: bool,
-    /// Maximum time by which a handler may have started before its recorded time, in microseconds.
-    pub(crate) blur: u64,
     /// Whether a vote refusal carries the term from before the server adopted the request's term. See
     /// `adopts_term_after_reply`.
     stale_term_in_vote_refusals: Option<bool>,
@@ -89,14 +87,13 @@ pub(crate) struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    /// Computes the facts conservatively, allowing for undetected missing lines and imprecise times.
+    /// Computes the facts conservatively, allowing for undetected missing lines.
     pub(crate) fn of(test: &'a Test) -> Facts<'a> {
         Facts::new(test, false)
     }
 
-    /// Computes the facts under three optimistic assumptions: only the lines known to be missing are missing,
-    /// unparsed calls have no effect, and recorded start times are exact. A fault found only this way is
-    /// reported as suspected (`Judgement::doubt`).
+    /// Computes the facts under two optimistic assumptions: only the lines known to be missing are missing, and
+    /// unparsed calls have no effect. A fault found only this way is reported as suspected (`Judgement::doubt`).
     pub(crate) fn assuming_complete(test: &'a Test) -> Facts<'a> {
         Facts::new(test, true)
     }
@@ -152,7 +149,6 @@ impl<'a> Facts<'a> {
             sends_snapshots,
             may_have_snapshots: sends_snapshots || !(test.rules_out_snapshots && is_complete),
             has_starts: test.has_starts(),
-            blur: if assume_complete { 0 } else { test.blur },
             stale_term_in_vote_refusals: adopts_term_after_reply(test, true),
             stale_term_in_append_refusals: adopts_term_after_reply(test, false),
             followers_ignore_candidates: may_ignore_candidates(test, false),

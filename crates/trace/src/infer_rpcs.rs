@@ -9,3 +9,4 @@ pub(crate) mod reply_indexes;
 pub(crate) mod rpc_and_field_names;
 pub(crate) mod rpc_kinds;
 pub(crate) mod survey;
+pub(crate) mod time_units;

@@ -1,5 +1,6 @@
 //! The data types: parsed traces, and the verdicts on them.
 
+mod ambiguity;
 mod coverage;
 mod event;
 mod event_details;
@@ -12,6 +13,8 @@ mod snapshot_fault;
 mod trace;
 mod verdict;
 
+pub use ambiguity::Ambiguity;
+pub(crate) use ambiguity::{MAX_LATENESS, Resolution};
 pub use coverage::{Check, Coverage, SkipReason, Unchecked};
 pub use event::{Call, Event, EventKind, Hang, Misplaced, Outcome, Reply, Request, Step, Waiting};
 pub(crate) use event::{MAX_FIRST_REQUEST_DELAY, earliest_times, last_entry_id};

@@ -21,8 +21,9 @@ use crate::file_formats::json::{self, Json};
 use crate::file_formats::json_scan::scan_objects;
 use crate::file_formats::packed_lists::PackedLists;
 use crate::file_formats::{decode, plain_text};
-use crate::infer_rpcs::clock::{Clock, TimestampStats, time_of};
+use crate::infer_rpcs::clock::{Clock, time_of};
 use crate::infer_rpcs::survey::Survey;
+use crate::infer_rpcs::time_units::Timestamps;
 use crate::model::{Event, EventKind, Trace, Unread};
 use crate::split::groups::Groups;
 use crate::split::runs::RunFilter;
@@ -34,6 +35,7 @@ use hangs::parse_hang;
 use placeholders::remove_placeholders;
 use run_state::Run;
 use saved_state::SavedStates;
+use server_ids::NameStyle;
 use skipped::{has_unreadable_field, resembles_trace_line};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
@@ -132,7 +134,7 @@ async fn read_lines(
     reader.read_all(bytes, lines, pause).await;
     let mut parser = None;
     if reader.parser.needs_inference {
-        let (mut survey, mut times) = (Survey::default(), TimestampStats::default());
+        let (mut survey, mut times) = (Survey::default(), Timestamps::default());
         let (mut runs, mut tests, mut lists) = (runs.clone(), BTreeMap::new(), PackedLists::default());
         for (line, number) in bytes.split(|byte| *byte == b'\n').zip(1..) {
             sample_line(
@@ -149,9 +151,8 @@ async fn read_lines(
         reader.times = times;
     }
     let clock = reader.times.infer_clock();
-    if parser.is_some() || clock.is_some() {
-        let (parser, clock) = (parser.unwrap_or_default(), clock.unwrap_or_default());
-        reader = Reader::new(parser, clock, runs.clone());
+    if parser.is_some() || clock != Clock::default() {
+        reader = Reader::new(parser.unwrap_or_default(), clock, runs.clone());
         reader.read_all(bytes, lines, pause).await;
     }
     if let Some(parser) = reader.parser.with_corrected_numbering() {
@@ -215,7 +216,7 @@ struct Reader {
     parser: CallParser,
     /// The clock with which each run begins.
     clock: Clock,
-    times: TimestampStats,
+    times: Timestamps,
     runs: RunFilter,
     groups: Groups,
     saved: SavedStates,
@@ -377,6 +378,7 @@ impl Reader {
             return Some(());
         }
         if event == "start" {
+            self.parser.receiver_styles.extend(object.get("at").and_then(NameStyle::of));
             self.groups.are_recorded = records(object, "groups");
         }
         if event == "apply-snapshot" || event == "start" && !records(object, "snapshots") {
@@ -428,6 +430,7 @@ impl Reader {
         self.parser.reply_indexes.assign(&mut self.trace.tests);
         for test in &mut self.trace.tests {
             test.blur = self.clock.blur();
+            test.ambiguity.resolution = self.clock.resolution.clone();
             self.saved.assign(test);
             self.details.assign(test);
             remove_placeholders(test);
@@ -459,18 +462,16 @@ fn sample_line(
     runs: &mut RunFilter,
     tests: &mut BTreeMap<usize, usize>,
     survey: &mut Survey,
-    times: &mut TimestampStats,
+    times: &mut Timestamps,
 ) {
     scan_objects(line, "t", is_candidate, |object| {
         let Some(run) = runs.number_of(object).filter(|_| time_of(object).is_some()) else { return };
+        times.add(object);
         let test = tests.entry(run).or_insert(number);
         match object.get("event").and_then(Json::as_str) {
             Some("test" | "end") => *test = number,
             Some(_) => {}
-            None => {
-                times.add(object);
-                survey.add_call(object, *test);
-            }
+            None => survey.add_call(object, *test),
         }
     });
 }

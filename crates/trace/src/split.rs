@@ -1,6 +1,7 @@
 //! Divides the events of a file into runs, tests and Raft groups.
 
 pub(crate) mod groups;
+mod restarts;
 pub(crate) mod runs;
 pub(crate) mod test_boundaries;
 pub(crate) mod test_endings;

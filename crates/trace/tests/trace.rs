@@ -31,6 +31,7 @@ mod missing_senders;
 mod outcomes;
 mod packed_lists;
 mod recorded;
+mod rewritten;
 mod rpc_names;
 mod runs;
 mod save_before_reply;

@@ -77,6 +77,19 @@ fn reason(reason: SkipReason) -> &'static str {
         SkipReason::PossibleLoss => {
             t!("a reply contradicts what its server had before a restart, but may not have saved")
         }
+        SkipReason::TimeUnit => {
+            t!("a step is wrong if the times have another unit; write Unix times to settle that")
+        }
+        SkipReason::EqualTimes => t!("equal times leave the order open; write microseconds to settle that"),
+        SkipReason::ClockStep => t!("times run backwards; use a monotonic clock to settle that"),
+        SkipReason::SeveralClocks => t!("the servers' clocks may differ"),
+        SkipReason::InferredStart => {
+            t!("a new test is assumed, which may hide lost state or a second leader")
+        }
+        SkipReason::PossibleStart => t!("another run may have begun"),
+        SkipReason::PossibleSnapshot => t!(
+            "only a snapshot would excuse a rejection; to rule that out, see “records” in docs/reference/trace-format.md"
+        ),
         SkipReason::NoEntries => t!("entries are not recorded"),
         SkipReason::NoSaves => t!("no save is recorded"),
         SkipReason::NoSavedState => t!("what is saved is not recorded"),

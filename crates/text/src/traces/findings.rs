@@ -22,7 +22,14 @@ pub fn finding(trace: &Trace, test: &Test, event: &Event, error: &Fault) -> Sent
         );
         return Sentence::new("§5.3", trace.rename(&sentence));
     }
-    let Sentence { sentence, section } = fault(trace, error);
+    let Sentence { mut sentence, section } = fault(trace, error);
+    if test.compares_clocks(error) {
+        sentence = [
+            &*sentence,
+            t!("This compares the times of two servers, so it assumes that their clocks agree."),
+        ]
+        .join(" ");
+    }
     // A loss has a sentence of its own.
     let restart = match test.restart_before(event, error).filter(|_| error.loss().is_none()) {
         Some((server, line, true)) => {

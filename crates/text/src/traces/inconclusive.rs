@@ -25,6 +25,9 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
         let (event, doubt) = judgement.doubt.as_ref()?;
         let event = test.events.get(*event)?;
         let (line, Sentence { sentence, .. }) = (event.line, finding(trace, test, event, doubt));
+        if let Some(ambiguity) = judgement.doubt_reason.and_then(|reason| ambiguity(reason, line)) {
+            return Some([ambiguity, sentence].join(" "));
+        }
         if judgement.coverage.unchecked().iter().any(|item| item.reason == SkipReason::NoCrash) {
             return Some(t!(
                 "line {line} is wrong, unless the server had already been stopped in its last second of replies before it \
@@ -34,24 +37,8 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
             ));
         }
         if test.calls().any(|(_, call)| call.number.is_some()) {
-            return Some(match test.blur {
-                0 => t!(
-                    "line {line} is wrong, unless an earlier call is missing or could not be parsed. {sentence}",
-                    line,
-                    sentence
-                ),
-                _ => t!(
-                    "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were \
-                     reordered. To be sure, record times in microseconds (t in docs/reference/trace-format.md). {sentence}",
-                    line,
-                    sentence
-                ),
-            });
-        }
-        if test.blur > 0 {
             return Some(t!(
-                "line {line} is wrong, unless an earlier call is missing, or calls with the same timestamp were reordered. To be \
-                 sure, number your calls and record times in microseconds (n and t in docs/reference/trace-format.md). {sentence}",
+                "line {line} is wrong, unless an earlier call is missing or could not be parsed. {sentence}",
                 line,
                 sentence
             ));
@@ -80,6 +67,33 @@ pub fn not_judged(trace: &Trace, test: &Test, judgement: &Judgement) -> Option<S
     let truncated = || test.truncated.then(|| TRUNCATED.to_string());
     let unread = test.unread.as_ref().map(|why| unreadable_reason(trace, test, judgement, why));
     unread.or_else(guessed).or(nothing).or_else(doubt).or_else(truncated)
+}
+
+/// Names the ambiguity on which a fault in `line` depends, and says how to settle it.
+fn ambiguity(reason: SkipReason, line: usize) -> Option<String> {
+    Some(match reason {
+        SkipReason::TimeUnit => t!(
+            "line {line} is wrong, unless the times have another unit than assumed. To be sure, write Unix times or dates in t.",
+            line
+        ),
+        SkipReason::EqualTimes => t!(
+            "line {line} is wrong, unless events with the same time happened in another order. To be sure, write t in microseconds.",
+            line
+        ),
+        SkipReason::ClockStep => t!(
+            "line {line} cannot be judged, because the times run backwards. To be sure, use one monotonic clock, as the current hook does.",
+            line
+        ),
+        SkipReason::SeveralClocks => t!(
+            "line {line} is wrong, unless the servers' clocks differ. To be sure, let them write to one file on one machine.",
+            line
+        ),
+        SkipReason::PossibleStart => t!(
+            "line {line} is wrong, unless the restarted servers belong to another, smaller run. To be sure, write test and end lines.",
+            line
+        ),
+        _ => return None,
+    })
 }
 
 /// Explains why the calls of the RPC `name`, which has these `fields`, are not understood.

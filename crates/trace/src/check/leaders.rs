@@ -109,6 +109,8 @@ fn leader_events(facts: &Facts<'_>) -> BTreeMap<(Term, ServerId), Vec<(u64, Lead
         if let Some(arrives) =
             open_since.filter(|_| has_other_requests).or(arrivals.get(&event_index).copied())
         {
+            // With a coarse clock, this is the latest possible time, and the leader may have acted a tick earlier.
+            let arrives = arrives.saturating_sub(facts.test.ambiguity.resolution.tick).max(call.sent);
             events.push((arrives, LeaderEvent::ReplyArrives(event_index)));
         }
         if matches!(body, Body::AppendEntries { .. }) {

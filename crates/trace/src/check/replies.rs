@@ -24,7 +24,7 @@ use sender_state::{hidden_explanation, request_fault, state_after_sending};
 use server_timeline::{ServerEvent, server_events};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
-use transitions::{next_states, next_states_without_reply};
+use transitions::{explain_refusal, next_states, next_states_without_reply};
 
 /// Maximum number of hypotheses (possible states) kept per server. Dropping any beyond it sets `lost_track`,
 /// which suppresses faults.
@@ -102,6 +102,8 @@ pub(crate) struct ReplyChecker<'a> {
     pub(crate) matched: BTreeMap<usize, Index>,
     /// Event index of the first reply that fits no state from before a restart, but cannot be blamed.
     pub(crate) unjudged_contradiction: Option<usize>,
+    /// Event index of the first rejection that only a snapshot explains.
+    pub(crate) excused_by_snapshot: Option<usize>,
     /// Verdicts so far, each with its event index.
     pub(crate) verdicts: Vec<(usize, Verdict)>,
     /// Event indexes of the RequestVotes that fit no known state but may be correct, each with the reason.
@@ -117,7 +119,7 @@ impl<'a> ReplyChecker<'a> {
         pause: &mut impl AsyncFnMut(),
     ) -> ReplyChecker<'a> {
         let mut checker = ReplyChecker::new(facts, server);
-        for (time, server_event) in server_events(facts.test, server, facts.blur) {
+        for (time, server_event) in server_events(facts.test, server, facts.test.blur) {
             pause().await;
             checker.step(time, server_event);
         }
@@ -146,6 +148,7 @@ impl<'a> ReplyChecker<'a> {
             max_leader_commit: Index::ZERO,
             matched: BTreeMap::new(),
             unjudged_contradiction: None,
+            excused_by_snapshot: None,
             verdicts: Vec::new(),
             unchecked_requests: Vec::new(),
         };
@@ -307,6 +310,7 @@ impl<'a> ReplyChecker<'a> {
                 .map(|(state, _)| Hypothesis { state, applied_early: Vec::new() })
                 .collect();
             self.hypotheses.extend(done);
+            self.dedup();
         }
         self.interrupted.extend(running);
         self.hypotheses.iter_mut().for_each(|hypothesis| hypothesis.applied_early.clear());
@@ -384,6 +388,11 @@ impl<'a> ReplyChecker<'a> {
             return self.verdicts.push((event, verdict));
         }
         let is_explained = after.iter().any(|(_, assumed)| !assumed);
+        let is_excused =
+            |state| explain_refusal(self.facts, state, call, observed, self.max_snapshot_index()).is_some();
+        if !is_explained && call.prev_log().is_some() && self.possible_states().any(is_excused) {
+            self.excused_by_snapshot.get_or_insert(event);
+        }
         let kept = after.into_iter().filter(|(_, assumed)| !(is_explained && *assumed));
         self.hypotheses = kept.map(|(hypothesis, _)| hypothesis).chain(without_change).collect();
         self.dedup();

@@ -1,11 +1,8 @@
-//! Parses timestamps, infers the unit and resolution of a trace's clock, and orders lines within one tick.
+//! Parses timestamps, and orders lines within one tick.
 
 use crate::file_formats::json::{Field, Json};
+use crate::model::Resolution;
 
-/// Assumed range of calls per second in a cluster, used to infer the unit of relative timestamps.
-const PLAUSIBLE_CALLS_PER_SECOND: std::ops::Range<f64> = 0.2..20_000.0;
-/// Tick length, in microseconds, from which a clock is too coarse to order events.
-const COARSE_TICK: u64 = 1_000;
 /// Number of lines by which a handler's line may come late, since it is written after the handler ends. Lines
 /// within a tick are 1 µs apart, so this is also a time.
 const MAX_LINE_DELAY: u64 = 8;
@@ -19,23 +16,28 @@ pub(crate) struct CallTimes {
 }
 
 /// Converts the timestamps of a trace to microseconds.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Clock {
-    /// Microseconds per unit of a relative timestamp.
+    /// Microseconds per unit of a timestamp.
     unit: f64,
-    /// Resolution of the timestamps in microseconds if they are too coarse to order events, and otherwise 0.
-    tick: u64,
+    /// Whether a number in the range of Unix times is one, as opposed to an uptime.
+    reads_unix_time: bool,
+    pub(crate) resolution: Resolution,
     /// Timestamp of the previous line, and the number of consecutive lines with that timestamp.
     last: (u64, u64),
 }
 
 impl Default for Clock {
     fn default() -> Clock {
-        Clock { unit: 1.0, tick: 0, last: (0, 0) }
+        Clock::new(1.0, true, Resolution::default())
     }
 }
 
 impl Clock {
+    pub(super) fn new(unit: f64, reads_unix_time: bool, resolution: Resolution) -> Clock {
+        Clock { unit, reads_unix_time, resolution, last: (0, 0) }
+    }
+
     /// Parses a number or an RFC 3339 date into microseconds. Returns `None` if it is neither, or out of
     /// range.
     pub(crate) fn parse(&self, value: &Json<'_>) -> Option<u64> {
@@ -44,21 +46,21 @@ impl Clock {
             _ => value.as_str()?,
         };
         let Ok(number) = digits.parse::<f64>() else { return parse_rfc3339(digits) };
-        let unit = unix_time_unit(number).unwrap_or(self.unit);
+        let unit = unix_time_unit(number).filter(|_| self.reads_unix_time).unwrap_or(self.unit);
         (0.0..1e20).contains(&number).then_some((number * unit).round() as u64)
     }
 
     /// Returns the timestamp of `object`, the next line of the trace, in microseconds; `None` if it has none.
     /// With a coarse clock, consecutive lines with equal timestamps are spaced 1 µs apart to preserve their
-    /// order.
+    /// order for the player. No verdict relies on that order.
     pub(crate) fn line_time(&mut self, object: &Json<'_>) -> Option<u64> {
         let time = self.parse(time_of(object)?)?;
-        if self.tick == 0 {
+        if self.resolution.tick == 0 {
             return Some(time);
         }
         let before = if self.last.0 == time { self.last.1 } else { 0 };
         self.last = (time, before + 1);
-        Some(time.saturating_add((before + 1).min(self.tick - 1)))
+        Some(time.saturating_add((before + 1).min(self.resolution.tick - 1)))
     }
 
     /// Returns the times of the call in `object`, whose handler starts at `line_time` in microseconds. With a
@@ -67,13 +69,13 @@ impl Clock {
         let count = |name| object.get(name).and_then(parse_duration);
         let sent = object.get("sent").and_then(|sent| self.parse(sent));
         let (duration, transit) = (count("us").unwrap_or(0), count("way").unwrap_or(0));
-        if self.tick == 0 {
+        if self.resolution.tick == 0 {
             let sent = sent.unwrap_or_else(|| line_time.saturating_sub(transit));
             return CallTimes { sent, start: line_time, end: line_time.saturating_add(duration) };
         }
-        let ticks = |time: u64| time / self.tick * self.tick;
+        let ticks = |time: u64| time / self.resolution.tick * self.resolution.tick;
         let sent = sent.map_or(line_time.saturating_sub(ticks(transit)), |sent| {
-            line_time.min(sent.saturating_add(self.tick - 1))
+            line_time.min(sent.saturating_add(self.resolution.tick - 1))
         });
         CallTimes { sent, start: line_time, end: line_time.saturating_add(ticks(duration)) }
     }
@@ -81,7 +83,7 @@ impl Clock {
     /// Returns the maximum time by which a handler may have started before its recorded time, in
     /// microseconds.
     pub(crate) fn blur(&self) -> u64 {
-        if self.tick > 0 { MAX_LINE_DELAY } else { 0 }
+        if self.resolution.tick > 0 { MAX_LINE_DELAY } else { 0 }
     }
 }
 
@@ -96,81 +98,15 @@ pub(crate) fn time_of<'o, 'a>(object: &'o Json<'a>) -> Option<&'o Json<'a>> {
     object.get("t").or_else(|| object.get("rpc").and_then(|_| logger_time(object)))
 }
 
-/// Returns the microseconds per unit if `number` is a Unix time between 2017 and 2049. Seconds are recognized
-/// only with a fractional part.
-fn unix_time_unit(number: f64) -> Option<f64> {
+/// Returns the microseconds per unit if `number` is a Unix time between 2017 and 2049.
+pub(super) fn unix_time_unit(number: f64) -> Option<f64> {
     Some(match number {
-        1.5e9..2.5e9 if number.fract() > 0.0 => 1e6,
+        1.5e9..2.5e9 => 1e6,
         1.5e12..2.5e12 => 1e3,
         1.5e15..2.5e15 => 1.0,
         1.5e18..2.5e18 => 1e-3,
         _ => return None,
     })
-}
-
-/// Statistics of the timestamps of all calls, from which the clock is inferred.
-#[derive(Default, Debug)]
-pub(crate) struct TimestampStats {
-    count: u32,
-    /// Smallest and largest timestamp: in microseconds for Unix times, and otherwise in the trace's own unit.
-    range: Option<(f64, f64)>,
-    is_unix_time: bool,
-    previous: Option<u64>,
-    /// Number of timestamps that equal the previous one.
-    repeated: u32,
-    /// First timestamp: in microseconds for Unix times, and otherwise in millionths of the trace's unit.
-    origin: u64,
-    /// Greatest common divisor of the distances of all timestamps from `origin`.
-    divisor: u64,
-}
-
-impl TimestampStats {
-    pub(crate) fn add(&mut self, object: &Json<'_>) {
-        let Some(value) = object.get("rpc").and_then(|_| time_of(object)) else { return };
-        let number = match value {
-            Json::Number(digits) => digits.parse::<f64>().ok(),
-            _ => value.as_str().and_then(|text| text.parse().ok()),
-        };
-        let is_unix = number.is_none_or(|number| unix_time_unit(number).is_some());
-        let number = if is_unix { Clock::default().parse(value).map(|time| time as f64) } else { number };
-        let Some(number) = number.filter(|number| (0.0..1e13).contains(number) || is_unix) else { return };
-        // Unix times are already in whole microseconds.
-        let parts = if is_unix { number as u64 } else { (number * 1e6).round() as u64 };
-        let (first, last) = self.range.unwrap_or((number, number));
-        self.range = Some((first.min(number), last.max(number)));
-        self.is_unix_time |= is_unix;
-        self.repeated += u32::from(self.previous == Some(parts));
-        self.origin = if self.count == 0 { parts } else { self.origin };
-        self.divisor = gcd(self.divisor, parts.abs_diff(self.origin));
-        (self.previous, self.count) = (Some(parts), self.count + 1);
-    }
-
-    /// Infers the unit and resolution of the timestamps. Returns `None` if the default clock fits: they need
-    /// no scaling and are fine enough to order events.
-    ///
-    /// The unit of relative times is the first of µs, ms, s and ns that gives a rate in
-    /// `PLAUSIBLE_CALLS_PER_SECOND`. The clock is coarse if a timestamp repeats and its tick, capped at one
-    /// second, is at least `COARSE_TICK`.
-    pub(crate) fn infer_clock(&self) -> Option<Clock> {
-        let (first, last) = self.range?;
-        let is_likely = |unit: &f64| {
-            let seconds = (last - first) * unit / 1e6;
-            PLAUSIBLE_CALLS_PER_SECOND.contains(&(f64::from(self.count) / seconds))
-        };
-        let units = [1.0, 1e3, 1e6, 1e-3];
-        let unit = units.into_iter().find(is_likely).filter(|_| !self.is_unix_time).unwrap_or(1.0);
-        let tick = match (self.divisor, self.is_unix_time) {
-            (0, _) => 1_000_000,
-            (divisor, true) => divisor.min(1_000_000),
-            (divisor, false) => (divisor as f64 * unit / 1e6).min(1e6) as u64,
-        };
-        let tick = if tick >= COARSE_TICK && self.repeated > 0 { tick } else { 0 };
-        (unit != 1.0 || tick > 0).then_some(Clock { unit, tick, last: (0, 0) })
-    }
-}
-
-fn gcd(one: u64, other: u64) -> u64 {
-    if other == 0 { one } else { gcd(other, one % other) }
 }
 
 /// Parses an RFC 3339 timestamp into microseconds since 1970. A timestamp without a UTC offset is taken
@@ -238,28 +174,9 @@ pub(crate) fn parse_digit_timestamp(word: &str) -> Option<u64> {
 mod tests {
     use super::*;
 
-    fn clock(times: &[&str]) -> Option<(f64, u64)> {
-        let mut seen = TimestampStats::default();
-        for time in times {
-            let line = format!("{{\"t\":{time},\"rpc\":\"RequestVote\"}}");
-            seen.add(&Json::read(&line).unwrap().0);
-        }
-        seen.infer_clock().map(|clock| (clock.unit, clock.tick))
-    }
-
-    #[test]
-    fn infers_unit_from_call_rate() {
-        assert_eq!(clock(&["1000000", "1005000", "1010000"]), None);
-        assert_eq!(clock(&["1797610667147176", "1797610667147176", "1797610667147179"]), None);
-        assert_eq!(clock(&["12.0123", "12.0173", "12.0223"]), Some((1e6, 0)));
-        assert_eq!(clock(&["10", "15", "20", "100"]), Some((1e3, 0)));
-        assert_eq!(clock(&["84321123456789", "84321128456789"]), None);
-        assert_eq!(clock(&["4321123456789", "4321623456789", "4322123456789"]), Some((1e-3, 0)));
-    }
-
     #[test]
     fn huge_times_saturate_with_a_coarse_clock() {
-        let mut clock = Clock { tick: 1_000, ..Clock::default() };
+        let mut clock = Clock::new(1.0, true, Resolution { tick: 1_000, ..Resolution::default() });
         let line = Json::read(r#"{"t":9e19,"sent":9e19}"#).unwrap().0;
         assert_eq!(clock.line_time(&line), Some(u64::MAX));
         assert_eq!(clock.call_times(&line, u64::MAX).sent, u64::MAX);
@@ -272,13 +189,5 @@ mod tests {
         {
             assert_eq!(parse_rfc3339(local), parse_rfc3339("2026-12-18T10:17:47.1Z"), "{local}");
         }
-    }
-
-    #[test]
-    fn detects_coarse_clock_from_repeated_times() {
-        assert_eq!(clock(&["1797610667147", "1797610667147", "1797610667148"]), Some((1.0, 1_000)));
-        assert_eq!(clock(&["12", "12"]), Some((1.0, 1_000_000)));
-        let date = "\"2026-12-18T10:17:47Z\"";
-        assert_eq!(clock(&[date, date]), Some((1.0, 1_000_000)));
     }
 }

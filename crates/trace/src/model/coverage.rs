@@ -91,6 +91,20 @@ pub enum SkipReason {
     NoCrash,
     /// A reply contradicts state that its server may have lost in a restart, such as a leader's unsaved entries.
     PossibleLoss,
+    /// The times have several plausible units, and the result differs between them.
+    TimeUnit,
+    /// The clock is too coarse to order all events.
+    EqualTimes,
+    /// Times run backwards, or contradict the call numbers.
+    ClockStep,
+    /// The result compares times that may come from different machines' clocks.
+    SeveralClocks,
+    /// No line says that a new test begins. If none does, its servers have lost their state.
+    InferredStart,
+    /// Some servers have lost their state, unless another run with only those has begun.
+    PossibleStart,
+    /// Only a snapshot explains a rejection, and the trace does not show whether there is one.
+    PossibleSnapshot,
 }
 
 impl SkipReason {
@@ -119,6 +133,13 @@ impl SkipReason {
             SkipReason::Restart => "restart",
             SkipReason::NoCrash => "noCrash",
             SkipReason::PossibleLoss => "possibleLoss",
+            SkipReason::TimeUnit => "timeUnit",
+            SkipReason::EqualTimes => "equalTimes",
+            SkipReason::ClockStep => "clockStep",
+            SkipReason::SeveralClocks => "severalClocks",
+            SkipReason::InferredStart => "inferredStart",
+            SkipReason::PossibleStart => "possibleStart",
+            SkipReason::PossibleSnapshot => "possibleSnapshot",
         }
     }
 }

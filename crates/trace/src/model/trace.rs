@@ -1,5 +1,6 @@
 //! A parsed trace and its tests.
 
+use super::ambiguity::Ambiguity;
 use super::coverage::SkipReason;
 use super::event::{Call, Event, EventKind, Hang, Outcome, Step};
 use super::event_details::EventDetails;
@@ -123,6 +124,8 @@ pub struct Test {
     pub has_service: bool,
     /// The lab's own verdict, which has no effect on [`Test::judge`].
     pub report: Option<LabReport>,
+    /// What the file leaves open about the times and the boundaries.
+    pub ambiguity: Ambiguity,
 }
 
 /// The reason why a test cannot be checked against Figure 2.

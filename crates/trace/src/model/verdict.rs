@@ -1,6 +1,6 @@
 //! The verdicts on the events of a test, and on the test as a whole.
 
-use super::coverage::Coverage;
+use super::coverage::{Coverage, SkipReason};
 use super::event::Reply;
 use super::snapshot_fault::SnapshotFault;
 use raftglass_raft::{Command, Decision, EntryId, Index, ServerId, ServerSet, Term, VoteRefusal};
@@ -452,6 +452,8 @@ pub struct Judgement {
     /// real fault unless an earlier call or crash is missing or not understood, calls with the same timestamp ran in
     /// another order, or a field was guessed wrongly ([`Test::guesses_behind`](crate::Test::guesses_behind)).
     pub doubt: Option<(usize, Box<Fault>)>,
+    /// The ambiguity of the times or the boundaries on which `doubt` depends instead, if any.
+    pub doubt_reason: Option<SkipReason>,
     /// The number of replies that were found to be correct or faulty, that is, have a verdict other than
     /// [`Verdict::None`] and [`Verdict::Unsure`].
     pub judged: usize,

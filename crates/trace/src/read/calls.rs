@@ -69,7 +69,7 @@ pub(crate) struct CallParser {
     /// The tests, as values of `tests`, that turned out to count from 0 after an index was converted.
     late_from_zero: BTreeSet<usize>,
     /// Styles (number or kind of text) of the receivers' names, from the field `at` of the trace's lines.
-    receiver_styles: BTreeSet<NameStyle>,
+    pub(super) receiver_styles: BTreeSet<NameStyle>,
     /// Styles (number or kind of text) of the senders' names, from `candidateId` and `leaderId`.
     sender_styles: BTreeSet<NameStyle>,
     recent_entries: RecentEntries,

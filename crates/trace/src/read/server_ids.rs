@@ -50,7 +50,7 @@ fn server_name<'a>(name: &'a Json<'_>) -> Option<Cow<'a, str>> {
 }
 
 /// The form of a server name, used to detect incompatible naming schemes: a number up to 63, or a name
-/// reduced to its punctuation.
+/// reduced to its punctuation. A hyphen before a letter, as in `us-east`, is part of a word.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum NameStyle {
     Number,
@@ -59,8 +59,14 @@ pub(crate) enum NameStyle {
 
 impl NameStyle {
     pub(crate) fn of(server: &Json<'_>) -> Option<NameStyle> {
-        let punctuation =
-            |text: &str| text.chars().filter(|character| !character.is_alphanumeric()).collect();
+        let punctuation = |text: &str| {
+            let joins_words = |offset: usize| {
+                text[offset..].starts_with(['-', '_']) && text[offset + 1..].starts_with(char::is_alphabetic)
+            };
+            let marks =
+                text.char_indices().filter(|(offset, mark)| !mark.is_alphanumeric() && !joins_words(*offset));
+            marks.map(|(_, mark)| mark).collect()
+        };
         Some(match server.as_i64() {
             Some(0..=63) => NameStyle::Number,
             Some(_) => NameStyle::Name(String::new()),

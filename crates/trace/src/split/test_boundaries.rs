@@ -3,14 +3,15 @@
 //! Boundaries come from `test` and `end` events, from test names that `go test` prints or, if the tester
 //! records nothing, from servers that appear to have lost all state.
 
+use super::restarts;
 use crate::infer_rpcs::rpc_kinds::is_unparsed_call;
-use crate::model::{Call, Event, EventKind, Hang, Outcome, Reply, Request, Skipped, Test};
+use crate::model::{Call, Event, EventKind, Hang, MAX_LATENESS, Outcome, Reply, Request, Skipped, Test};
 use raftglass_raft::{Body, EntryId, Message, ServerId, ServerSet, Term};
 use std::collections::BTreeMap;
 use std::mem::take;
 
 /// Assumed minimum time without calls before a new cluster's first election, in microseconds.
-const MIN_IDLE_BETWEEN_TESTS: u64 = 100_000;
+pub(super) const MIN_IDLE_BETWEEN_TESTS: u64 = 100_000;
 
 /// The finished tests, and the one being read.
 #[derive(Default)]
@@ -90,14 +91,21 @@ impl TestSplitter {
                 }
                 self.started.insert(server);
             }
-            _ if self.belongs_to_previous_test(&event) => return,
+            _ if self.belongs_to_previous_test(&event) => {
+                if self.start_time > Some(event.end().saturating_add(MAX_LATENESS)) {
+                    self.current.ambiguity.early_line.get_or_insert(event.line);
+                }
+                return;
+            }
             _ => {}
         }
         if !self.has_tester_events
+            && self.summary.starts.is_empty()
             && let EventKind::Call(call) = &event.what
         {
             if self.indicates_new_cluster(&event, call) {
                 self.finish_test(self.current.events.len(), None);
+                self.current.ambiguity.inferred_start = Some(event.line);
             }
             self.observe_call(call);
         }
@@ -208,16 +216,12 @@ impl TestSplitter {
             | EventKind::Save(_) => event.time >= start,
             _ => true,
         });
-        let mut test = std::mem::replace(&mut self.current, Test { events: next, ..Test::default() });
+        let test = std::mem::replace(&mut self.current, Test { events: next, ..Test::default() });
         self.empty_tests +=
             usize::from(test.events.is_empty() && (!test.name.is_empty() || test.end.is_some()));
         if !test.events.is_empty() {
-            self.last_number = find_gaps(&mut test, self.last_number, &self.late);
-            // A call that is not understood may have had any effect, so it counts as a gap.
-            let unparsed = test.events.iter().filter(|event| is_unparsed_call(event)).map(|event| event.time);
-            test.gaps = test.gaps.iter().copied().chain(unparsed).collect();
-            test.gaps.sort_unstable();
-            self.finished.push(test);
+            let runs = if self.has_tester_events { vec![test] } else { restarts::split(test) };
+            runs.into_iter().for_each(|run| self.push_finished(run));
         } else if let Some(phase) = self.finished.last_mut().filter(|phase| phase.end.is_none()) {
             // The last phase of a test may have no events, but it has the end.
             (phase.end, phase.failed) = (test.end, test.failed);
@@ -237,6 +241,22 @@ impl TestSplitter {
         self.current.events.iter().for_each(|event| self.summary.add(event));
     }
 
+    fn push_finished(&mut self, mut test: Test) {
+        // Another run of the program numbers its calls anew.
+        let is_reused = |number| number <= self.last_number;
+        if test.ambiguity.inferred_start.is_some()
+            && test.calls().any(|(_, call)| call.number.is_some_and(is_reused))
+        {
+            self.last_number = 0;
+        }
+        self.last_number = find_gaps(&mut test, self.last_number, &self.late);
+        // A call that is not understood may have had any effect, so it counts as a gap.
+        let unparsed = test.events.iter().filter(|event| is_unparsed_call(event)).map(|event| event.time);
+        test.gaps = test.gaps.iter().copied().chain(unparsed).collect();
+        test.gaps.sort_unstable();
+        self.finished.push(test);
+    }
+
     /// Updates each server's highest term and the end time of the last call from a handled call.
     fn observe_call(&mut self, call: &Call) {
         let Some((from, to, term)) = call.parties() else { return };
@@ -251,7 +271,7 @@ impl TestSplitter {
         }
     }
 
-    /// Returns whether `call` indicates a new cluster in a trace without test boundaries.
+    /// Returns whether `call` indicates a new cluster in a trace without test boundaries and starts.
     ///
     /// It must be a RequestVote with an empty log, at least `MIN_IDLE_BETWEEN_TESTS` after the last call of a
     /// cluster that had a leader. Its term must be one that the sender, or a receiver that grants the vote,

@@ -7,9 +7,9 @@ mod encoding;
 mod hook;
 mod incomplete;
 mod log;
-mod random;
+pub mod random;
 mod safety;
-mod scenario;
+pub mod scenario;
 mod server;
 mod style;
 

@@ -1,7 +1,7 @@
 //! Tests of splitting a trace into tests, each with fresh servers.
 
 use super::builder::TraceBuilder;
-use raftglass_trace::{Fault, Judgement, Trace};
+use raftglass_trace::{Fault, Judgement, SkipReason, Trace};
 
 const END: &str = "{\"t\":1500000,\"event\":\"end\",\"failed\":false}\n";
 
@@ -76,4 +76,33 @@ fn calls_may_precede_test_name() {
     let [(name, judgement)] = judged.as_slice() else { panic!("{} tests", judged.len()) };
     assert_eq!(name, "votes");
     assert!(matches!(judgement.fault(), Some((_, Fault::Answer { vote: true, .. }))));
+}
+
+/// Returns a run with starts, but without a tester's lines.
+fn unnamed_run() -> String {
+    without_lines_containing(&TraceBuilder::replicated("", 2).text, "\"test\"")
+}
+
+#[test]
+fn runs_are_split_where_every_server_starts_again() {
+    let run = unnamed_run();
+    let mut staggered: Vec<&str> = run.lines().collect();
+    staggered.swap(2, 3);
+    // The second run's clock may also begin anew.
+    for second in [later(&run), run.clone(), later(&staggered.join("\n"))] {
+        let text = format!("{run}{second}");
+        assert_correct_tests(&text, &["", ""]);
+        let (_, judgement) = &judge(&text)[1];
+        let split =
+            judgement.coverage.unchecked().iter().find(|item| item.reason == SkipReason::InferredStart);
+        assert_eq!(split.and_then(|item| item.line), Some(run.lines().count() + 1));
+    }
+}
+
+#[test]
+fn a_second_run_with_fewer_servers_is_not_accused() {
+    let run = unnamed_run();
+    let text = format!("{{\"t\":1000000,\"event\":\"start\",\"at\":3}}\n{run}{}", later(&run));
+    let [(_, judgement)] = &judge(&text)[..] else { panic!("the trace was split") };
+    assert_eq!((judgement.first, judgement.doubt_reason), (None, Some(SkipReason::PossibleStart)));
 }

@@ -48,7 +48,7 @@ impl Requirements {
         for (event_index, event) in facts.test.events.iter().enumerate() {
             let Some((call, Message { from, to, term, body })) = event.message() else { continue };
             let Some((until, reply)) = call.handled().filter(|_| from != to) else { continue };
-            let since = event.time.saturating_sub(facts.blur);
+            let since = event.time.saturating_sub(facts.test.blur);
             let requirement =
                 |term, step, value| Requirement { event_index, server: *to, term, step, value, since, until };
             let current = if reply.agreed { reply.term.max(*term) } else { reply.term };

@@ -147,7 +147,7 @@ pub(crate) fn next_states_without_reply(
 ///
 /// A vote may be refused because of unrecorded entries, or an unrecorded vote for the server itself. An
 /// AppendEntries may be rejected because a snapshot covers `prevLogIndex`.
-fn explain_refusal(
+pub(super) fn explain_refusal(
     facts: &Facts<'_>,
     state: &PossibleState,
     call: &Call,
