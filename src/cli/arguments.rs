@@ -41,6 +41,8 @@ pub(super) struct ResultArgs {
     pub(super) target: String,
     /// One or more result codes, or the name of a CSV file that contains them.
     pub(super) codes: Vec<String>,
+    /// Heading or number of the column with the students' codes (`--column`).
+    pub(super) column: Option<String>,
     /// File to write the graded table to (`--output`).
     pub(super) output: Option<String>,
 }
@@ -178,7 +180,7 @@ impl ResultArgs {
             ([values.strings("FILE"), values.strings("CODE")].concat(), values.string("output"));
         match values.string("NAME") {
             Some(target) if !codes.is_empty() && (output.is_none() || codes.len() == 1) => {
-                Ok(ResultArgs { target, codes, output })
+                Ok(ResultArgs { target, codes, column: values.string("column"), output })
             }
             _ => Err(text::NO_CODE.to_string()),
         }

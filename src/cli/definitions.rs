@@ -233,12 +233,13 @@ fn result() -> Definition {
     Definition {
         name: "result",
         about: text::RESULT,
-        usage: &["<NAME> <CODE>...", "<NAME> <FILE> [-o <FILE>]"],
+        usage: &["<NAME> <CODE>...", "<NAME> <FILE> [--column <COLUMN>] [-o <FILE>]"],
         arguments: vec![
             positional("NAME", text::NAME),
             positional("FILE", text::RESULT_FILE),
             // Continues `FILE`, which holds the first code.
             positionals("CODE", text::RESULT_CODE),
+            option("column", "COLUMN", text::RESULT_COLUMN),
             output(text::RESULT_OUTPUT),
         ],
         examples: &["raftglass result figure-8 answers.csv -o grades.csv"],

@@ -29,12 +29,15 @@ pub(super) fn check(args: &ResultArgs, host: &mut dyn Host) -> Outcome {
     };
     let outcome = match args.codes.as_slice() {
         [file] if !is_code(file) => {
-            let outcome = check_table(&assignment, file, args.output.as_deref(), host);
+            let outcome = check_table(&assignment, file, args, host);
             outcome.unwrap_or_else(|error| fail_at(file, &error, host))
         }
         codes => {
             if args.output.is_some() {
                 warn(&cli::OUTPUT_IGNORED, host);
+            }
+            if args.column.is_some() {
+                warn(&cli::COLUMN_IGNORED, host);
             }
             let outcomes = codes
                 .iter()
@@ -98,9 +101,10 @@ fn check_one(assignment: &Assignment, code: &str, location: &str, host: &mut dyn
 fn check_table(
     assignment: &Assignment,
     file: &str,
-    output: Option<&str>,
+    args: &ResultArgs,
     host: &mut dyn Host,
 ) -> Result<Outcome, String> {
+    let output = args.output.as_deref();
     let extension = output.and_then(|output| Path::new(output).extension()).unwrap_or_default();
     if BINARY_SPREADSHEETS.iter().any(|binary| extension.eq_ignore_ascii_case(binary)) {
         return Err(cli::OUTPUT_IS_CSV.to_string());
@@ -113,8 +117,15 @@ fn check_table(
     if output.is_none() && table.is_legacy() {
         return Err(cli::LEGACY_TABLE.to_string());
     }
+    if let Some(name) = &args.column {
+        table.choose_column(Some(table.find_column(name)?));
+    }
     while table.grade_next(assignment) {}
-    for note in table.notes() {
+    let mut notes = table.notes();
+    if !notes.is_empty() && args.column.is_none() {
+        notes.push(text::share::grading::NAME_THE_COLUMN.to_string());
+    }
+    for note in notes {
         host.print_error(&escape_control(&format!("{file}: note: {note}")));
     }
     let tally = table.tally();

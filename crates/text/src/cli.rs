@@ -83,6 +83,7 @@ pub fn ignored_option(ignored: &str, used: &str) -> String {
 }
 
 /// Warning for `raftglass result --output` with a result code in place of a file.
+pub const COLUMN_IGNORED: Label = label!("--column is ignored, because it is only for a CSV file of codes.");
 pub const OUTPUT_IGNORED: Label = label!("--output is ignored, because it is only for a CSV file of codes.");
 
 /// Returns the error for an unknown test, rule, language, question kind or shell that resembles `similar`.

@@ -212,6 +212,10 @@ impl PanelTools {
         }
         match (msg, &mut self.grades) {
             (GradesMsg::Save, Some(dialog)) => dialog.save(on),
+            (GradesMsg::Column(column), Some(dialog)) => {
+                dialog.table.choose_column(*column);
+                dialog.grade_slice(on);
+            }
             (_, Some(dialog)) => dialog.grade_slice(on),
             (_, None) => {}
         }

@@ -6,19 +6,23 @@ use crate::page::common::message::tools::GradesMsg;
 use crate::page::common::widgets::buttons::Button;
 use crate::page::common::widgets::dialog::dialog_header;
 use crate::page::common::widgets::download;
+use crate::page::common::widgets::memoized_component::on_event;
 use crate::page::timeline::emit_deferred;
 use js_sys::Date;
 use raftglass_text::share::grading as text;
 use raftglass_text::{Language, language};
 use raftglass_view::share::grading::{Assignment, Table};
 use wasm_bindgen::prelude::wasm_bindgen;
-use yew::{Callback, Html, html};
+use web_sys::HtmlSelectElement;
+use yew::{Callback, Event, Html, TargetCast as _, html};
 
 /// Time for which rows are graded before yielding to the browser, in milliseconds.
 const SLICE_MS: f64 = 30.0;
 /// Maximum numbers of the students and of the list's own columns that are shown.
 const MAX_ROWS: usize = 1_000;
 const MAX_COLUMNS: usize = 12;
+/// Maximum number of columns in the menu.
+const MAX_OFFERED_COLUMNS: usize = 1_000;
 
 #[wasm_bindgen]
 extern "C" {
@@ -71,6 +75,9 @@ impl GradesDialog {
         html! {
             <div class="share grades">
                 { dialog_header(text::GRADES, on) }
+                if self.table.chosen_column().is_some() || !self.table.notes().is_empty() {
+                    { self.column_menu(on) }
+                }
                 if done < total {
                     <progress max={total.to_string()} value={done.to_string()} aria-label={text::GRADES}></progress>
                 } else {
@@ -90,6 +97,26 @@ impl GradesDialog {
                     }
                 }
             </div>
+        }
+    }
+
+    fn column_menu(&self, on: &Callback<Msg>) -> Html {
+        let chosen = self.table.chosen_column();
+        let onchange = on_event(on, |event: Event| {
+            let column = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
+            Some(GradesMsg::Column(column).into())
+        });
+        let option = |column: usize| {
+            html! { <option value={column.to_string()} selected={chosen == Some(column)}>{ self.table.column_name(column) }</option> }
+        };
+        html! {
+            <label class="grades-column">
+                { text::STUDENTS_COLUMN }
+                <select {onchange}>
+                    <option value="" selected={chosen.is_none()}>{ text::GUESS_COLUMN }</option>
+                    { for (0..self.table.input_width().min(MAX_OFFERED_COLUMNS)).map(option) }
+                </select>
+            </label>
         }
     }
 

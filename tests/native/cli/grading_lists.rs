@@ -41,7 +41,44 @@ fn questions_and_model_answers_are_ignored_in_any_language() {
 #[test]
 fn a_model_answer_is_ignored_if_nobody_has_answered() {
     let printed = grade(&format!("Nimi\tVastaus 1\tOikea vastaus 1\nAnn\t-\t{FULL}\nBo\tlost\t{FULL}\n"));
-    assert_eq!(column(&printed.output, "remark"), ["no code", "no code"]);
+    assert_eq!((column(&printed.output, "points"), printed.status), (vec!["", ""], Some(1)));
+    for remark in column(&printed.output, "remark") {
+        assert!(remark.starts_with("column 3 “Oikea vastaus 1” was taken for a model answer"), "{remark}");
+    }
+}
+
+#[test]
+fn one_odd_cell_does_not_change_the_other_rows() {
+    let typo = &FULL[..FULL.len() - 1];
+    for (rows, points) in [
+        (format!("A\t{FULL}\t\nB\t{FULL}\tMy first try was {TWO}\nC\t{FULL}\t"), ["3", "3", "3"]),
+        (format!("A\t{FULL}\n{FULL}\t{FULL}\nC 3\t{FULL}"), ["3", "3", "3"]),
+        (format!("A\t{TWO}\t{typo}\nB\t{ZERO}\t{FULL}\nC\t-\t{FULL}"), ["2", "0", ""]),
+        (format!("A\tIt starts with answers=\t{FULL}\n").repeat(3), ["3", "3", "3"]),
+    ] {
+        assert_eq!(
+            column(&grade(&format!("Name\tFirst\tSecond\n{rows}")).output, "points"),
+            points,
+            "{rows}"
+        );
+    }
+}
+
+#[test]
+fn a_teacher_can_name_the_column() {
+    let list = format!("Name\tFirst try\tLast try\nAnn\t{TWO}\t{FULL}\nBo\t{ZERO}\t{FULL}\n");
+    let folder = TestDir::new().with_file("list.csv", list);
+    let run = |name| folder.run(&["result", "figure-8", "list.csv", "--column", name], "");
+    for printed in ["last try", "3"].map(run) {
+        assert_eq!(column(&printed.output, "points"), ["3", "3"]);
+        assert_eq!((&*printed.errors, printed.status), ("", Some(0)));
+    }
+    for printed in ["try", "0", "4"].map(run) {
+        assert!(
+            printed.errors.contains("2 “First try”, 3 “Last try”") && printed.status == Some(2),
+            "{printed:?}"
+        );
+    }
 }
 
 #[test]

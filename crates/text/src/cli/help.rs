@@ -132,6 +132,8 @@ pub const EXAM_STATUSES: Label = label!(
 pub const RESULT: Label = label!("Verify and grade students' result codes");
 pub const RESULT_FILE: Label = label!("CSV file with names and result codes; - is standard input");
 pub const RESULT_CODE: Label = label!("Result codes, in place of a file");
+pub const RESULT_COLUMN: Label =
+    label!("Heading or number of the column with the students' codes (default: guessed)");
 pub const RESULT_OUTPUT: Label = label!("File for the table with grades, as CSV (default: standard output)");
 pub const RESULT_STATUSES: Label = label!(
     "0  Every result has full points

@@ -11,8 +11,10 @@ pub const NO_TASK: Label = label!(
 );
 pub const SEVERAL_CODES: Label = label!("the best of several different codes counts");
 pub const OPEN_QUOTE: Label = label!("this row has an unclosed quotation mark");
-pub const UNCLEAR_COLUMNS: Label =
-    label!("it is unclear which column the student wrote. Delete the other columns with codes");
+pub const STUDENTS_COLUMN: Label = label!("Students' column");
+pub const GUESS_COLUMN: Label = label!("Guess it");
+pub const NAME_THE_COLUMN: Label =
+    label!("To choose the students' column, pass its heading or number to --column.");
 pub const SAME_CODE: Label = label!("All rows have the same code. Check that it is not a model answer.");
 pub const CODE_IN_HEADING: Label = label!("A code in the headings was not graded.");
 pub const GARBLED_CODE: Label =
@@ -41,8 +43,27 @@ pub fn graded_columns(columns: &str) -> String {
 }
 
 pub fn ignored_columns(columns: &str) -> String {
+    t!("Ignored as a question or model answer, because it repeats one code: {columns}.", columns)
+}
+
+pub fn unclear_columns(columns: &str) -> String {
+    t!("it is unclear which column the student wrote: {columns}. Choose the students' column", columns)
+}
+
+pub fn better_column(columns: &str) -> String {
     t!(
-        "Ignored as a question or model answer, because all rows have the same code: {columns}. If students wrote it, delete the graded columns.",
+        "column {columns} was taken for a model answer, and would count otherwise. To be sure, choose the students' column",
         columns
     )
+}
+
+pub fn doubtful_column(columns: &str) -> String {
+    t!(
+        "the points are from column {columns}, which may be a model answer. To be sure, choose the students' column",
+        columns
+    )
+}
+
+pub fn unknown_column(name: &str, columns: &str) -> String {
+    t!("“{name}” does not name exactly one column. Give one of these numbers: {columns}", name, columns)
 }

@@ -1,9 +1,12 @@
 //! Grades result codes for a lesson, a challenge, practice questions or a teacher's own script.
 
 mod codes;
+mod columns;
 mod layout;
 mod records;
 mod table;
+#[cfg(test)]
+mod tests;
 
 pub use codes::contains_code;
 pub use table::{Table, Tally};
@@ -78,6 +81,11 @@ impl Assignment {
             best.warnings.push(remarks::SEVERAL_CODES.to_string());
         }
         Some(Ok(best))
+    }
+
+    /// Returns the points of the best valid code in `text`.
+    fn points(&self, text: &str) -> Option<usize> {
+        Some(self.best([text])?.ok()?.points)
     }
 
     /// Returns the possible codes in `text`. A file's encoding may have garbled a lesson name that is not ASCII.

@@ -59,6 +59,8 @@ pub enum PaletteMsg {
 #[derive(Debug)]
 pub enum GradesMsg {
     Open(TakeOnce<Table>),
+    /// Grades again, with only this column or with guessed ones.
+    Column(Option<usize>),
     /// Grades the next rows.
     Continue,
     Save,

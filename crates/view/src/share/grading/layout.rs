@@ -1,6 +1,5 @@
-//! Finds the header of a list, and the columns with codes that students wrote.
+//! Finds the header of a list.
 
-use super::codes::candidates;
 use raftglass_run::student_result::is_code;
 use std::collections::BTreeSet;
 
@@ -10,41 +9,7 @@ const HEADING_WORDS: [&str; 10] =
 /// Number of later rows with which a possible heading is compared.
 const COMPARED_ROWS: usize = 20;
 
-/// The columns that contain codes.
-pub(super) struct CodeColumns {
-    pub(super) graded: BTreeSet<usize>,
-    /// The columns with the same code in every row, if another column varies: questions and model answers.
-    pub(super) ignored: BTreeSet<usize>,
-    /// Whether no column varies, so that any of them may be a model answer.
-    pub(super) are_uniform: bool,
-}
-
-impl CodeColumns {
-    pub(super) fn find(header: &[String], students: &[Vec<String>]) -> CodeColumns {
-        // A student without an attempt has neither a question nor a model answer.
-        let rows: Vec<_> = students.iter().filter(|row| has_code(row)).collect();
-        let is_uniform = |column: &usize| {
-            let code = |row| candidates(cell(row, *column)).first().copied();
-            rows.windows(2).all(|pair| code(pair[0]) == code(pair[1]))
-        };
-        let (uniform, mut graded): (BTreeSet<_>, BTreeSet<_>) =
-            code_columns(students).into_iter().partition(is_uniform);
-        // Moodle puts “Response 1” before “Right answer 1”, and writes “-” for no response.
-        let number = |column| cell(header, column).rsplit(' ').next()?.parse::<u32>().ok();
-        for left in uniform.iter().filter_map(|column| column.checked_sub(1)) {
-            let is_same_question = number(left).is_some() && number(left) == number(left + 1);
-            if is_same_question && rows.iter().any(|row| cell(row, left) == "-") {
-                graded.insert(left);
-            }
-        }
-        if graded.is_empty() {
-            return CodeColumns { graded: uniform, ignored: BTreeSet::new(), are_uniform: true };
-        }
-        CodeColumns { graded, ignored: uniform, are_uniform: false }
-    }
-}
-
-fn cell(row: &[String], column: usize) -> &str {
+pub(super) fn cell(row: &[String], column: usize) -> &str {
     row.get(column).map_or("", |cell| cell.trim())
 }
 
@@ -52,7 +17,7 @@ pub(super) fn has_code(row: &[String]) -> bool {
     row.iter().any(|cell| is_code(cell))
 }
 
-fn code_columns(rows: &[Vec<String>]) -> BTreeSet<usize> {
+pub(super) fn code_columns(rows: &[Vec<String>]) -> BTreeSet<usize> {
     rows.iter().flat_map(|row| columns_where(row, is_code)).collect()
 }
 

@@ -1,6 +1,7 @@
 //! Reads a CSV file of names and result codes, and writes it back with grades added.
 
-use super::layout::{CodeColumns, find_header, has_code};
+use super::columns::CodeColumns;
+use super::layout::{find_header, has_code};
 use super::records::{cells, detect_separator, is_code_fence, records};
 use super::{Assignment, Grade};
 use raftglass_input as typed;
@@ -15,7 +16,10 @@ pub struct Table {
     rows: Vec<Vec<String>>,
     separator: u8,
     encoding: Encoding,
+    /// Set before the first row is graded.
     columns: CodeColumns,
+    /// The column that the teacher has named as the students'.
+    chosen: Option<usize>,
     /// For each row, whether it has an unclosed quote.
     has_open_quote: Vec<bool>,
     /// The index of the header row.
@@ -108,16 +112,14 @@ impl Table {
             has_open_quote.insert(0, false);
             0
         });
-        let mut columns = CodeColumns::find(&rows[header], &rows[header + 1..]);
-        // A platform's export has a header, and a student's name beside the question or model answer.
-        columns.are_uniform &= !rows[header].is_empty() && width > 2;
         rows[header].resize(width, String::new());
         rows[header].extend(encoding.translate(grade_headers));
         Ok(Table {
             rows,
             separator,
             encoding,
-            columns,
+            columns: CodeColumns::default(),
+            chosen: None,
             has_open_quote,
             header,
             next: header + 1,
@@ -130,14 +132,61 @@ impl Table {
         self.encoding == Encoding::Legacy
     }
 
+    /// Returns the index of the column with this heading, or else with this number, from 1.
+    ///
+    /// # Errors
+    /// Returns a message that lists the columns, if there is no such column or there are several.
+    pub fn find_column(&self, name: &str) -> Result<usize, String> {
+        let all = 0..self.input_width();
+        let wanted = name.trim().to_lowercase();
+        let has_heading = |column: &usize| self.rows[self.header][*column].trim().to_lowercase() == wanted;
+        let headed: Vec<usize> = all.clone().filter(has_heading).collect();
+        let numbered = wanted.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+        match (&headed[..], numbered) {
+            ([column], _) => Ok(*column),
+            (_, Some(column)) if all.contains(&column) => Ok(column),
+            _ => Err(remarks::unknown_column(name, &self.names(&all.collect()))),
+        }
+    }
+
+    /// Discards the grades, so that only `column` is graded. With `None`, the columns are guessed.
+    pub fn choose_column(&mut self, column: Option<usize>) {
+        let width = self.input_width();
+        self.chosen = column.filter(|column| *column < width);
+        self.next = self.header + 1;
+        self.tally = Tally::default();
+        self.rows[self.next..].iter_mut().for_each(|row| row.truncate(width));
+    }
+
+    pub fn chosen_column(&self) -> Option<usize> {
+        self.chosen
+    }
+
+    fn find_columns(&self, assignment: &Assignment) -> CodeColumns {
+        if let Some(column) = self.chosen {
+            return CodeColumns::chosen(column);
+        }
+        let header = &self.rows[self.header][..self.input_width()];
+        let mut columns = CodeColumns::guess(header, &self.rows[self.header + 1..], assignment);
+        // A platform's export has a header, and a student's name beside the question or model answer.
+        columns.are_uniform &= header.len() > 2 && header.iter().any(|heading| !heading.is_empty());
+        columns
+    }
+
     /// Grades the next row. Returns `false` if none is left.
     pub fn grade_next(&mut self, assignment: &Assignment) -> bool {
         let width = self.input_width();
+        if self.next == self.header + 1 {
+            self.columns = self.find_columns(assignment);
+        }
         let Some(row) = self.rows.get(self.next) else { return false };
         if row.iter().any(|cell| !cell.trim().is_empty()) {
             let grade = self.encoding.translate(|| self.grade(row, assignment));
             self.tally.count(grade.as_ref());
-            let added = self.encoding.translate(|| grade_cells(grade, self.has_open_quote[self.next]));
+            let points = grade.as_ref().and_then(|grade| Some(grade.as_ref().ok()?.points));
+            let guesses = self.encoding.translate(|| self.describe_guesses(row, points, assignment));
+            let added =
+                self.encoding.translate(|| grade_cells(grade, guesses, self.has_open_quote[self.next]));
             self.rows[self.next].resize(width, String::new());
             self.rows[self.next].extend(added);
         }
@@ -147,11 +196,8 @@ impl Table {
 
     fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, String>> {
         let cells = || self.columns.graded.iter().filter_map(|column| Some(row.get(*column)?.as_str()));
-        if self.columns.are_uniform && self.columns.graded.len() > 1 {
-            let points = cells().map(|cell| Some(assignment.best([cell])?.ok()?.points));
-            if points.collect::<BTreeSet<_>>().len() > 1 {
-                return Some(Err(remarks::UNCLEAR_COLUMNS.to_string()));
-            }
+        if let Some(columns) = self.columns.undecidable(row, assignment) {
+            return Some(Err(remarks::unclear_columns(&self.names(columns))));
         }
         // A spreadsheet writes “?” for a character that its encoding lacks.
         let is_garbled = |cell: &str| self.is_legacy() && !cell.is_ascii() || cell.contains("??");
@@ -163,25 +209,52 @@ impl Table {
         }
     }
 
+    /// Returns the remarks on the columns whose guessed role decides a row's points.
+    fn describe_guesses(
+        &self,
+        row: &[String],
+        points: Option<usize>,
+        assignment: &Assignment,
+    ) -> Vec<String> {
+        let guesses = self.columns.guesses(row, points, assignment);
+        let mut described = Vec::new();
+        if !guesses.better.is_empty() {
+            described.push(remarks::better_column(&self.names(&guesses.better)));
+        }
+        if !guesses.doubtful.is_empty() {
+            described.push(remarks::doubtful_column(&self.names(&guesses.doubtful)));
+        }
+        described
+    }
+
+    /// Returns a column's number and heading.
+    pub fn column_name(&self, column: usize) -> String {
+        let heading = &self.rows[self.header][column];
+        if !self.is_legacy() {
+            return remarks::column(column + 1, heading);
+        }
+        // Only ASCII is the same in all legacy encodings.
+        let heading = if heading.is_ascii() { heading.as_str() } else { "" };
+        remarks::column(column + 1, heading).replace(['“', '”'], "\"").replace('…', "...")
+    }
+
+    fn names(&self, columns: &BTreeSet<usize>) -> String {
+        columns.iter().map(|column| self.column_name(*column)).collect::<Vec<_>>().join(", ")
+    }
+
     /// Returns sentences that name the graded and the ignored columns, unless there was nothing to choose.
     pub fn notes(&self) -> Vec<String> {
-        let header = &self.rows[self.header];
-        let name = |column: &usize| {
-            let is_readable = !self.is_legacy() || header[*column].is_ascii();
-            remarks::column(column + 1, if is_readable { &header[*column] } else { "" })
-        };
-        let names = |columns: &BTreeSet<usize>| columns.iter().map(name).collect::<Vec<_>>().join(", ");
         let mut notes = Vec::new();
         if self.columns.are_uniform {
             notes.push(remarks::SAME_CODE.to_string());
         } else if !self.columns.ignored.is_empty() {
-            notes.push(remarks::ignored_columns(&names(&self.columns.ignored)));
+            notes.push(remarks::ignored_columns(&self.names(&self.columns.ignored)));
         }
         if self.rows[..=self.header].iter().any(|row| has_code(row)) {
             notes.push(remarks::CODE_IN_HEADING.to_string());
         }
         if !notes.is_empty() || self.columns.graded.len() > 1 {
-            notes.insert(0, remarks::graded_columns(&names(&self.columns.graded)));
+            notes.insert(0, remarks::graded_columns(&self.names(&self.columns.graded)));
         }
         notes
     }
@@ -241,14 +314,20 @@ fn grade_headers() -> [String; ADDED_COLUMNS] {
 }
 
 /// Returns the points, total and remark to add for a student's grade.
-fn grade_cells(grade: Option<Result<Grade, String>>, has_open_quote: bool) -> [String; ADDED_COLUMNS] {
+fn grade_cells(
+    grade: Option<Result<Grade, String>>,
+    guesses: Vec<String>,
+    has_open_quote: bool,
+) -> [String; ADDED_COLUMNS] {
     let (points, total, mut notes) = match grade {
+        None if !guesses.is_empty() => (String::new(), String::new(), Vec::new()),
         None => (String::new(), String::new(), vec![text::WITHOUT_CODE.to_string()]),
         Some(Err(error)) => (String::new(), String::new(), vec![error]),
         Some(Ok(grade)) => {
             (grade.points.to_string(), grade.total.to_string(), [vec![grade.remark], grade.warnings].concat())
         }
     };
+    notes.extend(guesses);
     if has_open_quote {
         notes.push(remarks::OPEN_QUOTE.to_string());
     }

@@ -1,0 +1,136 @@
+//! Guesses which columns of a list the students wrote, and finds the points that depend on that guess.
+
+use super::Assignment;
+use super::codes::candidates;
+use super::layout::{cell, code_columns, has_code};
+use raftglass_run::student_result::is_code;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What Moodle writes for no response.
+const NO_RESPONSE: &str = "-";
+
+#[derive(Default)]
+pub(super) struct CodeColumns {
+    pub(super) graded: BTreeSet<usize>,
+    /// The columns that are taken for questions and model answers.
+    pub(super) ignored: BTreeSet<usize>,
+    /// Whether the valid codes of no column vary, so that any of them may be a model answer.
+    pub(super) are_uniform: bool,
+    /// The columns with a valid code.
+    valid: BTreeSet<usize>,
+    /// Those of them that may be a model answer, which a teacher can have corrected in some rows.
+    repetitive: BTreeSet<usize>,
+}
+
+/// The columns whose role decides a row's points.
+#[derive(Default)]
+pub(super) struct Guesses {
+    /// Ignored columns that would give more points.
+    pub(super) better: BTreeSet<usize>,
+    /// Graded columns that give the points, but may be model answers.
+    pub(super) doubtful: BTreeSet<usize>,
+}
+
+impl CodeColumns {
+    pub(super) fn chosen(column: usize) -> CodeColumns {
+        CodeColumns { graded: BTreeSet::from([column]), ..CodeColumns::default() }
+    }
+
+    pub(super) fn guess(header: &[String], students: &[Vec<String>], assignment: &Assignment) -> CodeColumns {
+        // A student without an attempt has neither a question nor a model answer.
+        let rows: Vec<_> = students.iter().filter(|row| has_code(row)).collect();
+        let count = |column: usize, matches: fn(&str) -> bool| {
+            rows.iter().filter(|row| matches(cell(row, column))).count()
+        };
+        let mut columns = CodeColumns::default();
+        let mut uniform = BTreeSet::new();
+        // The columns that look like responses, each with whether most students have one.
+        let mut responses = BTreeMap::new();
+        for column in code_columns(students) {
+            let mut codes: BTreeMap<&str, (usize, &str)> = BTreeMap::new();
+            for text in rows.iter().map(|row| cell(row, column)).filter(|text| is_code(text)) {
+                codes.entry(candidates(text).first().copied().unwrap_or_default()).or_insert((0, text)).0 +=
+                    1;
+            }
+            let valid_codes =
+                codes.values().filter(|(_, text)| assignment.points(text).is_some()).take(2).count();
+            let most_common = codes.values().map(|(count, _)| *count).max().unwrap_or_default();
+            let has_one_code = valid_codes == 1 && count(column, is_code) == rows.len();
+            if valid_codes > 0 {
+                columns.valid.insert(column);
+            }
+            if has_one_code || valid_codes > 0 && most_common > 1 && 2 * most_common >= rows.len() {
+                columns.repetitive.insert(column);
+            }
+            if most_common == rows.len() || has_one_code && 2 * most_common > rows.len() {
+                uniform.insert(column);
+                continue;
+            }
+            columns.graded.insert(column);
+            let answered = count(column, |text| is_code(text) || text == NO_RESPONSE);
+            let is_dense = 2 * answered > rows.len();
+            if is_dense || valid_codes > 0 && 2 * answered > count(column, |text| !text.is_empty()) {
+                responses.insert(column, is_dense);
+            }
+        }
+        // Moodle puts “Response 1” before “Right answer 1”.
+        let number = |column| cell(header, column).rsplit(' ').next()?.parse::<u32>().ok();
+        for left in uniform.iter().filter_map(|column| column.checked_sub(1)) {
+            let is_same_question = number(left).is_some() && number(left) == number(left + 1);
+            if is_same_question && count(left, |text| text == NO_RESPONSE) > 0 {
+                columns.graded.insert(left);
+                responses.insert(left, true);
+            }
+        }
+        let has_dense_responses = responses.values().any(|is_dense| *is_dense);
+        for column in &uniform {
+            // A few codes to the right of a full column are more likely to be comments.
+            if has_dense_responses || responses.range(..column).next().is_some() {
+                columns.ignored.insert(*column);
+            } else if columns.valid.contains(column) || columns.valid.is_empty() {
+                columns.graded.insert(*column);
+            }
+        }
+        columns.are_uniform =
+            columns.ignored.is_empty() && !columns.valid.is_empty() && columns.valid.is_subset(&uniform);
+        columns
+    }
+
+    /// Returns the columns with valid codes, if nothing tells them apart and they give `row` different points.
+    pub(super) fn undecidable(&self, row: &[String], assignment: &Assignment) -> Option<&BTreeSet<usize>> {
+        if !self.are_uniform || self.valid.len() < 2 {
+            return None;
+        }
+        let points: BTreeSet<_> =
+            self.valid.iter().map(|column| assignment.points(cell(row, *column))).collect();
+        (points.len() > 1).then_some(&self.valid)
+    }
+
+    /// Returns the guesses because of which `row` has these `points`.
+    pub(super) fn guesses(&self, row: &[String], points: Option<usize>, assignment: &Assignment) -> Guesses {
+        let mut guesses = Guesses::default();
+        if self.repetitive.is_empty() || !self.are_uniform && self.ignored.is_empty() && self.valid.len() == 1
+        {
+            return guesses;
+        }
+        let mut may_differ = self.are_uniform;
+        let mut is_certain = points.is_none();
+        for column in &self.valid {
+            let own = assignment.points(cell(row, *column));
+            may_differ |= own != points;
+            if self.ignored.contains(column) {
+                if own > points {
+                    guesses.better.insert(*column);
+                }
+            } else if own == points && self.repetitive.contains(column) {
+                guesses.doubtful.insert(*column);
+            } else if own == points {
+                is_certain = true;
+            }
+        }
+        if is_certain || !may_differ {
+            guesses.doubtful.clear();
+        }
+        guesses
+    }
+}
