@@ -138,6 +138,10 @@ fn handle_connection(mut connection: &TcpStream, shown: Option<&ServedTrace>) ->
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let (status, headers, bytes) = response_for(method, target, shown);
     let mut fields: String = headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    if status == REDIRECT {
+        let query = target.find('?').map_or("", |start| &target[start..]);
+        fields.extend(["location: /", &file_of(target), "/", &query.replace(char::is_control, ""), "\r\n"]);
+    }
     // With a validator, the figures of a page share one download of each file.
     if status == "200 OK" && file_of(target) != TRACE {
         let tag = entity_tag(&bytes);
@@ -155,6 +159,9 @@ fn handle_connection(mut connection: &TcpStream, shown: Option<&ServedTrace>) ->
 fn entity_tag(bytes: &[u8]) -> String {
     format!("\"{:x}-{:08x}\"", bytes.len(), rawzip::crc32(bytes))
 }
+
+/// The status for a folder without its final slash, which relative links need.
+const REDIRECT: &str = "302 Found";
 
 type Headers = Vec<(&'static str, &'static str)>;
 
@@ -177,6 +184,9 @@ fn response_for<'a>(
     }
     match SITE.iter().find(|(name, _)| *name == file) {
         Some((name, bytes)) => ("200 OK", headers(name).to_vec(), Cow::Borrowed(*bytes)),
+        None if SITE.iter().any(|(name, _)| name.strip_suffix("/index.html") == Some(&file)) => {
+            refused(REDIRECT, "")
+        }
         None => refused("404 Not Found", "Not Found"),
     }
 }

@@ -116,6 +116,13 @@ for (const [origin, start] of [
       assert.equal((await ask(address, "/", "POST"))[0], 405);
     });
 
+    test("a folder without its slash is redirected", async (t) => {
+      const { address } = await serve(t, start, "0");
+      const response = await fetch(new URL("/learn/raft?lang=en", address));
+      assert.match(await response.text(), /Raft in ten minutes/);
+      assert.ok(response.url.endsWith("/learn/raft/?lang=en"));
+    });
+
     test("a file that the browser has cached is not sent again", async (t) => {
       const { address } = await serve(t, start, "0");
       const { headers } = await fetch(`${address}boot.js`, { method: "HEAD" });

@@ -132,6 +132,9 @@ function answer(files, shown, { method, url, headers }, response) {
     return void response.writeHead(bytes ? 200 : 204, traceHeaders()).end(bytes);
   }
   const status = ["GET", "HEAD"].includes(method) ? (files.has(name) ? 200 : 404) : 405;
+  if (status === 404 && files.has(`${name}/index.html`)) {
+    return void response.writeHead(302, { location: `/${name}/${new URL(url, "http://page").search}` }).end();
+  }
   const [bytes, kind] = status === 200 ? [files.get(name), name] : [STATUS_CODES[status], ""];
   const fields = headersOf(kind);
   if (status === 200) {

@@ -92,7 +92,7 @@ pub(super) fn replay(args: &TestArgs, schedule: &Schedule, has_disk: bool) -> Te
     let continued = record(args, |new_servers| schedules::pursue(&recorded.run, has_disk, new_servers));
     let short = record(args, |new_servers| schedules::shrink(&continued.as_ref()?.run, new_servers));
     let recorded = short.or(continued).unwrap_or(recorded);
-    let (mut result, run) = (describe(args, &recorded, &recorded.assess()), &recorded.run);
+    let (mut result, run) = (describe(args, &recorded, &recorded.assess_replay()), &recorded.run);
     let (steps, skipped) = (schedule.steps.len(), schedule.steps.len().saturating_sub(run.records.len()));
     let note = if run.has_reached_limit { text::steps_beyond_limit } else { text::steps_skipped };
     result.findings.add_note((skipped > 0 && !run.has_failed()).then(|| note(skipped, steps)));

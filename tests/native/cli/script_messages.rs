@@ -33,13 +33,13 @@ fn a_failed_election_names_a_voter_with_a_newer_log() {
 #[test]
 fn a_near_miss_of_a_command_gets_a_note() {
     for line in ["propose S1 ", "ask c1 ", "disk S2 holds term 1 log 1:"] {
-        for command in ["x=7", "SET x 5", "put x 5", "set x = 5", "set x", "inc x", "x+1"] {
+        for command in ["x=7", "x←3", "SET x 5", "put x 5", "set x = 5", "set x", "inc x", "x+1"] {
             let printed = run(&format!("elect S1\n{line}\"{command}\""));
             let note = format!("<stdin>:2:{}: note: “{command}” has no effect", line.len() + 2);
             assert!(printed.errors.starts_with(&note), "{printed:?}");
         }
     }
-    for command in ["a", "set", "hello world", "set x 5", "c1#1 incr x", "set x a=b"] {
+    for command in ["a", "set", "hello world", "cat food", "set x 5", "c1#1 incr x", "set x a=b"] {
         assert_eq!(run(&format!("elect S1\npropose S1 \"{command}\"")).errors, "");
     }
 }

@@ -71,3 +71,4 @@ fn chapter_quizzes(question: &raftglass::practice::Question, applied: &raftglass
 
 mod failure_details { use raftglass::trace::{EventDetails, FailureMessage, LabReport, SnapshotFault}; }
 mod lab_harm { use raftglass::lab::{Harm, Milestone, MilestoneKind, TurningPoint}; }
+fn ambiguities(test: trace::Test) -> trace::Ambiguity { let _ = (trace::Test::compares_clocks, raftglass::lab::schedules::Recorded::<()>::assess_replay); test.ambiguity }

@@ -20,10 +20,20 @@ impl<T> Recorded<T> {
     /// Returns the findings of this run alone.
     #[must_use]
     pub fn assess(&self) -> Assessment<'_> {
+        self.assess_with(self.run.has_stalled())
+    }
+
+    /// Returns the findings of a schedule that a user has chosen. They include wrong replies that only cost time.
+    #[must_use]
+    pub fn assess_replay(&self) -> Assessment<'_> {
+        self.assess_with(self.run.has_stalled() || !self.run.has_failed())
+    }
+
+    fn assess_with(&self, counts_slow_replies: bool) -> Assessment<'_> {
         let (run, review) = (&self.run, self.run.review.as_ref());
         let mut assessment = Assessment::new(run.failure.as_ref(), review);
-        // Timers fire late in a schedule, so a slow step matters only if the cluster stalls.
-        let may_stall = |fault: &Fault| matches!(fault, Fault::Answer { .. }) && run.has_stalled();
+        // Timers fire late in a schedule, so of the slow steps, only a reply can matter.
+        let may_stall = |fault: &Fault| matches!(fault, Fault::Answer { .. }) && counts_slow_replies;
         assessment.steps.retain(|(step, severity)| *severity != Severity::Slow || may_stall(step.fault));
         if run.has_failed() {
             assessment.needs_duplicate = run.has_duplicates();

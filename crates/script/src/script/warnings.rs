@@ -40,8 +40,14 @@ fn commands_of(step: Step) -> Vec<String> {
 
 /// Returns whether the store rejects `text`, although it resembles a command or its short form, unlike a label.
 fn is_near_miss(text: &str) -> bool {
-    let is_verb =
-        |word| LineError { column: 1, found: FoundText::text(word), expected: VERBS }.nearest().is_some();
-    let has_verb = text.trim().split_once(char::is_whitespace).is_some_and(|(word, _)| is_verb(word));
-    (has_verb || text.contains(['=', '＝', '+', '?', '−', '→'])) && text.parse::<Proposal>().is_err()
+    let has_verb = text.trim().split_once(char::is_whitespace).is_some_and(|(word, rest)| {
+        let verb = LineError { column: 1, found: FoundText::text(word), expected: VERBS }.nearest();
+        // Many words are a letter away from a verb, as in "cat food". So a key such as x, or a number, must follow.
+        let is_operand =
+            |word: &str| word.len() == 1 || word.contains(|letter: char| letter.is_ascii_digit());
+        verb.is_some_and(|verb| {
+            verb.starts_with(&word.to_lowercase()) || rest.split_whitespace().any(is_operand)
+        })
+    });
+    (has_verb || text.contains(['=', '＝', '+', '?', '−', '→', '←'])) && text.parse::<Proposal>().is_err()
 }

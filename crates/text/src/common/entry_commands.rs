@@ -48,7 +48,7 @@ pub fn command_in_short(payload: &Payload, max_width: usize) -> String {
 
 /// Returns whether a text looks like a command or its abbreviation, although the key-value store rejects it.
 fn is_lookalike(text: &str) -> bool {
-    text.len() > 1 && text.contains([' ', '=', '+', '?', '−', '→']) && text.parse::<Proposal>().is_err()
+    text.len() > 1 && text.contains([' ', '=', '+', '?', '−', '→', '←']) && text.parse::<Proposal>().is_err()
 }
 
 /// Returns the width of a text in characters of a monospace font. A Chinese character counts 5/3.

@@ -159,3 +159,17 @@ fn replay_that_ends_at_the_limit_of_events_names_it() {
     let note = "5 of 25 steps were skipped, because the run reached the limit of 20\u{202f}000 events";
     assert!(printed.output.contains(note) && printed.status == Some(0), "{printed:?}");
 }
+
+#[test]
+#[ignore = "needs Python"]
+fn replay_warns_of_a_wrong_reply_that_does_no_harm() {
+    let schedule =
+        "schedule servers 5 seed 1\n1 timer S2\n2 request 1 S1\n3 reply 2\n4 request 1 S1\n5 reply 4\n";
+    let refuses_again = RAFT.replace(r#"in (None, args["candidateId"])"#, "is None");
+    let folder = TestDir::new().with_file("twice.schedule", schedule).with_file("raft.py", refuses_again);
+    let printed = folder.run(&["lab", "--replay", "twice.schedule", "--", "python3", "raft.py"], "");
+    assert!(printed.output.contains("warning") && printed.status == Some(0), "{printed:?}");
+    let printed =
+        folder.run(&["lab", "--strict", "--replay", "twice.schedule", "--", "python3", "raft.py"], "");
+    assert_eq!(printed.status, Some(1), "{printed:?}");
+}
