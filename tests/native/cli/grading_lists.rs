@@ -43,7 +43,7 @@ fn a_model_answer_is_ignored_if_nobody_has_answered() {
     let printed = grade(&format!("Nimi\tVastaus 1\tOikea vastaus 1\nAnn\t-\t{FULL}\nBo\tlost\t{FULL}\n"));
     assert_eq!((column(&printed.output, "points"), printed.status), (vec!["", ""], Some(1)));
     for remark in column(&printed.output, "remark") {
-        assert!(remark.starts_with("column 3 “Oikea vastaus 1” was taken for a model answer"), "{remark}");
+        assert!(remark.starts_with("column 3 (Oikea vastaus 1) was taken for a model answer"), "{remark}");
     }
 }
 

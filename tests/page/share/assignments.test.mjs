@@ -189,5 +189,5 @@ test("a pasted lesson's page has a name, and shows the grades of a wide list wit
   await page.getByLabel("Students' column").selectOption("11 “Right answer 1”");
   await page.getByText("Graded: 2 of 2.").waitFor();
   await page.getByLabel("Students' column").selectOption("Guess it");
-  await page.getByRole("cell", { name: "“Right answer 1” was taken for a model answer" }).waitFor();
+  await page.getByRole("cell", { name: "(Right answer 1) was taken for a model answer" }).waitFor();
 });

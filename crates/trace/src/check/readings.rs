@@ -32,8 +32,12 @@ impl Test {
         }
         if let Some((line, time)) = clock_steps::first_step(self) {
             let is_earlier = |event: &Event| event.line < line && event.end() < time;
-            let holds =
-                |event: usize, fault: &Fault| needs_no_clock(fault) || is_earlier(&self.events[event]);
+            let holds = |event: usize, fault: &Fault| {
+                // The time of the test's end decides which applies count.
+                let needs_end = self.end.is_some()
+                    && matches!(fault, Fault::AppliedAgain { .. } | Fault::SkippedCommand { .. });
+                needs_no_clock(fault) && !needs_end || is_earlier(&self.events[event])
+            };
             self.add_double_votes(&mut judgement);
             judgement.coverage.limit(Check::Replies, SkipReason::ClockStep, Some(line));
             judgement.retain_faults(self, SkipReason::ClockStep, holds);

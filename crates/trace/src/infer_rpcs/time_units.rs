@@ -14,10 +14,10 @@ const PLAUSIBLE_PAUSE: Range<f64> = 200.0..20e6;
 const MIN_NANOSECONDS: f64 = 20e6;
 /// A number that looks like a Unix time is one, unless that makes the typical pause longer than this.
 const MAX_PAUSE_IN_UNIX_TIME: f64 = 2e6;
-/// Number of pauses that can speak against a Unix time.
-const MIN_PAUSES: usize = 8;
+/// Number of pauses or contradictions that can speak against a unit.
+const MIN_EVIDENCE: usize = 8;
 /// Length of a tick, in microseconds, from which a clock is too coarse to order events.
-const COARSE_TICK: u64 = 10;
+const COARSE_TICK: u64 = 20;
 const MAX_TICK: u64 = 1_000_000;
 
 /// The timestamps of a file, as they are written. A date counts as a Unix time in microseconds.
@@ -30,7 +30,8 @@ pub(crate) struct Timestamps {
     /// The time and the travel time of the first call with each number.
     travels: BTreeMap<u64, (f64, u64)>,
     last_call: Option<f64>,
-    /// Whether two consecutive calls have the same time.
+    last_save: Option<f64>,
+    /// Whether a call has the same time as the call or the save before it.
     repeats: bool,
 }
 
@@ -43,10 +44,13 @@ impl Timestamps {
         let time = number.unwrap_or(micros as f64);
         self.has_dates |= number.is_none();
         self.all.push(time);
+        if object.get("event").and_then(Json::as_str) == Some("save") {
+            self.last_save = Some(time);
+        }
         if object.get("rpc").is_none() {
             return;
         }
-        self.repeats |= self.last_call.replace(time) == Some(time);
+        self.repeats |= self.last_call.replace(time) == Some(time) || self.last_save == Some(time);
         let receiver = object.field("at").or_else(|| object.field("to")).map_or("", |field| field.raw);
         self.calls.entry(receiver.to_owned()).or_default().push(time);
         if let Some(number) = object.get("n").and_then(Json::as_u64)
@@ -67,8 +71,8 @@ impl Timestamps {
 
         let micros = |time: f64| (time * unit).round() as u64;
         let divisor = self.all.iter().map(|time| micros(*time).abs_diff(micros(first))).fold(0, gcd);
-        // Round times that never repeat may be exact, unless their unit is coarse.
-        let tick = if self.repeats {
+        // Round times that neither repeat nor contradict each other may be exact, unless their unit is coarse.
+        let tick = if self.repeats || self.contradictions(unit) > 0 {
             if divisor == 0 { MAX_TICK } else { divisor.min(MAX_TICK) }
         } else if self.has_dates {
             gcd(divisor, MAX_TICK)
@@ -93,7 +97,7 @@ impl Timestamps {
         // Bursts and idle times do not move the upper quartile.
         let pause = pauses.get(pauses.len().saturating_sub(1) * 3 / 4).copied().unwrap_or_default();
         if let Some(unit) = unix_unit
-            && (self.has_dates || pauses.len() < MIN_PAUSES || pause * unit <= MAX_PAUSE_IN_UNIX_TIME)
+            && (self.has_dates || pauses.len() < MIN_EVIDENCE || pause * unit <= MAX_PAUSE_IN_UNIX_TIME)
         {
             return vec![unit];
         }
@@ -102,7 +106,9 @@ impl Timestamps {
         units.sort_by_key(|unit| (Some(*unit) != unix_unit, has_fractions && *unit <= 1.0));
         let contradictions: Vec<usize> = units.iter().map(|unit| self.contradictions(*unit)).collect();
         let fewest = contradictions.iter().copied().min().unwrap_or_default();
-        let fitting = units.into_iter().zip(contradictions).filter(|(_, count)| *count <= 2 * fewest);
+        // A few calls may be numbered out of order in the true unit, too.
+        let tolerated = 2 * fewest + MIN_EVIDENCE.max(self.travels.len() / 20);
+        let fitting = units.into_iter().zip(contradictions).filter(|(_, count)| *count <= tolerated);
         let mut units: Vec<f64> = fitting.map(|(unit, _)| unit).collect();
         let preferred = units[0];
         units.retain(|unit| PLAUSIBLE_PAUSE.contains(&(pause * unit)));

@@ -164,7 +164,7 @@ fn judge(lines: &[Value]) -> (TestOutcome, bool) {
 fn check_rewrites(is_correct: bool, generate: impl Fn(u64) -> Vec<Value>) {
     let mut lossless = 0;
     let mut unchanged = 0;
-    seeds::for_each(0..seeds::count(16), |seed| {
+    seeds::for_each(0..seeds::count(16).max(16), |seed| {
         let random = &mut Random::new(seed);
         let full = generate(seed);
         for original in [without_tester(&full), full] {

@@ -113,7 +113,10 @@ impl CodeColumns {
         {
             return guesses;
         }
-        let mut may_differ = self.are_uniform;
+        // A response that everybody has left empty would stand before its model answer.
+        let first_valid = self.valid.first().copied().unwrap_or_default();
+        let has_empty_cell = (0..first_valid).any(|column| matches!(cell(row, column), "" | NO_RESPONSE));
+        let mut may_differ = self.are_uniform && has_empty_cell;
         let mut is_certain = points.is_none();
         for column in &self.valid {
             let own = assignment.points(cell(row, *column));

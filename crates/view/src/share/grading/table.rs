@@ -197,7 +197,7 @@ impl Table {
     fn grade(&self, row: &[String], assignment: &Assignment) -> Option<Result<Grade, String>> {
         let cells = || self.columns.graded.iter().filter_map(|column| Some(row.get(*column)?.as_str()));
         if let Some(columns) = self.columns.undecidable(row, assignment) {
-            return Some(Err(remarks::unclear_columns(&self.names(columns))));
+            return Some(Err(remarks::unclear_columns(&self.plain_names(columns))));
         }
         // A spreadsheet writes “?” for a character that its encoding lacks.
         let is_garbled = |cell: &str| self.is_legacy() && !cell.is_ascii() || cell.contains("??");
@@ -219,10 +219,10 @@ impl Table {
         let guesses = self.columns.guesses(row, points, assignment);
         let mut described = Vec::new();
         if !guesses.better.is_empty() {
-            described.push(remarks::better_column(&self.names(&guesses.better)));
+            described.push(remarks::better_column(&self.plain_names(&guesses.better)));
         }
         if !guesses.doubtful.is_empty() {
-            described.push(remarks::doubtful_column(&self.names(&guesses.doubtful)));
+            described.push(remarks::doubtful_column(&self.plain_names(&guesses.doubtful)));
         }
         described
     }
@@ -230,12 +230,13 @@ impl Table {
     /// Returns a column's number and heading.
     pub fn column_name(&self, column: usize) -> String {
         let heading = &self.rows[self.header][column];
-        if !self.is_legacy() {
-            return remarks::column(column + 1, heading);
-        }
-        // Only ASCII is the same in all legacy encodings.
-        let heading = if heading.is_ascii() { heading.as_str() } else { "" };
-        remarks::column(column + 1, heading).replace(['“', '”'], "\"").replace('…', "...")
+        let is_readable = !self.is_legacy() || heading.is_ascii();
+        remarks::column(column + 1, if is_readable { heading } else { "" })
+    }
+
+    /// Names columns with ASCII punctuation, so that a remark does not change the file's encoding.
+    fn plain_names(&self, columns: &BTreeSet<usize>) -> String {
+        self.names(columns).replace('“', "(").replace('”', ")").replace('…', "...")
     }
 
     fn names(&self, columns: &BTreeSet<usize>) -> String {

@@ -63,13 +63,13 @@ fn grade(table: &mut Table, assignment: &Assignment) -> Vec<(Option<usize>, Stri
 #[test]
 fn each_row_has_its_true_points_or_names_the_ambiguity() {
     let assignment = Assignment::of_scripts(Some("quiz"), [Script::parse(LESSON).unwrap()]);
-    seeds::for_each(0..seeds::count(500), |seed| {
+    seeds::for_each(0..seeds::count(500).max(200), |seed| {
         let (list, true_points) = class(seed);
         let mut table = Table::read(list.as_bytes()).unwrap();
         let grades = grade(&mut table, &assignment);
         assert_eq!(grades.len(), true_points.len(), "{}", table.text());
         for ((points, remark), truth) in grades.iter().zip(&true_points) {
-            let names = |heading: &str| remark.contains(&format!("“{heading}”"));
+            let names = |heading: &str| remark.contains(&format!("({heading})"));
             let is_named = if points < truth {
                 names("Own")
             } else {
