@@ -10,6 +10,7 @@ use std::ops::Range;
 const UNITS: [f64; 4] = [1.0, 1e3, 1e6, 1e-3];
 /// Assumed range of the typical pause between two calls at one server, in microseconds.
 const PLAUSIBLE_PAUSE: Range<f64> = 200.0..20e6;
+const MIN_BUSY_PAUSE: f64 = 20.0;
 /// Assumed minimum length of a trace in nanoseconds, which is below any election timeout.
 const MIN_NANOSECONDS: f64 = 20e6;
 /// A number that looks like a Unix time is one, unless that makes the typical pause longer than this.
@@ -111,7 +112,12 @@ impl Timestamps {
         let fitting = units.into_iter().zip(contradictions).filter(|(_, count)| *count <= tolerated);
         let mut units: Vec<f64> = fitting.map(|(unit, _)| unit).collect();
         let preferred = units[0];
-        units.retain(|unit| PLAUSIBLE_PAUSE.contains(&(pause * unit)));
+        // Whole milliseconds would repeat, so this may be a very busy cluster that writes microseconds.
+        let may_be_busy = !has_fractions && !self.repeats && pause < PLAUSIBLE_PAUSE.start;
+        units.retain(|unit| {
+            PLAUSIBLE_PAUSE.contains(&(pause * unit))
+                || may_be_busy && *unit == 1.0 && pause >= MIN_BUSY_PAUSE
+        });
         if self.all.iter().all(|time| (time - self.all[0]).abs() < MIN_NANOSECONDS) {
             units.retain(|unit| *unit >= 1.0);
         }
@@ -162,7 +168,8 @@ mod tests {
         assert_eq!(infer(&["1000000", "1050000", "1100000"]), (100_000, 0, vec![]));
         assert_eq!(infer(&["1000000", "1005001", "1010000"]), (10_000, 0, vec![3]));
         assert_eq!(infer(&["12.012301", "12.0173", "12.022301"]), (10_000, 0, vec![]));
-        assert_eq!(infer(&["10", "60", "110", "9000"]), (8_990_000, 1000, vec![]));
+        assert_eq!(infer(&["10", "10", "61", "110", "9000"]), (8_990_000, 1000, vec![]));
+        assert_eq!(infer(&["10", "61", "110", "9000"]), (8990, 0, vec![3]));
         assert_eq!(infer(&["4321123456789", "4321223456789"]), (100_000, 0, vec![]));
     }
 
