@@ -104,7 +104,7 @@ impl GradesDialog {
         let chosen = self.table.chosen_column();
         let onchange = on_event(on, |event: Event| {
             let column = event.target_dyn_into::<HtmlSelectElement>()?.value().parse().ok();
-            Some(GradesMsg::Column(column).into())
+            Some(GradesMsg::Column(column))
         });
         let option = |column: usize| {
             html! { <option value={column.to_string()} selected={chosen == Some(column)}>{ self.table.column_name(column) }</option> }
