@@ -36,7 +36,10 @@ pub(super) fn first_step(test: &Test) -> Option<(usize, u64)> {
     }
     let line = early.iter().map(|(line, _)| *line).min()?;
     let time = early.iter().map(|(_, time)| *time).min()?;
-    Some((line, time))
+    // The step may be some lines before its first sign, but not before the clock first reached that time.
+    let affected = test.events.iter().skip_while(|event| event.end() < time);
+    let starts = affected.map(|event| event.call().map_or(event.time, |call| call.sent));
+    Some((line, starts.fold(time, u64::min)))
 }
 
 /// Returns whether the lines are out of order, as they are if they come from several machines.

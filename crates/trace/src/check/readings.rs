@@ -7,7 +7,7 @@ use super::{clock_steps, double_votes, is_harmful};
 use crate::cooperative_yield::Pause;
 use crate::facts::Facts;
 use crate::model::{
-    Check, DependentStep, Event, EventKind, Fault, Judgement, Outcome, Resolution, SkipReason, Test, Verdict,
+    Check, DependentStep, EventKind, Fault, Judgement, Outcome, Resolution, SkipReason, Test, Verdict,
 };
 use raftglass_raft::{Decision, Term, VoteRefusal};
 use std::mem;
@@ -31,12 +31,14 @@ impl Test {
             }
         }
         if let Some((line, time)) = clock_steps::first_step(self) {
-            let is_earlier = |event: &Event| event.line < line && event.end() < time;
             let holds = |event: usize, fault: &Fault| {
-                // The time of the test's end decides which applies count.
-                let needs_end = self.end.is_some()
-                    && matches!(fault, Fault::AppliedAgain { .. } | Fault::SkippedCommand { .. });
-                needs_no_clock(fault) && !needs_end || is_earlier(&self.events[event])
+                // The times of the first call and of the end decide which applies count.
+                let may_lack_applies = match fault {
+                    Fault::SkippedCommand { .. } => true,
+                    Fault::AppliedAgain { .. } => self.end.is_some(),
+                    _ => false,
+                };
+                needs_no_clock(fault) && !may_lack_applies || self.events[event].end() < time
             };
             self.add_double_votes(&mut judgement);
             judgement.coverage.limit(Check::Replies, SkipReason::ClockStep, Some(line));
