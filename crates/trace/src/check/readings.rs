@@ -32,13 +32,10 @@ impl Test {
         }
         if let Some((line, time)) = clock_steps::first_step(self) {
             let holds = |event: usize, fault: &Fault| {
-                // The times of the first call and of the end decide which applies count.
-                let may_lack_applies = match fault {
-                    Fault::SkippedCommand { .. } => true,
-                    Fault::AppliedAgain { .. } => self.end.is_some(),
-                    _ => false,
-                };
-                needs_no_clock(fault) && !may_lack_applies || self.events[event].end() < time
+                // Times decide which applies belong to the test, and to which process.
+                let is_apply_order =
+                    matches!(fault, Fault::AppliedAgain { .. } | Fault::SkippedCommand { .. });
+                needs_no_clock(fault) && !is_apply_order || self.events[event].end() < time
             };
             self.add_double_votes(&mut judgement);
             judgement.coverage.limit(Check::Replies, SkipReason::ClockStep, Some(line));
