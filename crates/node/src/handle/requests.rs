@@ -14,7 +14,7 @@ use std::time::Duration;
 /// Completes a read, with the state machine or an error.
 pub(super) type Read<M> = Box<dyn FnOnce(Result<&M, Error>) + Send>;
 
-/// What has happened to the queue of commands since it was last empty.
+/// The highest load of the command queue since it was last empty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Load {
     Normal,

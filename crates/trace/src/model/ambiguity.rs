@@ -1,9 +1,9 @@
-//! What a file leaves open about the times and the boundaries of a test.
+//! Ambiguities in the times and boundaries of a test.
 
 /// Assumed maximum delay between reading the clock and writing a line or numbering a call, in microseconds.
 pub(crate) const MAX_LATENESS: u64 = 50_000;
 
-/// What the reader had to assume about a test's times and boundaries. A verdict names it in its coverage.
+/// The reader's assumptions about a test's times and boundaries. A verdict names them in its coverage.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ambiguity {
     pub(crate) resolution: Resolution,

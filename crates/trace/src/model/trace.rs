@@ -124,7 +124,7 @@ pub struct Test {
     pub has_service: bool,
     /// The lab's own verdict, which has no effect on [`Test::judge`].
     pub report: Option<LabReport>,
-    /// What the file leaves open about the times and the boundaries.
+    /// The ambiguities in the times and boundaries.
     pub ambiguity: Ambiguity,
 }
 

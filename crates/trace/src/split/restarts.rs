@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 /// The fewest servers that are taken for a cluster of their own.
 const MIN_CLUSTER_SIZE: usize = 3;
 
-/// What the servers of a run have shown so far.
+/// The observed state of a run's servers.
 #[derive(Clone, Default)]
 struct Shown {
     members: ServerSet,

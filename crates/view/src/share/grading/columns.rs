@@ -6,7 +6,7 @@ use super::layout::{cell, code_columns, has_code};
 use raftglass_run::student_result::is_code;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What Moodle writes for no response.
+/// Moodle's placeholder for a missing response.
 const NO_RESPONSE: &str = "-";
 
 #[derive(Default)]
