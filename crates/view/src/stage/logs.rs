@@ -6,6 +6,21 @@ pub mod indexes;
 pub mod keyboard_navigation;
 pub mod window;
 
+use raftglass_raft::{Index, Payload};
+use raftglass_sim::{Action, Server, World};
+
 // Names from earlier releases.
 #[doc(hidden)]
 pub use self::keyboard_navigation as walk;
+
+/// Returns the index of the newest command, if the last action was a reload. That entry is what the user has come back
+/// for, and each reload pushes it further away with a no-op.
+#[must_use]
+pub fn command_before_reload(world: &World) -> Option<Index> {
+    if world.record().actions().last()?.action != Action::ReloadAll {
+        return None;
+    }
+    let log = world.servers().map(Server::log).max_by_key(|log| log.last())?;
+    let mut indexes = (1..=log.last_index().0).rev().map(Index);
+    indexes.find(|index| log.get(*index).is_some_and(|entry| entry.payload != Payload::Noop))
+}

@@ -27,6 +27,7 @@ use raftglass_view::common::quorum::Quorum;
 use raftglass_view::common::server_names::Names;
 use raftglass_view::learn::task::TaskKind;
 use raftglass_view::stage::actions::{self, Effect, Group};
+use raftglass_view::stage::logs::command_before_reload;
 use raftglass_view::stage::quick_actions::next_command;
 use std::rc::Rc;
 use yew::{AttrValue, Callback, Html, MouseEvent, html};
@@ -285,9 +286,13 @@ impl OpenRun {
         let numbers_next_index = self.scene().is_some_and(|scene| scene.details.contains(&Detail::NextIndex));
         let is_paused = !self.playback.playing;
         let marks_unsaved = is_paused || self.scene().is_some() || self.world().setup().rules.modified();
+        // With clients of its own, the cluster soon has newer commands.
+        let keeps_command =
+            survives_reload && !self.shows_panels() && self.world().setup().clients.count == 0;
+        let at = if keeps_command { command_before_reload(self.world()) } else { None };
         html! {
             if is_shown && !hides(Concept::Logs) {
-                <Logs logs={snapshot.logs.clone()} has_legend=true {survives_reload}
+                <Logs logs={snapshot.logs.clone()} has_legend=true {survives_reload} {at}
                     servers={snapshot.servers.clone()} selected={self.selection.server()} quorum={self.quorum()}
                     {marked} overlay={marks.and_then(|marks| marks.in_logs.clone())} has_jump_field={self.shows_panels()}
                     {numbers_next_index} {is_paused} {marks_unsaved} hides_terms={hides(Concept::Terms)}
