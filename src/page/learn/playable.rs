@@ -44,9 +44,7 @@ pub struct FigureBar {
 impl Part for FigureBar {
     fn view(&self) -> Html {
         let FigureBar { view, on } = self;
-        let start_again = if exits::can_start_again() { TaskMsg::StartAgain } else { TaskMsg::Restart };
-        let is_way_out = view.is_down || view.is_dead_end;
-        let start_class = if is_way_out { "main bare start-again" } else { "quiet bare start-again" };
+        let start_class = if view.is_down { "main bare start-again" } else { "quiet bare start-again" };
         html! {
             <section class="figure-bar" aria-label={stage::ACTIONS}>
                 <div class="verbs">
@@ -54,7 +52,7 @@ impl Part for FigureBar {
                 </div>
                 <div class="figure-controls">
                     { play_pause_button("quiet bare pause", view.is_playing, on) }
-                    { icon_button(start_class, challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again.into()) }
+                    { icon_button(start_class, challenges::START_AGAIN, icons::NEW_RUN, None, on, start_again().into()) }
                     { icon_button("quiet bare", lessons::LEAVE, icons::CLOSE, None, on, TaskMsg::Close.into()) }
                 </div>
                 if !view.goals.is_empty() {
@@ -94,7 +92,9 @@ impl FigureBar {
                     if view.shown.is_none() && !is_solved && view.hints.len() < view.hint_count {
                         { link("", challenges::hint(view.hints.len() + 1, view.hint_count), TaskMsg::Hint) }
                     }
-                    if !is_solved {
+                    if view.is_dead_end {
+                        { link("start-again", challenges::START_AGAIN.to_string(), start_again()) }
+                    } else if !is_solved {
                         { link("show-me", label.to_string(), msg) }
                     }
                 </div>
@@ -102,9 +102,7 @@ impl FigureBar {
                     if let Some(score) = &view.score {
                         // A host page gets the result as an event.
                         { (!options().embed).then(|| score::view(score)) }
-                    } else if view.is_dead_end {
-                        <p class="bad">{ text::DEAD_END }</p>
-                    } else {
+                    } else if !view.is_dead_end {
                         { for view.hints.iter().map(|hint| html! { <p>{ hint }</p> }) }
                     }
                 </div>
@@ -126,9 +124,16 @@ impl FigureBar {
         html! {
             <li {class} aria-current={is_current.then_some("step")} aria-atomic="true">
                 { &goal.text }<span class="unseen">{" "}{ state }</span>
+                if is_current && self.view.is_dead_end {
+                    <p class="missed">{ text::DEAD_END }</p>
+                }
             </li>
         }
     }
+}
+
+fn start_again() -> TaskMsg {
+    if exits::can_start_again() { TaskMsg::StartAgain } else { TaskMsg::Restart }
 }
 
 /// Notes which control has the focus, before a message opens another run.

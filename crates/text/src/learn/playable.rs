@@ -11,7 +11,7 @@ pub const TRY_IT: Label = label!("Try it yourself");
 /// Follows a goal that the solution has reached, for screen readers.
 pub const SHOWN: Label = label!("shown by the solution");
 pub const SOLUTION_PLAYS: Label = label!("The solution is playing. Wait for its end, or try it yourself.");
-pub const DEAD_END: Label = label!("This goal can no longer be reached. Start again.");
+pub const DEAD_END: Label = label!("This goal can no longer be reached.");
 pub const NO_MESSAGE: Label = label!("No such message is in flight.");
 pub const READ: Label = label!("Read x");
 pub const RESTART: Label = label!("Restart one");
@@ -114,6 +114,11 @@ pub enum Outcome {
     Committed {
         command: String,
     },
+    /// The write is committed, but a follower has yet to apply it.
+    Saved {
+        server: ServerId,
+        command: String,
+    },
     Discarded {
         command: String,
     },
@@ -157,6 +162,12 @@ pub enum Outcome {
     Deposed(ServerId),
     LostQuorum(ServerId),
     Repaired(ServerId),
+    Replaces {
+        server: ServerId,
+        index: Index,
+        own: Term,
+        theirs: Term,
+    },
     AppliedTwice {
         server: ServerId,
         command: String,
@@ -190,6 +201,11 @@ impl Outcome {
             Outcome::Committed { command } => {
                 t!("A majority has confirmed {command}, so it is committed.", command)
             }
+            Outcome::Saved { server, command } => t!(
+                "Most servers have saved {command}, so {server} will tell them to show it.",
+                command,
+                server
+            ),
             Outcome::Discarded { command } => {
                 t!("{command} was never committed, and is now discarded.", command)
             }
@@ -262,6 +278,13 @@ impl Outcome {
             Outcome::Repaired(server) => {
                 t!("{server} deletes what conflicts, and takes the leader's writes.", server)
             }
+            Outcome::Replaces { server, index, own, theirs } => t!(
+                "{server} replaces its entry {index}, from term {own}, with the leader's from term {theirs}.",
+                server,
+                index,
+                own,
+                theirs
+            ),
             Outcome::AppliedTwice { server, command } => t!(
                 "{server} applies {command} a second time, because the client sent it again.",
                 server,
@@ -276,7 +299,11 @@ impl Outcome {
         };
         let section = match self {
             Outcome::Campaigns(_) | Outcome::SplitVote | Outcome::Elected { .. } => "§5.2",
-            Outcome::Sends { .. } | Outcome::Committed { .. } | Outcome::Discarded { .. } => "§5.3",
+            Outcome::Sends { .. }
+            | Outcome::Committed { .. }
+            | Outcome::Saved { .. }
+            | Outcome::Discarded { .. }
+            | Outcome::Replaces { .. } => "§5.3",
             Outcome::Refused { .. } => "§5.4.1",
             Outcome::AppliedTwice { .. } => "§8",
             _ => "",

@@ -4,6 +4,7 @@ mod events;
 mod outcome;
 pub mod pace;
 mod press;
+mod repair;
 
 pub(super) use outcome::Commentary;
 

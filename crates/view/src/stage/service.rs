@@ -91,6 +91,8 @@ pub struct ServiceView {
     /// The servers that have a badge on their rim.
     badged: ServerSet,
     concludes: bool,
+    /// Whether the clients' cards are centred. Where clients come and go by themselves, that would move the cards.
+    centres_cards: bool,
 }
 
 impl ServiceView {
@@ -121,6 +123,7 @@ impl ServiceView {
             drawn_groups: groups.drawn(views::cut_off(world)),
             badged: servers().filter(has_fault).map(|view| view.id).collect(),
             concludes,
+            centres_cards: matches!(parts.clients, Clients::Since(_)) && world.setup().clients.count == 0,
         }
     }
 

@@ -23,6 +23,7 @@ pub enum Route {
 }
 
 pub const PLAYABLE_FIGURES: &str = "www/learn/raft/play";
+pub const ARTICLE_FIGURES: &str = "www/learn/raft/figures";
 pub const SAVED_FIGURE: &str = "embed&persist=named&id=figure";
 
 /// Precedes the seed of a generated figure, in place of a path.
@@ -52,7 +53,7 @@ impl Case {
     }
 
     pub fn playable(below: &mut impl FnMut(usize) -> usize) -> Case {
-        let files = scripts_in(PLAYABLE_FIGURES);
+        let files = [scripts_in(PLAYABLE_FIGURES), scripts_in(ARTICLE_FIGURES)].concat();
         let queries = ["", "embed", "embed", SAVED_FIGURE, "panels=script"];
         let route = [Route::Linked, Route::Inline][below(2)];
         Case { file: files[below(files.len())].clone(), route, query: queries[below(queries.len())] }

@@ -157,6 +157,11 @@ impl Claim<'_> {
                 let is_broken = !world.violations().is_empty();
                 self.any_write(value, |write| is_broken || world.committed(write.entry).is_some())
             }
+            [value, server] if self.has("will tell them to show it") => {
+                let is_broken = !world.violations().is_empty();
+                let is_saved = |write: &Request| is_broken || world.committed(write.entry).is_some();
+                self.any_write(value, is_saved) && self.accepted_leader() == Some(server)
+            }
             [value] if self.has("is now discarded") => self.any_write(value, |write| {
                 world.committed(write.entry).is_none() && world.committed_upto() >= write.entry.index
             }),
@@ -233,6 +238,13 @@ impl Claim<'_> {
                         && answers(world, id(*server), id(leader))
                         && last(*server) > last(leader)
                 })
+            }
+            [server, index, own, theirs] if self.has("replaces its entry") => {
+                let is_replaced =
+                    |raft: &Raft| raft.log().term_at(Index(index)).is_some_and(|term| term.0 == theirs);
+                self.saw(Event::Truncated, &[server])
+                    && own != theirs
+                    && raft(world, server).is_none_or(is_replaced)
             }
             [server, ..] if self.has("deletes what conflicts") => self.saw(Event::Truncated, &[server]),
             _ if self.has("caught up with the leader") => self.numbers.iter().all(|server| {

@@ -74,7 +74,7 @@ fn open(name: &str) -> Tab {
     Tab::new(&case, load(&case.file))
 }
 
-fn view(tab: &Tab) -> &PlayableView {
+pub fn view(tab: &Tab) -> &PlayableView {
     tab.learning.playable().unwrap()
 }
 
@@ -83,7 +83,7 @@ fn sentence(tab: &Tab) -> &str {
 }
 
 /// Presses a button, and returns the sentences of the following second of virtual time.
-fn story(tab: &mut Tab, button: usize) -> Vec<String> {
+pub fn story(tab: &mut Tab, button: usize) -> Vec<String> {
     tab.send(TaskMsg::Press(button));
     let mut sentences = Vec::new();
     for _ in 0..50 {
@@ -91,6 +91,23 @@ fn story(tab: &mut Tab, button: usize) -> Vec<String> {
         tab.frame();
     }
     sentences.dedup();
+    sentences
+}
+
+/// Plays 20 seconds at the figure's pace, and returns each sentence with the milliseconds for which it is shown.
+pub fn watch(tab: &mut Tab, mut check: impl FnMut(&Tab)) -> Vec<(String, u32)> {
+    const STEP_MS: u32 = 50;
+    let mut sentences: Vec<(String, u32)> = Vec::new();
+    for _ in 0..20_000 / STEP_MS {
+        check(tab);
+        let sentence = &view(tab).sentence.sentence;
+        match sentences.last_mut() {
+            Some((last, shown_ms)) if last == sentence => *shown_ms += STEP_MS,
+            _ => sentences.push((sentence.clone(), STEP_MS)),
+        }
+        let speed = pace::speed(tab.world(), STEP_MS.into());
+        tab.navigate(|travel, session| travel.advance(session, STEP_MS.into(), speed));
+    }
     sentences
 }
 
@@ -165,7 +182,12 @@ fn a_healing_tells_the_step_down_and_keeps_the_waiting_client() {
             story(tab, *button);
         }
         let step_down = "S1 steps down: it led term 1, and S2's message shows that term 2 has begun.";
-        assert_eq!(story(tab, 0), ["The network is healed.", step_down, ending]);
+        let mut expected = vec!["The network is healed.", step_down, ending];
+        if answer == "refused" {
+            expected.insert(2, "S1 replaces its entry 2, from term 1, with the leader's from term 2.");
+        }
+        tab.send(TaskMsg::Press(0));
+        assert_eq!(Vec::from_iter(watch(tab, |_| {}).into_iter().map(|(sentence, _)| sentence)), expected);
         let description = &view(tab).description;
         assert!(
             description.iter().any(|line| line.contains("set x 2") && line.contains(answer)),
@@ -185,7 +207,7 @@ fn a_figure_tells_the_point_of_a_press() {
     for (settings, start, press, point) in [
         ("", "disconnect S3\nwait 1s", "connect S3", "S1 steps down"),
         ("", "disconnect S3\nwait 1s\nhide terms", "connect S3", "S1 learns of a later election"),
-        ("", &format!("{isolated}\nreload S1\nwait 1ms"), "connect S1", "S1 deletes what conflicts"),
+        ("", &format!("{isolated}\nreload S1\nwait 1ms"), "connect S1", "S1 replaces its entry 3"),
         (
             "local-reads=on",
             isolated,

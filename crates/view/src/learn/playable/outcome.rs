@@ -10,12 +10,10 @@ use crate::stage::service::{Clients, LostWrite};
 use raftglass_raft::{Decision, Payload, ServerId, Term};
 use raftglass_script::script::Concept;
 use raftglass_sim::facts::{self, Availability, Obstacle, WriteFate};
-use raftglass_sim::{
-    Action, JourneyEnd, Micros, Notification, Placed, ReadResult, Request, RequestOutcome, World,
-};
+use raftglass_sim::{Action, JourneyEnd, Micros, Placed, ReadResult, Request, RequestOutcome, World};
 use raftglass_text::learn::playable::{self as text, Outcome};
+use raftglass_text::stage::service;
 use raftglass_text::stage::statement::Statement;
-use raftglass_text::stage::{reason, service};
 use raftglass_text::{Sentence, command_in_short, display_width};
 
 /// Maximum width of a command in a sentence, in characters.
@@ -23,9 +21,6 @@ const MAX_COMMAND: usize = 20;
 
 /// Maximum width of an outcome together with a cause, in characters: two lines on a phone. Beyond it, only the cause is told.
 const MAX_WIDTH: usize = 80;
-
-/// The time for which a step-down is told before its consequences, in multiples of the highest latency.
-const STEP_DOWN_LATENCIES: u64 = 4;
 
 /// The latest press, and what has happened since.
 #[derive(Default)]
@@ -173,6 +168,9 @@ impl Commentary {
         if !is_answered && let Some(step_down) = self.recent_step_down(world) {
             return self.step_down(step_down);
         }
+        if !is_answered && let Some(repair) = self.recent_repair(world, availability) {
+            return Some(repair);
+        }
         request
             .map(|outcome| self.tell(outcome))
             .or_else(|| self.is_split.then(|| self.tell(Outcome::SplitVote)))
@@ -309,7 +307,13 @@ impl Commentary {
             return Some(Outcome::ClientAnswered(service::answer(Some(answer))));
         }
         let is_replicating = !is_alone && availability.working_leader() == Some((server, request.entry.term));
+        // Without the logs, nothing in the picture shows that the followers have the write.
+        let is_unseen = !self.shows(Concept::Logs)
+            && facts::running(world).any(|raft| {
+                availability.reaches(server, raft.id()) && raft.last_applied() < request.entry.index
+            });
         Some(match WriteFate::of(request, world) {
+            WriteFate::Confirmed if is_replicating && is_unseen => Outcome::Saved { server, command },
             WriteFate::Confirmed | WriteFate::Erased => Outcome::Committed { command },
             WriteFate::Discarded => Outcome::Discarded { command },
             _ if self.new_leader(availability).is_some() || self.events.step_down.is_some() => return None,
@@ -318,36 +322,6 @@ impl Commentary {
             WriteFate::Waiting if is_replicating => Outcome::Sends { server, command },
             WriteFate::Waiting | WriteFate::Blocked => Outcome::ClientWaits,
         })
-    }
-
-    /// Returns a step-down for as long as it takes to read, because the same message may already repair the log.
-    fn recent_step_down(&self, world: &World) -> Option<&Notification> {
-        let reading_time = Micros(STEP_DOWN_LATENCIES * world.dials().latency.max.0);
-        self.events.step_down.as_ref().filter(|step_down| world.now().since(step_down.at) < reading_time)
-    }
-
-    fn step_down(&self, notification: &Notification) -> Option<Sentence> {
-        Some(match decided(notification)? {
-            (server, Decision::AdoptTerm { from, to, shown_by }) if self.shows(Concept::Terms) => {
-                reason::steps_down(server, from, shown_by, to)
-            }
-            (server, Decision::AdoptTerm { .. }) => self.tell(Outcome::Deposed(server)),
-            (server, _) => self.tell(Outcome::LostQuorum(server)),
-        })
-    }
-
-    fn repair(&self, world: &World, availability: &Availability) -> Option<Sentence> {
-        let (_, repair) = self.events.repair.as_ref()?;
-        let (leader, term) = availability.working_leader()?;
-        // The step-down that is about to happen is told first.
-        if facts::leaders(world).any(|old| old.term() < term && availability.reaches(leader, old.id())) {
-            return None;
-        }
-        if self.shows(Concept::Logs) {
-            repair.sentence()
-        } else {
-            Some(self.tell(Outcome::Repaired(repair.server)))
-        }
     }
 
     /// Returns the working leader, if it was elected after the press.

@@ -2,11 +2,13 @@
 
 use crate::stage::pace::is_decisive;
 use raftglass_embed::Speed;
-use raftglass_sim::facts::Availability;
+use raftglass_sim::facts::{self, Availability};
 use raftglass_sim::{Micros, World};
 
 /// Real time that a message of average latency takes if it decides something, in milliseconds.
 const DECISIVE_FLIGHT_MS: f64 = 850.0;
+/// The same while a leader repairs a conflicting log, which takes only one round trip.
+const REPAIR_FLIGHT_MS: f64 = 1_800.0;
 /// The same for a heartbeat or its reply.
 const ROUTINE_FLIGHT_MS: f64 = 600.0;
 /// The same for a message that cannot prevent the election that is due.
@@ -28,7 +30,9 @@ pub fn speed(world: &World, frame_ms: f64) -> u32 {
     let is_election_due = availability.working_leader().is_none() && availability.obstacle().is_none();
     let moving = || world.in_flight().filter(|flight| flight.held.is_none());
     // In microseconds of virtual time per millisecond of real time.
-    let speed = if moving().any(|flight| is_decisive(world, flight)) {
+    let speed = if moving().next().is_some() && is_repairing(world, &availability) {
+        latency / REPAIR_FLIGHT_MS
+    } else if moving().any(|flight| is_decisive(world, flight)) {
         latency / DECISIVE_FLIGHT_MS
     } else if moving().next().is_some() || !world.client_messages().is_empty() {
         latency / if is_election_due { FUTILE_FLIGHT_MS } else { ROUTINE_FLIGHT_MS }
@@ -39,4 +43,17 @@ pub fn speed(world: &World, frame_ms: f64) -> u32 {
         quick.min(idle / frame_ms.max(1.0) + latency / ROUTINE_FLIGHT_MS)
     };
     ((speed * 1_000.0).ceil() as u32).clamp(Speed::MIN.millionths(), Speed::MAX.millionths())
+}
+
+/// Returns whether a server that follows the working leader has another entry than the leader at some index.
+fn is_repairing(world: &World, availability: &Availability) -> bool {
+    let Some(leader) = availability.working_leader().and_then(|(id, _)| world.server(id)?.raft()) else {
+        return false;
+    };
+    facts::running(world).any(|raft| {
+        let index = raft.log().last_index().min(leader.log().last_index());
+        raft.term() == leader.term()
+            && availability.reaches(leader.id(), raft.id())
+            && raft.log().term_at(index) != leader.log().term_at(index)
+    })
 }

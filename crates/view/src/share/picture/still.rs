@@ -81,8 +81,10 @@ pub fn still_of_scene(world: &World, scene: &Scene) -> Picture {
     let mut frame =
         Frame { service: ServiceView::of(world, scene.service.clone()), ..Frame::new(world, None) };
     frame.servers.iter_mut().for_each(|view| *view = scene.server(view));
-    if scene.service.hides_conclusions {
+    if scene.service.hides_conclusions || scene.is_playable {
         frame.logs.iter_mut().for_each(|log| log.agrees = log.last().index);
+    }
+    if scene.service.hides_conclusions {
         frame.lost_writes.clear();
     }
     let story = scene.details.contains(&Detail::Reason).then(|| Story::of_moment(world)).flatten();

@@ -193,7 +193,10 @@ fn draw(before: Option<Term>, entry: &Entry, conflicts: bool, cell: Cell) -> Vec
                 cell.term_label(entry.term, width),
             ));
         }
-    } else if is_first && cell.has_term && !label(cell.head_width(entry.term) as i32).is_empty() {
+    } else if (is_first || conflicts)
+        && cell.has_term
+        && !label(cell.head_width(entry.term) as i32).is_empty()
+    {
         head = cell.head_width(entry.term) as i32;
         shapes.push(Shape::path("term-band in-cell", format!("M4 1H{head}V{height}H4l-3-3V4Z")));
         shapes.push(Shape::words(

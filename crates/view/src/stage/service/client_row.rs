@@ -76,7 +76,7 @@ fn places_in_row(ring: &Ring) -> Vec<Area> {
 /// Returns the tokens with their keys, and the cards. Waiting clients whose cards have no room are counted.
 pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Shape)>, Vec<Shape>) {
     let ring = space.ring;
-    let places = if ring.is_compact { places_in_corners(service, space) } else { places_in_row(ring) };
+    let mut places = if ring.is_compact { places_in_corners(service, space) } else { places_in_row(ring) };
     let (mut shown, mut more): (Vec<&ClientView>, usize) =
         (service.clients.iter().collect(), service.more_clients);
     while shown.len() > places.len() {
@@ -86,6 +86,12 @@ pub(super) fn draw(service: &ServiceView, space: &mut Space) -> (Vec<(String, Sh
         let left_out =
             last(CommandState::Unknown).or(last(CommandState::Waiting)).or(oldest).unwrap_or_default();
         more += usize::from(shown.remove(left_out).state == CommandState::Waiting);
+    }
+    if service.centres_cards && !ring.is_compact && more == 0 && service.notes.is_empty() {
+        let width: f64 = places.iter().take(shown.len()).map(|place| place.size.x + GAP).sum();
+        for place in &mut places {
+            place.centre.x += (ring.width - width + GAP) / 2.0 - 2.0 * GAP;
+        }
     }
     let (mut tokens, mut row) = (Vec::new(), Vec::new());
     let mut at = Point { x: 2.0 * GAP, y: ring.height - ring.client_row / 2.0 };
