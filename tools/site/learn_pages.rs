@@ -74,19 +74,13 @@ fn article_stills() -> Fallible<Value> {
     let disk = run(&read_script(&format!("{ARTICLE}disk.raft"))?)?;
     let scene = Scene::after(&[], 0);
     let mut stills = json!({ "disk.raft": [{ "text": "", "svg": still_of_scene(&disk, &scene).svg }] });
-    for (folder, catalogue) in [("play/zh/", Some(chinese::catalogue())), ("play/", None)] {
+    for (page, catalogue) in [("zh.html", Some(chinese::catalogue())), ("index.html", None)] {
         set_language(catalogue);
-        for entry in fs::read_dir(format!("{ARTICLE}{folder}"))? {
-            let entry = entry?;
-            let file = entry.path();
-            let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
-            if is_hidden || file.extension().is_none_or(|extension| extension != "raft") {
-                continue;
+        let html = fs::read_to_string(format!("{ARTICLE}{page}"))?;
+        for path in html.split('"').filter(|value| value.ends_with(".raft")) {
+            if let Some(figure) = Challenge::with_optional_goals(&read_script(&format!("{ARTICLE}{path}"))?) {
+                stills[path] = figure_stills(&figure)?.into();
             }
-            let path = file.to_string_lossy();
-            let figure =
-                Challenge::with_optional_goals(&read_script(&path)?).ok_or("a figure has buttons")?;
-            stills[path.trim_start_matches(ARTICLE)] = figure_stills(&figure)?.into();
         }
     }
     Ok(stills)

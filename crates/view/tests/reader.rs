@@ -1,5 +1,7 @@
 //! A seeded random reader, who opens every kind of task by every route and does what nobody has rehearsed.
 
+mod article;
+mod article_goals;
 mod cases;
 mod checks;
 mod claims;

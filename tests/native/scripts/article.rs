@@ -16,7 +16,7 @@ fn scripts(page: &str) -> Vec<Script> {
 fn every_goal_is_reached_with_the_buttons_in_both_languages() {
     let english = scripts("index.html");
     let chinese = scripts("zh.html");
-    assert_eq!((english.len(), chinese.len()), (9, 9));
+    assert_eq!((english.len(), chinese.len()), (8, 8));
     let conditions = |script: &Script| {
         Vec::from_iter(script.lines.iter().filter_map(|line| match line {
             Line::Goal { when, .. } => Some(when.to_string()),
@@ -32,7 +32,7 @@ fn every_goal_is_reached_with_the_buttons_in_both_languages() {
         assert_eq!(conditions(script), conditions(translation));
     }
     let figures: Vec<_> = english.iter().filter_map(Challenge::with_optional_goals).collect();
-    assert_eq!(figures.len(), 8);
+    assert_eq!(figures.len(), 7);
     assert!(figures.iter().all(|figure| (1..=3).contains(&figure.buttons.len()) && figure.goals.len() <= 3));
 }
 

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 import { BUDGETS } from "../../../tools/site/budgets.mjs";
 import { withoutCustomSections } from "../../../tools/site/wasm-opt.mjs";
+import { FOLDER, PHONE, open, store, visit } from "../harness/article.mjs";
 import { violations } from "../harness/axe.mjs";
 import { openCourses } from "../harness/course-pages.mjs";
 import { advance, advanceUntil, browserFrames, passing } from "../harness/frames.mjs";
@@ -15,12 +16,9 @@ import { soon } from "../harness/soon.mjs";
 import { clearedBanner, fillStorage } from "../harness/storage.mjs";
 import { card, shows } from "../harness/tasks.mjs";
 
-const FOLDER = "learn/raft/";
-const PHONE = { viewport: { width: 390, height: 664 } };
 const MAX_BYTES = BUDGETS.articleKb * 1_000;
-const MAX_WORDS = 1_900;
+const MAX_WORDS = 1_500;
 
-const open = (t, file, options) => openPage(t, { query: FOLDER + file, ready: null, policy: { "frame-src": "'self'" }, ...options });
 const goalsOf = (script) => readFileSync(DIST + FOLDER + script, "utf8").match(/(?<=^goal ").*(?=" when)/gm) ?? [];
 const STORED = "A copy is stored for the power cut near the end.";
 
@@ -39,17 +37,10 @@ function downloadSize(name) {
   return sizes.get(name);
 }
 
-/** Scrolls to a figure, and returns its frame once that runs the element's script. */
-async function visit(figure) {
-  await figure.evaluate((element) => element.scrollIntoView({ block: "center" }));
-  await figure.locator("raft-glass").evaluate((element) => element.state());
-  return (await figure.locator("iframe").elementHandle()).contentFrame();
-}
-
 /** Presses a playable figure's first button by keyboard. */
 async function read(figure) {
   const frame = await visit(figure);
-  if (await figure.locator("[src^='play/']").count() > 0) {
+  if (await figure.locator("[src*='/']").count() > 0) {
     const sentence = frame.locator(".outcome");
     await advanceUntil(sentence.filter({ hasText: /\S/ }));
     const before = await sentence.innerText();
@@ -60,13 +51,6 @@ async function read(figure) {
   }
   // The rules for a whole page, such as having a heading, apply to the article.
   assert.deepEqual(await violations(frame, "body"), []);
-}
-
-async function store(page, word) {
-  await page.getByRole("textbox").fill(word);
-  await page.keyboard.press("Enter");
-  await advanceUntil(page.locator("output").getByText(/is stored|Not stored/));
-  return page.locator("output").textContent();
 }
 
 /** Runs in the page. Returns the names of the moved elements for each layout shift so far. */
@@ -98,7 +82,7 @@ for (const [file, context] of [["index.html", {}], ["zh.html", { ...PHONE, color
     const respondInstead = (name) => void requests.push(name);
     const { page } = await open(t, file, { context, respondInstead, headers: { "cache-control": "max-age=600" } });
     assert.deepEqual(await violations(page), []);
-    for (const figure of await page.locator(":is(main, section) > figure").all()) await read(figure);
+    for (const figure of await page.locator(":is(main, section) > figure:has(raft-glass)").all()) await read(figure);
     assert.deepEqual(await page.evaluate(shiftedElements), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
     // No figure runs while only text is in sight.
@@ -121,6 +105,8 @@ test("the first screen of a phone has a still, and then a cluster that takes the
   const { page } = await open(t, "index.html", { context: PHONE, before });
   const figure = page.locator("main > figure");
   await figure.locator(".stills svg").waitFor();
+  assert.match(await figure.locator(".stills").evaluate((still) => getComputedStyle(still, "::after").content), /is starting/);
+  assert.equal(await figure.locator(".stills").evaluate((still) => still.scrollHeight - still.clientHeight), 0);
   release();
   await figure.locator(".stills").waitFor({ state: "hidden" });
   assert.ok(await page.locator("#word").evaluate((form) => form.getBoundingClientRect().bottom <= innerHeight));
@@ -157,6 +143,7 @@ test("a figure that cannot load leaves its stills", async (t) => {
   const before = (page) => page.route("**/*.wasm", (route) => route.abort());
   const { page } = await open(t, "index.html#majority", { before, troublesExpected: true });
   await soon(() => page.locator("#majority .stills svg:visible").count(), 4);
+  assert.equal(await page.locator("#majority .stills").evaluate((still) => getComputedStyle(still, "::after").content), "none");
   assert.equal(await page.locator("#majority iframe:visible").count(), 0);
 });
 
@@ -220,19 +207,29 @@ test("the word is not called stored if the storage is blocked or full", async (t
   assert.match(await store(full, "Zebra"), /^Not stored.*blocked or full/);
 });
 
+test("the open text is short, and has at most three new words before each figure", async (t) => {
+  const { page } = await open(t, "index.html");
+  for (const section of await page.locator("section:has(> figure)").all()) {
+    const newWords = await section.locator("p:has(~ figure) dfn").allTextContents();
+    assert.ok(newWords.length <= 3, newWords.join());
+  }
+  await page.locator("figure").evaluateAll((figures) => figures.forEach((figure) => figure.replaceChildren()));
+  const text = await page.locator("body").innerText();
+  assert.doesNotMatch(text, /tries again from further back/);
+  const words = text.split(/\s+/).length;
+  t.diagnostic(`${words} words`);
+  assert.ok(words <= MAX_WORDS, `${words} words`);
+});
+
 test("without JavaScript and in print, every goal has its picture and text", async (t) => {
   const { page } = await open(t, "index.html", { context: { javaScriptEnabled: false } });
   const scripts = (await page.content()).match(/[\w/-]+\.raft/g);
   const goals = scripts.flatMap(goalsOf);
   assert.equal(await page.locator(".stills > li > svg:visible").count(), scripts.length + goals.length);
-  const text = await page.evaluate(() => {
-    document.querySelectorAll("svg").forEach((picture) => picture.remove());
-    return `${document.body.innerText} ${document.getElementById("playground").textContent}`;
-  });
+  const text = await page.locator("body").innerText();
   assert.deepEqual(goals.filter((goal) => !text.includes(goal)), []);
-  const words = text.split(/\s+/).length;
-  t.diagnostic(`${words} words`);
-  assert.ok(words <= MAX_WORDS, `${words} words`);
+  await page.emulateMedia({ media: "print" });
+  assert.match(await page.locator("#partition").innerText(), /tries again from further back/);
 
   const { page: printed } = await open(t, "zh.html", { troublesExpected: true });
   // The width of A4 with the default margins.

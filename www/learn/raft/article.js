@@ -1,4 +1,4 @@
-// The reader's word and the reload. Every other figure works without this file.
+// The reader's word, the reload, and the folded rules in print. Every other figure works without this file.
 
 /** @import { RaftGlassElement } from "../../embed.js" */
 
@@ -68,4 +68,12 @@ document.getElementById("word")?.addEventListener("submit", (event) => {
   const form = /** @type {HTMLFormElement} */ (event.target);
   const typed = String(new FormData(form).get("word")).trim();
   if (cluster) storing = storing.then(() => storeWord(form, typed, cluster));
+});
+
+// For browsers without `::details-content`, which the style sheet uses.
+addEventListener("beforeprint", () => {
+  for (const rule of document.querySelectorAll("details:not([open])")) {
+    rule.setAttribute("open", "");
+    addEventListener("afterprint", () => rule.removeAttribute("open"), { once: true });
+  }
 });

@@ -1,0 +1,62 @@
+//! The sentences and marks on which the article's text relies.
+
+use super::cases::{ARTICLE_FIGURES, Case, PLAYABLE_FIGURES, Route, load};
+use super::playable::{story, view, watch};
+use super::tab::Tab;
+use crate::oracle::id;
+use raftglass_raft::Index;
+use raftglass_sim::Action;
+use raftglass_view::learn::message::TaskMsg;
+
+fn open(folder: &str, name: &str) -> Tab {
+    let case = Case { file: format!("{folder}/{name}.raft"), route: Route::Linked, query: "embed" };
+    Tab::new(&case, load(&case.file))
+}
+
+#[test]
+fn who_may_win_rings_only_the_shared_server() {
+    for name in ["who-may-win", "zh/who-may-win"] {
+        let tab = &mut open(ARTICLE_FIGURES, name);
+        for button in [0, 1] {
+            assert_eq!(Vec::from_iter(tab.learning.scene().unwrap().servers.iter()), [id(2)]);
+            story(tab, button);
+        }
+    }
+}
+
+#[test]
+fn the_repair_is_told_when_it_happens_and_for_long_enough() {
+    for delay in 0..5 {
+        let tab = &mut open(ARTICLE_FIGURES, "partition");
+        for button in [0, 1, 2] {
+            story(tab, button);
+        }
+        tab.play(delay);
+        tab.send(TaskMsg::Press(0));
+        let sentences = watch(tab, |tab| {
+            let is_replaced = tab.world().server(id(1)).unwrap().log().term_at(Index(2)).unwrap().0 > 1;
+            let sentence = &view(tab).sentence.sentence;
+            assert_eq!(
+                is_replaced,
+                sentence.contains("replaces") || sentence.contains("discarded"),
+                "{sentence}"
+            );
+        });
+        let story = ["S1 steps down", "S1 replaces its entry 2, from term 1,", "x=2 was never committed"];
+        assert_eq!(sentences.len(), 1 + story.len(), "{sentences:?}");
+        for ((sentence, shown_ms), start) in sentences[1..].iter().zip(story) {
+            assert!(sentence.starts_with(start) && *shown_ms >= 2_500, "{sentences:?}");
+        }
+    }
+}
+
+#[test]
+fn the_first_figure_explains_why_the_followers_still_show_the_old_word() {
+    let tab = &mut open(PLAYABLE_FIGURES, "word");
+    tab.act(Action::Propose { server: id(1), command: "set x zebra".into() });
+    let sentences = watch(tab, |tab| {
+        let has_old_word = view(tab).description.iter().any(|line| line.contains("hello"));
+        assert_eq!(has_old_word, !view(tab).sentence.sentence.contains("committed"));
+    });
+    assert_eq!(sentences[1].0, "Most servers have saved x=zebra, so S1 will tell them to show it.");
+}
